@@ -35,6 +35,8 @@ export interface Database {
   readonly maxGroups: number;
   /** So many fill an undo page. */
   readonly undoEntries: number;
+  /** Whether a page that may have been used before is read before it is taken: its log has to go on from its LSN. */
+  readonly readsFreePages: boolean;
   readonly cache: PageCache;
   /** The highest durable point the instance has heard of. */
   readonly vdl: Lsn;
@@ -69,6 +71,7 @@ export interface DatabaseOptions extends Layout {
   /** How many groups the volume may grow to; without it, it stays as it is. */
   readonly maxGroups?: number;
   readonly undoEntries?: number;
+  readonly readsFreePages?: boolean;
 }
 
 /** What an instance starts with. */
@@ -93,6 +96,7 @@ export function openDatabase(options: DatabaseOptions, boot: Boot): Database {
     layout: { groups, pagesPerGroup },
     maxGroups: Math.max(groups, options.maxGroups ?? groups),
     undoEntries: options.undoEntries ?? UNDO_ENTRIES,
+    readsFreePages: options.readsFreePages ?? false,
     cache: warm.reduce(held, emptyCache(cacheCapacityPages, evictsAsPrinted)),
     vdl: boot.vdl,
     readable: boot.vdl,
@@ -134,6 +138,7 @@ export const copyOf = (db: Database): Mutable<Database> => ({
   layout: db.layout,
   maxGroups: db.maxGroups,
   undoEntries: db.undoEntries,
+  readsFreePages: db.readsFreePages,
   cache: db.cache,
   vdl: db.vdl,
   readable: db.readable,

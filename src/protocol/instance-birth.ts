@@ -4,7 +4,7 @@ import type { Birth } from '../engine/model.ts';
 import { type Cluster, firstSeats } from './cluster/cluster.ts';
 import { absentMachine, readerMachine, writerMachine } from './instance/instance-chart.ts';
 import type { ReplicaInput } from './replica/replica.ts';
-import type { InstanceSettings } from './settings/instance-settings.ts';
+import { databaseOptions, type InstanceSettings } from './settings/instance-settings.ts';
 import { mutated } from './settings/mutations.ts';
 import { WRITER } from './volume/topology.ts';
 import type { WriterInput } from './writer/writer.ts';
@@ -42,18 +42,16 @@ function settingsOf({ config, firstDatabase, replicas, firstLsn }: Cluster): Ins
 
 function writerInput(cluster: Cluster): WriterInput {
   const { config, firstLsn, nextTxn, warm, replicas } = cluster;
-  const { groups, pagesPerGroup, cachePages, maxGroups, undoEntries } = config;
-  const evictsAsPrinted = mutated(config.mutations, '2017-eviction-as-printed');
-  const layout = { groups, pagesPerGroup, maxGroups, undoEntries };
-  const options = { ...layout, cacheCapacityPages: cachePages, evictsAsPrinted };
+  const { groups } = config;
+  const settings = settingsOf(cluster);
   return {
     role: 'writer',
     id: WRITER,
     lsn: firstLsn,
-    settings: settingsOf(cluster),
+    settings,
     groups: Array.from({ length: groups }, (_, id) => firstSeats(cluster, id, WRITER)),
     replicas,
-    db: openDatabase(options, { nextTxn, vdl: firstLsn, pages: warm }),
+    db: openDatabase(databaseOptions(settings, groups), { nextTxn, vdl: firstLsn, pages: warm }),
   };
 }
 

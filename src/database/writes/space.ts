@@ -104,8 +104,16 @@ export function takePages(
     open = Math.max(open, group + 1);
     pages.push(group * layout.pagesPerGroup + index);
   }
-  return { kind: 'taken', pages, drafts, free };
+  const unread = pages.find((no) => mayHaveLog(db, catalogue, no) && getPage(no) === undefined);
+  return unread === undefined ? { kind: 'taken', pages, drafts, free } : miss(unread);
 }
+
+/** A space map does not say which of its free pages were a table's once: any may be, after the first DROP or TRUNCATE. */
+const mayHaveLog = (db: Database, { body }: Page, no: PageNo): boolean =>
+  db.readsFreePages &&
+  body.kind === 'catalogue' &&
+  body.dropped !== undefined &&
+  groupOf(db.layout, no) < body.openGroups;
 
 /** An open group whose space map has not been read since the start, while it is worth reading. */
 function nextUnknown({ layout, free }: Database, open: number): number | null {

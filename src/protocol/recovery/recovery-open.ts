@@ -21,6 +21,7 @@ import type { PageAnswer } from '../messages/messages.ts';
 import type { VolumeReady } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
+import { databaseOptions } from '../settings/instance-settings.ts';
 import { mutated } from '../settings/mutations.ts';
 import { newVolumePoints } from '../volume/points.ts';
 import { CONTROL } from '../volume/topology.ts';
@@ -65,17 +66,13 @@ export function readUndo(writer: Writer, { atUs }: Delivery<Signal<'COMPLETED'>>
 /** The instance's memory at the recovered VDL: nothing in it but what its cache has kept. */
 function emptyDatabase(writer: Writer): Writer['db'] {
   const { settings, groups, nextLsn, volume, recovery } = writer;
-  const { pagesPerGroup, maxGroups, undoEntries } = settings;
-  const layout = { groups: groups.length, pagesPerGroup, maxGroups, undoEntries };
   const boot = { nextTxn: nextLsn, vdl: volume.vdl };
-  const evictsAsPrinted = mutated(settings.mutations, '2017-eviction-as-printed');
-  const options = { ...layout, cacheCapacityPages: settings.cachePages, evictsAsPrinted };
-  const db = openDatabase(options, boot);
+  const db = openDatabase(databaseOptions(settings, groups.length), boot);
   const warm = recovery?.warm ?? null;
   if (warm === null) return db;
   const known = foundBy(writer).groups;
-  const cache = refreshed(writer.db.cache, warm.tails, known, (page) => groupOf(layout, page));
-  return databaseWith(db, { cache: { ...cache, asPrinted: evictsAsPrinted } });
+  const cache = refreshed(writer.db.cache, warm.tails, known, (page) => groupOf(db.layout, page));
+  return databaseWith(db, { cache: { ...cache, asPrinted: db.cache.asPrinted } });
 }
 
 /** Asks for pages that are neither cached nor at hand; when none is left, the next step can be taken. */

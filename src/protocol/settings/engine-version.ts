@@ -39,6 +39,8 @@ const SINCE = {
   'scaled redo log': 5,
   /** A replica forwards the writes of a session that asks for it, and tells people so when it refuses one. */
   'writes forwarded': 5,
+  /** A page that is taken again is read first, so that its next record points back to its last. */
+  'free pages are read': 5,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

@@ -1,6 +1,9 @@
+import type { DatabaseOptions } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { ClusterConfig } from './config.ts';
+import { playsBy } from './engine-version.ts';
+import { mutated } from './mutations.ts';
 
 /** What every instance of a cluster is started with, whichever part it plays. */
 export interface InstanceSettings
@@ -27,3 +30,14 @@ export interface InstanceSettings
   /** The instances that the cluster starts with. */
   readonly instances: readonly ActorId[];
 }
+
+/** What a writer opens a volume of so many groups with, at first and after a recovery. */
+export const databaseOptions = (settings: InstanceSettings, groups: number): DatabaseOptions => ({
+  groups,
+  pagesPerGroup: settings.pagesPerGroup,
+  maxGroups: settings.maxGroups,
+  undoEntries: settings.undoEntries,
+  cacheCapacityPages: settings.cachePages,
+  evictsAsPrinted: mutated(settings.mutations, '2017-eviction-as-printed'),
+  readsFreePages: playsBy(settings.engine, 'free pages are read'),
+});

@@ -3,6 +3,7 @@
  * directly adds its own cost to every function. Prints one JSON value.
  */
 
+import '../../src/scenario/whole.ts';
 import { Checker } from '../../src/checker/checker.ts';
 import { Kernel } from '../../src/engine/kernel/kernel.ts';
 import { afterAll } from '../../src/engine/time.ts';

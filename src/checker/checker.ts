@@ -1,11 +1,10 @@
 import type { ActorId } from '../engine/effect.ts';
 import type { AuroraFlight, AuroraHappening } from '../protocol/aurora-happening.ts';
-import { isSegment } from '../protocol/cluster/cluster.ts';
 import type { AuroraNote, NoteOf } from '../protocol/notes/notes.ts';
 import type { World } from '../protocol/view/view-actors.ts';
-import type { SegmentId } from '../protocol/volume/topology.ts';
 import { Bookkeeper } from './books/bookkeeper.ts';
 import { Books } from './books/books.ts';
+import type { SegmentDisk } from './books/copies.ts';
 import type { Issue, Truncation } from './books/entries.ts';
 import { INVARIANTS } from './invariants/catalogue.ts';
 import type { Breach, Checks, Invariant, Violation } from './invariants/invariant.ts';
@@ -98,15 +97,15 @@ export class Checker {
 
   /** The actor that the event happened to. What its chart did not accept has not changed it. */
   #actor({ to }: AuroraFlight, accepted: boolean): void {
-    if (isSegment(to)) this.#segment(to);
+    const copy = this.#books.copyHere;
+    if (copy !== null) this.#segment(copy);
     else if (accepted) this.#instance(to);
   }
 
-  #segment(id: SegmentId): void {
+  #segment(copy: SegmentDisk): void {
     const books = this.#books;
-    const segment = books.segmentIn(id);
+    const segment = books.segmentIn(copy.id);
     if (segment === null) return;
-    const copy = books.copy(id);
     for (const [invariant, check] of SEGMENTS) this.#report(invariant, check(segment, copy, books));
   }
 

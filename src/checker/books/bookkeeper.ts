@@ -13,6 +13,7 @@ import type { TruncationRange } from '../../protocol/volume/epochs.ts';
 import type { SegmentId } from '../../protocol/volume/topology.ts';
 import { lowestReadPoint } from '../../protocol/writer/read-floor.ts';
 import type { Books } from './books.ts';
+import type { SegmentDisk } from './copies.ts';
 import type { Issue, Truncation } from './entries.ts';
 import type { Incarnation } from './incarnation.ts';
 import { remember, rememberAdmitted, rememberTurn } from './snapshots.ts';
@@ -106,18 +107,18 @@ export class Bookkeeper {
 
   /** After the event was judged. */
   after({ flight, sent }: AuroraHappening): void {
-    const { to } = flight;
-    if (isSegment(to)) this.#seen(to);
+    const copy = this.#books.copyHere;
+    if (copy !== null) this.#seen(copy);
     else this.#claimed(flight);
     for (const each of sent) if (each.type === 'REPLY') this.#answered(each);
   }
 
   /** What was annulled is learnt from whoever knows it first: the metadata service, as a rule. */
-  #ranges({ flight: { to }, notes }: AuroraHappening): void {
+  #ranges({ notes }: AuroraHappening): void {
     for (const note of notes) if (note.type === 'range-recorded') this.#range(note);
-    if (!isSegment(to)) return;
-    const segment = this.#books.segmentIn(to);
-    const copy = this.#books.copy(to);
+    const copy = this.#books.copyHere;
+    if (copy === null) return;
+    const segment = this.#books.segmentIn(copy.id);
     if (segment === null || segment.ranges.length === copy.ranges.length) return;
     for (const range of segment.ranges) this.#range(range);
     const last = segment.ranges[segment.ranges.length - 1];
@@ -204,10 +205,9 @@ export class Bookkeeper {
     this.#books.writing(instance)?.advance((group) => groups.at(group)?.points.pgcl ?? 0);
   }
 
-  #seen(id: SegmentId): void {
-    const segment = this.#books.segmentIn(id);
+  #seen(copy: SegmentDisk): void {
+    const segment = this.#books.segmentIn(copy.id);
     if (segment === null) return;
-    const copy = this.#books.copy(id);
     copy.pgmrpl = segment.pgmrpl;
     copy.epochs = segment.epochs;
     if (copy.floor === segment.floor) return;

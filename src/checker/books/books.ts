@@ -5,7 +5,7 @@ import type { Statement } from '../../database/statements/statement.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
-import type { Cluster } from '../../protocol/cluster/cluster.ts';
+import { type Cluster, isSegment } from '../../protocol/cluster/cluster.ts';
 import type { Instance } from '../../protocol/instance/instance.ts';
 import type { Replica } from '../../protocol/replica/replica.ts';
 import type { Segment } from '../../protocol/storage/segment.ts';
@@ -80,9 +80,11 @@ export class Books {
   acknowledged: Lsn;
   shown: Lsn;
   #turn = 0;
-  /** The actor of the event, and what it is if it is an instance: asked for several times. */
+  /** The actor of the event, and what it is if it is an instance or a segment: asked for several times. */
   #here: ActorId = '';
   #instanceHere: Instance | null = null;
+  /** Null when the event happened to no segment. */
+  copyHere: SegmentDisk | null = null;
   world: World;
   happening: AuroraHappening | null = null;
 
@@ -244,7 +246,10 @@ export class Books {
   }
 
   #instance(id: ActorId): Instance | null {
-    if (id === this.#here) return this.#instanceHere;
+    return id === this.#here ? this.#instanceHere : this.#lookUp(id);
+  }
+
+  #lookUp(id: ActorId): Instance | null {
     if (!this.instances.has(id)) {
       if (!isInstance(id) || !instanceIds(this.world).includes(id)) return null;
       // Started in the place of one that was lost.
@@ -257,9 +262,10 @@ export class Books {
   turnTo(happening: AuroraHappening, world: World): void {
     this.happening = happening;
     this.world = world;
-    this.#here = '';
-    this.#instanceHere = this.#instance(happening.flight.to);
-    this.#here = happening.flight.to;
+    const { to } = happening.flight;
+    this.#here = to;
+    this.copyHere = isSegment(to) ? this.copy(to) : null;
+    this.#instanceHere = this.copyHere === null ? this.#lookUp(to) : null;
   }
 
   cacheOf(instance: ActorId): PageCache | null {

@@ -21,16 +21,29 @@ interface Row {
   readonly target: string | null;
 }
 
+/** A state of a chart, and how often each type of event has left an actor in it. */
+interface Stay {
+  readonly machine: AnyStateMachine;
+  readonly paths: readonly string[];
+  readonly heard: Map<string, { times: number }>;
+}
+
 /** Counts what the charts do in many runs. */
 export class ChartTally {
   readonly #counts = new Map<string, number>();
   readonly #rows = new Map<AnyStateMachine, ReadonlyMap<string, readonly Row[]>>();
   readonly #births = new Map<AnyStateMachine, AnyMachineSnapshot>();
+  /** Most events leave a chart where it is: which transitions those were is worked out once, at the end. */
+  readonly #stays = new Map<string, readonly Stay[]>();
   /** Where each actor's chart stood. */
-  #before = new Map<ActorId, AnyMachineSnapshot>();
+  #before = new Map<ActorId, { value: StateValue; stay: Stay }>();
   #world: World | null = null;
 
   get counts(): ChartCounts {
+    for (const stay of [...this.#stays.values()].flat()) {
+      for (const [type, { times }] of stay.heard) this.#took(stay, type, stay, times);
+      stay.heard.clear();
+    }
     return Object.fromEntries(this.#counts);
   }
 
@@ -40,7 +53,8 @@ export class ChartTally {
       this.#before = new Map();
     }
     for (const { message, type } of happening.sent)
-      if (type.endsWith('REFUSED') && 'reason' in message) this.#add(`refused ${message.reason}`);
+      if (type.endsWith('REFUSED') && 'reason' in message)
+        this.#add(`refused ${message.reason}`, 1);
     this.#transition(happening, world);
   }
 
@@ -48,13 +62,41 @@ export class ChartTally {
     const actor = world.actor(to);
     if (actor === undefined || lost !== null) return;
     const { machine, snapshot } = actor;
-    const before = this.#before.get(to) ?? this.#born(machine, to, world);
-    this.#before.set(to, snapshot);
+    let place = this.#before.get(to);
+    if (place === undefined) {
+      const { value } = this.#born(machine, to, world);
+      place = { value, stay: this.#stayAt(machine, value) };
+      this.#before.set(to, place);
+    }
+    const from = place.stay;
+    if (snapshot.value !== place.value) {
+      place.value = snapshot.value;
+      place.stay = this.#stayAt(machine, snapshot.value);
+    }
     if (!accepted) return;
-    const from = active(before.value);
-    const after = snapshot === before ? from : active(snapshot.value);
-    for (const row of this.#rowsOf(machine).get(type) ?? [])
-      if (explains(row, from, after)) this.#add(row.name);
+    const heard = place.stay === from ? from.heard.get(type) : undefined;
+    if (heard !== undefined) heard.times++;
+    else {
+      this.#took(from, type, place.stay, 1);
+      if (place.stay === from) from.heard.set(type, { times: 0 });
+    }
+  }
+
+  #took(from: Stay, type: string, to: Stay, times: number): void {
+    for (const row of this.#rowsOf(from.machine).get(type) ?? [])
+      if (explains(row, from.paths, to.paths)) this.#add(row.name, times);
+  }
+
+  #stayAt(machine: AnyStateMachine, value: StateValue): Stay {
+    const paths = pathsOf(value, '');
+    const name = paths.join();
+    const known = this.#stays.get(name) ?? [];
+    let stay = known.find((each) => each.machine === machine);
+    if (stay === undefined) {
+      stay = { machine, paths, heard: new Map() };
+      this.#stays.set(name, [...known, stay]);
+    }
+    return stay;
   }
 
   /** Where every actor of a machine begins: its input decides what it knows, never its state. */
@@ -67,8 +109,8 @@ export class ChartTally {
     return born;
   }
 
-  #add(name: string): void {
-    this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+  #add(name: string, times: number): void {
+    this.#counts.set(name, (this.#counts.get(name) ?? 0) + times);
   }
 
   /** A machine's transitions by event, each counted from zero as soon as there is such an actor. */
@@ -98,19 +140,7 @@ function rowsIn(id: string, { states = {}, on = {} }: Node, path: string): reado
   return [...own, ...inner];
 }
 
-const known = new WeakMap<object, readonly string[]>();
-
 /** The active states of a chart, outermost first: `up`, `up.speed`, `up.speed.slow`. */
-function active(value: StateValue): readonly string[] {
-  if (typeof value === 'string') return [value];
-  let paths = known.get(value);
-  if (paths === undefined) {
-    paths = pathsOf(value, '');
-    known.set(value, paths);
-  }
-  return paths;
-}
-
 function pathsOf(value: StateValue | undefined, path: string): readonly string[] {
   if (value === undefined) return [];
   const under = (name: string): string => (path === '' ? name : `${path}.${name}`);

@@ -81,8 +81,9 @@ function disjointFrom(before: Membership | null, after: Membership): Breach | nu
   // Who learns of several steps at once was shut out of all but the last.
   if (before === null || after.epoch > before.epoch + 1) return null;
   const members = [...new Set([...membersOf(before), ...membersOf(after)])];
+  const [earlier, later] = [writeSet(before), writeSet(after)];
   for (const [here, there] of partings(members))
-    if (here(writeSet(before)) && there(writeSet(after)))
+    if (here(earlier) && there(later))
       return breach(
         `Group ${after.group}: write sets of membership epochs ${before.epoch} and ${after.epoch} do not meet.`,
         { segments: members.filter((id) => here({ k: 1, of: [id] })) },

@@ -176,10 +176,13 @@ export function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) !== Array.isArray(b)) return false;
-  const left = Object.entries(a);
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((value, i) => isSame(value, b[i]));
+  const names = Object.keys(a);
+  const left = a as Readonly<Record<string, unknown>>;
   const right = b as Readonly<Record<string, unknown>>;
   return (
-    left.length === Object.keys(b).length &&
-    left.every(([name, value]) => name in right && isSame(value, right[name]))
+    names.length === Object.keys(b).length &&
+    names.every((name) => name in right && isSame(left[name], right[name]))
   );
 }

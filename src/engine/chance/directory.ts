@@ -5,6 +5,11 @@ import { hashText, mix } from './chance.ts';
 export interface Link {
   readonly index: number;
   readonly key: number;
+  /** Its receiver, from the first arrival on: no event has to find it by name. */
+  to: Entry | null;
+  /** The type of the message that arrived last, and its hash with the receiver's. */
+  type: string;
+  hash: number;
 }
 
 /** An actor's number, its name's hash, and the links that start at it. */
@@ -13,6 +18,8 @@ export interface Entry {
   readonly hash: number;
   /** By receiver, then by kind. */
   readonly links: Map<ActorId, Map<string, Link>>;
+  /** Those that lead back to it, as its timers' do. */
+  readonly own: Map<string, Link>;
 }
 
 /**
@@ -43,7 +50,8 @@ export class Directory {
   entry(id: ActorId): Entry {
     let entry = this.#entries.get(id);
     if (entry === undefined) {
-      entry = { index: this.#names.length, hash: hashText(id), links: new Map() };
+      const own = new Map<string, Link>();
+      entry = { index: this.#names.length, hash: hashText(id), links: new Map([[id, own]]), own };
       this.#entries.set(id, entry);
       this.#names.push(id);
     }
@@ -69,11 +77,36 @@ export class Directory {
     return kinds.get(kind) ?? this.#linkOf(kinds, from, to, familyOf(kind));
   }
 
+  timerLink(self: Entry, id: ActorId, timer: string): Link {
+    return self.own.get(timer) ?? this.#linkOf(self.own, self, id, familyOf(timer));
+  }
+
+  /** Who is at the end of a link. */
+  receiver(link: Link, id: ActorId): Entry {
+    link.to ??= this.entry(id);
+    return link.to;
+  }
+
+  /** The hash of what arrives over a link, and where. */
+  arrival(link: Link, type: string, to: Entry): number {
+    if (link.type !== type) {
+      link.type = type;
+      link.hash = mix(this.hash(type), to.hash);
+    }
+    return link.hash;
+  }
+
   #linkOf(kinds: Map<string, Link>, from: Entry, to: ActorId, family: string): Link {
     let link = kinds.get(family);
     if (link === undefined) {
       const pair = mix(mix(this.#seed, from.hash), hashText(to));
-      link = { index: this.#links++, key: mix(pair, hashText(family)) };
+      link = {
+        index: this.#links++,
+        key: mix(pair, hashText(family)),
+        to: null,
+        type: '',
+        hash: 0,
+      };
       kinds.set(family, link);
     }
     return link;

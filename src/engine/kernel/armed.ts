@@ -17,9 +17,7 @@ export function without(timers: readonly Armed[], name: string): readonly Armed[
   const at = indexOf(timers, name);
   if (at === -1) return timers;
   if (timers.length === 1) return NO_TIMERS;
-  const left = timers.slice();
-  left.splice(at, 1);
-  return left;
+  return timers.toSpliced(at, 1);
 }
 
 /** The timers with this one armed anew. */

@@ -17,6 +17,7 @@ export class Gathered<T> {
     const count = this.#count;
     if (count === 0) return NONE;
     this.#count = 0;
-    return this.#items.slice(0, count);
+    // Mostly there is one: written out, that costs a fraction of a slice.
+    return count === 1 ? [this.#items[0] as T] : this.#items.slice(0, count);
   }
 }

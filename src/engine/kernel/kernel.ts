@@ -1,6 +1,6 @@
 import { assert } from '../assert.ts';
 import { below, draw, mix, redraw } from '../chance/chance.ts';
-import { Directory, type Entry } from '../chance/directory.ts';
+import { Directory, type Entry, type Link } from '../chance/directory.ts';
 import { begin, compiled, type Driver } from '../charts/driver.ts';
 import { CowArray } from '../containers/cow-array.ts';
 import type { ActorId, Delay, Effect, Message, Note } from '../effect.ts';
@@ -11,7 +11,7 @@ import { type Armed, NO_TIMERS, without, withTimer } from './armed.ts';
 import { Gathered } from './gathered.ts';
 import type { Actor, Keyframe } from './keyframe.ts';
 import { mixNote } from './note-hash.ts';
-import { FlightQueue } from './queue.ts';
+import { FlightQueue, type Queued } from './queue.ts';
 
 const OUTSIDE: ActorId = 'outside';
 
@@ -30,7 +30,7 @@ export class Kernel<S extends System> {
   readonly #seed: number;
   readonly #directory: Directory;
   readonly #outside: Entry;
-  readonly #queue = new FlightQueue();
+  readonly #queue = new FlightQueue<Queued>();
   readonly #actors = new CowArray<Actor>();
   readonly #ordinals = new CowArray<number>();
   #interventions: readonly S['intervention'][];
@@ -43,11 +43,14 @@ export class Kernel<S extends System> {
   #hashA = 0x9747b28c | 0;
   #hashB = 0x3c6ef372 | 0;
   /** The next flight; undefined when it has to be looked up anew, null when there is none. */
-  #next: Flight<Message> | null | undefined;
+  #next: Queued | null | undefined;
   /** Of the event being carried out: what it sent and told so far, the timers of its actor. */
   readonly #sent = new Gathered<Flight<Message>>();
   readonly #notes = new Gathered<Note>();
   #timers: readonly Armed[] = NO_TIMERS;
+  /** Who had the last event: whoever looks on asks for it by name, several times. */
+  #lastId: ActorId | null = null;
+  #lastIndex = 0;
 
   constructor(
     model: Model<S>,
@@ -78,12 +81,13 @@ export class Kernel<S extends System> {
   }
   /** Everything under way: messages and armed timers, in no particular order. */
   get waiting(): readonly Flight<S['message']>[] {
-    return this.#queue.all.filter((flight) => this.#isLive(flight)) as Flight<S['message']>[];
+    const live = this.#queue.all.filter((queued) => this.#isLive(queued));
+    return live.map(({ flight }) => flight as Flight<S['message']>);
   }
 
   /** An actor by name, or undefined before it is first heard of. */
   actor(id: ActorId): Actor | undefined {
-    const index = this.#directory.indexOf(id);
+    const index = id === this.#lastId ? this.#lastIndex : this.#directory.indexOf(id);
     return index === undefined ? undefined : this.#actors.get(index);
   }
 
@@ -132,7 +136,7 @@ export class Kernel<S extends System> {
     return this.#deliver(flight);
   }
 
-  #isDue({ at }: S['intervention'], flight: Flight<Message> | null): boolean {
+  #isDue({ at }: S['intervention'], flight: Queued | null): boolean {
     if (flight === null || at.timeUs < flight.atUs) return true;
     if (at.timeUs > flight.atUs) return false;
     return (this.#nowUs === at.timeUs ? this.#n : 0) >= at.n;
@@ -158,13 +162,16 @@ export class Kernel<S extends System> {
     for (const note of notes) this.#notes.add(note);
     const message = { type: 'INTERVENTION', intervention };
     const flight = this.#flight(OUTSIDE, OUTSIDE, message, this.#nowUs, 0, null, null);
-    return this.#happened(flight, this.#outside, true);
+    return this.#happened(flight, mix(this.#directory.hash(flight.type), this.#outside.hash), true);
   }
 
-  #deliver(flight: Flight<Message>): Happening<S> {
+  #deliver({ flight, link }: Queued): Happening<S> {
     this.#tick(flight.atUs);
-    const self = this.#directory.entry(flight.to);
-    if (flight.lost !== null) return this.#happened(flight, self, false);
+    const self = this.#directory.receiver(link, flight.to);
+    this.#lastId = flight.to;
+    this.#lastIndex = self.index;
+    const what = this.#directory.arrival(link, flight.type, self);
+    if (flight.lost !== null) return this.#happened(flight, what, false);
     const actor = this.#actors.get(self.index) ?? this.#bear(flight.to, self);
     const { machine, timers } = actor;
     this.#timers = flight.timer === null ? timers : without(timers, flight.timer);
@@ -176,7 +183,7 @@ export class Kernel<S extends System> {
     );
     this.#carryOut(flight.to, self, effects);
     this.#actors.set(self.index, { machine, snapshot, context, timers: this.#timers });
-    return this.#happened(flight, self, accepted);
+    return this.#happened(flight, what, accepted);
   }
 
   #bear(id: ActorId, self: Entry): Actor {
@@ -205,15 +212,19 @@ export class Kernel<S extends System> {
     }
   }
 
-  #luck(from: Entry, to: ActorId, kind: string): number {
-    const link = this.#directory.link(from, to, kind);
+  #enqueue(flight: Flight<Message>, link: Link): void {
+    this.#queue.push({ atUs: flight.atUs, order: flight.order, flight, link });
+  }
+
+  #luck(link: Link): number {
     const ordinal = this.#ordinals.get(link.index) ?? 0;
     this.#ordinals.set(link.index, ordinal + 1);
     return draw(link.key, ordinal);
   }
 
   #send(from: ActorId, self: Entry, to: ActorId, message: Message): void {
-    const luck = this.#luck(self, to, message.type);
+    const link = this.#directory.link(self, to, message.type);
+    const luck = this.#luck(link);
     const { network, delayUs, lost, againUs } = this.#model.transmit(this.#network, {
       from,
       to,
@@ -223,24 +234,26 @@ export class Kernel<S extends System> {
     });
     this.#network = network;
     const flight = this.#flight(from, to, message, this.#nowUs + delayUs, luck, null, lost);
-    this.#queue.push(flight);
+    this.#enqueue(flight, link);
     this.#sent.add(flight);
     if (againUs === null) return;
     const again = this.#flight(from, to, message, this.#nowUs + againUs, luck, null, lost);
-    this.#queue.push(again);
+    this.#enqueue(again, link);
     this.#sent.add(again);
   }
 
   #post(to: ActorId, message: Message): void {
-    const luck = this.#luck(this.#outside, to, message.type);
-    this.#queue.push(this.#flight(OUTSIDE, to, message, this.#nowUs, luck, null, null));
+    const link = this.#directory.link(this.#outside, to, message.type);
+    const luck = this.#luck(link);
+    this.#enqueue(this.#flight(OUTSIDE, to, message, this.#nowUs, luck, null, null), link);
   }
 
   #arm(id: ActorId, self: Entry, timer: string, delay: Delay, message: Message): void {
-    const luck = this.#luck(self, id, timer);
+    const link = this.#directory.timerLink(self, id, timer);
+    const luck = this.#luck(link);
     const atUs = this.#nowUs + this.#delayUs(delay, id, luck);
     const flight = this.#flight(id, id, message, atUs, luck, timer, null);
-    this.#queue.push(flight);
+    this.#enqueue(flight, link);
     this.#timers = withTimer(this.#timers, { name: timer, order: flight.order });
   }
 
@@ -279,7 +292,7 @@ export class Kernel<S extends System> {
   }
 
   /** The next live flight; forgets timers that were disarmed or armed anew since. */
-  #peek(): Flight<Message> | null {
+  #peek(): Queued | null {
     if (this.#next !== undefined) return this.#next;
     let first = this.#queue.first;
     while (first !== undefined && !this.#isLive(first)) {
@@ -290,17 +303,17 @@ export class Kernel<S extends System> {
     return this.#next;
   }
 
-  #isLive({ timer, to, order }: Flight<Message>): boolean {
-    if (timer === null) return true;
-    const timers = this.#actors.get(this.#directory.entry(to).index)?.timers ?? NO_TIMERS;
+  #isLive({ flight, link, order }: Queued): boolean {
+    if (flight.timer === null) return true;
+    const { index } = this.#directory.receiver(link, flight.to);
+    const timers = this.#actors.get(index)?.timers ?? NO_TIMERS;
     for (const armed of timers) if (armed.order === order) return true;
     return false;
   }
 
-  #happened(flight: Flight<Message>, to: Entry, accepted: boolean): Happening<S> {
+  #happened(flight: Flight<Message>, what: number, accepted: boolean): Happening<S> {
     const notes = this.#notes.take();
     const sent = this.#sent.take();
-    const what = mix(this.#directory.hash(flight.type), to.hash);
     let a = mix(mix(mix(this.#hashA, this.#nowUs), what), accepted ? 1 : 0);
     for (const note of notes) a = mixNote(mix(a, this.#directory.hash(note.type)), note);
     this.#hashA = a;

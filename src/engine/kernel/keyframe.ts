@@ -1,9 +1,8 @@
 import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate';
 import type { Saved } from '../containers/cow-array.ts';
-import type { Message } from '../effect.ts';
-import type { Flight } from '../happening.ts';
 import type { Position } from '../time.ts';
 import type { Armed } from './armed.ts';
+import type { Queued } from './queue.ts';
 
 /** A running actor: where its chart is, what it knows, and which of its timers are armed. */
 export interface Actor {
@@ -22,7 +21,7 @@ export interface Keyframe<N> {
   readonly network: N;
   readonly hashA: number;
   readonly hashB: number;
-  readonly queue: readonly Flight<Message>[];
+  readonly queue: readonly Queued[];
   readonly actors: Saved<Actor>;
   readonly ordinals: Saved<number>;
 }

@@ -20,7 +20,7 @@ const flight = (atUs: number, order: number): Flight<Message> => ({
 const sorted = (flights: readonly Flight<Message>[]): readonly Flight<Message>[] =>
   flights.toSorted((a, b) => a.atUs - b.atUs || a.order - b.order);
 
-const drained = (queue: FlightQueue): readonly Flight<Message>[] => {
+const drained = (queue: FlightQueue<Flight<Message>>): readonly Flight<Message>[] => {
   const out: Flight<Message>[] = [];
   for (let next = queue.pop(); next !== undefined; next = queue.pop()) out.push(next);
   return out;
@@ -30,7 +30,7 @@ it('a queue gives the earliest first, and equal times in the order of scheduling
   fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 100, size: 'max' }), (times) => {
       const flights = times.map(flight);
-      const queue = new FlightQueue();
+      const queue = new FlightQueue<Flight<Message>>();
       for (const each of flights) queue.push(each);
       expect(queue.size).toBe(flights.length);
       expect(drained(queue)).toEqual(sorted(flights));
@@ -47,7 +47,7 @@ it('a queue is a sorted list under any mix of pushing, popping, saving and resto
   );
   fc.assert(
     fc.property(fc.array(op, { maxLength: 100, size: 'max' }), (ops) => {
-      const queue = new FlightQueue();
+      const queue = new FlightQueue<Flight<Message>>();
       let list: readonly Flight<Message>[] = [];
       let saved: readonly [readonly Flight<Message>[], readonly Flight<Message>[]] = [[], []];
       ops.forEach((op, order) => {

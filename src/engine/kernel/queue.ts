@@ -1,24 +1,38 @@
+import type { Link } from '../chance/directory.ts';
 import type { Message } from '../effect.ts';
 import type { Flight } from '../happening.ts';
+import type { Micros } from '../time.ts';
+
+/** What a queue orders by. */
+interface Timed {
+  readonly atUs: Micros;
+  readonly order: number;
+}
+
+/** A flight as it waits, with the link that it travels. */
+export interface Queued extends Timed {
+  readonly flight: Flight<Message>;
+  readonly link: Link;
+}
 
 /** A binary heap of flights, earliest first, ties in order of scheduling. */
-export class FlightQueue {
-  #items: Flight<Message>[] = [];
+export class FlightQueue<T extends Timed> {
+  #items: T[] = [];
 
   get size(): number {
     return this.#items.length;
   }
 
-  get first(): Flight<Message> | undefined {
+  get first(): T | undefined {
     return this.#items[0];
   }
 
   /** Everything waiting, in no particular order. The array is the queue's own: do not change it. */
-  get all(): readonly Flight<Message>[] {
+  get all(): readonly T[] {
     return this.#items;
   }
 
-  push(item: Flight<Message>): void {
+  push(item: T): void {
     const items = this.#items;
     let hole = items.length;
     items.push(item);
@@ -32,7 +46,7 @@ export class FlightQueue {
     items[hole] = item;
   }
 
-  pop(): Flight<Message> | undefined {
+  pop(): T | undefined {
     const items = this.#items;
     const top = items[0];
     const last = items.pop();
@@ -40,7 +54,7 @@ export class FlightQueue {
     return top;
   }
 
-  #sink(item: Flight<Message>): void {
+  #sink(item: T): void {
     const items = this.#items;
     const size = items.length;
     let hole = 0;
@@ -61,14 +75,14 @@ export class FlightQueue {
   }
 
   /** A copy that later changes leave alone. */
-  save(): readonly Flight<Message>[] {
+  save(): readonly T[] {
     return this.#items.slice();
   }
 
-  restore(saved: readonly Flight<Message>[]): void {
+  restore(saved: readonly T[]): void {
     this.#items = saved.slice();
   }
 }
 
-const before = (a: Flight<Message>, b: Flight<Message>): boolean =>
+const before = (a: Timed, b: Timed): boolean =>
   a.atUs < b.atUs || (a.atUs === b.atUs && a.order < b.order);

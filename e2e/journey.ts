@@ -56,6 +56,10 @@ export async function expectViewBuilt(page: Page): Promise<void> {
   await rest(page);
 }
 
+/** Opens what a view's panel has folded away. */
+export const unfold = (page: Page, name: string): Promise<void> =>
+  page.locator('summary').getByText(name, { exact: true }).click();
+
 /** Selects something on the stage and chooses from its menu. */
 export async function choose(page: Page, target: RegExp, item: RegExp): Promise<void> {
   await onStage(page, target).focus();

@@ -36,9 +36,9 @@ async function playing(served: Served): Promise<readonly Row[]> {
     const script = seen.scriptMs / seen.frames;
     rows.push({
       what: `${title} view, playing: script per frame`,
-      budget: at === 0 ? '≤ 1.0 ms mean' : '',
+      budget: '≤ 1.0 ms mean',
       measured: `${figure(script)} ms at ${figure(perSecond(seen))} frames/s`,
-      passes: at === 0 ? script <= 1 : null,
+      passes: script <= 1,
     });
   }
   await close(subject);

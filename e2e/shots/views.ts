@@ -12,7 +12,7 @@ import { findBrowser } from '../browser.mjs';
 
 const SIZES = [
   [1440, 900],
-  [1024, 768],
+  [1280, 720],
   [390, 844],
 ] as const;
 const THEMES = ['dark', 'light'] as const;

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
 import { openRun, stateOf } from '../in-page.ts';
-import { begin, columnOf, expectViewBuilt, go, onStage, openPanel } from '../journey.ts';
+import { begin, columnOf, expectViewBuilt, go, onStage, openPanel, unfold } from '../journey.ts';
 import { runSql } from '../sql.ts';
 
 const inspector = (page: Page) => page.getByRole('complementary', { name: 'Inspector' });
@@ -63,6 +63,8 @@ const COUNTERPARTS: readonly (readonly [
     'several groups on a shared fleet',
     async (page) => {
       await lookAt(page, 'Fleet');
+      await page.keyboard.press('Escape');
+      await unfold(page, 'What if');
       await expect(page.getByRole('button', { name: /^A1 holds 2 segments/ })).toBeVisible();
       await lookAt(page, 'Cluster');
     },
@@ -72,6 +74,7 @@ const COUNTERPARTS: readonly (readonly [
     'a copy stores before it acknowledges, and builds versions of pages later',
     async (page) => {
       await onStage(page, /^Segment PG 0 slot a/).click({ position: { x: 6, y: 6 } });
+      await inspector(page).getByRole('tab', { name: 'State' }).click();
       await expect(fact(page, 'Store and acknowledge')).toContainText(/\d+ times/);
       await expect(inspector(page).getByRole('table', { name: /^Stored pages/ })).toBeAttached();
     },
@@ -160,6 +163,9 @@ const COUNTERPARTS: readonly (readonly [
     'limits of the volume with their sources',
     async (page) => {
       await lookAt(page, 'Fleet');
+      await openPanel(page, 'Inspect');
+      await page.keyboard.press('Escape');
+      await unfold(page, 'More');
       await expect(page.getByText(/Published limit 256 TiB/)).toBeVisible();
       await lookAt(page, 'Cluster');
     },

@@ -1,7 +1,8 @@
 import type { Page } from '@playwright/test';
 import { VIEWS, type ViewTab } from '../../src/store/slices/views.ts';
-import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { openPage, openRun, rest } from '../in-page.ts';
+import { expect, expectAccessible, expectAccessibleInBothThemes, soon, test } from '../fixtures.ts';
+import { openPage, openRun, rest, seek } from '../in-page.ts';
+import { controls, drawnWords, words } from '../in-sight.ts';
 import { expectViewBuilt } from '../journey.ts';
 
 const SIZES = [
@@ -36,14 +37,29 @@ for (const [width, height] of SIZES) {
   });
 }
 
-test('every view but the cluster, which tells what happens, says how to read it', async ({
+test('every view has few controls and few words, those in its picture counted', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  for (const { id, says } of VIEWS.filter((view) => view.id !== 'cluster')) {
+  await openRun(page, 'one-group');
+  await seek(page, 300_000);
+  for (const { id } of VIEWS.filter((view) => view.id !== 'cluster')) {
     await lookAt(page, id);
-    await expect(page.getByText(says)).toBeVisible();
+    if (id === 'lab') await soon(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
+    await rest(page);
+    const [pressed, written, drawn] = [
+      await controls(page),
+      await words(page),
+      await drawnWords(page),
+    ];
+    test.info().annotations.push({
+      type: id,
+      description: `${pressed} controls, ${written} + ${drawn} words`,
+    });
+    expect.soft(drawn, id).toBeGreaterThan(0);
+    expect.soft(pressed, id).toBeLessThanOrEqual(45);
+    expect.soft(written + drawn, id).toBeLessThanOrEqual(110);
   }
 });
 

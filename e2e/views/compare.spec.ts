@@ -1,15 +1,17 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openRun, rest, stateOf } from '../in-page.ts';
-import { begin, expectViewBuilt, go } from '../journey.ts';
+import { begin, expectViewBuilt, go, unfold } from '../journey.ts';
 
 async function open(page: Page): Promise<void> {
   await page.keyboard.press('6');
-  await expect(board(page)).toBeVisible();
+  await expect(picture(page)).toBeVisible();
   await expectViewBuilt(page);
 }
 const picture = (page: Page) => page.getByRole('group', { name: /^Compare/ });
 const board = (page: Page) => page.getByRole('table', { name: 'Both systems over the run so far' });
+const says = (page: Page, text: string) => page.getByRole('paragraph').getByText(text);
+const CHAIN = 'One round trip against 12 hops in a row.';
 const reading = (page: Page) => page.locator('#view-reading');
 
 /** A figure of the board: Aurora's and MySQL's. */
@@ -26,12 +28,7 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
 }) => {
   await begin(page);
   await open(page);
-  await expect(
-    page.getByText(/^A commit waits for one round trip on Aurora, and for a chain/),
-  ).toBeVisible();
-  await expect(reading(page)).toHaveText(
-    /^Transaction \d+: 2 hops in a row on Aurora, 12 on MySQL; simulated\./,
-  );
+  await expect(says(page, CHAIN)).toBeVisible();
   const [aurora, mysql] = (await figures(page, /^Hops in a row/)).map(Number);
   expect(mysql).toBeGreaterThan(aurora!);
   // Step by step: one transaction on either side.
@@ -44,39 +41,29 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
   );
   await page.keyboard.press('ArrowUp');
   await expect(reading(page)).toHaveText(/^Aurora, log to A\d, and stored there: .*; simulated\.$/);
-  // Each row of the board, and each column of what was measured by others, says where it comes from.
-  for (const row of await board(page).getByRole('rowheader').all())
-    await expect(row).toContainText('simulated');
-  const published = page.getByRole('table', { name: /^Published/ });
-  for (const head of await published.getByRole('columnheader').all())
-    await expect(head).toContainText('published');
-  await expect(published.getByRole('row', { name: /^Aurora with replicas/ })).toContainText('0.95');
-  await expect(published.getByRole('row', { name: /^Mirrored MySQL/ })).toContainText('7.4');
+  await unfold(page, 'Published');
+  const row = (name: string) => page.getByRole('row', { name }).getByRole('cell');
+  await expect(row('I/Os a commit, published')).toHaveText(['0.95', '7.4']);
   // Why the figures here are the other way round, and where they are not.
-  await expect(page.getByText(/^I\/Os sent a commit, simulated: Aurora/)).toContainText(
-    /published 0\.95.*published 7\.4.*2,408 batches a second, is put in.*load and size/,
-  );
+  await expect(page.getByText(/2,408 batches a second, is put in.*load and size/)).toBeVisible();
   await page.getByRole('button', { name: 'See the paper’s load' }).click();
-  await expect(
-    page.getByText(/^I\/Os sent a commit, simulated: Aurora (0\.9|1\.0).*MySQL 1\./),
-  ).toBeVisible();
+  await expect(row('I/Os a commit, simulated')).toHaveText([/^(0\.9|1\.0)/, /^1\./]);
   await page.getByRole('button', { name: 'See a load with many pages' }).click();
-  await expect(
-    page.getByText(/^I\/Os sent a commit, simulated: Aurora [23]\b.*MySQL [6-9]\b/),
-  ).toBeVisible();
+  await expect(row('I/Os a commit, simulated')).toHaveText([/^[23]\b/, /^[6-9]\b/]);
 });
 
 test('a fault is done to both, and taken back from both', async ({ page }) => {
   await begin(page);
   await open(page);
-  const before = await figures(page, /^Commit p99/);
+  const before = await figures(page, /^99 of 100/);
+  await unfold(page, 'Faults');
   const slow = page.getByRole('button', { name: 'Slow one disk ×10' });
   await slow.click();
   await expect(slow).toHaveAttribute('aria-pressed', 'true');
   await go(page, 400);
   await expect(page.getByText(/^B1 slowed ×10 at .* median commit before and since/)).toBeVisible();
-  await expect.poll(() => figures(page, /^Commit p99/)).not.toEqual(before);
-  const [aurora, mysql] = (await figures(page, /^Commit p99/)).map(Number.parseFloat);
+  await expect.poll(() => figures(page, /^99 of 100/)).not.toEqual(before);
+  const [aurora, mysql] = (await figures(page, /^99 of 100/)).map(Number.parseFloat);
   expect(aurora).toBeLessThan(4);
   expect(mysql).toBeGreaterThan(30);
   await slow.click();
@@ -88,6 +75,7 @@ test('a fault is done to both, and taken back from both', async ({ page }) => {
 test('what has no counterpart is said', async ({ page }) => {
   await begin(page);
   await open(page);
+  await unfold(page, 'Faults');
   await page.getByRole('button', { name: 'Take AZ C down' }).click();
   await expect(page.getByText(/On Aurora alone: Availability Zone C taken down/)).toHaveText(
     /MySQL has no counterpart: it has nothing in zone C\.$/,
@@ -96,6 +84,20 @@ test('what has no counterpart is said', async ({ page }) => {
   await go(page, 40);
   await expect(page.getByText(/^[^.]*crashed at .* median commit/)).toBeVisible();
   await expect(page.getByText(/On Aurora alone: Availability Zone C/)).toBeVisible();
+});
+
+test('with its standby’s zone gone, MySQL has stopped, and goes on when it is back', async ({
+  page,
+}) => {
+  await begin(page);
+  await open(page);
+  await unfold(page, 'Faults');
+  await page.getByRole('button', { name: 'Take AZ B down' }).click();
+  await go(page, 40);
+  await expect(says(page, 'MySQL has stopped. Aurora goes on.')).toBeVisible();
+  await page.getByRole('button', { name: 'Bring zone B back' }).click();
+  await go(page, 40);
+  await expect(says(page, 'has stopped')).toHaveCount(0);
 });
 
 test('a transaction is chosen here as anywhere, and going back shows it as it was', async ({
@@ -115,7 +117,7 @@ test('a transaction is chosen here as anywhere, and going back shows it as it wa
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: /^Transaction/ })).toContainText(`${chosen}`);
   await page.evaluate(() => window.redoscope!.seek(1_000));
-  await expect(reading(page)).toHaveText(/^Waits for a transaction that both answer/);
+  await expect(says(page, 'Waits for a transaction that both answer.')).toBeVisible();
   await go(page, 499);
   await expect.poll(txnNow).toBe(chosen);
 });
@@ -123,7 +125,7 @@ test('a transaction is chosen here as anywhere, and going back shows it as it wa
 test('the table has the same numbers', async ({ page }) => {
   await begin(page);
   await open(page);
-  await expect(reading(page)).toHaveText(/12 on MySQL/);
+  await expect(says(page, CHAIN)).toBeVisible();
   const hops = await figures(page, /^Hops in a row/);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', {
@@ -144,18 +146,16 @@ test('is accessible in both themes, and says what to wait for in a run without w
 }) => {
   await begin(page);
   await open(page);
-  await expect(reading(page)).toHaveText(/12 on MySQL/);
+  await expect(says(page, CHAIN)).toBeVisible();
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
     await expectAccessible(page);
   }
   await openRun(page, 'quiet');
-  await expect(reading(page)).toHaveText(/^Waits for a transaction that both answer/);
+  await expect(says(page, 'Waits for a transaction that both answer.')).toBeVisible();
 });
 
-test('on a phone the clusters stand above each other, and nothing is wider than the page', async ({
-  page,
-}) => {
+test('on a phone the picture fits, and the figures are one press away', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await begin(page);
   await open(page);
@@ -163,8 +163,8 @@ test('on a phone the clusters stand above each other, and nothing is wider than 
   await rest(page);
   const { width, height } = (await picture(page).boundingBox())!;
   expect(width).toBeLessThanOrEqual(390);
-  expect(height).toBeGreaterThan(480);
-  await board(page).scrollIntoViewIfNeeded();
+  expect(height).toBeGreaterThan(380);
+  await page.getByRole('tab', { name: 'Inspect' }).click();
   await expect(board(page)).toBeInViewport();
   await expectAccessible(page);
 });

@@ -1,10 +1,12 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { atRest } from '../in-page.ts';
-import { begin, go } from '../journey.ts';
+import { begin, go, unfold } from '../journey.ts';
 
 const comb = (page: Page) => page.getByRole('group', { name: 'Fleet: one hexagon a group' });
 const reading = (page: Page) => page.locator('#view-reading');
+const figure = (page: Page, name: string) =>
+  page.getByRole('term').filter({ hasText: name }).locator('+ dd');
 const sizes = (page: Page) => page.getByLabel('Size of the volume');
 
 /** Does things to the cluster and lets the moment pass. */
@@ -38,23 +40,22 @@ test('arrows read group by group and copy by copy, Enter selects', async ({ page
 });
 
 test('a node tells what its loss would leave, and a lost one what it left', async ({ page }) => {
+  await unfold(page, 'What if');
   const node = page.getByRole('button', { name: /^A1 holds 2 segments/ });
   await node.hover();
   await expect(reading(page)).toHaveText(
     'A1 holds 2 segments; without it every group has at least 5 of 6, 2 of them no more.',
   );
   await act(page, { op: 'crash', target: 'A1' });
-  await expect(page.getByRole('row', { name: /^5 of 6/ })).toContainText('2');
+  await expect(figure(page, 'Five copies answer')).toHaveText('2');
   await expect(page.getByRole('button', { name: /^A1 is down with 2 segments/ })).toBeVisible();
 });
 
 test('the volume grows by 10 GB at the press of a button', async ({ page }) => {
-  const volume = page.getByRole('region', { name: 'Volume' });
-  await expect(volume).toContainText('40 GB in 4 groups');
-  await volume.getByRole('button', { name: 'Grow the volume by 10 GB' }).click();
+  await expect(page.getByRole('heading', { name: /4 groups.* 40 GB$/ })).toBeVisible();
+  await page.getByRole('button', { name: 'Grow by 10 GB' }).click();
   await go(page, 100);
-  await expect(volume).toContainText('50 GB in 5 groups');
-  await expect(sizes(page)).toContainText('This run: 5 groups');
+  await expect(page.getByRole('heading', { name: /5 groups.* 50 GB$/ })).toBeVisible();
 });
 
 test('a copy on its way is in the repair lane, with its source', async ({ page }) => {
@@ -71,8 +72,8 @@ test('the rules of the run at 128 TiB: a zone and a node lost, and a group found
   await act(page, { op: 'crash-zone', az: 'C' }, { op: 'crash', target: 'A1' });
   await sizes(page).selectOption('13108');
   await expect(page.getByText('Extrapolated, not simulated group by group.')).toBeVisible();
-  await expect(page.getByRole('row', { name: /^4 of 6/ })).toContainText('13,076');
-  await expect(page.getByRole('row', { name: /^3 of 6/ })).toContainText('32');
+  await expect(figure(page, 'Four copies answer')).toHaveText('13,076');
+  await expect(figure(page, 'Cannot write')).toHaveText('32');
   const find = page.getByRole('searchbox', { name: 'Group or node' });
   await find.fill('PG 812');
   await find.press('Enter');
@@ -105,10 +106,12 @@ for (const [width, height] of [
   [390, 844],
 ] as const)
   test(`fits ${width} × ${height} without a fault`, async ({ page }) => {
+    await sizes(page).selectOption('1024');
     await page.setViewportSize({ width, height });
     await expect(comb(page)).toBeVisible();
-    await sizes(page).selectOption('1024');
-    await expect(page.getByText('Extrapolated, not simulated group by group.')).toBeVisible();
+    await expect(
+      page.getByRole('paragraph').getByText('All 1,024 groups are whole.'),
+    ).toBeVisible();
     const spare = await atRest(page, () => {
       const { scrollWidth, clientWidth } = document.documentElement;
       return clientWidth - scrollWidth;
@@ -135,22 +138,24 @@ test('the size and form of the fleet are in the link, and Back leads past them a
   await expect(sizes(other)).toHaveValue('64');
 });
 
-test.describe('on a phone, beside the open story', () => {
+test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('there are hexagons, and nothing lies over the button that grows the volume', async ({
-    page,
-  }) => {
+  test('nothing lies over the button that grows the volume', async ({ page }) => {
+    await page.getByRole('tab', { name: 'Inspect' }).tap();
+    // A tap waits until the button itself would hear it.
+    await page.getByRole('button', { name: 'Grow by 10 GB' }).tap();
+    await go(page, 100);
+    await expect(page.getByRole('heading', { name: /5 groups.* 50 GB$/ })).toBeVisible();
+  });
+
+  test('beside the open story there are hexagons, and a finger reads them', async ({ page }) => {
     await page.getByRole('tab', { name: 'Story' }).tap();
     await expect
       .poll(async () => (await comb(page).boundingBox())?.height ?? 0)
       .toBeGreaterThan(80);
     const { width, height } = (await comb(page).boundingBox())!;
     await comb(page).tap({ position: { x: width / 2 - 20, y: height / 2 } });
-    await expect(reading(page)).toHaveText(/^PG \d: .* Pages: /);
-    // A tap waits until the button itself would hear it.
-    await page.getByRole('button', { name: 'Grow the volume by 10 GB' }).tap();
-    await go(page, 100);
-    await expect(page.getByRole('region', { name: 'Volume' })).toContainText('50 GB in 5 groups');
+    await expect(reading(page)).toHaveText(/^PG \d\b.* 6 of 6 copies answer/);
   });
 });

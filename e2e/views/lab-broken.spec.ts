@@ -47,7 +47,7 @@ for (const [rule, answer] of [
     await breakIt(page).click();
     // While others are shortened, the story may still become a shorter one.
     await soon(page.getByRole('button', { name: 'Play it' })).toBeVisible();
-    await expect(page.getByRole('main').getByText(answer)).toBeVisible();
+    await expect(page.getByRole('paragraph').getByText(answer)).toBeVisible();
     await page.keyboard.press('Shift+T');
     const told = storyInNode(rule).lines.map(({ says }) => says);
     expect(await columnOf(page, 'What happens')).toEqual(told);
@@ -57,9 +57,11 @@ test('by keys alone: a rule from the list, its story, a moment of it, and back',
   page,
 }) => {
   await openPage(page, linkTo('three-writes'));
-  await page.getByRole('button', { name: /^No check of the volume epoch/ }).focus();
-  await page.keyboard.press('Enter');
-  await soon(story(page)).toBeVisible();
+  await page
+    .getByRole('combobox', { name: 'Rule' })
+    .selectOption({ label: 'No check of the volume epoch' });
+  await soon(page.getByRole('button', { name: 'Play it' })).toBeVisible();
+  await page.getByText('Step by step').press('Enter');
   await expectAccessible(page);
   const refused = story(page).getByRole('button', { name: /Rule in place: .* refuses Writer/ });
   await refused.focus();
@@ -67,10 +69,8 @@ test('by keys alone: a rule from the list, its story, a moment of it, and back',
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
   await expect.poll(async () => (await stateOf(page)).position.timeUs).toBeGreaterThan(20_000);
   await page.getByRole('tab', { name: 'Lab' }).click();
-  await expect(story(page)).toBeVisible();
   await page.getByRole('group', { name: /^The same acts/ }).focus();
   await page.keyboard.press('End');
-  await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
   await expect.poll(async () => (await stateOf(page)).checker.broken).toBeGreaterThan(0);
@@ -78,7 +78,7 @@ test('by keys alone: a rule from the list, its story, a moment of it, and back',
 
 test('a story plays to where it shows, at a speed that is on offer', async ({ page }) => {
   await openPage(page, linkTo('three-writes'));
-  await page.getByRole('button', { name: /^Write quorum 3 of 6/ }).click();
+  await breakIt(page).click();
   await soon(page.getByRole('button', { name: 'Play it' })).toBeVisible();
   await page.getByRole('button', { name: 'Play it' }).click();
   await expect(page.getByRole('button', { name: /^Speed: / })).toHaveText(/^(1|5|50) ms a second/);

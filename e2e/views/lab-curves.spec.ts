@@ -27,7 +27,7 @@ test('Search leads to recovery, whose points and check are read by keys', async 
   await page.getByText('A calculation agrees').press('Enter');
   await expect(page.getByText(/^Calculated from the times of single hops/)).toBeVisible();
   await expectAccessible(page);
-  await page.getByRole('button', { name: 'By volume' }).press('Enter');
+  await page.getByRole('combobox', { name: 'By' }).selectOption('volume');
   await soon(page.getByText(/^With 100 times the volume/)).toBeVisible();
 });
 

@@ -16,7 +16,8 @@ const linkTo = (lab: string): string =>
 
 const picture = (page: Page) => page.getByRole('group', { name: /^Lose a quorum/ });
 const reading = (page: Page) => page.locator('#view-reading');
-const answer = (page: Page) => page.getByText(/^With 2 of 3, one zone and one node are enough/);
+const answer = (page: Page) =>
+  page.getByRole('paragraph').getByText(/^With 2 of 3, a zone and one node end/);
 const slider = (page: Page, name: string) => page.getByRole('slider', { name });
 
 test.beforeEach(async ({ page }) => {
@@ -27,29 +28,30 @@ test('a slider changes the answer at once and the address with it, by keys alone
   page,
 }) => {
   await openPage(page, linkTo('quorum'));
-  await expect(answer(page)).toHaveText(/once in 5\.2 years in this fleet\. With 4 of 6: once in/);
+  await expect(answer(page)).toHaveText(/once in 5\.2 years\. With 4 of 6: once in/);
   const zone = slider(page, 'Each zone fails');
   await expect(zone).toHaveAttribute('aria-valuetext', 'once in 10 years');
   const before = page.url();
   await zone.focus();
   await page.keyboard.press('Home');
   await expect(zone).toHaveAttribute('aria-valuetext', 'once in 30 days');
-  await expect(answer(page)).toHaveText(/\d+ times a year in this fleet/);
+  await expect(answer(page)).toHaveText(/\d+ times a year\./);
   const said = await answer(page).textContent();
   await expect.poll(() => page.url()).not.toBe(before);
   await page.reload();
   await expect(answer(page)).toHaveText(said!);
 });
 
-test('marks are read by keys, with what the simulation found', async ({ page }) => {
+test('rules are read by keys, with what the simulation found', async ({ page }) => {
   await openPage(page, linkTo('quorum'));
   await picture(page).focus();
   await page.keyboard.press('Home');
+  await expect(reading(page)).toHaveText(/^2 of 3: no restart once in/);
+  await page.getByLabel('Lost').selectOption('writes');
+  await expect(page.getByText(/^With 2 of 3, writes stop once in/).first()).toBeVisible();
   await expect(reading(page)).toHaveText(
-    /^4 of 6: writes stop once in .* for about 10 s; computed\./,
+    /^2 of 3: writes stop once in .* for about \d+ min; computed\./,
   );
-  await page.keyboard.press('ArrowDown');
-  await expect(reading(page)).toHaveText(/^4 of 6: no restart once in/);
   await soon(reading(page)).toHaveText(/Simulated: .* times a year\.$/);
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
@@ -99,6 +101,7 @@ test('on a phone nothing is wider than the page, and sliders are there to be dra
   await openPage(page, linkTo('quorum?groups=1'));
   await expect(answer(page)).toBeVisible();
   expect((await picture(page).boundingBox())!.width).toBeLessThanOrEqual(390);
+  await page.getByRole('tab', { name: 'Inspect' }).click();
   const groups = slider(page, 'Groups of 10 GB');
   await groups.scrollIntoViewIfNeeded();
   await expect(groups).toHaveAttribute('aria-valuetext', '1');

@@ -10,7 +10,7 @@ import type { Run } from '../../src/scenario/run.ts';
 import { shareEstimate, waitEstimate } from '../../src/scene/laboratory/rules-words.ts';
 import { expect, expectAccessible, soon, test } from '../fixtures.ts';
 import { openPage, openRun, stateOf } from '../in-page.ts';
-import { columnOf } from '../journey.ts';
+import { columnOf, unfold } from '../journey.ts';
 
 /** Short runs with much trouble. */
 const SETTINGS = 'of=4/6,2/3&runs=60&ms=300&node=600&load=100';
@@ -63,9 +63,9 @@ test('a link asks the same, a few runs answer at once, and all give the figures 
   );
 });
 
-test('by keys alone: from a dot to its run, and back', async ({ page }) => {
+test('by keys alone: from an icicle to its run, and back', async ({ page }) => {
   await openPage(page, LINK);
-  await soon(reading(page)).toHaveText(/^A hundred dots for all commits/);
+  await soon(reading(page)).toHaveText(/^An icicle is the time without writes/);
   await picture(page).focus();
   await page.keyboard.press('End');
   await expect(reading(page)).toHaveText(/^2 of 3, seed \d+: .* simulated\.$/);
@@ -84,6 +84,7 @@ test('by keys alone: from a dot to its run, and back', async ({ page }) => {
 test('what is chosen is answered anew, and stands in the address', async ({ page }) => {
   await openPage(page, LINK);
   await soon(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
+  await unfold(page, 'Rules');
   const rule = (name: string) => page.getByRole('button', { name, exact: true });
   await rule('6 of 6').click();
   await expect(rule('6 of 6')).toHaveAttribute('aria-pressed', 'true');

@@ -1,5 +1,5 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest } from '../in-page.ts';
+import { atRest, openPage, openRun, seek, stateOf } from '../in-page.ts';
 import { begin, go } from '../journey.ts';
 
 test('the log is read cell by cell, and a record can be chosen in it', async ({ page }) => {
@@ -9,8 +9,7 @@ test('the log is read cell by cell, and a record can be chosen in it', async ({ 
   const picture = page.getByRole('group', { name: /^Log/ });
   await picture.focus();
   await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('ArrowDown');
-  await expect(picture).toHaveAccessibleDescription(/^(Record \d+, A1|\d+ records of other)/);
+  await expect(picture).toHaveAccessibleDescription(/^(Record \d+, A\d|\d+ records of other)/);
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
@@ -42,6 +41,19 @@ test('a record that a copy missed says that gossip brought it', async ({ page })
   await page.getByRole('combobox', { name: 'Protection group' }).selectOption('all');
   await page.keyboard.press('Shift+T');
   await expect(page.getByRole('cell', { name: /by gossip$/ }).first()).toBeVisible();
+});
+
+test('its deed makes a gap, and the line stays where four have everything', async ({ page }) => {
+  await openPage(page);
+  await openRun(page, 'one-group');
+  await seek(page, 20_000);
+  await page.keyboard.press('2');
+  await page.getByRole('button', { name: 'Lose a message to C1' }).click();
+  await go(page, 30);
+  const { vdl } = (await stateOf(page)).volume;
+  await expect(page.getByText(`Safe up to ${vdl}: `).first()).toHaveText(
+    /(four|five) copies have all of it\.$/,
+  );
 });
 
 test('a link keeps the view', async ({ page }) => {

@@ -7,22 +7,31 @@ async function open(page: Page): Promise<void> {
   await page.keyboard.press('5');
   await expectViewBuilt(page);
 }
-const chart = (page: Page, name: RegExp) => page.getByRole('slider', { name });
+const chart = (page: Page) => page.getByRole('group', { name: /^Metrics: / });
 const reading = (page: Page) => page.locator('#view-reading');
+const says = (page: Page, text: RegExp) => page.getByRole('paragraph').getByText(text);
+const figure = (page: Page, name: string) =>
+  page.getByRole('button', { name: new RegExp(`^${name}`) });
 
-const FACTS = [
-  /^Commit latency: Half of commits in [\d.]+ ms, 99 % in [\d.]+ ms$/,
-  /^Quorum fan: 4 of 6 copies after [\d.]+ ms, all after [\d.]+ ms$/,
-  /^Durability frontier: .*records? in flight/,
-  /^Replica lag: Replicas lag [\d.]+ ms/,
-  /^Healthy copies: All 6 copies of every group are well$/,
-  /^Traffic of a commit: A commit takes [\d.]+ messages/,
-];
+const FINDINGS = [
+  ['The slowest', /^Half of commits in [\d.]+ ms, 99 % in [\d.]+ ms\.$/],
+  ['Quorum after', /^4 of 6 copies after [\d.]+ ms, all after [\d.]+ ms\.$/],
+  ['Most in flight', /records? in flight/],
+  ['Replicas behind', /^Replicas lag [\d.]+ ms/],
+  ['Copies', /^All 6 copies of every group are well\.$/],
+  ['Messages a commit', /^A commit takes [\d.]+ messages/],
+  ['Half of commits', /Commits took [\d.]+ ms at most/],
+] as const;
 
-test('six charts say what they find, and are accessible in both themes', async ({ page }) => {
+test('each figure opens its chart, which says what it finds, in both themes', async ({ page }) => {
   await begin(page);
   await open(page);
-  for (const fact of FACTS) await expect(chart(page, fact)).toBeVisible();
+  for (const [name, finding] of FINDINGS) {
+    await figure(page, name).click();
+    await expect(says(page, finding)).toBeVisible();
+  }
+  await page.getByRole('button', { name: 'All charts' }).click();
+  await expect(chart(page)).toHaveAccessibleName('Metrics: all charts');
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
     await expectAccessible(page);
@@ -32,7 +41,8 @@ test('six charts say what they find, and are accessible in both themes', async (
 test('arrows read commits one by one, and Enter goes to one', async ({ page }) => {
   await begin(page);
   await open(page);
-  const fan = chart(page, /^Quorum fan/);
+  await figure(page, 'Quorum after').click();
+  const fan = chart(page);
   await fan.focus();
   await page.keyboard.press('End');
   await expect(reading(page)).toContainText(/Transaction \d+, PG \d: quorum after/);
@@ -53,10 +63,11 @@ test('pointing reads a chart, pressing goes to that moment and what was known ah
 }) => {
   await begin(page);
   await open(page);
-  const frontier = chart(page, /^Durability frontier/);
-  const name = await chart(page, /^Commit latency/).getAttribute('aria-valuemax');
+  await page.getByLabel('Time shown').selectOption('all');
+  await figure(page, 'Most in flight').click();
+  const frontier = chart(page);
   const { width, height } = (await frontier.boundingBox())!;
-  const position = { x: width / 2, y: height / 2 };
+  const position = { x: width / 2, y: height / 3 };
   await frontier.hover({ position });
   await expect(reading(page)).toContainText(/VDL \d+/);
   const { timeUs } = (await stateOf(page)).position;
@@ -64,10 +75,10 @@ test('pointing reads a chart, pressing goes to that moment and what was known ah
   const { position: chosen, edge } = await stateOf(page);
   expect(chosen.timeUs).toBeLessThan(timeUs);
   expect(edge.timeUs).toBe(timeUs);
-  await page.getByLabel('Time shown').selectOption('all');
-  await rest(page);
-  const all = Number(await chart(page, /^Commit latency/).getAttribute('aria-valuemax'));
-  expect(all).toBeGreaterThanOrEqual(Number(name));
+  await frontier.focus();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Enter');
+  expect((await stateOf(page)).position.timeUs).toBeGreaterThan(chosen.timeUs);
 });
 
 test('the table has the same numbers, and nothing written says how to begin', async ({ page }) => {
@@ -81,19 +92,18 @@ test('the table has the same numbers, and nothing written says how to begin', as
   await expectAccessible(page);
   await page.keyboard.press('Shift+T');
   await openRun(page, 'quiet');
-  await expect(page.getByText('No commit yet. Press W for one write.')).toBeVisible();
+  await expect(says(page, /^No commit yet\.$/)).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Write one row' })).toBeVisible();
 });
 
-test('on a phone the charts stand in one column that scrolls', async ({ page }) => {
+test('on a phone a small chart opens when it is pressed', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await begin(page);
   await open(page);
-  const [first, second] = [chart(page, /^Commit latency/), chart(page, /^Quorum fan/)];
-  const [a, b] = [(await first.boundingBox())!, (await second.boundingBox())!];
-  expect(a.x).toBe(b.x);
-  expect(a.x + a.width).toBeLessThanOrEqual(390);
-  await chart(page, /^Traffic of a commit/).scrollIntoViewIfNeeded();
-  await expect(chart(page, /^Traffic of a commit/)).toBeInViewport();
+  const { width, height } = (await chart(page).boundingBox())!;
+  expect(width).toBeLessThanOrEqual(390);
+  await chart(page).click({ position: { x: 60, y: height - 20 } });
+  await expect(chart(page)).toHaveAccessibleName('Metrics: Healthy copies');
   await expectAccessible(page);
 });
 
@@ -119,8 +129,9 @@ test('a thousand seeds are laid upon the charts, and are announced when they are
   await expect(removeSeeds(page)).toBeFocused();
   const seeds = page.getByRole('region', { name: 'Other seeds' });
   await expect(seeds).toContainText('Seeds 1 to 1,000 of this scenario, 0.000 ms to 6.000 ms.');
-  await expect(chart(page, /^Commit latency: .*1,000 seeds: half in [\d.]+ ms/)).toBeVisible();
-  await expect(chart(page, /^Quorum fan: .*1,000 seeds, median acks: [\d.]+ · /)).toBeVisible();
+  await expect(page.getByText(/1,000 seeds: half in [\d.]+ ms/)).toBeVisible();
+  await figure(page, 'Quorum after').click();
+  await expect(page.getByText(/1,000 seeds, median acks: [\d.]+ · /)).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', { name: /^What 1,000 seeds of this run did/ });
@@ -134,17 +145,17 @@ test('the seeds of a run are stopped by looking elsewhere, and gone once the run
   await begin(page);
   await open(page);
   await runSeeds(page).click();
-  await expect(chart(page, /^Commit latency: .*\d+ seeds:/)).toBeVisible();
+  await expect(page.getByText(/\d+ seeds:/)).toBeVisible();
   await page.getByRole('tab', { name: 'Log' }).click();
   await open(page);
   await expect(removeSeeds(page)).toBeVisible();
   await expect(page.getByText(/^Seeds? 1 to \d+ of this scenario/)).toBeVisible();
   await removeSeeds(page).click();
   await runSeeds(page).click();
-  await expect(chart(page, /^Commit latency: .*\d+ seeds:/)).toBeVisible();
+  await expect(page.getByText(/\d+ seeds:/)).toBeVisible();
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B2' }));
   await expect(runSeeds(page)).toBeVisible();
-  await expect(chart(page, /^Commit latency: .*seeds/)).toHaveCount(0);
+  await expect(page.getByText(/\d+ seeds:/)).toHaveCount(0);
 });
 
 test('without a thread for them the seeds say so in a sentence', async ({ page }) => {
@@ -182,7 +193,7 @@ test('the bill is found by “price”, and a price that was typed stays', async
   await expect(price).toHaveAccessibleDescription(/^A number from 0 to 1,000,000\./);
   await page.reload();
   await open(page);
-  await page.getByText(/is cheaper for this load/).click();
+  await figure(page, 'A month').click();
   await page.getByText(/^Prices: some typed/).click();
   await expect(page.getByLabel('I/Os, Standard')).toHaveValue('20.5');
 });

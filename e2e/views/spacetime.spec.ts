@@ -1,5 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { atRest, openPage, seek } from '../in-page.ts';
+import { unfold } from '../journey.ts';
 
 test.beforeEach(async ({ page }) => {
   await openPage(page);
@@ -7,7 +8,7 @@ test.beforeEach(async ({ page }) => {
   await page.getByRole('tab', { name: 'Space-time' }).click();
 });
 
-const diagram = { name: 'Space-time: who across, time down' };
+const diagram = { name: 'Space-time: who down, time across' };
 
 test('arrows read mark by mark, Enter selects, and the reading tells it in words', async ({
   page,
@@ -15,11 +16,11 @@ test('arrows read mark by mark, Enter selects, and the reading tells it in words
   const picture = page.getByRole('group', diagram);
   const reading = page.locator('#view-reading');
   await picture.focus();
-  await picture.press('ArrowUp');
-  await expect(reading).toContainText(/to W, sent at \d+\.\d{3} ms/);
-  await picture.press('ArrowRight');
-  await expect(reading).toContainText(/R1/);
-  await picture.press('ArrowUp');
+  await picture.press('ArrowLeft');
+  await expect(reading).toContainText(/\bW\b.* \d+\.\d{3} ms/);
+  await picture.press('ArrowDown');
+  await expect(reading).toContainText(/\bA\d/);
+  await picture.press('ArrowLeft');
   await picture.press('Enter');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'The volume' })).toHaveCount(0);
@@ -31,6 +32,7 @@ test('patterns are jumped to, and the reading says where there is none', async (
   await page.getByRole('button', { name: 'Quorum write', exact: true }).click();
   await expect(reading).toHaveText(/^Quorum write: W returns commit \d+/);
   const first = await timeUs();
+  await unfold(page, 'More');
   await page.getByRole('button', { name: 'Previous: Quorum write' }).click();
   await expect.poll(timeUs).toBeLessThan(first);
   await page.getByRole('button', { name: 'Failover', exact: true }).click();
@@ -48,6 +50,7 @@ test('the picture scrolls back with wheel and keys, and follows the present agai
   await picture.press('+');
   await picture.press('End');
   await picture.press('-');
+  await unfold(page, 'More');
   await page.getByRole('button', { name: 'Cut idle time short' }).click();
   await expectAccessible(page);
 });

@@ -145,26 +145,22 @@ test('a view that fails shows its card, while playback and everything else go on
     };
   });
   await page.evaluate(() => window.redoscope!.play(1_000));
-  const card = page.getByRole('alert').filter({ hasText: 'View could not be shown.' });
-  await expect(card).toContainText('no letters left');
+  const card = page.getByRole('alert').filter({ hasText: 'could not be drawn' });
+  await expect(card).toBeVisible();
   await expectAccessible(page);
   const { counters } = await stateWhilePlaying(page);
   await soon
     .poll(async () => (await stateWhilePlaying(page)).counters.commits)
     .toBeGreaterThan(counters.commits);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await tab(page, 'Metrics').click();
-  await expect(card).toHaveCount(0);
-  await expect(page.getByRole('slider', { name: /^Commit latency/ })).toBeVisible();
-  await tab(page, 'Log').click();
-  await expect(card).toBeVisible();
   await page.evaluate(() => {
     const { fillText } = window as unknown as Pick<CanvasRenderingContext2D, 'fillText'>;
     CanvasRenderingContext2D.prototype.fillText = fillText;
   });
-  await card.getByRole('button', { name: 'Show it again' }).click();
-  await expect(page.getByRole('group', { name: /^Log/ })).toBeVisible();
-  // React reports what it caught; nothing else may be wrong.
+  await card.getByRole('button', { name: 'Draw it again' }).click();
+  await expect(card).toBeHidden();
+  await expect(page.getByText(/^Safe up to \d+/).first()).toBeVisible();
+  // What was caught is reported; nothing else may be wrong.
   expect(complaints.every((each) => each.includes('no letters left'))).toBe(true);
   complaints.length = 0;
 });

@@ -1,25 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { openPage, rest } from '../in-page.ts';
-
-const CONTROLS =
-  'button, a[href], input, select, textarea, summary, [role=slider], [role=separator]';
-
-/** Everything in sight that can be pressed, dragged or typed into. */
-const controls = (page: Page): Promise<number> =>
-  page
-    .locator(CONTROLS)
-    .evaluateAll(
-      (all) =>
-        all.filter((each) => each.checkVisibility() && each.getBoundingClientRect().top >= 0)
-          .length,
-    );
-
-const words = (page: Page): Promise<number> =>
-  page
-    .locator('#root')
-    // biome-ignore lint/performance/useDomNodeTextContent: only what is in sight counts.
-    .evaluate((root: HTMLElement) => root.innerText.trim().split(/\s+/).length);
+import { controls, words } from '../in-sight.ts';
 
 test.describe('on a first visit', () => {
   test.use(FIRST_VISIT);

@@ -17,6 +17,8 @@ export interface BaselineView {
   readonly instances: readonly BaselineInstanceView[];
   readonly volumes: readonly VolumeView[];
   readonly flights: readonly BaselineFlight[];
+  /** No write can be answered until something changes. */
+  readonly isStopped: boolean;
   /** Of whichever instance has done the writing so far. */
   readonly counters: BaselineCounters;
 }
@@ -63,8 +65,15 @@ export function baselineViewOf(world: BaselineWorld): BaselineView {
     volumeView(world, zone, 'mirror'),
   ]);
   const writer = newest ?? (both[0] as Seen<Mysql>).context;
+  const instances = ZONES.map((zone, i) => instanceView(zone, both[i] as Seen<Mysql>));
+  const lead = instances.find(({ id }) => id === writer.setup.id);
+  // A chain needs every link: the instance, its two disks, and while the standby is in sync that and its two.
+  const isBroken = [...instances, ...volumes].some(
+    ({ state, zone }) => state === 'down' && (writer.standby === 'in sync' || zone === lead?.zone),
+  );
   return {
-    instances: ZONES.map((zone, i) => instanceView(zone, both[i] as Seen<Mysql>)),
+    instances,
+    isStopped: isBroken || lead?.state !== 'open',
     volumes,
     flights: flightsIn(world),
     counters: writer.counters,

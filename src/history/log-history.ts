@@ -12,6 +12,8 @@ export type Arrival = 'write' | 'gossip' | 'base page';
 export interface LogEntry {
   readonly lsn: Lsn;
   readonly group: GroupId;
+  /** The record before it in its group. */
+  readonly prevSegmentLsn: Lsn;
   readonly mtr: number;
   readonly txn: TxnId;
   readonly page: PageNo;
@@ -90,10 +92,11 @@ export class LogHistory {
   }
 
   #issued(records: readonly LogRecord[], atUs: Micros): void {
-    for (const { lsn, group, mtr, txn, page, kind, cpl } of records)
+    for (const { lsn, group, prevSegmentLsn, mtr, txn, page, kind, cpl } of records)
       this.#entries.push({
         lsn,
         group,
+        prevSegmentLsn,
         mtr,
         txn,
         page,

@@ -24,6 +24,8 @@ interface HostActs<S extends Spot> extends SpotActs<S> {
 export class PictureHost<S extends Spot> {
   readonly drawing = element('div', styles['drawing']);
   readonly #buttons: SpotButtons<S>;
+  readonly #end = new AbortController();
+  readonly #resizing: ResizeObserver;
   #surface: Surface | null = null;
   #magnified = 1;
   #sight: Transform = { k: 1, x: 0, y: 0 };
@@ -49,18 +51,29 @@ export class PictureHost<S extends Spot> {
     const fit = (): void => {
       if (this.#fit()) acts.changed();
     };
-    new ResizeObserver(fit).observe(this.drawing);
-    watchTheme(fit);
-    document.fonts.addEventListener('loadingdone', () => {
+    const { signal } = this.#end;
+    this.#resizing = new ResizeObserver(fit);
+    this.#resizing.observe(this.drawing);
+    watchTheme(fit, signal);
+    const lettersCame = (): void => {
       this.#surface?.fontsChanged();
       this.#enter({ ...this.room });
       acts.changed();
-    });
+    };
+    document.fonts.addEventListener('loadingdone', lettersCame, { signal });
     this.drawing.addEventListener('click', ({ offsetX, offsetY }) => {
       const { k, x, y } = this.#sight;
       const spot = this.#picture && spotAt(this.#picture, (offsetX - x) / k, (offsetY - y) / k);
       if (spot) this.#buttons.press(spot);
     });
+  }
+
+  /** Takes the picture off the page for good. */
+  destroy(): void {
+    this.#end.abort();
+    this.#resizing.disconnect();
+    this.#surface?.destroy();
+    for (const part of [this.drawing, this.#buttons.root, this.#fault]) part?.remove();
   }
 
   #enter(room: Room): void {

@@ -84,6 +84,7 @@ export class SpotButtons<S extends Spot> {
   #put(): void {
     if (this.#refused) this.#refuse(this.#spots.find(({ id }) => id === this.#refused));
     const shown = this.#spots.filter(({ comesLater }) => this.#isAwake || !comesLater);
+    this.root.hidden = shown.length === 0;
     for (const spot of shown) label(this.#buttonOf(spot), spot);
     for (const [id, made] of this.#buttons) {
       if (shown.some((spot) => spot.id === id)) continue;

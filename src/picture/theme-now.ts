@@ -10,9 +10,10 @@ export function themeNow(): Theme {
   return themeOf(dark ? 'dark' : 'light', name);
 }
 
-/** Calls whenever it may wear something else. */
-export function watchTheme(changed: () => void): void {
+/** Calls whenever it may wear something else, until the signal is given. */
+export function watchTheme(changed: () => void, signal: AbortSignal): void {
   const worn = new MutationObserver(changed);
   worn.observe(document.documentElement, { attributeFilter: ['data-theme', 'data-palette'] });
-  DARK.addEventListener('change', changed);
+  DARK.addEventListener('change', changed, { signal });
+  signal.addEventListener('abort', () => worn.disconnect());
 }

@@ -105,7 +105,14 @@ function paintPoly(context: Brush, item: PolyItem): void {
   for (let k = 2; k < points.length; k += 2) context.lineTo(num(points, k), num(points, k + 1));
   if (item.closed) context.closePath();
   if (item.dashOffset !== undefined) context.lineDashOffset = item.dashOffset;
-  ink(context, item);
+  if (item.fill && item.fade) {
+    const xs = points.filter((_, k) => k % 2 === 0);
+    const fade = context.createLinearGradient(Math.min(...xs), 0, Math.max(...xs), 0);
+    fade.addColorStop(0, item.fill);
+    fade.addColorStop(1, item.fade);
+    context.fillStyle = fade;
+    context.fill();
+  } else ink(context, item);
   if (item.dashOffset !== undefined) context.lineDashOffset = 0;
 }
 

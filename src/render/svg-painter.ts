@@ -75,11 +75,12 @@ function linesSvg(item: LinesItem): string {
   return element('path', { d, ...ink(item), ...faded(item) });
 }
 
-function polySvg(item: PolyItem): string {
+function polySvg(item: PolyItem, definitions: Definitions): string {
+  const { fill, fade } = item;
   return element(item.closed ? 'polygon' : 'polyline', {
     points: item.points.map(short).join(' '),
     'stroke-dashoffset': item.dashOffset,
-    ...ink(item),
+    ...ink(fill && fade ? { fill: `url(#${definitions.fade(fill, fade)})` } : item),
     ...faded(item),
   });
 }
@@ -130,9 +131,10 @@ function textSvg(item: TextItem): string {
   );
 }
 
-/** Gradients of glows, one a colour, and patterns, each once: what shapes refer to by name. */
+/** Gradients of glows, one a colour, fades and patterns, each once: what shapes refer to by name. */
 export class Definitions {
   readonly #glows = new Map<string, string>();
+  readonly #fades = new Map<string, string>();
   readonly #patterns = new Map<string, string>();
   readonly #prefix: string;
 
@@ -144,6 +146,14 @@ export class Definitions {
   pattern(tile: Attributes, drawn: string): string {
     const content = element('pattern', { ...tile, patternUnits: 'userSpaceOnUse' }, drawn);
     return named(this.#patterns, content, `${this.#prefix}p`);
+  }
+
+  /** The name of a fill that turns from one colour into another. */
+  fade(from: string, to: string): string {
+    const stops = [from, to].map((colour, offset) =>
+      element('stop', { offset, 'stop-color': colour }),
+    );
+    return named(this.#fades, stops.join(''), `${this.#prefix}f`);
   }
 
   glow(colour: string): string {
@@ -167,7 +177,8 @@ export class Definitions {
     const patterns = [...this.#patterns].map(([content, id]) =>
       content.replace('<pattern', `<pattern id="${id}"`),
     );
-    const all = [...gradients, ...patterns].join('');
+    const fades = [...this.#fades].map(([stops, id]) => element('linearGradient', { id }, stops));
+    const all = [...gradients, ...fades, ...patterns].join('');
     return all && `<defs>${all}</defs>`;
   }
 }
@@ -190,7 +201,7 @@ function itemSvg(item: DisplayItem, definitions: Definitions): string {
     case 'lines':
       return linesSvg(item);
     case 'poly':
-      return polySvg(item);
+      return polySvg(item, definitions);
     case 'tail':
       return tailSvg(item);
     case 'glow': {

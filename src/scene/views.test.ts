@@ -10,17 +10,13 @@ import { viewOf } from '../protocol/view/cluster-view.ts';
 import { DEFAULT_RUN } from '../scenario/presets.ts';
 import type { Scene } from './drawing/display.ts';
 import { fleetSketch } from './fleet/fleet-sketch.ts';
-import { ladderOf } from './log/ladder.ts';
+import { logPicture } from './log/log-picture.ts';
 import { measure } from './measure.testkit.ts';
 import { diagramOf } from './spacetime/diagram.ts';
+import { roomOf, SIZES } from './texts.testkit.ts';
 import { written } from './written.testkit.ts';
 
-/** What views leave of a screen of 1440, 1024 and 390 pixels. */
-const ROOMS = [
-  { widthPx: 792, heightPx: 560 },
-  { widthPx: 724, heightPx: 420 },
-  { widthPx: 390, heightPx: 360 },
-] as const;
+const ROOMS = [SIZES[0], SIZES[2]] as const;
 
 /** A node down and a record lost, in the middle of a write. */
 const TROUBLE: readonly Intervention[] = [
@@ -39,7 +35,6 @@ while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(14)) {
 }
 const view = viewOf(world);
 const looked = {
-  theme: 'dark',
   labels: 'usual',
   group: 1,
   selected: null,
@@ -50,7 +45,7 @@ const looked = {
 type Room = (typeof ROOMS)[number];
 const SCENES: Readonly<Record<string, (room: Room) => Scene>> = {
   log: (room) =>
-    ladderOf(view, log.entries, { ...looked, columnPx: null, back: 0 }, room, measure).scene,
+    logPicture(view, log.entries, { ...looked, columnPx: null, back: 0 }, roomOf(room)).scene,
   'space-time': (room) => {
     const look = {
       ...looked,
@@ -58,10 +53,10 @@ const SCENES: Readonly<Record<string, (room: Room) => Scene>> = {
       folds: true,
       endUs: null,
       nowUs: millis(14),
-      cone: null,
+      pointed: null,
       opened: null,
     };
-    return diagramOf(view, messages, look, room, measure).scene;
+    return diagramOf(view, messages, look, roomOf(room)).scene;
   },
   fleet: (room) => {
     const camera = { k: 1, x: 0, y: 0 };

@@ -1,7 +1,6 @@
 import { liveFleet } from '../history/fleet/fleet.ts';
 import type { ClusterView, GroupView } from '../protocol/view/view.ts';
 import { GENTLE } from '../scenario/demonstrations/base-config.ts';
-import { comparisonOf } from '../scene/compare/picture.ts';
 import type { DisplayItem, Scene } from '../scene/drawing/display.ts';
 import { DEFAULT_LOOK } from '../scene/drawing/look.ts';
 import { groupWords, stateWords } from '../scene/fleet/fleet-words.ts';
@@ -78,13 +77,6 @@ function simpleScene(view: ClusterView, group = 0): Scene {
 /** The group that a node has no copy of: there it stands among the others. */
 export const groupWithout = ({ groups }: ClusterView, host: string): GroupView =>
   groups.find(({ segments }) => segments.every((each) => each.host !== host))!;
-
-const compared = (view: ClusterView) => {
-  const moment = { aurora: view, mysql: null, behindUs: null, nothing: '', shown: null };
-  const look = { theme: 'dark', group: 0, nowUs: view.timeUs, cursor: null } as const;
-  const untouched = { selected: null, hovered: null, twin: null };
-  return comparisonOf(moment, { ...look, ...untouched }, ROOM, measure);
-};
 
 export const FACES: readonly Face[] = [
   {
@@ -198,16 +190,6 @@ export const FACES: readonly Face[] = [
       const fleet = liveFleet(view);
       return stateWords(fleet, 0, fleet.copy(0, 0)!);
     },
-  },
-  {
-    name: 'Compare',
-    of: ['node', 'instance'],
-    omits: 'trifles',
-    voice: 'expert',
-    says: ({ id, view }) =>
-      compared(view)
-        .spots.find((spot) => spot.id === `aurora ${id}`)
-        ?.name.split(': ')[1] ?? null,
   },
   {
     name: 'Fleet: group',

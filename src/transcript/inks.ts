@@ -3,7 +3,7 @@ import type { DisplayItem, Ink, Scene } from '../scene/drawing/display.ts';
 /** What colours have in common that a picture may be told in: one for each brightness. */
 type Pair = readonly [light: string, dark: string];
 
-const COLOURS = ['fill', 'stroke'] as const;
+const COLOURS = ['fill', 'stroke', 'fade'] as const;
 
 /**
  * Colours and fonts of all pictures in a document, each under a short name of its own: so a picture is as

@@ -3,10 +3,11 @@ import type { ClusterView } from '../protocol/view/view.ts';
 import { paintSvg, type Shared } from '../render/svg-painter.ts';
 import type { Scene } from '../scene/drawing/display.ts';
 import { DEFAULT_LOOK, levelOfDetail } from '../scene/drawing/look.ts';
+import type { Room } from '../scene/drawing/picture.ts';
 import { fleetSketch } from '../scene/fleet/fleet-sketch.ts';
 import { layoutCluster, topologyOf } from '../scene/layout/layout.ts';
-import { ladderOf } from '../scene/log/ladder.ts';
-import { metricsScene } from '../scene/metrics/metrics-scene.ts';
+import { logPicture } from '../scene/log/log-picture.ts';
+import { chartSheet } from '../scene/metrics/metrics-picture.ts';
 import { plotsOf } from '../scene/metrics/plots.ts';
 import { timeRange } from '../scene/metrics/range.ts';
 import { diagramOf } from '../scene/spacetime/diagram.ts';
@@ -47,33 +48,30 @@ export function pictureOf(one: RecordedStep, inks: Inks, shared: Shared): string
 function sceneOf(one: RecordedStep, theme: Brightness): Scene {
   const { view, recorder } = one;
   const tab = picturedView(one);
-  const room = { widthPx: WIDTH_PX, heightPx: HEIGHT_PX[tab] };
+  const room = { widthPx: WIDTH_PX, heightPx: HEIGHT_PX[tab], theme, measure: letterWidths };
   const group = groupOf(one);
-  const looked = { theme, labels: 'usual', group, selected: null, hovered: null } as const;
-  const unmoved = { ...looked, cursor: null };
+  const unmoved = { group, selected: null, cursor: null };
   switch (tab) {
     case 'log': {
-      const look = { ...unmoved, columnPx: null, back: 0 };
-      return ladderOf(view, recorder.log.entries, look, room, letterWidths).scene;
+      const look = { ...unmoved, hovered: null, columnPx: null, back: 0 };
+      return logPicture(view, recorder.log.entries, look, room).scene;
     }
     case 'spacetime': {
-      const look = { ...unmoved, pxPerMs: null, folds: true, endUs: null, cone: null };
-      const now = { nowUs: view.timeUs, opened: null };
-      return diagramOf(view, recorder.messages, { ...look, ...now }, room, letterWidths).scene;
+      const look = { ...unmoved, pxPerMs: null, folds: true, endUs: null, pointed: null };
+      const now = { labels: 'usual', nowUs: view.timeUs, opened: null } as const;
+      return diagramOf(view, recorder.messages, { ...look, ...now }, room).scene;
     }
     case 'fleet': {
       const camera = { k: 1, x: 0, y: 0 };
       const look = { ...unmoved, form: 'comb', camera, hosts: new Set<string>() } as const;
-      return fleetSketch(liveFleet(view), look, room, letterWidths).scene;
+      return fleetSketch(liveFleet(view), { ...look, theme }, room, letterWidths).scene;
     }
     case 'metrics':
-      return chartsOf(one, theme, room);
+      return chartsOf(one, room);
     case 'cluster':
       return clusterOf(view, group, theme, room);
   }
 }
-
-type Room = Parameters<typeof metricsScene>[2];
 
 function clusterOf(view: ClusterView, group: number, theme: Brightness, room: Room): Scene {
   const layout = layoutCluster(topologyOf(view), room, { coarse: false, focusGroup: group });
@@ -82,11 +80,7 @@ function clusterOf(view: ClusterView, group: number, theme: Brightness, room: Ro
   return clusterScene(view, view.timeUs, layout, look, letterWidths);
 }
 
-function chartsOf(
-  { step, view, end, recorder }: RecordedStep,
-  theme: Brightness,
-  room: Room,
-): Scene {
+function chartsOf({ step, view, end, recorder }: RecordedStep, room: Room): Scene {
   const { metrics } = recorder;
   const nowUs = view.timeUs;
   metrics.agree(view, end.at);
@@ -94,10 +88,10 @@ function chartsOf(
   const plots = plotsOf(metrics, range, presentOf(view, nowUs));
   const charts = chartsFor(step);
   const shown = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
-  return metricsScene(shown, theme, room, letterWidths);
+  return chartSheet(shown, room).scene;
 }
 
-/** Of the six charts a book has room for those that a step is about. */
+/** Of all charts a book has room for those that a step is about. */
 const chartsFor = ({ focus }: StoryStep): readonly string[] =>
   focus.some((place) => place.startsWith('instance:R')) ? ['latency', 'lag'] : ['latency'];
 

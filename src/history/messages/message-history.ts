@@ -7,6 +7,7 @@ import type { AuroraNote } from '../../protocol/notes/notes.ts';
 import { contentOf, flightKind } from '../../protocol/view/flight-content.ts';
 import { isOff, isUp, type SeenMachine } from '../../things/machines.ts';
 import { type CommitLife, Commits } from '../commits/commits.ts';
+import { type Cone, coneOf, coneOfMessage } from './causal-cone.ts';
 import { deedOf } from './deeds.ts';
 import { distanceOf } from './distance.ts';
 import type { LocalEvent, Outage, SentMessage } from './message.ts';
@@ -41,6 +42,8 @@ export class MessageHistory {
   readonly #underWay = new Map<number, Message>();
   readonly #commits = new Commits();
   readonly #usual = new UsualDelay();
+  /** A picture asks with every frame, and the past does not change. */
+  readonly #cones = new WeakMap<LocalEvent | SentMessage, Cone>();
   /** Whose records are whose: an acknowledgement names LSNs only. */
   readonly #txns = new Map<number, TxnId>();
 
@@ -70,6 +73,15 @@ export class MessageHistory {
   /** Whether it takes more than three times as long as others of its kind over such a distance. */
   isSlow(message: SentMessage): boolean {
     return this.#usual.isSlow(message);
+  }
+
+  /** What could have affected a deed, or a message. */
+  coneOf(mark: LocalEvent | SentMessage): Cone {
+    const cone =
+      this.#cones.get(mark) ??
+      ('deed' in mark ? coneOf(this.#messages, mark) : coneOfMessage(this.#messages, mark));
+    this.#cones.set(mark, cone);
+    return cone;
   }
 
   read({ count, timeUs, n, flight, accepted, notes, sent }: AuroraHappening): void {
@@ -141,6 +153,7 @@ export class MessageHistory {
     this.#underWay.delete(order);
     if (atUs - sentUs > LONG_US) this.#stir(atUs, atUs);
     if (lost !== null) return;
+    this.#cones.delete(message);
     message.arrivedN = n;
     message.unheard = !accepted;
     this.#usual.add(message, atUs - sentUs);

@@ -8,8 +8,8 @@ import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { MessageHistory } from './message-history.ts';
 
 /** A run up to a moment, with its events and what was said in it. */
-export function played(untilMs: number, interventions: readonly Intervention[] = []) {
-  const world = new Kernel(auroraModel(DEFAULT_RUN.scenario.config), 1, interventions);
+export function played(untilMs: number, interventions: readonly Intervention[] = [], seed = 1) {
+  const world = new Kernel(auroraModel(DEFAULT_RUN.scenario.config), seed, interventions);
   const history = new MessageHistory();
   const happenings: AuroraHappening[] = [];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
@@ -22,7 +22,7 @@ export function played(untilMs: number, interventions: readonly Intervention[] =
     kept: () => ({ from: 1, to: happenings.length }),
     happening: (count: number) => happenings[count - 1] ?? null,
   };
-  return { history, events, view: viewOf(world) };
+  return { history, happenings, events, view: viewOf(world) };
 }
 
 export const act = (timeMs: number, what: Intervention['act']): Intervention => ({

@@ -32,6 +32,7 @@ export function auroraOutcome(run: Run, untilUs: Micros): RuleOutcome {
   return {
     commits: clients.commits(),
     writableUs: writable.total(),
+    stoppedUs: writable.stoppedUs,
     readableUs: readable.total(),
     lost: clients.lost(world),
   };

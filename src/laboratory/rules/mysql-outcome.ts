@@ -29,6 +29,7 @@ export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
   return {
     commits: [...commits, ...open],
     writableUs: writable.total(),
+    stoppedUs: writable.stoppedUs,
     readableUs: readable.total(),
     lost: 0,
   };

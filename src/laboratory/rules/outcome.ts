@@ -13,6 +13,8 @@ export interface RuleOutcome {
   readonly commits: readonly CommitWait[];
   /** How long of the stretch writes were possible. */
   readonly writableUs: Micros;
+  /** When they first were not; null if they always were. */
+  readonly stoppedUs: Micros | null;
   /** How long enough copies answered to read all that is durable, even for somebody who begins anew. */
   readonly readableUs: Micros;
   /** Commits that a client was told of and that no copy has any more. */
@@ -27,6 +29,8 @@ export class Stopwatch {
   readonly #untilUs: Micros;
   #sinceUs: Micros | null = 0;
   #totalUs: Micros = 0;
+  /** When it first ceased to be the case within the stretch. */
+  stoppedUs: Micros | null = null;
 
   constructor(untilUs: Micros) {
     this.#untilUs = untilUs;
@@ -35,6 +39,7 @@ export class Stopwatch {
   set(on: boolean, atUs: Micros): void {
     const nowUs = Math.min(atUs, this.#untilUs);
     if (this.#sinceUs !== null) this.#totalUs += nowUs - this.#sinceUs;
+    if (!on && nowUs < this.#untilUs) this.stoppedUs ??= nowUs;
     this.#sinceUs = on ? nowUs : null;
   }
 

@@ -24,6 +24,16 @@ export interface Example {
   readonly waitedUs: Micros | null;
 }
 
+/** A run that was without writes for some time, or lost some. */
+export interface Standstill {
+  readonly seed: number;
+  /** When writes first stopped; the end of the run where they never did. */
+  readonly fromUs: Micros;
+  /** All of its time without writes. */
+  readonly lengthUs: Micros;
+  readonly lost: number;
+}
+
 /** What some runs did, so that it can be said how sure figures are. */
 export interface Sample {
   readonly runs: number;
@@ -43,8 +53,7 @@ export interface RuleResult {
   /** The first commit of each length; those never answered under −1. */
   readonly examples: ReadonlyMap<number, Example>;
   readonly worst: Example | null;
-  /** The first seed in which an answered commit was lost. */
-  readonly firstLost: number | null;
+  readonly standstills: readonly Standstill[];
 }
 
 export type RulesResult = Readonly<Partial<Record<RuleId, RuleResult>>>;
@@ -65,7 +74,7 @@ const nothing = (): RuleResult => ({
   samples: Array.from({ length: SAMPLES }, () => ({ ...NO_SAMPLE, waits: new Map() })),
   examples: new Map(),
   worst: null,
-  firstLost: null,
+  standstills: [],
 });
 
 /** The run that a rule is judged by on a seed: opened on the page, it does the same. */
@@ -97,8 +106,13 @@ const longer = (a: Example | null, b: Example | null): Example | null => {
 };
 
 /** Whoever came first stays the example. */
-function withOutcome(result: RuleResult, outcome: RuleOutcome, seed: number): RuleResult {
-  const { commits, writableUs, readableUs, lost } = outcome;
+function withOutcome(
+  result: RuleResult,
+  outcome: RuleOutcome,
+  seed: number,
+  untilUs: Micros,
+): RuleResult {
+  const { commits, stoppedUs, writableUs, readableUs, lost } = outcome;
   const examples = new Map(result.examples);
   const waits: Counts = new Map();
   let { worst } = result;
@@ -124,8 +138,9 @@ function withOutcome(result: RuleResult, outcome: RuleOutcome, seed: number): Ru
   const samples = result.samples.map((each, i) =>
     i === index ? sumOfSamples(each, sample) : each,
   );
-  const firstLost = result.firstLost ?? (lost > 0 ? seed : null);
-  return { samples, examples, worst, firstLost };
+  const run = { seed, fromUs: stoppedUs ?? untilUs, lengthUs: untilUs - writableUs, lost };
+  const standstills = result.standstills.concat(run.lengthUs > 0 || lost > 0 ? run : []);
+  return { samples, examples, worst, standstills };
 }
 
 export function sumOfSamples(a: Sample, b: Sample): Sample {
@@ -146,7 +161,7 @@ const joined = (a: RuleResult, b: RuleResult): RuleResult => ({
   samples: a.samples.map((sample, i) => sumOfSamples(sample, b.samples[i] ?? NO_SAMPLE)),
   examples: new Map([...b.examples, ...a.examples]),
   worst: longer(a.worst, b.worst),
-  firstLost: a.firstLost ?? b.firstLost,
+  standstills: [...a.standstills, ...b.standstills],
 });
 
 /** What clients would have had of the same load under other rules. */
@@ -159,7 +174,7 @@ export const RULES_EXPERIMENT: Experiment<RulesSetup, RulesResult, RulesResult> 
       setup.asked.rules.map((rule) => {
         let result = nothing();
         for (let seed = from; seed <= to; seed++)
-          result = withOutcome(result, outcomeOf(conditions, rule, seed), seed);
+          result = withOutcome(result, outcomeOf(conditions, rule, seed), seed, conditions.untilUs);
         return [rule, result];
       }),
     );

@@ -101,7 +101,7 @@ describe('an estimate', () => {
       }
       return { runs: 10, waits, unanswered: 0, writableUs, readableUs: 10_000, lost: 0, lossy: 0 };
     });
-    return { samples, examples: new Map(), worst: null, firstLost: null };
+    return { samples, examples: new Map(), worst: null, standstills: [] };
   }
 
   it('lies where it says 95 times in 100', () => {

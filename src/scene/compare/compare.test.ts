@@ -12,30 +12,14 @@ import { openMirrored } from '../../scenario/comparison/mirrored.ts';
 import { openTimeline } from '../../scenario/open.ts';
 import { presetOf } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { DisplayItem, TextItem } from '../drawing/display.ts';
-import { Pen } from '../drawing/pen.ts';
-import { measure } from '../measure.testkit.ts';
-import { shades } from '../theme/shades.ts';
+import type { PictureSize } from '../drawing/picture.ts';
+import { illegibleIn, itemsIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
 import { written } from '../written.testkit.ts';
-import { drawBlock, SENT_KINDS } from './blocks.ts';
+import { type ComparedMoment, type Shown, stoppedIn } from './moment.ts';
 import { type Both, pairAt, pairsUpTo } from './pairs.ts';
 import { comparisonOf } from './picture.ts';
-import type { ComparedMoment, CompareLook, Shown } from './plan.ts';
 import { scoresAt, shiftsAt } from './scores.ts';
 import { auroraWaterfall, mirroredWaterfall } from './waterfall.ts';
-
-const LOOK: CompareLook = {
-  theme: 'dark',
-  group: 0,
-  selected: null,
-  hovered: null,
-  twin: null,
-  cursor: null,
-  nowUs: 0,
-};
-const WIDE = { widthPx: 792, heightPx: 400 };
-const PHONE = { widthPx: 390, heightPx: 544 };
-const SMALL = { widthPx: 320, heightPx: 544 };
 
 function runOf(acts: readonly (readonly [ms: number, act: Act])[], preset = 'first-write'): Run {
   const interventions = acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
@@ -73,9 +57,8 @@ function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
   const nowUs = millis(ms);
   const found = pairAt(both, nowUs, null);
   const moment: ComparedMoment = {
-    aurora: view,
-    mysql: baselineViewOf(pair.world),
-    behindUs: null,
+    stopped: stoppedIn(view, baselineViewOf(pair.world)),
+    isBehind: false,
     nothing: 'None yet.',
     shown: found?.mysql
       ? {
@@ -92,29 +75,11 @@ function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
         }
       : null,
   };
-  return { both, moment, nowUs };
+  return { both, moment, nowUs, view };
 }
 
-const itemsOf = (moment: ComparedMoment, look: Partial<CompareLook> = {}, room = WIDE) => {
-  const { scene, spots } = comparisonOf(moment, { ...LOOK, ...look }, room, measure);
-  return { items: [...scene.ground, ...scene.actors], spots };
-};
-
-const begins = ({ x, w, align }: TextItem): number =>
-  align === 'center' ? x - w / 2 : align === 'right' ? x - w : x;
-
-/** Texts that begin before another on their line has ended. */
-function collisions(items: readonly DisplayItem[]): readonly string[] {
-  const texts = items.filter((item): item is TextItem => item.kind === 'text');
-  return texts.flatMap((a) =>
-    texts
-      .filter((b) => {
-        const apart = Math.abs(a.y - b.y);
-        return a !== b && apart < 8 && begins(b) >= begins(a) && begins(b) < begins(a) + a.w - 0.5;
-      })
-      .map((b) => `${a.text} / ${b.text}`),
-  );
-}
+const drawn = (moment: ComparedMoment, size?: PictureSize) =>
+  comparisonOf(moment, null, roomOf(size));
 
 describe('the same transaction on both systems', () => {
   it('waits for two messages on Aurora, and for twelve on the chain of mirrors', () => {
@@ -142,10 +107,10 @@ describe('the same transaction on both systems', () => {
   });
 
   it('no answer is drawn before it has come', () => {
-    const { both, moment } = momentAt(300);
+    const { both, view } = momentAt(300);
     const commit = both.aurora.all.find(({ acks, quorumUs }) => acks[5]!.atUs > quorumUs!)!;
     const record = both.aurora.recordOf(commit.lsn);
-    const { segments } = moment.aurora.groups[commit.group!]!;
+    const { segments } = view.groups[commit.group!]!;
     const at = (nowUs: number) => auroraWaterfall(commit, record, segments, nowUs).bars;
     const answered = at(commit.returned.timeUs).filter(({ kind }) => kind === 'back');
     expect(answered.length).toBeLessThan(6);
@@ -204,116 +169,63 @@ describe('what both cost', () => {
 });
 
 describe('the picture', () => {
-  it('has every machine of both systems, each of which can be pointed at', () => {
-    const { spots } = itemsOf(momentAt(100).moment);
-    const names = spots.map(({ name }) => name);
-    for (const part of ['Aurora, Writer', 'Aurora, A1', 'Aurora, C2', 'MySQL, Primary in zone A'])
-      expect(names.some((name) => name.startsWith(part))).toBe(true);
-    for (const part of [
-      'MySQL, Standby in zone B',
-      'MySQL, EBS in zone B',
-      'MySQL, Mirror in zone A',
-    ])
-      expect(names.some((name) => name.startsWith(part))).toBe(true);
-    expect(names.filter((name) => /^MySQL, (log|binlog) /.test(name))).toHaveLength(12);
+  it('has six trips above the clock and twelve hops below, each of which can be pointed at', () => {
+    const { spots, says } = drawn(momentAt(300).moment);
+    const hops = spots.filter(({ name }) => name.startsWith('MySQL'));
+    const trips = spots.filter((spot) => !hops.includes(spot));
+    expect([trips.length, hops.length]).toEqual([6, 12]);
+    for (const { y, h } of trips) expect(y + h).toBeLessThanOrEqual(hops[0]!.y + 0.01);
+    expect(says).toBe('One round trip against 12 hops in a row.');
   });
 
-  it('the five kinds of writes differ in shape, and the key names each', () => {
-    const { moment } = momentAt(100);
-    const drawn = SENT_KINDS.map((kind) => {
-      const pen = new Pen(shades('light'), measure);
-      drawBlock(pen, kind, 0, 0);
-      // The shape without its colours.
-      return JSON.stringify(pen.items, (name, value) =>
-        ['fill', 'stroke'].includes(name) ? Boolean(value === pen.ink.stage) : value,
-      );
-    });
-    expect(new Set(drawn).size).toBe(SENT_KINDS.length);
-    const { items } = itemsOf(moment);
-    const texts = items.flatMap((item) => (item.kind === 'text' ? [item.text] : []));
-    expect(texts).toEqual(
-      expect.arrayContaining(['log', 'binlog', 'page', 'double-write', 'metadata']),
-    );
-  });
-
-  it.each([WIDE, PHONE, SMALL, { widthPx: 724, heightPx: 400 }, { widthPx: 1_200, heightPx: 640 }])(
-    'writes nothing over anything else in $widthPx × $heightPx',
-    (room) => {
-      for (const ms of [37, 99.6, 100.5, 260, 301.3]) {
-        const { moment, nowUs } = momentAt(ms);
-        const { items } = itemsOf(moment, { nowUs }, room);
-        expect(collisions(items)).toEqual([]);
-        for (const item of items)
-          if (item.kind === 'text') {
-            expect(begins(item)).toBeGreaterThanOrEqual(0);
-            expect(begins(item) + item.w).toBeLessThanOrEqual(room.widthPx);
-          }
-      }
-    },
-  );
-
-  it.each([WIDE, PHONE])('is as it was looked at in $widthPx × $heightPx', (room) => {
-    const { moment, nowUs } = momentAt(100.5);
-    expect(
-      written(comparisonOf(moment, { ...LOOK, nowUs }, room, measure).scene),
-    ).toMatchSnapshot();
-  });
-
-  it('enlarges the fan-out where the common axis leaves it too small, and only there', () => {
+  it('has both on one clock', () => {
     const { moment } = momentAt(300);
-    const lensIn = (shown: ComparedMoment['shown']) =>
-      itemsOf({ ...moment, shown }).items.find(({ id }) => id === 'lens.glass');
-    expect(lensIn(moment.shown)).toBeDefined();
-    const { aurora } = moment.shown!;
-    expect(lensIn({ ...moment.shown!, mysql: aurora })).toBeUndefined();
-    // What is pointed at is what can be seen: the larger of the two.
-    const { spots } = itemsOf(moment);
-    const widest = spots.filter(
-      ({ id }) => id.startsWith('aurora 0/') || id.startsWith('aurora 1/'),
-    );
-    for (const { w } of widest) expect(w).toBeGreaterThan(4);
+    const { spots } = drawn(moment);
+    const bars = [...moment.shown!.mysql!.bars, ...moment.shown!.aurora.bars];
+    const [first, ...others] = spots.map(({ id, x }) => ({
+      x,
+      us: bars.find((bar) => bar.id === id)!.fromUs,
+    }));
+    const scales = others
+      .filter(({ us }) => us !== first!.us)
+      .map(({ x, us }) => (x - first!.x) / (us - first!.us));
+    expect(scales.length).toBeGreaterThan(10);
+    for (const scale of scales) expect(scale).toBeCloseTo(scales[0]!, 6);
   });
 
-  it('no two items of a layer have one name', () => {
-    for (const ms of [100.5, 300]) {
-      const { scene } = comparisonOf(momentAt(ms).moment, LOOK, WIDE, measure);
-      for (const layer of [scene.ground, scene.actors]) {
-        const ids = layer.map(({ id }) => id);
-        expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
-      }
-    }
+  it.each(SIZES)('can be read in $widthPx × $heightPx', (size) => {
+    for (const ms of [37, 100.5, 300])
+      expect(illegibleIn(drawn(momentAt(ms).moment, size).scene)).toEqual([]);
   });
 
-  it('what is selected on one side is framed on the other', () => {
-    const { moment } = momentAt(100);
-    const selected = { kind: 'node', id: 'B1' };
-    const { items } = itemsOf(moment, { selected, twin: 'ebsB' });
-    const framed = items.filter(({ id }) => id.endsWith('.selected')).map(({ of }) => of);
-    expect(framed).toEqual(['B1', 'ebsB']);
+  it('is as it was looked at', () => {
+    expect(written(drawn(momentAt(100.5).moment).scene)).toMatchSnapshot();
   });
 
-  it('both sides show what was done to both, by more than colour', () => {
-    const { moment } = momentAt(120, [
-      [100, { op: 'slow', target: 'B1', on: true }],
-      [110, { op: 'crash-zone', az: 'B' }],
-    ]);
-    const { items } = itemsOf(moment);
-    const hatched = items.filter(({ kind }) => kind === 'hatch').map(({ of }) => of);
-    expect(hatched).toEqual(expect.arrayContaining(['aurora zone B', 'mysql zone B', 'B1', 'B2']));
-    expect(hatched).toEqual(expect.arrayContaining(['mysqlB', 'ebsB', 'mirrorB']));
-    const slow = itemsOf(
-      momentAt(105, [[100, { op: 'slow', target: 'B1', on: true }]]).moment,
-    ).items.filter(({ id }) => id.endsWith('frame-inner'));
-    expect(slow).toHaveLength(2);
+  it('no two items have one name', () => {
+    const ids = itemsIn(drawn(momentAt(300).moment).scene).map(({ id }) => id);
+    expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
   });
 
-  it('steps back while it is being computed, and shows nothing in flight', () => {
-    const { moment } = momentAt(100.5);
-    const behind = itemsOf({ ...moment, behindUs: millis(40) }).items;
-    expect(behind.some((item) => item.kind === 'text' && item.text === 'being computed…')).toBe(
-      true,
-    );
-    expect(behind.some(({ id, role }) => role === 'tail' && id.startsWith('mysql'))).toBe(false);
-    expect(itemsOf({ ...moment, mysql: null, shown: null }).spots.length).toBeGreaterThan(5);
+  it.each<Act>([
+    { op: 'crash-zone', az: 'B' },
+    { op: 'crash-zone', az: 'C' },
+    { op: 'crash', target: 'B1' },
+    { op: 'crash', target: 'W' },
+    { op: 'slow', target: 'B1', on: true },
+  ])('says that one has stopped just when it answers nothing more: %o', (act) => {
+    const { moment } = momentAt(140, [[100, act]]);
+    const { both } = momentAt(220, [[100, act]]);
+    expect(moment.stopped).toEqual({
+      aurora: both.aurora.all.at(-1)!.returned.timeUs < millis(140),
+      mysql: both.mysql.all.at(-1)!.returnedUs < millis(140),
+    });
+    const { says, scene } = drawn(moment);
+    expect(says.includes('stopped')).toBe(wordsIn(scene).includes('stopped'));
+  });
+
+  it('steps back while it is being computed', () => {
+    const { scene } = drawn({ ...momentAt(100.5).moment, isBehind: true });
+    expect(Math.max(...scene.actors.map(({ alpha = 1 }) => alpha))).toBe(0.5);
   });
 });

@@ -4,24 +4,27 @@ import type { LogEntry } from '../../history/log-history.ts';
 import type { SegmentView } from '../../protocol/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { lengthText } from '../metrics/axis-words.ts';
-import { BLOCKS } from './blocks.ts';
 
 /** A stretch of a commit's wait, in time since the commit began to wait. */
 export interface Bar {
   readonly id: string;
+  /** The copy that it goes to or comes from; on a chain, which step it is. */
   readonly lane: number;
   readonly fromUs: Micros;
   readonly toUs: Micros;
   /** Redo and binary log are drawn apart; `back` is an answer; `wait` is time in which nothing moves. */
   readonly kind: 'redo' | 'binlog' | 'metadata' | 'back' | 'wait';
+  /** With it the writer has heard from a copy. */
+  readonly isAnswer?: boolean;
   /** The commit would have been answered earlier had this been shorter. */
   readonly critical: boolean;
   readonly says: string;
 }
 
-/** What one commit waited for: who takes part down, time across. */
+/** What one commit waited for. */
 export interface Waterfall {
-  readonly lanes: readonly string[];
+  /** The places of the copies whose answers made the write quorum. */
+  readonly counted: readonly string[];
   readonly bars: readonly Bar[];
   /** From waiting to answered. */
   readonly waitedUs: Micros;
@@ -38,7 +41,6 @@ const ROUND_TRIP_HOPS = 2;
 
 interface Copy {
   readonly id: string;
-  readonly member: string;
   readonly host: string;
   /** When the writer heard of it; null when it has not. */
   readonly ackUs: Micros | null;
@@ -51,8 +53,8 @@ function copiesOf(
 ): readonly Copy[] {
   const gone = acks.filter(({ segment }) => !segments.some(({ id }) => id === segment));
   return [
-    ...segments.map(({ id, member, host }) => ({ id, member, host })),
-    ...gone.map(({ segment, member, host }) => ({ id: segment, member, host })),
+    ...segments.map(({ id, host }) => ({ id, host })),
+    ...gone.map(({ segment, host }) => ({ id: segment, host })),
   ].map((copy) => {
     const ack = acks.find(({ segment }) => segment === copy.id);
     return { ...copy, ackUs: ack ? ack.atUs - queuedUs : null };
@@ -85,6 +87,7 @@ export function auroraWaterfall(
       fromUs,
       toUs,
       critical: isCritical,
+      isAnswer: toUs === heardUs,
       kind: part === 'there' ? 'redo' : 'back',
       says: `Aurora, ${says}: ${between(fromUs, toUs)}`,
     });
@@ -99,7 +102,9 @@ export function auroraWaterfall(
   const lane = copies.findIndex(({ id }) => id === acks[deciding]?.segment);
   const early = sealedUs ?? waitedUs;
   return {
-    lanes: copies.map(({ host, member }) => `${host} · ${member}`),
+    counted: segments
+      .filter(({ id }) => acks.slice(0, deciding + 1).some(({ segment }) => segment === id))
+      .map(({ slot }) => slot),
     bars: [...bars, ...waitOf(Math.max(lane, 0), early, waitedUs)],
     waitedUs,
     hops:
@@ -134,7 +139,6 @@ const STEPS: readonly Hop['step'][] = [
   'standby mirror',
   'ack',
 ];
-const LANES = ['EBS volume', 'its mirror', 'to standby', 'standby’s EBS', 'its mirror', 'ack back'];
 const DEEDS: Readonly<Record<Hop['step'], string>> = {
   volume: 'to the EBS volume',
   mirror: 'from the volume to its mirror',
@@ -163,7 +167,7 @@ export function mirroredWaterfall(commit: MirroredCommit): Waterfall {
             says: `MySQL, waiting for the group of commits ahead: ${between(0, ahead)}`,
           },
         ];
-  return { lanes: LANES, bars: [...wait, ...bars], waitedUs, hops: bars.length, quorum: null };
+  return { counted: [], bars: [...wait, ...bars], waitedUs, hops: bars.length, quorum: null };
 }
 
 function barOf({ block }: PathWrite, { step, fromUs, toUs }: Hop, queuedUs: Micros): Bar {
@@ -175,6 +179,6 @@ function barOf({ block }: PathWrite, { step, fromUs, toUs }: Hop, queuedUs: Micr
     toUs: to,
     kind: step === 'ack' ? 'back' : block === 'binlog' || block === 'metadata' ? block : 'redo',
     critical: true,
-    says: `MySQL, ${BLOCKS[block].name} ${DEEDS[step]}: ${between(from, to)}`,
+    says: `MySQL, ${block === 'redo' ? 'log' : block} ${DEEDS[step]}: ${between(from, to)}`,
   };
 }

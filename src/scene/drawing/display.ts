@@ -85,6 +85,8 @@ export interface PolyItem extends Item, Ink {
   readonly points: readonly number[];
   readonly closed?: boolean;
   readonly dashOffset?: number;
+  /** What its fill turns into, from left to right; then it has no outline. */
+  readonly fade?: string;
 }
 
 /** A trail from its head backwards, thinning and fading to nothing. */

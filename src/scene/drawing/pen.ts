@@ -1,6 +1,15 @@
 import { type Face, type FaceName, faces } from '../theme/fonts.ts';
 import type { Shades } from '../theme/shades.ts';
-import type { DisplayItem, Ink, ItemRole, Measure, Rect, Stroke, WeaveItem } from './display.ts';
+import type {
+  DisplayItem,
+  Ink,
+  ItemRole,
+  Measure,
+  PolyItem,
+  Rect,
+  Stroke,
+  WeaveItem,
+} from './display.ts';
 
 export interface Lettering {
   readonly face: FaceName | Face;
@@ -91,7 +100,13 @@ export class Pen {
     }
   }
 
-  poly(name: string, role: ItemRole, points: readonly number[], ink: Ink, closed = false): void {
+  poly(
+    name: string,
+    role: ItemRole,
+    points: readonly number[],
+    ink: Ink & Pick<PolyItem, 'fade'>,
+    closed = false,
+  ): void {
     this.items.push({ kind: 'poly', ...this.#mark(name, role), points, ...ink, closed });
   }
 

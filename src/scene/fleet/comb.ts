@@ -12,6 +12,20 @@ export interface Comb {
   /** Middle of the first cell. */
   readonly x: number;
   readonly y: number;
+  /** Which cell each group has, and each cell's group or -1; without it they are numbered row by row. */
+  readonly seats?: {
+    readonly cellOfGroup: Int32Array;
+    readonly groupOfCell: Int32Array;
+    /** The hexagon in the middle that has none, before any camera. */
+    readonly free: { readonly x: number; readonly y: number; readonly r: number };
+  };
+}
+
+/** The group in a row and column; -1 for none. */
+export function groupAt({ columns, count, seats }: Comb, row: number, column: number): number {
+  const cell = row * columns + column;
+  if (row < 0 || column < 0 || column >= columns) return -1;
+  return seats ? (seats.groupOfCell[cell] ?? -1) : cell < count ? cell : -1;
 }
 
 const widthOf = (columns: number, rows: number): number =>
@@ -54,8 +68,9 @@ export interface Cell {
 }
 
 export function cellOf(comb: Comb, at: number): Cell {
-  const row = Math.floor(at / comb.columns);
-  return { at, x: cellX(comb, row, at % comb.columns), y: cellY(comb, row) };
+  const cell = comb.seats?.cellOfGroup[at] ?? at;
+  const row = Math.floor(cell / comb.columns);
+  return { at, x: cellX(comb, row, cell % comb.columns), y: cellY(comb, row) };
 }
 
 /** Rows and columns of which something lies in a window; the ends are excluded. */
@@ -83,8 +98,8 @@ export function cellsIn(comb: Comb, w: number, h: number): readonly Cell[] {
   const cells: Cell[] = [];
   for (let row = fromRow; row < toRow; row++)
     for (let column = fromColumn; column < toColumn; column++) {
-      const at = row * comb.columns + column;
-      if (at < comb.count) cells.push({ at, x: cellX(comb, row, column), y: cellY(comb, row) });
+      const at = groupAt(comb, row, column);
+      if (at >= 0) cells.push({ at, x: cellX(comb, row, column), y: cellY(comb, row) });
     }
   return cells;
 }
@@ -98,8 +113,8 @@ export function cellUnder(comb: Comb, px: number, py: number): Cell | null {
     if (row < 0 || row >= comb.rows) continue;
     const shift = comb.x + (ROOT_3 * comb.r * (row % 2)) / 2;
     const column = Math.round((px - shift) / (ROOT_3 * comb.r));
-    const at = row * comb.columns + column;
-    if (column < 0 || column >= comb.columns || at >= comb.count) continue;
+    const at = groupAt(comb, row, column);
+    if (at < 0) continue;
     const cell = { at, x: cellX(comb, row, column), y: cellY(comb, row) };
     const distance = (cell.x - px) ** 2 + (cell.y - py) ** 2;
     if (distance < bestDistance) [best, bestDistance] = [cell, distance];

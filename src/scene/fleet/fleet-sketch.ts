@@ -3,16 +3,18 @@ import type { Measure } from '../drawing/display.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Picture, PictureSize, Spot } from '../drawing/picture.ts';
 import { cellUnder } from './comb.ts';
-import { copyWords, groupWords } from './fleet-words.ts';
+import { copyWords, fleetWords, groupWords } from './fleet-words.ts';
 import { drawHexagons } from './hexagons.ts';
 import { drawPointedAt } from './marks.ts';
 import { drawMatrix, matrixSpot } from './matrix.ts';
 import { type FleetCursor, type FleetLook, type FleetPlan, planFor } from './plan.ts';
 import { NAMED, sectorTowards } from './shapes.ts';
+import { drawSum } from './sum.ts';
 import { drawTexture } from './texture.ts';
 
 export interface FleetSketch extends Picture {
   readonly plan: FleetPlan;
+  readonly says: string;
   /** Which group, and which of its places, stands there. */
   pointAt(px: number, py: number): FleetCursor | null;
 }
@@ -31,7 +33,11 @@ export function fleetSketch(
   if (asMatrix) drawMatrix(pen, plan);
   else if (plan.detail === 'texture') drawTexture(pen, plan);
   else drawHexagons(pen, plan);
-  if (!asMatrix) drawPointedAt(front, plan);
+  if (!asMatrix) {
+    pen.for('sum', 1, () => drawSum(pen, plan));
+    drawPointedAt(front, plan);
+  }
+  if (fleet.extrapolated) drawExtrapolated(front, room);
   const pointAt = (px: number, py: number): FleetCursor | null =>
     asMatrix ? matrixSpot(plan, px, py) : combPoint(plan, px, py);
   const at = (px: number, py: number): Spot | null => {
@@ -46,7 +52,16 @@ export function fleetSketch(
     actors: pen.items,
     front: front.items,
   };
-  return { scene, spots: [], plan, pointAt, at };
+  return { scene, spots: [], plan, says: fleetWords(fleet), pointAt, at };
+}
+
+/** In the picture itself, so that no copy of it goes without. */
+function drawExtrapolated(pen: Pen, { heightPx }: PictureSize): void {
+  const { stage, warnText } = pen.ink;
+  pen.rect('extrapolated paper', 'label', { x: 0, y: heightPx - 22, w: 108, h: 22 }, 0, {
+    fill: stage,
+  });
+  pen.text('extrapolated', 'extrapolated', 16, heightPx - 5, { face: 'name', fill: warnText });
 }
 
 function combPoint({ comb, detail }: FleetPlan, px: number, py: number): FleetCursor | null {

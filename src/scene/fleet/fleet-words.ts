@@ -1,4 +1,5 @@
 import type { Fleet, FleetCopy } from '../../history/fleet/fleet.ts';
+import { capital, numbered } from '../../things/words.ts';
 import { ownersWords } from './owner-words.ts';
 
 const grouped = (n: number): string => `${n}`.replace(/\B(?=(\d{3})+$)/g, ',');
@@ -80,4 +81,62 @@ export function lossWords(name: string, { segments, least, tally, away }: Left):
   return away === null
     ? `${name} holds ${held}; without it ${left}.`
     : `${name} is ${away} with ${held}; ${left}.`;
+}
+
+/** The places of a group whose copies catch up or are being filled, as bits. */
+export function healingIn(fleet: Fleet, group: number): number {
+  let mask = 0;
+  for (let k = 0; k < 6 && !fleet.extrapolated; k++) {
+    const name = fleet.copy(group, k)?.condition.name;
+    if (name === 'catching up' || name === 'filling') mask |= 1 << k;
+  }
+  return mask;
+}
+
+const WHOLE = HEALTH_WORDS.length - 1;
+const said = new WeakMap<Fleet, string>();
+
+/** What the fleet says first: what is away, and how far harm or healing has come. */
+export function fleetWords(fleet: Fleet): string {
+  const words = said.get(fleet) ?? `${awayWords(fleet)}${reachWords(fleet)}`;
+  said.set(fleet, words);
+  return words;
+}
+
+function awayWords({ hosts }: Fleet): string {
+  const away = hosts.filter((host) => host.away !== null);
+  const zones = [...new Set(away.map(({ az }) => az))].filter((az) =>
+    hosts.every((host) => host.az !== az || host.away !== null),
+  );
+  const single = away.filter(({ az }) => !zones.includes(az)).map(({ id }) => id);
+  const names = [
+    ...zones.map((az) => `zone ${az}`),
+    ...(single.length + zones.length > 2 && single.length > 1
+      ? [`${numbered(single.length)} nodes`]
+      : single),
+  ];
+  if (names.length === 0) return '';
+  const all =
+    names.length > 2 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names.join(' and ');
+  return `${capital(all)} ${zones.length + single.length > 1 ? 'are' : 'is'} out. `;
+}
+
+function reachWords(fleet: Fleet): string {
+  const { size, writesOk, health } = fleet;
+  const count = (is: (group: number) => boolean): number =>
+    writesOk.reduce((sum, _, group) => sum + Number(is(group)), 0);
+  const some = (part: number): string => {
+    if (size === 1) return 'The group';
+    return part === size
+      ? `All ${grouped(size)} groups`
+      : `${grouped(part)} of ${grouped(size)} groups`;
+  };
+  const waiting = count((group) => writesOk[group] === 0);
+  if (waiting > 0) return `${some(waiting)} cannot write.`;
+  const healing = count((group) => healingIn(fleet, group) > 0);
+  if (healing > 0) return `${some(healing)} ${healing === 1 ? 'is' : 'are'} healing.`;
+  const harmed = count((group) => health[group] !== WHOLE);
+  if (harmed === 0) return `${some(size)} ${size === 1 ? 'is' : 'are'} whole.`;
+  if (harmed === size) return `${some(size)} can still write.`;
+  return `${some(harmed)} ${harmed === 1 ? 'is' : 'are'} short; all can write.`;
 }

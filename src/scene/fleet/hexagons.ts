@@ -4,9 +4,11 @@ import type { Ink } from '../drawing/display.ts';
 import { type HexagonShape, sectorCentre, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
+import { mixed } from '../theme/colour.ts';
 import { faces } from '../theme/fonts.ts';
 import type { Shades } from '../theme/shades.ts';
 import { type Cell, cellsIn } from './comb.ts';
+import { healingIn } from './fleet-words.ts';
 import type { FleetPlan, Tones } from './plan.ts';
 import { brokenPath, CLOSED, COUNTED, filledPath, NAMED, sectorsPath, UNIT } from './shapes.ts';
 import { drawStripes, stripesIn } from './stripes.ts';
@@ -36,10 +38,11 @@ function drawCounted(pen: Pen, plan: FleetPlan, cell: Cell): void {
   const fill = tones.fill[health] ?? '';
   if (mask > 0) pen.path('up', 'sector', sectorsPath(mask, COUNTED), at, { fill });
   if (mask < 63) {
-    const gone = { stroke: pen.ink.failStroke, width: 1 };
+    const gone = { stroke: pen.ink.failStroke, width: 1.25, dash: [7, 6] };
     pen.path('gone', 'sector', sectorsPath(63 - mask, COUNTED), at, gone);
     drawOutline(pen, plan, cell, mask);
   }
+  drawHealing(pen, plan, cell);
   if (comb.r >= ALL_COUNTS_R || health < 4) drawCount(pen, plan, cell);
   if (comb.r >= NUMBER_R)
     pen.text('number', String(cell.at), cell.x, cell.y + 11, {
@@ -47,6 +50,15 @@ function drawCounted(pen: Pen, plan: FleetPlan, cell: Cell): void {
       fill: pen.ink.muted,
       align: 'center',
       room: comb.r * 0.8,
+    });
+}
+
+/** Copies that catch up, or are being filled. */
+function drawHealing(pen: Pen, { fleet, comb }: FleetPlan, { at, x, y }: Cell): void {
+  const mask = healingIn(fleet, at);
+  if (mask > 0)
+    pen.path('healing', 'sector', sectorsPath(mask, COUNTED), [x, y, comb.r / UNIT], {
+      fill: pen.ink.page,
     });
 }
 
@@ -85,7 +97,7 @@ function drawMember(pen: Pen, plan: FleetPlan, cell: Cell, copy: FleetCopy): voi
   const percent = percentOf(plan, cell.at, slot);
   if (condition.name === 'filling')
     pen.path(`filled ${slot}`, 'state', filledPath(slot, NAMED, percent ?? 0), at, {
-      fill: plan.tones.tint[4] ?? '',
+      fill: blueOf(pen.ink),
     });
   const how = sectorInk(pen.ink, plan.tones, condition, plan.fleet.health[cell.at] ?? 0, scale);
   pen.path(`sector ${slot}`, 'sector', sectorPath(slot, NAMED), at, how);
@@ -106,7 +118,7 @@ function badgeOf({ name, sign, expert }: PlaceCondition, percent: number | null)
 /** The host of a sector, and under it what the copy is doing when that is not nothing. */
 function drawName(
   pen: Pen,
-  { comb }: FleetPlan,
+  { comb, tones, fleet }: FleetPlan,
   cell: Cell,
   copy: FleetCopy,
   percent: number | null,
@@ -117,7 +129,8 @@ function drawName(
   const badge = pen.measure(word, faces.micro.font) <= 0.6 * comb.r ? word : '';
   const [x, y] = [cell.x + middle.x, cell.y + middle.y + (badge ? -1 : 4.5)];
   const gone = isAway(condition);
-  const fill = gone ? pen.ink.failText : pen.ink.text;
+  const ground = sectorInk(pen.ink, tones, condition, fleet.health[cell.at] ?? 0, 1).fill;
+  const fill = gone ? pen.ink.failText : ground === pen.ink.text ? pen.ink.stage : pen.ink.text;
   const how = { fill, align: 'center' } as const;
   const room = NARROWEST * comb.r;
   const face = pen.measure(host.id, faces.name.font) <= room ? 'name' : 'micro';
@@ -148,6 +161,9 @@ function percentOf({ fleet }: FleetPlan, group: number, slot: string): number | 
   return place?.replacement?.percent ?? null;
 }
 
+/** What is on its way to a copy. */
+const blueOf = ({ page, stage }: Shades): string => mixed(page, stage, 0.6);
+
 /** Each state differs by fill and by the dashes of its outline; `health` is that of its group. */
 export function sectorInk(
   ink: Shades,
@@ -159,7 +175,7 @@ export function sectorInk(
   const dashed = (...dash: readonly number[]) => ({ dash: dash.map((each) => each / scale) });
   switch (name) {
     case 'catching up':
-      return { fill: tones.tint[3] ?? '', stroke: ink.redoStroke, width: 1.25, ...dashed(8, 3) };
+      return { fill: blueOf(ink), stroke: ink.pageStroke, width: 1.25, ...dashed(8, 3) };
     case 'to come':
     case 'filling':
       return { stroke: ink.pageText, width: 1.5, ...dashed(1, 3) };

@@ -5,6 +5,7 @@ import { mixed } from '../theme/colour.ts';
 import type { Theme } from '../theme/palettes.ts';
 import { type Shades, shades } from '../theme/shades.ts';
 import { type Comb, combIn, seenThrough } from './comb.ts';
+import { combAround } from './seating.ts';
 
 /** A group, and one of its places when that is meant. */
 export interface FleetCursor {
@@ -36,9 +37,25 @@ const MARGIN = 16;
 const detailFor = (r: number): Detail =>
   r < COUNT_R ? 'texture' : r < NAMES_R ? 'count' : 'names';
 
+/** More groups than anybody counts stand around their sum. */
+const MOST_COUNTED = 256;
+
+/** The honeycomb asked for last: seating thousands takes longer than a frame. */
+let last: { readonly key: string; readonly comb: Comb } | null = null;
+
 /** The honeycomb of a fleet in a room, before any camera. */
-export const combFor = (size: number, { widthPx, heightPx }: PictureSize): Comb =>
-  combIn(size, rect(MARGIN, MARGIN, widthPx - 2 * MARGIN, heightPx - 2 * MARGIN), MOST_R);
+export function combFor(size: number, { widthPx, heightPx }: PictureSize): Comb {
+  const key = `${size} ${widthPx} ${heightPx}`;
+  const room = rect(
+    MARGIN,
+    MARGIN,
+    Math.max(MARGIN, widthPx - 2 * MARGIN),
+    Math.max(MARGIN, heightPx - 2 * MARGIN),
+  );
+  if (last?.key !== key)
+    last = { key, comb: size > MOST_COUNTED ? combAround(size, room) : combIn(size, room, MOST_R) };
+  return last.comb;
+}
 
 /** How close a camera has to come for members to be named, at most. */
 export const mostZoom = (size: number, room: PictureSize): number =>
@@ -60,7 +77,7 @@ export function planFor(fleet: Fleet, look: FleetLook, room: PictureSize): Fleet
   return { fleet, look, room, ink, comb, detail: detailFor(comb.r), tones: tonesOf(ink) };
 }
 
-/** Fills of sectors that answer, by the health of their group: the quieter, the better. */
+/** Fills of sectors that answer, by the health of their group: pale at rest, ink where it lacks a copy, red where it waits. */
 export interface Tones {
   /** In the order of `HEALTHS`, the worst first. */
   readonly fill: readonly string[];
@@ -70,26 +87,13 @@ export interface Tones {
   readonly text: readonly string[];
 }
 
-export const tonesOf = (ink: Shades): Tones => {
-  const calm = (share: number): string => mixed(ink.ack, ink.stage, share);
-  const warm = (share: number): string => mixed(ink.redo, ink.stage, share);
-  const dark = ink.dark;
+export function tonesOf(ink: Shades): Tones {
+  const { fail, failStroke, failText, text, lineStrong, raised, wire, muted } = ink;
+  const red = mixed(fail, ink.stage, ink.dark ? 0.55 : 0.72);
   return {
-    fill: [
-      ink.fail,
-      mixed(ink.fail, ink.stage, 0.25),
-      warm(0.1),
-      warm(0.45),
-      calm(dark ? 0.66 : 0.72),
-    ],
-    tint: [
-      mixed(ink.fail, ink.stage, 0.5),
-      mixed(ink.fail, ink.stage, dark ? 0.62 : 0.78),
-      warm(dark ? 0.62 : 0.5),
-      warm(dark ? 0.76 : 0.7),
-      calm(dark ? 0.74 : 0.78),
-    ],
-    outline: [ink.failStroke, ink.failStroke, ink.redoStroke, ink.redoStroke, calm(0.45)],
-    text: [ink.failText, ink.failText, ink.redoText, ink.redoText, ink.ackText],
+    fill: [fail, fail, text, text, wire],
+    tint: [red, red, text, text, raised],
+    outline: [failStroke, failStroke, lineStrong, lineStrong, ink.ghost],
+    text: [failText, failText, text, text, muted],
   };
-};
+}

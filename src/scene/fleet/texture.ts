@@ -1,5 +1,7 @@
+import { maxIndex } from 'd3';
 import type { Pen } from '../drawing/pen.ts';
-import { type Cell, type CombWindow, cellX, cellY, ROOT_3, spanIn } from './comb.ts';
+import { mixed } from '../theme/colour.ts';
+import { type Cell, type CombWindow, cellX, cellY, groupAt, ROOT_3, spanIn } from './comb.ts';
 import type { FleetPlan } from './plan.ts';
 import { sectorsPath, TINY, UNIT } from './shapes.ts';
 
@@ -8,18 +10,16 @@ import { sectorsPath, TINY, UNIT } from './shapes.ts';
  * a net of seams; only those that differ are drawn one by one.
  */
 export function drawTexture(pen: Pen, plan: FleetPlan): void {
-  const { comb, room, fleet } = plan;
+  const { comb, room } = plan;
   const span = spanIn(comb, room.widthPx, room.heightPx);
-  const usual = usualLook(plan, span);
-  if (usual === null) return;
+  const usual = usualLook(plan);
   drawBars(pen, plan, span, usual);
   drawSeams(pen, plan, usual);
   const rows = new Map<string, Cell[]>();
   for (let row = span.fromRow; row < span.toRow; row++)
     for (let column = span.fromColumn; column < span.toColumn; column++) {
-      const at = row * comb.columns + column;
-      if (at >= fleet.size) break;
-      const look = lookOf(plan, at);
+      const at = groupAt(comb, row, column);
+      const look = at < 0 ? usual : lookOf(plan, at);
       if (look === usual) continue;
       const key = `${row} ${look}`;
       const cells = rows.get(key) ?? [];
@@ -47,41 +47,35 @@ const MOST_RINGS = 200;
 const lookOf = ({ fleet }: FleetPlan, group: number): number =>
   (fleet.answering[group] ?? 0) * 8 + (fleet.health[group] ?? 0);
 
-function usualLook(plan: FleetPlan, span: CombWindow): number | null {
-  const counts = new Map<number, number>();
-  const { comb, fleet } = plan;
-  const to = Math.min(fleet.size, span.toRow * comb.columns);
-  for (let at = span.fromRow * comb.columns; at < to; at++) {
-    const look = lookOf(plan, at);
-    counts.set(look, (counts.get(look) ?? 0) + 1);
+function usualLook(plan: FleetPlan): number {
+  const counts = new Uint32Array(64 * 8);
+  for (let group = 0; group < plan.fleet.size; group++) {
+    const look = lookOf(plan, group);
+    counts[look] = (counts[look] ?? 0) + 1;
   }
-  let best: number | null = null;
-  for (const [look, count] of counts)
-    if (best === null || count > (counts.get(best) ?? 0)) best = look;
-  return best;
+  return maxIndex(counts);
 }
 
-function drawBars(
-  pen: Pen,
-  { comb, fleet, tones }: FleetPlan,
-  span: CombWindow,
-  look: number,
-): void {
+/** A bar for each stretch of a row that has groups. */
+function drawBars(pen: Pen, { comb, tones }: FleetPlan, span: CombWindow, look: number): void {
   const half = (ROOT_3 * comb.r) / 2;
   const pitch = 1.5 * comb.r;
-  for (let row = span.fromRow; row < span.toRow; row++) {
-    const last = Math.min(span.toColumn, fleet.size - row * comb.columns) - 1;
-    if (last < span.fromColumn) continue;
-    const from = cellX(comb, row, span.fromColumn) - half;
-    const to = cellX(comb, row, last) + half;
-    const y = cellY(comb, row) - pitch / 2;
-    // The overlap hides the hairline that two edges at broken pixels leave.
-    const bar = { x: from, y, w: to - from, h: pitch + 0.5 };
-    pen.rect(`row ${row}`, 'sector', bar, 0, { fill: tones.fill[look % 8] ?? '' });
-  }
+  // What all have in common steps back: in full ink it would flicker, and hide those that differ.
+  const tone = tones.fill[look % 8] ?? '';
+  const fill = tone === pen.ink.wire ? tone : mixed(tone, pen.ink.stage, 0.55);
+  for (let row = span.fromRow; row < span.toRow; row++)
+    for (let column = span.fromColumn; column < span.toColumn; column++) {
+      const first = column;
+      while (column < span.toColumn && groupAt(comb, row, column) >= 0) column++;
+      if (column === first) continue;
+      const [x, y] = [cellX(comb, row, first) - half, cellY(comb, row) - pitch / 2];
+      // The overlap hides the hairline that two edges at broken pixels leave.
+      const bar = { x, y, w: 2 * half * (column - first), h: pitch + 0.5 };
+      pen.rect(`row ${row} ${first}`, 'sector', bar, 0, { fill });
+    }
 }
 
-/** The net that makes hexagons of bars, with the sectors of the usual look that are gone left dark. */
+/** The net that makes hexagons of bars, with the sectors of the usual look that are gone left empty. */
 function drawSeams(pen: Pen, { comb, room }: FleetPlan, look: number): void {
   const { r } = comb;
   const w = ROOT_3 * r;

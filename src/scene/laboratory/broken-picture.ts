@@ -1,9 +1,12 @@
+import { cumsum } from 'd3';
 import type { BrokenStory, StoryLine } from '../../laboratory/broken/broken-story.ts';
-import type { Measure } from '../drawing/display.ts';
-import { Pen } from '../drawing/pen.ts';
-import type { Picture, Spot } from '../drawing/picture.ts';
-import type { Theme } from '../theme/palettes.ts';
-import { shades } from '../theme/shades.ts';
+import type { Point } from '../drawing/display.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
+import { outlinePath } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import { sheetsFor } from '../drawing/sheets.ts';
+import { drawPower } from '../machines/power.ts';
 
 /** A place on one of the tracks, and the sentence it stands for. */
 export interface StopSpot extends Spot {
@@ -17,139 +20,190 @@ export interface BrokenPicture extends Picture {
 }
 
 const MARGIN_PX = 16;
-/** Room for the names of the two tracks, behind their ends. */
-const NAME_PX = 96;
-const STOP_PX = 9;
-const END_PX = 6;
-const SPOT_PX = 28;
-/** What was done stands so far above its number. */
-const LABEL_PX = 16;
-const LABEL_GAP_PX = 6;
-/** In less room a label says nothing. */
-const LEAST_LABEL_PX = 36;
-/** How far the tracks are apart, at most. */
-const MOST_APART_PX = 72;
-/** On so much of the way from one act to the next the tracks part. */
-const BEND = 0.4;
-const MOST_BEND_PX = 40;
+/** What only one run does takes so much of an act's room, and the fork so much. */
+const EVENT = 0.4;
+const FORK = 0.7;
+const PIN_PX = 44;
 
-/** An act of the story, and where on the tracks it stands. */
 interface Stop {
   readonly line: StoryLine;
-  readonly number: number;
   readonly x: number;
 }
 
+/** The way of one run, or of both before they part. */
 interface Track {
   readonly run: StopSpot['run'];
   readonly y: number;
-  readonly endX: number;
+  /** The room of an act, and how large its sign is. */
+  readonly stepPx: number;
+  readonly r: number;
+  readonly widthPx: number;
 }
 
-/** One track that parts where the two runs do: above with the rule broken, below with it in place. */
+/** One track that parts where the two runs do: above with the rule in place, below with it broken. */
 export function brokenPicture(
   { lines, partedUs }: BrokenStory,
-  { theme, cursor }: { readonly theme: Theme; readonly cursor: string | null },
-  room: { readonly widthPx: number; readonly heightPx: number },
-  measure: Measure,
+  cursor: string | null,
+  room: Room,
 ): BrokenPicture {
-  const { widthPx: width, heightPx: height } = room;
-  const pen = new Pen(shades(theme), measure);
+  const { ground, actors: pen, scene } = sheetsFor(room);
+  const { widthPx, heightPx } = room;
   const { ink } = pen;
-  const endX = width - MARGIN_PX - NAME_PX;
-  const acts = lines.filter(({ kind }) => kind === 'act');
-  const stepPx = (endX - MARGIN_PX) / (acts.length + 1);
-  const stops = acts.map((line, i) => ({ line, number: i + 1, x: MARGIN_PX + (i + 0.5) * stepPx }));
-  const before = stops.filter(({ line }) => line.at.timeUs < partedUs);
-  const bendPx = Math.min(MOST_BEND_PX, stepPx * BEND);
-  const forkX = MARGIN_PX + Math.max(0, before.length * stepPx - bendPx / 2);
-  const y = height / 2 + LABEL_PX / 2;
-  const apart = Math.min(MOST_APART_PX, height / 2) / 2;
-  pen.poly('common', 'ruler', [MARGIN_PX / 2, y, forkX, y], { stroke: ink.lineStrong, width: 2 });
-  const bend = [forkX, y, forkX + bendPx] as const;
-  const after = stops.slice(before.length);
-  const spots = [
-    ...before.map((stop) => drawStop(pen, stop, { run: 'broken', y, endX }, stepPx)),
-    ...drawTrack(pen, lines, { run: 'broken', y: y - apart, endX }, bend, after, stepPx),
-    ...drawTrack(pen, lines, { run: 'whole', y: y + apart, endX }, bend, after, 0),
+  const endR = clamp(Math.min(widthPx / 22, heightPx / 12), 16, 44);
+  const endX = widthPx - MARGIN_PX - endR;
+  const told = lines.filter(
+    ({ kind, side }) => kind === 'act' || (kind === 'event' && side !== 'both'),
+  );
+  const common = told.filter(({ at, side }) => side === 'both' && at.timeUs < partedUs);
+  const parted = told.filter((line) => !common.includes(line));
+  const widths = [
+    ...common.map(() => 1),
+    FORK,
+    ...parted.map(({ kind }) => (kind === 'act' ? 1 : EVENT)),
   ];
+  const ends = cumsum(widths);
+  const stepPx = (endX - endR - MARGIN_PX) / (ends.at(-1) ?? 1);
+  const middleOf = (i: number): number =>
+    MARGIN_PX + ((ends[i] ?? 0) - (widths[i] ?? 0) / 2) * stepPx;
+  const [fromX, toX] = [-0.5, 0.5].map((by) => middleOf(common.length) + by * FORK * stepPx);
+  const middle = heightPx / 2;
+  const apartPx = Math.min(heightPx * 0.27, middle - 72);
+  const sizes = { stepPx, widthPx, r: clamp(stepPx * 0.36, 6, 18) };
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ink.band });
+  ground.lines('common', 'ruler', [0, middle, fromX ?? 0, middle], {
+    stroke: ink.text,
+    width: 2.5,
+  });
+  const before = common.map((line, i) =>
+    drawAct(pen, { line, x: middleOf(i) }, { ...sizes, run: 'broken', y: middle }, i),
+  );
+  const stops = parted.map((line, i) => ({ line, x: middleOf(common.length + 1 + i) }));
+  const after = (['whole', 'broken'] as const).flatMap((run) => {
+    const track = { ...sizes, run, y: middle + (run === 'whole' ? -apartPx : apartPx) };
+    const bend = `C${toX} ${middle} ${fromX} ${track.y} ${toX} ${track.y}`;
+    const stroke = run === 'whole' ? ink.text : ink.failStroke;
+    ground.path(run, 'ruler', `M${fromX} ${middle}${bend}L${endX} ${track.y}`, [0, 0, 1], {
+      stroke,
+      width: 2.5,
+    });
+    const end = lines.find(({ kind }) => kind === (run === 'broken' ? 'loss' : 'kept'));
+    return [
+      ...drawStops(pen, stops, track),
+      ...(end ? [drawEnd(pen, { line: end, x: endX }, track, endR)] : []),
+    ];
+  });
+  const spots = [...before, ...after].sort((a, b) => a.x - b.x || a.y - b.y);
   const here = spots.find(({ id }) => id === cursor);
   if (here) pen.rect('cursor', 'frame', here, 6, { stroke: ink.focus, width: 2 });
-  const scene = { width, height, background: ink.stage, ground: [], front: [] };
-  const inOrder = spots.toSorted((a, b) => a.x - b.x || a.y - b.y);
-  return { spots: inOrder, scene: { ...scene, actors: pen.items } };
+  return { scene, spots };
 }
 
-/** What is left of a run after the two have parted, to its end. */
-function drawTrack(
-  pen: Pen,
-  lines: readonly StoryLine[],
-  track: Track,
-  [forkX, middle, bentX]: readonly [number, number, number],
-  stops: readonly Stop[],
-  labelPx: number,
-): readonly StopSpot[] {
-  const { run, y, endX } = track;
-  const stroke = run === 'broken' ? pen.ink.failStroke : pen.ink.ackStroke;
-  pen.poly(run, 'ruler', [forkX, middle, bentX, y, endX, y], { stroke, width: 2 });
-  const end = lines.find(({ kind }) => kind === (run === 'broken' ? 'loss' : 'kept'));
+/** The acts, which are alike on both tracks, and what only this one does. */
+function drawStops(pen: Pen, stops: readonly Stop[], track: Track): readonly StopSpot[] {
+  const acts = stops.filter(({ line }) => line.kind === 'act');
+  const own = stops.filter(({ line }) => line.side === track.run);
   return [
-    ...stops.map((stop) => drawStop(pen, stop, track, labelPx)),
-    ...(end ? [drawEnd(pen, end, track)] : []),
+    ...acts.map((stop, i) => drawAct(pen, stop, track, i)),
+    ...own.map((stop, i) => drawPin(pen, stop, track, i === 0)),
   ];
 }
 
-/** An act by its number in the story; filled where something is broken. */
-function drawStop(
+/** Where acts crowd, their words stand in two rows. */
+function drawAct(
   pen: Pen,
-  { line, number, x }: Stop,
-  { run, y }: Track,
-  labelPx: number,
+  { line, x }: Stop,
+  { run, y, r, stepPx, widthPx }: Track,
+  nth: number,
 ): StopSpot {
-  const { text, stage, muted } = pen.ink;
-  const name = `${run} ${number}`;
-  const [fill, upon] = line.isFault ? [text, stage] : [stage, text];
-  pen.circle(name, 'mark', x, y, STOP_PX, { fill, stroke: text, width: 1.5 });
-  pen.text(`${name} number`, String(number), x, y + 4, {
-    face: 'micro',
-    align: 'center',
-    fill: upon,
-  });
-  const room = labelPx - LABEL_GAP_PX;
-  if (line.flag !== null && room > LEAST_LABEL_PX)
-    pen.text(`${name} label`, line.flag, x, y - LABEL_PX, {
-      face: 'micro',
+  const { surface, failStroke, failText, redo, redoStroke, muted } = pen.ink;
+  const spot = spotOf(line, { x, y }, run, r);
+  pen.for(spot.id, 1, () => {
+    if (line.isFault) {
+      pen.circle('ring', 'mark', x, y, r, {
+        fill: surface,
+        stroke: failStroke,
+        width: 1.75,
+        dash: [4, 3],
+      });
+      drawPower(pen, { x, y }, r, true);
+    } else {
+      const box = rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
+      pen.rect('act', 'mark', box, 3, { fill: redo, stroke: redoStroke, width: 1.25 });
+    }
+    const isCrowded = stepPx < 84;
+    pen.text('flag', line.flag ?? '', x, y + r + 20 + (isCrowded ? (nth % 2) * 16 : 0), {
+      face: isCrowded ? 'caption' : 'name',
+      fill: line.isFault ? failText : muted,
       align: 'center',
-      fill: muted,
-      room,
+      room: Math.min((isCrowded ? 2 : 1) * stepPx - 6, 2 * x, 2 * (widthPx - x)),
     });
-  return spotOf(line, x, y, run);
-}
-
-/** A cross where something was lost, and a ring where nothing was. */
-function drawEnd(pen: Pen, line: StoryLine, { run, y, endX: x }: Track): StopSpot {
-  const { failStroke, failText, ackStroke, ackText, stage } = pen.ink;
-  const isBroken = run === 'broken';
-  const r = END_PX;
-  if (isBroken) {
-    const cross = [x - r, y - r, x + r, y + r, x - r, y + r, x + r, y - r];
-    pen.lines(`${run} end`, 'mark', cross, { stroke: failStroke, width: 3 });
-  } else pen.circle(`${run} end`, 'mark', x, y, r, { fill: stage, stroke: ackStroke, width: 3 });
-  pen.text(`${run} name`, isBroken ? 'rule broken' : 'rule in place', x + 16, y + 4, {
-    face: 'caption',
-    fill: isBroken ? failText : ackText,
   });
-  return spotOf(line, x, y, run);
+  return spot;
 }
 
-const spotOf = (line: StoryLine, x: number, y: number, run: StopSpot['run']): StopSpot => ({
-  id: `${run} ${line.kind} ${line.at.timeUs} ${line.flag}`,
-  name: line.says,
-  stands: null,
-  line,
-  run,
-  x: x - SPOT_PX / 2,
-  y: y - SPOT_PX / 2,
-  w: SPOT_PX,
-  h: SPOT_PX,
-});
+/** The first of a run is where the difference begins: it is told. */
+function drawPin(
+  pen: Pen,
+  { line, x }: Stop,
+  { run, y, widthPx }: Track,
+  isFirst: boolean,
+): StopSpot {
+  const { surface, text, lineStrong } = pen.ink;
+  const top = y - (isFirst ? PIN_PX : PIN_PX / 2);
+  const spot = spotOf(line, { x, y: top }, run, 0);
+  const isLeft = x > widthPx / 2;
+  const room = (isLeft ? x : widthPx - x) - 14 - MARGIN_PX;
+  const how = { face: 'name', fill: text, room, align: isLeft ? 'right' : 'left' } as const;
+  pen.for(spot.id, 1, () => {
+    pen.lines('pin', 'ruler', [x, y, x, top], { stroke: lineStrong, width: 1.25 });
+    pen.circle('head', 'mark', x, top, isFirst ? 6 : 4, {
+      fill: isFirst ? text : surface,
+      stroke: text,
+      width: 1.5,
+    });
+    if (isFirst) pen.text('says', line.says, x + (isLeft ? -14 : 14), top + 4.5, how);
+  });
+  return spot;
+}
+
+/** A cross where something was lost, and a tick where nothing was. */
+function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): StopSpot {
+  const { failStroke, failText, ackStroke, ackText, surface } = pen.ink;
+  const isBroken = run === 'broken';
+  const stroke = isBroken ? failStroke : ackStroke;
+  const sign = isBroken ? [-1, -1, 1, 1, -1, 1, 1, -1] : [-1.1, 0, -0.3, 0.9, -0.3, 0.9, 1.2, -0.9];
+  pen.path(`${run} end`, 'seal', outlinePath(r), [x, y, 1], {
+    fill: surface,
+    stroke,
+    width: 2.5,
+    dash: isBroken ? [6, 4] : [],
+  });
+  const strokes = sign.map((by, k) => by * r * 0.3 + (k % 2 ? y : x));
+  pen.lines(`${run} sign`, 'mark', strokes, { stroke, width: r / 8 });
+  const how = {
+    face: r < 30 ? 'name' : 'plate',
+    fill: isBroken ? failText : ackText,
+    align: 'right',
+  } as const;
+  pen.text(
+    `${run} name`,
+    isBroken ? 'rule broken' : 'rule in place',
+    x + r,
+    y + Math.max(r + 26, 70),
+    how,
+  );
+  return spotOf(line, { x, y }, run, r);
+}
+
+function spotOf(line: StoryLine, { x, y }: Point, run: StopSpot['run'], r: number): StopSpot {
+  const half = Math.max(14, r + 4);
+  const id = `${run} ${line.at.timeUs} ${line.says}`;
+  return {
+    id,
+    name: line.says,
+    stands: null,
+    line,
+    run,
+    ...rect(x - half, y - half, 2 * half, 2 * half),
+  };
+}

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { CurvesReport } from '../../laboratory/curves/curves-report.ts';
 import { measure } from '../measure.testkit.ts';
+import { illegibleIn } from '../texts.testkit.ts';
 import { curvesPicture } from './curves-picture.ts';
 import { textOfPoint } from './curves-words.ts';
-import { expectWordsApart } from './words-apart.testkit.ts';
 
 const reportOf = (
   scale: CurvesReport['scale'],
@@ -45,7 +45,7 @@ describe.each([320, 390, 900])('a chart %i wide', (width) => {
       { width, height: 280 },
       measure,
     );
-    expectWordsApart(scene);
+    expect(illegibleIn(scene)).toEqual([]);
     expect(spots).toHaveLength(report.curves.flatMap(({ points }) => points).length);
     for (const { id, name } of spots) expect(textOfPoint(report, id)).toBe(name);
   });

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { spotAt } from '../drawing/picture.ts';
-import { measure } from '../measure.testkit.ts';
-import { written } from '../written.testkit.ts';
+import { illegibleIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
 import { quorumPicture } from './quorum-picture.ts';
 import {
   lastingText,
@@ -11,7 +10,6 @@ import {
   riskAnswer,
   timesText,
 } from './quorum-words.ts';
-import { expectWordsApart } from './words-apart.testkit.ts';
 
 const risk = (perYear: number): Risk => ({
   perYear,
@@ -24,6 +22,7 @@ const risk = (perYear: number): Risk => ({
 const row = (id: string, name: string, [writes, reads, data]: readonly number[]): RiskRow => ({
   id,
   name,
+  copies: id === 'mysql' ? [] : ['a', 'c', 'e'],
   risks: { writes: risk(writes!), reads: risk(reads!), data: risk(data!) },
   nodesBesideZone: id === '2/3' ? 1 : 2,
 });
@@ -37,30 +36,28 @@ const ROWS = [
   row('mysql', 'Mirrored MySQL', [3e4, 1e-3, 1e-3]),
 ];
 
-const ROOMS = [
-  { widthPx: 792, heightPx: 344 },
-  { widthPx: 680, heightPx: 420 },
-  { widthPx: 390, heightPx: 480 },
-  { widthPx: 320, heightPx: 480 },
-] as const;
+describe.each(['writes', 'reads', 'data'] as const)(
+  'the picture of how often %s are lost',
+  (loss) => {
+    it.each(SIZES)('can be read at $widthPx × $heightPx, the rarest last', (size) => {
+      const picture = quorumPicture(ROWS, { loss, cursor: null }, roomOf(size));
+      expect(illegibleIn(picture.scene)).toEqual([]);
+      for (const spot of picture.spots)
+        expect(spotAt(picture, 1, spot.y + spot.h / 2)?.id).toBe(spot.id);
+      const often = picture.spots.map(
+        ({ id }) => ROWS.find((each) => each.id === id)!.risks[loss].perYear,
+      );
+      expect(often).toEqual(ROWS.map(({ risks }) => risks[loss].perYear).sort((a, b) => b - a));
+    });
 
-describe.each(ROOMS)('the picture of six rules at $widthPx × $heightPx', (room) => {
-  const sketch = quorumPicture(ROWS, { theme: 'dark', cursor: null }, room, measure);
-
-  it('lets no words lie on others, nor outside', () => {
-    expectWordsApart(sketch.scene);
-  });
-
-  it('is as it was looked at', () => {
-    expect(written(sketch.scene)).toMatchSnapshot();
-  });
-
-  it('reads a mark wherever its line is pointed at', () => {
-    for (const spot of sketch.spots)
-      expect(spotAt(sketch, spot.x + 1, spot.y + spot.h / 2)?.id).toBe(spot.id);
-    expect(sketch.spots).toHaveLength(18);
-  });
-});
+    it('has the figures of the answer', () => {
+      const words = wordsIn(quorumPicture(ROWS, { loss, cursor: null }, roomOf()).scene).join('|');
+      const figures = riskAnswer(ROWS, loss).match(/[\d.,]+( billion)? years/g)!;
+      expect(figures).toHaveLength(2);
+      for (const figure of figures) expect(words).toContain(figure);
+    });
+  },
+);
 
 describe('words', () => {
   it.each([
@@ -96,8 +93,8 @@ describe('words', () => {
   });
 
   it('answer from the figures', () => {
-    expect(riskAnswer(ROWS)).toBe(
-      'With 2 of 3, one zone and one node are enough to lose the read quorum: once in 5.3 years in this fleet. With 4 of 6: once in 130,000 years.',
+    expect(riskAnswer(ROWS, 'reads')).toBe(
+      'With 2 of 3, a zone and one node end the read quorum: once in 5.3 years. With 4 of 6: once in 130,000 years.',
     );
   });
 });

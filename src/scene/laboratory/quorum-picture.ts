@@ -1,138 +1,126 @@
 import { scaleLog } from 'd3';
 import type { Loss } from '../../laboratory/quorum/group.ts';
-import type { Measure, Rect } from '../drawing/display.ts';
-import { Pen } from '../drawing/pen.ts';
-import type { Picture, Spot } from '../drawing/picture.ts';
-import type { Theme } from '../theme/palettes.ts';
-import { shades } from '../theme/shades.ts';
-import { everyText, LOST, markText, type RiskRow, riskText } from './quorum-words.ts';
+import type { Point } from '../drawing/display.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import { sheetsFor } from '../drawing/sheets.ts';
+import { faces } from '../theme/fonts.ts';
+import { everyText, type RiskRow, riskText } from './quorum-words.ts';
+import { drawRuleMark } from './rule-mark.ts';
 
 const NARROW_PX = 560;
-const NAME_PX = 132;
-const MARGIN_PX = 16;
-const KEY_PX = 24;
-const AXIS_PX = 24;
-const HEAD_PX = 18;
-/** Beyond the end of the axis, for half of a mark and of a word. */
-const END_PX = 14;
-const LANES: readonly Loss[] = ['writes', 'reads', 'data'];
-/** From every hour to once in ten billion years; what is rarer stands at the end. */
-const OFTEN = 24 * 365.25;
-const RAREST = 1e-10;
-const TICKS: readonly (readonly [perYear: number, text: string, whenNarrow: boolean])[] = [
-  [OFTEN, 'hour', false],
-  [365.25, 'day', true],
-  [1, 'year', true],
-  [1e-2, '100 years', false],
-  [1e-4, '10,000', true],
-  [1e-6, 'million', false],
-  [1e-10, '10 billion', true],
+const BELOW_PX = 64;
+const HOUR = 1 / (24 * 365.25);
+/** What is rarer stands at the end. */
+const LAST_YEARS = 1e13;
+const TICKS: readonly (readonly [years: number, wide: string, narrow: string])[] = [
+  [1 / 365.25, 'a day', 'day'],
+  [1, 'a year', 'year'],
+  [1e3, 'a thousand', ''],
+  [1e6, 'a million', 'million'],
+  [1e9, 'a billion', ''],
+  [1e12, 'a trillion', 'trillion'],
 ];
+const LANDMARKS = [
+  [80, 'a life'],
+  [1.38e10, 'the universe'],
+] as const;
 
-type Scale = (perYear: number) => number;
+/** Where everything stands. */
+interface Stairs extends Room {
+  readonly y: number;
+  readonly r: number;
+  readonly isNarrow: boolean;
+  xOf(years: number): number;
+}
 
-/** A row for each rule: how often writes stop, no writer can start and data is lost, the rarer the further right. */
+interface Look {
+  readonly loss: Loss;
+  /** The rule that keys have gone to. */
+  readonly cursor: string | null;
+}
+
+/** How long it takes until a loss: each rule on a stem above its year, the longer the higher. */
 export function quorumPicture(
   rows: readonly RiskRow[],
-  look: { readonly theme: Theme; readonly cursor: string | null },
-  room: { readonly widthPx: number; readonly heightPx: number },
-  measure: Measure,
+  { loss, cursor }: Look,
+  room: Room,
 ): Picture {
-  const { widthPx: width, heightPx: height } = room;
-  const pen = new Pen(shades(look.theme), measure);
-  const isNarrow = width < NARROW_PX;
-  const left = MARGIN_PX + (isNarrow ? 4 : NAME_PX);
-  const right = width - MARGIN_PX - END_PX;
-  const x = scaleLog([OFTEN, RAREST], [left, right]).clamp(true);
-  const rowPx = (height - KEY_PX - AXIS_PX) / Math.max(1, rows.length);
-  const area = { x: left, y: KEY_PX, w: right - left, h: height - KEY_PX - AXIS_PX };
-  drawKey(pen, isNarrow ? MARGIN_PX : left);
-  drawAxis(pen, x, area, isNarrow);
-  const spots = rows.flatMap((row, i) => {
-    const top = KEY_PX + i * rowPx;
-    const headPx = isNarrow ? HEAD_PX : 0;
-    const edge = { stroke: pen.ink.line, width: 1 };
-    pen.lines(`${row.id} edge`, 'ruler', [0, top, width, top], edge);
-    pen.text(`${row.id} name`, row.name, MARGIN_PX, top + (isNarrow ? 17 : rowPx / 2 + 5), {
-      face: 'title',
-      fill: pen.ink.text,
-    });
-    const lanePx = (rowPx - headPx - 4) / LANES.length;
-    return LANES.map((loss, lane) => {
-      const y = top + 2 + headPx + lane * lanePx;
-      return drawRisk(pen, row, loss, x, { ...area, y, h: lanePx }, look.cursor);
-    });
+  const { ground, actors: pen, scene } = sheetsFor(room);
+  const { widthPx, heightPx } = room;
+  const y = heightPx - BELOW_PX;
+  const stepPx = (y - 24) / Math.max(1, rows.length);
+  const r = clamp(stepPx * 0.47, 10, 44);
+  const xOf = scaleLog([HOUR, LAST_YEARS], [r + 12, widthPx - r - 12]).clamp(true);
+  const stairs = { ...room, y, r, xOf, isNarrow: widthPx < NARROW_PX };
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.ink.band });
+  drawYears(ground, stairs);
+  const rising = rows.toSorted((a, b) => b.risks[loss].perYear - a.risks[loss].perYear);
+  const spots = rising.map((row, i): Spot => {
+    const { id, name, risks } = row;
+    const at = { x: xOf(1 / risks[loss].perYear), y: y - 16 - (i + 0.5) * stepPx };
+    ground.for(id, 1, () => drawStem(ground, row, loss, at, stairs));
+    pen.for(id, 1, () => drawRule(pen, row, loss, at, stairs));
+    if (cursor === id)
+      pen.circle('cursor', 'frame', at.x, at.y, r + 4, { stroke: pen.ink.focus, width: 2 });
+    const step = rect(0, at.y - stepPx / 2, widthPx, stepPx);
+    return { id, name: riskText(name, loss, risks[loss]), stands: null, ...step };
   });
-  const background = pen.ink.stage;
-  return { spots, scene: { width, height, background, ground: [], actors: pen.items, front: [] } };
+  return { scene, spots };
 }
 
-/** What the marks are, above them all. */
-function drawKey(pen: Pen, left: number): void {
-  let x = left + 4;
-  for (const loss of LANES) {
-    drawMark(pen, `key ${loss}`, loss, x, KEY_PX / 2);
-    const how = { face: 'caption', fill: pen.ink.muted } as const;
-    x += 10 + pen.text(`key ${loss} text`, LOST[loss], x + 10, KEY_PX / 2 + 4, how) + 20;
-  }
-}
-
-function drawAxis(pen: Pen, x: Scale, { y, h }: Rect, isNarrow: boolean): void {
-  const { line, faint } = pen.ink;
-  for (const [perYear, text, whenNarrow] of TICKS) {
-    if (isNarrow && !whenNarrow) continue;
-    const px = Math.round(x(perYear)) + 0.5;
-    pen.lines(`tick ${text}`, 'ruler', [px, y, px, y + h], { stroke: line, width: 1 }, 0.5);
-    const isLast = perYear === RAREST;
-    pen.text(`tick ${text} text`, text, isLast ? px + END_PX : px, y + h + 16, {
-      face: 'caption',
-      fill: faint,
-      align: isLast ? 'right' : 'center',
-    });
-  }
-}
-
-const GAP_PX = 10;
-
-/** The computed figure as a mark, and an error bar for what the simulation leaves open. */
-function drawRisk(
-  pen: Pen,
-  { id: rule, name, risks }: RiskRow,
-  loss: Loss,
-  x: Scale,
-  box: Rect,
-  cursor: string | null,
-): Spot {
-  const risk = risks[loss];
-  const id = `${rule} ${loss}`;
-  const [px, y] = [x(risk.perYear), box.y + box.h / 2];
+function drawYears(pen: Pen, { y, widthPx, xOf, isNarrow }: Stairs): void {
   const { text, muted } = pen.ink;
-  if (risk.simulated) {
-    const [from, to] = [x(risk.simulated.high), x(risk.simulated.low)];
-    const bar = [from, y, to, y, from, y - 6, from, y + 6, to, y - 6, to, y + 6];
-    pen.lines(`${id} simulated`, 'ruler', bar, { stroke: muted, width: 1.5 });
+  const how = { face: isNarrow ? 'dense' : 'client', align: 'center' } as const;
+  pen.lines('years', 'ruler', [0, y, widthPx, y], { stroke: text, width: 2 });
+  for (const [years, wide, narrow] of TICKS) {
+    const x = Math.round(xOf(years));
+    pen.lines(`tick ${wide}`, 'ruler', [x, y, x, y + 10], { stroke: text, width: 1.5 });
+    pen.text(wide, isNarrow ? narrow : wide, x, y + 28, { ...how, fill: text });
   }
-  drawMark(pen, id, loss, px, y);
-  if (cursor === id) pen.circle(`${id} cursor`, 'frame', px, y, 8, { stroke: text, width: 2 });
-  const isRight = px > box.x + box.w / 2;
-  const said = box.w < NARROW_PX ? everyText(risk) : markText(loss, risk);
-  pen.text(`${id} text`, said, px + (isRight ? -GAP_PX : GAP_PX), y + 4, {
-    face: 'caption',
-    fill: cursor === id ? text : muted,
-    align: isRight ? 'right' : 'left',
-  });
-  return { id, name: riskText(name, loss, risk), stands: null, ...box };
+  for (const [years, name] of LANDMARKS) {
+    const x = Math.round(xOf(years));
+    pen.lines(`tick ${name}`, 'ruler', [x, y + 32, x, y + 40], { stroke: muted, width: 1 });
+    pen.text(name, name, x, y + 54, { ...how, face: 'dense', fill: muted });
+  }
 }
 
-/** Each loss has its colour and its shape. */
-function drawMark(pen: Pen, id: string, loss: Loss, x: number, y: number): void {
-  const { redo, redoStroke, page, fail } = pen.ink;
-  if (loss === 'writes')
-    pen.circle(id, 'mark', x, y, 4, { fill: redo, stroke: redoStroke, width: 1 });
-  else if (loss === 'reads')
-    pen.rect(id, 'mark', { x: x - 4, y: y - 4, w: 8, h: 8 }, 1, { fill: page });
-  else {
-    const cross = [x - 4, y - 4, x + 4, y + 4, x - 4, y + 4, x + 4, y - 4];
-    pen.lines(id, 'mark', cross, { stroke: fail, width: 2 });
-  }
+const isAurora = ({ id }: RiskRow): boolean => id === '4/6';
+
+/** Its foot stands at the computed figure, in a bar for what the simulation leaves open. */
+function drawStem(pen: Pen, row: RiskRow, loss: Loss, at: Point, { y, r, xOf }: Stairs): void {
+  const { ackStroke, lineStrong, muted } = pen.ink;
+  const { simulated } = row.risks[loss];
+  const stroke = isAurora(row) ? ackStroke : lineStrong;
+  pen.lines('stem', 'ruler', [at.x, at.y + r, at.x, y], {
+    stroke,
+    width: isAurora(row) ? 3 : 1.25,
+  });
+  pen.circle('foot', 'mark', at.x, y, 4.5, { fill: stroke });
+  if (!simulated) return;
+  const [from, to] = [xOf(1 / simulated.high), xOf(1 / simulated.low)];
+  const bar = [from, y - 10, to, y - 10, from, y - 14, from, y - 6, to, y - 14, to, y - 6];
+  pen.lines('simulated', 'ruler', bar, { stroke: muted, width: 1.5 });
+}
+
+/** Words stand left of it, where no stem passes, as long as there is room. */
+function drawRule(pen: Pen, row: RiskRow, loss: Loss, at: Point, { r }: Stairs): void {
+  const { text, muted, ackText, band } = pen.ink;
+  pen.circle('behind', 'mark', at.x, at.y, r, { fill: band });
+  drawRuleMark(pen, row.copies, at, r);
+  const [large, small] = r < 30 ? [faces.name, faces.dense] : [faces.plate, faces.client];
+  const years = everyText(row.risks[loss]) || 'over 10 billion years';
+  const w = Math.max(pen.measure(years, large.font), pen.measure(row.name, small.font));
+  const isLeft = at.x - r - 10 - w > 4;
+  const x = isLeft ? at.x - r - 10 : at.x + r + 10;
+  const align = isLeft ? 'right' : 'left';
+  const paper = rect(x - 2, at.y - large.size - 2, w + 4, 2 * large.size + 6);
+  if (!isLeft) pen.rect('paper', 'label', paper, 2, { fill: band });
+  pen.text('years', years, x, at.y - 2, {
+    face: large,
+    fill: isAurora(row) ? ackText : text,
+    align,
+  });
+  pen.text('name', row.name, x, at.y + small.size + 2, { face: small, fill: muted, align });
 }

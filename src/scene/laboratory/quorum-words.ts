@@ -17,6 +17,8 @@ export interface Risk {
 export interface RiskRow {
   readonly id: string;
   readonly name: string;
+  /** Places of a group that have a copy, by their letters; none for another system. */
+  readonly copies: readonly string[];
   readonly risks: Readonly<Record<Loss, Risk>>;
   /** How many nodes are enough to lose the read quorum while a zone is down. */
   readonly nodesBesideZone: number | null;
@@ -69,12 +71,6 @@ export function lastingText(years: number): string {
   return `${roughText(seconds / 86_400)} days`;
 }
 
-/** Beside a mark that has room: `2.2 years, for 58 min`. */
-export function markText(loss: Loss, risk: Risk): string {
-  const every = everyText(risk);
-  return every === '' || loss === 'data' ? every : `${every}, for ${lastingText(risk.lastsYears)}`;
-}
-
 /** A number of times a year; small ones keep what they are: `0.012`, `2.30e−13`. */
 export function timesText(value: number): string {
   if (value === 0 || value >= 1e-4) return numberText(Number(value.toPrecision(3)));
@@ -92,21 +88,18 @@ export function riskText(name: string, loss: Loss, risk: Risk): string {
   return `${name}: ${LOST[loss]} ${oftenText(perYear)}${lasts}; computed.${between}`;
 }
 
-/** The same for a mark of the picture by its id, `4/6 reads`; null where there is none. */
-export function textOfMark(rows: readonly RiskRow[], id: string | null): string | null {
-  const [rule, loss] = (id ?? '').split(' ');
-  const row = rows.find((each) => each.id === rule);
-  return row ? riskText(row.name, loss as Loss, row.risks[loss as Loss]) : null;
-}
-
 const nodesText = (nodes: number): string => (nodes === 1 ? 'one node' : `${nodes} nodes`);
 
-/** What a weaker rule loses to a zone and a node, and how the first one fares. */
-export function riskAnswer([first, ...others]: readonly RiskRow[]): string {
+/** How often a weaker rule comes to a loss, and how the first one fares. */
+export function riskAnswer([first, ...others]: readonly RiskRow[], loss: Loss): string {
   const weak = others.find(({ id }) => id === '2/3');
   if (!first || !weak || weak.nodesBesideZone === null) return '';
-  const often = (row: RiskRow): string => oftenText(row.risks.reads.perYear);
-  return `With ${weak.name}, one zone and ${nodesText(weak.nodesBesideZone)} are enough to lose the read quorum: ${often(weak)} in this fleet. With ${first.name}: ${often(first)}.`;
+  const often = (row: RiskRow): string => oftenText(row.risks[loss].perYear);
+  const what =
+    loss === 'reads'
+      ? `a zone and ${nodesText(weak.nodesBesideZone)} end the read quorum:`
+      : LOST[loss];
+  return `With ${weak.name}, ${what} ${often(weak)}. With ${first.name}: ${often(first)}.`;
 }
 
 const UNITS: Readonly<Record<Unit, string>> = {

@@ -1,149 +1,155 @@
-import { least, type ScaleLogarithmic, scaleLog } from 'd3';
+import { least, max, type ScaleLinear, scaleLinear } from 'd3';
 import { plural } from '../drawing/amount-words.ts';
-import type { Measure, Rect } from '../drawing/display.ts';
-import { sectorPath } from '../drawing/hexagon.ts';
-import { Pen } from '../drawing/pen.ts';
-import type { Picture } from '../drawing/picture.ts';
-import { lengthText } from '../metrics/axis-words.ts';
-import type { Theme } from '../theme/palettes.ts';
-import { shades } from '../theme/shades.ts';
-import { type DotSpot, drawDots, type RuleRow, type WaitScale } from './rules-dots.ts';
-import { lossText, shareShort } from './rules-words.ts';
+import type { Rect } from '../drawing/display.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import { sheetsFor } from '../drawing/sheets.ts';
+import { faces } from '../theme/fonts.ts';
+import { type Hanging, type Icicle, iciclesOf, type RuleRow } from './icicles.ts';
+import { drawRuleMark } from './rule-mark.ts';
+import { shareShort, waitShort } from './rules-words.ts';
 
-export type { DotSpot, RuleRow } from './rules-dots.ts';
+/** An icicle, which leads to a moment of a run. */
+export interface IcicleSpot extends Spot, Pick<Icicle, 'example'> {
+  readonly rule: string;
+}
 
 export interface RulesPicture extends Picture {
-  readonly spots: readonly DotSpot[];
+  readonly spots: readonly IcicleSpot[];
 }
 
 interface Look {
-  readonly theme: Theme;
-  /** The dot that keys have gone to. */
+  readonly hanging: Hanging;
+  /** The icicle that keys have gone to. */
   readonly cursor: string | null;
 }
 
-/** A row in which dots, marks and words have room, and what stands below the rows. */
-export const heightFor = (rules: number): number => rules * 108 + AXIS_PX;
-
-const NARROW_PX = 560;
-const NAME_PX = 176;
-const MARGIN_PX = 16;
-const AXIS_PX = 28;
-/** Commits that were never answered stand behind the end of the axis. */
-const NEVER_PX = 64;
-const EDGE_PX = 6;
-const PLACES = 'abcdef';
-const COPIES = { r: 10, hole: 0, gap: 1, pairGap: 2 };
+const TICKS = 4;
+const GAP_PX = 6;
+const TOP_PX = 20;
+const FOOT_PX = 104;
+const NARROW_PX = 220;
+const LEAST_PLACE_PX = 4;
+/** Icicles are thinner than fingertips. */
 const REACH_PX = 12;
-const TICKS_US = [100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000];
 
-/** One row a rule: a hundred dots for all commits, by how long they waited. */
-export function rulesPicture(
-  rows: readonly RuleRow[],
-  { theme, cursor }: Look,
-  room: { readonly widthPx: number; readonly heightPx: number },
-  measure: Measure,
-): RulesPicture {
-  const { widthPx: width, heightPx: height } = room;
-  const pen = new Pen(shades(theme), measure);
-  const isNarrow = width < NARROW_PX;
-  const x = isNarrow ? MARGIN_PX : MARGIN_PX + NAME_PX;
-  const plot = { x, y: 0, w: width - x - MARGIN_PX - NEVER_PX, h: height - AXIS_PX };
-  if (rows.length === 0) {
-    const how = { face: 'dense', fill: pen.ink.muted } as const;
-    pen.text('soon', 'No answer yet', MARGIN_PX, 32, how);
-  }
-  const axis = axisOf(rows, plot);
-  drawAxis(pen, axis, plot);
-  const rowPx = plot.h / Math.max(1, rows.length);
-  const spots = rows.flatMap((row, i) => {
-    const box = { ...plot, y: i * rowPx, h: rowPx };
-    if (i > 0) {
-      const edge = [0, box.y, width, box.y];
-      pen.lines(`${row.id} edge`, 'ruler', edge, { stroke: pen.ink.line, width: 1 });
-    }
-    const headPx = isNarrow ? 44 : 12;
-    const field = { ...box, y: box.y + headPx, h: rowPx - headPx };
-    return [...drawFigures(pen, row, box, isNarrow), ...drawDots(pen, row, axis, field, cursor)];
+/** A column for each rule, on one scale: what hangs in it is what its clients had to bear. */
+export function rulesPicture(rows: readonly RuleRow[], look: Look, room: Room): RulesPicture {
+  const { ground, actors: pen, front, scene } = sheetsFor(room);
+  const w = (room.widthPx + GAP_PX) / Math.max(1, rows.length) - GAP_PX;
+  const edgePx = w < NARROW_PX ? 8 : 24;
+  const all = rows.map((row) => ({
+    row,
+    ...iciclesOf(row, look.hanging, (w - 2 * edgePx) / LEAST_PLACE_PX),
+  }));
+  const longestUs = max(all, ({ icicles }) => max(icicles, ({ lengthUs }) => lengthUs));
+  const depth = scaleLinear([0, longestUs || 1_000], [TOP_PX, room.heightPx - FOOT_PX - 12]);
+  const spots = all.flatMap(({ row, places, icicles }, i) => {
+    const column = rect(i * (w + GAP_PX), 0, w, room.heightPx);
+    const inside = rect(column.x + edgePx, TOP_PX, w - 2 * edgePx, column.h - TOP_PX);
+    ground.rect(row.id, 'band', column, 0, { fill: ground.ink.band });
+    ground.for(row.id, 1, () => drawScale(ground, depth, inside));
+    if (i === 0) drawLengths(front, depth, inside.x);
+    pen.for(row.id, 1, () => drawFoot(pen, row, look.hanging, inside));
+    return icicles.map((icicle): IcicleSpot => {
+      const id = `${row.id} ${icicle.place}`;
+      const thick = clamp(inside.w / places - 1, 1.5, 12);
+      const tipY = depth(icicle.lengthUs ?? depth.domain()[1] ?? 0);
+      const box = rect(
+        inside.x + icicle.place * inside.w - thick / 2,
+        TOP_PX,
+        thick,
+        tipY - TOP_PX,
+      );
+      pen.for(id, 1, () => drawIcicle(pen, icicle, box, look.hanging, look.cursor === id));
+      return { id, name: icicle.says, stands: null, rule: row.id, example: icicle.example, ...box };
+    });
   });
-  const scene = { width, height, background: pen.ink.stage, ground: [], front: [] };
-  return {
-    spots,
-    scene: { ...scene, actors: pen.items },
-    // Dots are smaller than fingertips.
-    at: (px, py) => {
-      const near = (spot: DotSpot): number => distanceTo(spot, px, py);
-      const nearest = least(spots, near);
-      return nearest && near(nearest) < REACH_PX ? nearest : null;
-    },
+  const at = (px: number, py: number): IcicleSpot | null => {
+    const nearest = least(spots, (spot) => distanceTo(spot, px, py));
+    return nearest && distanceTo(nearest, px, py) < REACH_PX ? nearest : null;
   };
+  return { scene, spots, at };
 }
 
 /** From a place to the nearest of a rectangle. */
 const distanceTo = ({ x, y, w, h }: Rect, px: number, py: number): number =>
   Math.hypot(Math.max(x - px, 0, px - x - w), Math.max(y - py, 0, py - y - h));
 
-function axisOf(rows: readonly RuleRow[], { x, w }: Rect): WaitScale {
-  const waits = rows.flatMap(({ dots, worst }) =>
-    [...dots, ...(worst ? [worst] : [])].flatMap(({ waitedUs }) => waitedUs ?? []),
-  );
-  const domain = [Math.min(500, ...waits.map((us) => Math.max(us, 1))), Math.max(10_000, ...waits)];
-  const scale: ScaleLogarithmic<number, number> = scaleLog(domain, [x + EDGE_PX, x + w - EDGE_PX]);
-  return (us) => (us === null ? x + w + NEVER_PX / 2 : scale(us));
-}
+type Depth = ScaleLinear<number, number>;
 
-function drawAxis(pen: Pen, axis: WaitScale, { x, w, h }: Rect): void {
-  const { line, faint } = pen.ink;
-  const how = { face: 'caption', fill: faint, align: 'center' } as const;
-  for (const us of TICKS_US) {
-    const px = Math.round(axis(us)) + 0.5;
-    if (px < x || px > x + w) continue;
-    pen.lines(`tick ${us}`, 'ruler', [px, 0, px, h], { stroke: line, width: 1 }, 0.6);
-    // It would read as one with what stands behind the end.
-    if (px > x + w - NEVER_PX / 2) continue;
-    pen.text(`tick ${us} text`, lengthText(us).replace(/\.0+(?= )/, ''), px, h + 16, how);
+function drawScale(pen: Pen, depth: Depth, { x, w }: Rect): void {
+  const { line, text } = pen.ink;
+  for (const us of depth.ticks(TICKS)) {
+    const y = Math.round(depth(us)) + 0.5;
+    pen.lines(
+      `${us}`,
+      'ruler',
+      [x, y, x + w, y],
+      us === 0 ? { stroke: text, width: 2 } : { stroke: line, width: 1 },
+    );
   }
-  pen.text('never', 'never', axis(null), h + 16, how);
 }
 
-/** Which of the six places of a group have a copy. Returns the room it takes. */
-function drawCopies(pen: Pen, { id, copies }: RuleRow, y: number): number {
-  const { ack, line } = pen.ink;
-  if (copies.length === 0) return 0;
-  for (const slot of PLACES) {
-    const fill = copies.includes(slot) ? ack : line;
-    const at = [MARGIN_PX + COPIES.r, y, 1] as const;
-    pen.path(`${id} copy ${slot}`, 'sector', sectorPath(slot, COPIES), at, { fill });
+function drawLengths(pen: Pen, depth: Depth, x: number): void {
+  for (const us of depth.ticks(TICKS).slice(1)) {
+    const words = us < 1e6 ? `${us / 1e3} ms` : `${us / 1e6} s`;
+    const paper = rect(x - 2, depth(us) - 18, pen.measure(words, faces.figure.font) + 6, 17);
+    pen.rect(`${us} paper`, 'label', paper, 2, { fill: pen.ink.band });
+    pen.text(`${us}`, words, x, depth(us) - 5, { face: 'figure', fill: pen.ink.muted });
   }
-  return 2 * COPIES.r + 6;
 }
 
-/** The rule's name and what clients could do. What was lost can be looked at. */
-function drawFigures(pen: Pen, row: RuleRow, box: Rect, isNarrow: boolean): readonly DotSpot[] {
+function drawIcicle(
+  pen: Pen,
+  { isCrossed }: Icicle,
+  { x, y, w, h }: Rect,
+  hanging: Hanging,
+  isRead: boolean,
+): void {
+  const { failStroke, failText, redoStroke, focus } = pen.ink;
+  const [tipX, tipY] = [x + w / 2, y + Math.max(h, 3)];
+  const fill = hanging === 'waits' && !isCrossed ? redoStroke : failStroke;
+  pen.poly('ice', 'mark', [x, y, x + w, y, tipX + 0.4, tipY, tipX - 0.4, tipY], { fill }, true);
+  const cross = [-4, 3, 4, 11, -4, 11, 4, 3].map((by, k) => by + (k % 2 ? tipY : tipX));
+  if (isCrossed) pen.lines('lost', 'mark', cross, { stroke: failText, width: 2 });
+  if (isRead) pen.circle('read', 'frame', tipX, tipY, 8, { stroke: focus, width: 2 });
+}
+
+/** The rule, and the figure that the verdict has of it. */
+function drawFoot(
+  pen: Pen,
+  { name, copies, figures }: RuleRow,
+  hanging: Hanging,
+  inside: Rect,
+): void {
   const { text, muted, failText } = pen.ink;
-  const { id, name, loss } = row;
-  const { writable, readable, lossyRuns } = row.figures;
-  const indent = drawCopies(pen, row, box.y + 17);
-  pen.text(`${id} name`, name, MARGIN_PX + indent, box.y + 22, { face: 'title', fill: text });
-  const said = [
-    `writes ${shareShort(writable)}`,
-    `reads ${shareShort(readable)}`,
-    loss
-      ? `lost ${isNarrow ? `in ${plural(lossyRuns, 'run')}` : lossText(row.figures)}`
-      : 'nothing lost',
-  ];
-  let px = MARGIN_PX;
-  let py = box.y + 40;
-  said.forEach((each, i) => {
-    const fill = i === 2 && loss ? failText : muted;
-    const w = pen.text(`${id} ${i}`, each, px, py, { face: 'caption', fill });
-    if (isNarrow) px += w + 10;
-    else py += 16;
+  const { writable, p50Us, lossyRuns } = figures;
+  const isNarrow = inside.w < NARROW_PX;
+  const top = inside.y + inside.h - FOOT_PX;
+  const r = isNarrow ? 17 : 38;
+  const mark = isNarrow
+    ? { x: inside.x + inside.w / 2, y: top + 26 }
+    : { x: inside.x + r, y: top + FOOT_PX / 2 };
+  drawRuleMark(pen, copies, mark, r);
+  const [x, y, pitch] = isNarrow ? [mark.x, top + 62, 17] : [mark.x + r + 14, mark.y - 6, 22];
+  const room = isNarrow ? inside.w + 12 : inside.x + inside.w + 16 - x;
+  const how = { room, align: isNarrow ? 'center' : 'left' } as const;
+  const face = isNarrow ? 'dense' : 'client';
+  pen.text('name', name, x, y, { ...how, face: isNarrow ? 'name' : 'plate', fill: text });
+  const [share, half] = [shareShort(writable, false), waitShort(p50Us)];
+  const wordings = hanging === 'waits' ? [`half within ${half}`, half] : [`writes ${share}`, share];
+  pen.text('figure', pen.wording(wordings, face, room), x, y + pitch, {
+    ...how,
+    face,
+    fill: muted,
   });
-  if (!loss) return [];
-  const place = isNarrow
-    ? { x: px - 130, y: py - 18, w: 130, h: 24 }
-    : { x: MARGIN_PX, y: py - 32, w: NAME_PX - 8, h: 24 };
-  const says = `${name}, seed ${loss.seed}: an answered write was lost; the end of its run; simulated.`;
-  return [{ id: `${id} loss`, name: says, stands: null, rule: id, example: loss, ...place }];
+  if (lossyRuns === 0) return;
+  const lost = pen.wording(
+    [`× lost writes in ${plural(lossyRuns, 'run')}`, `× ${lossyRuns} lost`],
+    face,
+    room,
+  );
+  pen.text('lost', lost, x, y + 2 * pitch, { ...how, face, fill: failText });
 }

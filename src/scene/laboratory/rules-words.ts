@@ -1,5 +1,6 @@
 import type { Dot } from '../../laboratory/rules/dots.ts';
 import type { Estimate, Figures } from '../../laboratory/rules/figures.ts';
+import type { Standstill } from '../../laboratory/rules/rules-experiment.ts';
 import { numberText, plural } from '../drawing/amount-words.ts';
 import { lengthText } from '../metrics/axis-words.ts';
 
@@ -43,7 +44,7 @@ export function waitEstimate({ value, low, high }: Estimate): string {
 export const shareEstimate = ({ value, low, high }: Estimate): string =>
   `${percentText(value ?? 0)} (${percentText(low ?? 0)} to ${percentText(high ?? 1)})`;
 
-export const lossText = ({ lossyRuns, runs }: Figures): string =>
+const lossText = ({ lossyRuns, runs }: Figures): string =>
   `in ${numberText(lossyRuns)} of ${plural(runs, 'run')}`;
 
 const withoutWrites = ({ figures }: Judged): number => 1 - (figures.writable.value ?? 0);
@@ -88,7 +89,7 @@ function waiting(judged: readonly Judged[]): string {
   if (judged.every(({ figures }) => figures.commits === 0))
     return 'Writes were always possible, and nobody wrote.';
   const waits = judged.map(({ name, figures }) => `${waitText(figures.p50Us.value)} with ${name}`);
-  return `Writes were always possible. Half of all commits took less than ${waits.join(', ')}.`;
+  return `Writes were always possible. Half of commits took under ${waits.join(', ')}.`;
 }
 
 function stopping(best: Judged, worst: Judged): string {
@@ -98,6 +99,9 @@ function stopping(best: Judged, worst: Judged): string {
   return `${possible}; with ${worst.name}, ${shareShort(worst.figures.writable, false)}.`;
 }
 
-/** What a dot is, for whoever points at it. */
+export const standstillText = (name: string, { seed, lengthUs, lost }: Standstill): string =>
+  `${name}, seed ${numberText(seed)}: no writes for ${lengthText(lengthUs)}${lost > 0 ? `, ${plural(lost, 'answered commit')} lost` : ''}; simulated.`;
+
+/** One commit of a hundred, for whoever points at it. */
 export const dotText = (name: string, { part, waitedUs, seed }: Dot): string =>
   `${name}, seed ${numberText(seed)}: ${waitText(waitedUs)}, ${part === 100 ? 'the longest of all' : `longer than ${part} of 100 commits`}; simulated.`;

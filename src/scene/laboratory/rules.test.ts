@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Estimate, Figures } from '../../laboratory/rules/figures.ts';
-import { measure } from '../measure.testkit.ts';
-import { written } from '../written.testkit.ts';
-import { type RuleRow, rulesPicture } from './rules-picture.ts';
+import { illegibleIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
+import { hangingIn, iciclesOf, type RuleRow } from './icicles.ts';
+import { rulesPicture } from './rules-picture.ts';
 import { verdictOf } from './rules-words.ts';
-import { expectWordsApart } from './words-apart.testkit.ts';
 
 const about = (value: number, off: number): Estimate => ({
   value,
@@ -41,34 +40,54 @@ const rows = (changes: Partial<RuleRow> = {}): readonly RuleRow[] =>
       waitedUs: part > 97 ? null : 900 + part * part,
     })),
     worst: { seed: 1, queuedUs: 0, waitedUs: null },
-    loss: i === 0 ? null : { seed: 7, queuedUs: 2_000, waitedUs: null },
+    standstills: [7, 8, 150].map((seed) => ({
+      seed,
+      fromUs: 5,
+      lengthUs: seed * 1_000 * (i + 1),
+      lost: seed === 7 ? i : 0,
+    })),
     ...changes,
   }));
 
-const ROOMS = [
-  { widthPx: 792, heightPx: 420 },
-  { widthPx: 792, heightPx: 320 },
-  { widthPx: 390, heightPx: 480 },
-] as const;
+describe.each(SIZES)('the picture of four rules at $widthPx × $heightPx', (size) => {
+  it.each(['standstills', 'waits'] as const)(
+    'can be read, and has its %s where they can be pressed',
+    (hanging) => {
+      const { scene, spots, at } = rulesPicture(rows(), { hanging, cursor: null }, roomOf(size));
+      expect(illegibleIn(scene)).toEqual([]);
+      for (const { x, y, w, h, rule } of spots)
+        expect(at!(x + w / 2, y + h / 2)).toMatchObject({ rule });
+      expect(at!(size.widthPx / 2, -100)).toBeNull();
+    },
+  );
+});
 
-describe.each(ROOMS)('the picture of four rules at $widthPx × $heightPx', (room) => {
-  const { scene, spots, at } = rulesPicture(rows(), { theme: 'dark', cursor: null }, room, measure);
-
-  it('lets no words lie on others, nor outside', () => {
-    expectWordsApart(scene);
+describe('icicles', () => {
+  it('hang on one scale, above the figure that the verdict has', () => {
+    const { spots, scene } = rulesPicture(
+      rows(),
+      { hanging: 'standstills', cursor: null },
+      roomOf(),
+    );
+    const lengths = spots.filter(({ example }) => example.seed === 150).map(({ h }) => h);
+    expect(lengths.map((h) => Math.round((h / lengths[0]!) * 100))).toEqual([100, 200, 300, 400]);
+    expect(verdictOf(rows(), () => true)).toContain('99.4 %');
+    expect(wordsIn(scene).filter((words) => words.includes('99.4 %'))).toHaveLength(4);
   });
 
-  it('is as it was looked at, every twentieth commit of it', () => {
-    const actors = scene.actors.filter(({ id, role }) => role !== 'pip' || /[02468]0$/.test(id));
-    expect(written({ ...scene, actors })).toMatchSnapshot();
+  it('are the worst of the runs that share a place: one that lost a write, else the longest', () => {
+    const seeds = (row: RuleRow, places: number) =>
+      iciclesOf(row, 'standstills', places).icicles.map(({ example }) => example.seed);
+    const [safe, lossy] = rows();
+    expect([seeds(safe!, 300), seeds(safe!, 10), seeds(lossy!, 10)]).toEqual([
+      [7, 8, 150],
+      [8, 150],
+      [7, 150],
+    ]);
   });
 
-  it('has every commit where it can be pressed, and nothing far from any', () => {
-    for (const spot of spots) {
-      const found = at!(spot.x + spot.w / 2, spot.y + spot.h / 2);
-      expect((found as typeof spot).rule, spot.name).toBe(spot.rule);
-    }
-    expect(at!(room.widthPx / 2, -100)).toBeNull();
+  it('are waits where writes never stopped', () => {
+    expect([rows(), rows({ standstills: [] })].map(hangingIn)).toEqual(['standstills', 'waits']);
   });
 });
 
@@ -96,7 +115,7 @@ describe('the verdict', () => {
     [
       judged(always, { ...always, p50Us: about(950, 1) }),
       false,
-      'Writes were always possible. Half of all commits took less than 1.02 ms with 4 of 6, 0.95 ms with 2 of 3.',
+      'Writes were always possible. Half of commits took under 1.02 ms with 4 of 6, 0.95 ms with 2 of 3.',
     ],
     [judged({ ...always, commits: 0 }), false, 'Writes were always possible, and nobody wrote.'],
     [judged({}), false, 'With 4 of 6, writes were possible 99.4 % of the time.'],

@@ -3,8 +3,8 @@ import type { ClusterView } from '../../protocol/view/view.ts';
 
 type Lsn = LogEntry['lsn'];
 
-/** What stands in one column of the ladder. */
-export type LadderColumn =
+/** What stands in one column of the log. */
+export type LogColumn =
   | { readonly kind: 'record'; readonly entry: LogEntry }
   /** Records of other groups, folded into one column. */
   | {
@@ -25,8 +25,8 @@ export function columnsOf(
   entries: readonly LogEntry[],
   group: number | 'all',
   { volume }: Pick<ClusterView, 'volume'>,
-): readonly LadderColumn[] {
-  const columns: LadderColumn[] = [];
+): readonly LogColumn[] {
+  const columns: LogColumn[] = [];
   const ranges = [...volume.ranges];
   const cancel = (before: Lsn): void => {
     const [range] = ranges;
@@ -45,7 +45,7 @@ export function columnsOf(
   return columns;
 }
 
-function fold(columns: LadderColumn[], { lsn, group }: LogEntry): void {
+function fold(columns: LogColumn[], { lsn, group }: LogEntry): void {
   const last = columns.at(-1);
   if (last?.kind !== 'others') {
     columns.push({ kind: 'others', count: 1, first: lsn, last: lsn, groups: [group] });

@@ -1,73 +1,116 @@
-import type { Pen } from '../drawing/pen.ts';
-import { faces } from '../theme/fonts.ts';
-import type { Shades } from '../theme/shades.ts';
-import { LADDER_HEAD_PX, type LadderPlan } from './plan.ts';
-import type { LadderRow } from './rows.ts';
+import type { Rect } from '../drawing/display.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
+import type { Lettering, Pen } from '../drawing/pen.ts';
+import { faces, sized } from '../theme/fonts.ts';
+import { drawConsistencyPoint } from './bars.ts';
+import type { LogColumn } from './columns.ts';
+import { edgeOf, type LogPlan, lineY } from './plan.ts';
 
-type Point = Extract<LadderRow, { readonly kind: 'point' }>;
+const SAFE_FACE = sized('mono', 15, 650);
 
-/** How far each point reaches, as a bar with its LSN; VCL and VDL as lines through all rows. */
-export function drawPoints(pen: Pen, plan: LadderPlan): void {
-  plan.rows.forEach((row, at) => {
-    if (row.kind === 'point') drawPoint(pen, plan, row, at);
+/** Something written below the rulers. */
+interface Figure extends Pick<Lettering, 'fill'> {
+  readonly x: number;
+  readonly text: string;
+  readonly isSafe?: boolean;
+}
+
+/** The line across all rulers up to which everything is safe, and the numbers below them. */
+export function drawPoints(pen: Pen, plan: LogPlan): void {
+  const { ink } = pen;
+  const { safe, top, bottom, groups, view } = plan;
+  const safeX = safe && edgeOf(plan, safe.lsn);
+  const figures: Figure[] = [];
+  if (safe && safeX !== null) {
+    drawSafe(pen, plan, safeX);
+    figures.push({ x: safeX, text: String(safe.lsn), fill: ink.ackText, isSafe: true });
+  }
+  // The points that lead up to it show where they are ahead of it.
+  const [only] = groups.length === 1 ? groups : [];
+  const ahead = [
+    ['VCL', view.volume.vcl],
+    ...(only ? [['PGCL', only.pgcl] as const] : []),
+  ] as const;
+  for (const [name, lsn] of safe ? ahead : []) {
+    const x = edgeOf(plan, lsn);
+    if (x === null || x <= (figures.at(-1)?.x ?? 0)) continue;
+    pen.lines(name, 'ruler', [x, top, x, bottom], {
+      stroke: ink.ackStroke,
+      width: 1.25,
+      dash: [5, 4],
+    });
+    figures.push({ x, text: name, fill: ink.ackText });
+  }
+  drawFigures(pen, plan, [...figures, ...recordFigures(pen, plan)]);
+}
+
+function drawSafe(pen: Pen, plan: LogPlan, x: number): void {
+  const { ink } = pen;
+  const { top, bottom, rulers, safe, groups, rowPx } = plan;
+  pen.lines('safe', 'seal', [x, top - 2, x, bottom + 2], { stroke: ink.ackStroke, width: 3 });
+  rulers.forEach(({ segmentOf }, row) => {
+    const hasAll = groups.every(({ id }, i) =>
+      safe?.copies[i]?.some((copy) => copy === segmentOf(id)),
+    );
+    const dot = { fill: ink.ack, stroke: ink.band, width: 2 };
+    if (hasAll)
+      pen.circle(`safe ${row}`, 'mark', x, lineY(plan, row), Math.min(6.5, rowPx / 4), dot);
   });
 }
 
-const LABEL_PX = 52;
-
-function drawPoint(pen: Pen, plan: LadderPlan, row: Point, at: number): void {
-  const { rowPx, yOf, left, widthPx } = plan;
-  const { stroke, text } = tone(pen.ink, row);
-  const x = edgeOf(plan, row.lsn);
-  const y = yOf(at) + rowPx / 2;
-  if (x > left) pen.lines(`${row.id} bar`, 'ruler', [left, y, x, y], { stroke, width: 2 });
-  if (isThrough(row)) drawThrough(pen, plan, row, x);
-  pen.circle(`${row.id} end`, 'mark', x, y, 3, { fill: stroke });
-  const start = behindLine(plan, x + 8, pen.measure(String(row.lsn), faces.figure.font));
-  const fits = start + LABEL_PX - 8 < widthPx;
-  pen.text(`${row.id} lsn`, String(row.lsn), fits ? start : x - 8, y + (fits ? 4 : -4), {
-    face: 'figure',
-    fill: text,
-    align: fits ? 'left' : 'right',
-  });
-}
-
-/** Where a label that wants to begin at `x` begins: behind the lines through all rows that would cross it. */
-function behindLine(plan: LadderPlan, x: number, labelPx: number): number {
-  const lines = plan.rows.flatMap((row) =>
-    row.kind === 'point' && isThrough(row) ? edgeOf(plan, row.lsn) : [],
+/** Marks consistency points; names the record that is selected, and the first and last in the picture. */
+function recordFigures(pen: Pen, plan: LogPlan): readonly Figure[] {
+  const { columns, from, to, xOf, columnPx, bottom, look } = plan;
+  const records = columns
+    .slice(from, to)
+    .flatMap((column, i) =>
+      column.kind === 'record' ? { ...column.entry, x: xOf(from + i) + columnPx / 2 } : [],
+    );
+  for (const { lsn, cpl, x } of records)
+    if (cpl) drawConsistencyPoint(pen, `cpl ${lsn}`, x, bottom + 6);
+  const named = [records.find(({ lsn }) => lsn === look.selected), records.at(-1), records[0]];
+  return named.flatMap((record, i) =>
+    record
+      ? { x: record.x, text: String(record.lsn), fill: i === 0 ? pen.ink.selected : pen.ink.muted }
+      : [],
   );
-  return lines
-    .toSorted((a, b) => a - b)
-    .reduce((start, line) => (line > start - 3 && line < start + labelPx ? line + 8 : start), x);
 }
 
-const isThrough = ({ id }: Point): boolean => id === 'vdl' || id === 'vcl';
-
-function drawThrough(pen: Pen, { bottom }: LadderPlan, row: Point, x: number): void {
-  const { stroke } = tone(pen.ink, row);
-  const points = [x, LADDER_HEAD_PX - 4, x, bottom];
-  const line = row.id === 'vdl' ? { stroke, width: 2 } : { stroke, width: 1, dash: [4, 3] };
-  pen.lines(`${row.id} line`, 'ruler', points, line);
-}
-
-function tone(ink: Shades, row: Point): { readonly stroke: string; readonly text: string } {
-  switch (row.tone) {
-    case 'durable':
-      return { stroke: ink.ackStroke, text: ink.ackText };
-    case 'read':
-      return { stroke: ink.pageStroke, text: ink.pageText };
-    case 'past':
-      return { stroke: ink.lineStrong, text: ink.muted };
+/** In their order, as far as they have room. */
+function drawFigures(
+  pen: Pen,
+  { bottom, heightPx, widthPx }: LogPlan,
+  all: readonly Figure[],
+): void {
+  const taken: (readonly [number, number])[] = [];
+  for (const { x, text, fill, isSafe } of all) {
+    const face = isSafe ? SAFE_FACE : faces.figure;
+    const half = pen.measure(text, face.font) / 2 + 4;
+    const middle = clamp(x, half, widthPx - half);
+    if (taken.some(([left, right]) => middle + half > left && middle - half < right)) continue;
+    taken.push([middle - half, middle + half]);
+    const y = Math.min(heightPx - 3, bottom + 26);
+    pen.text(`figure ${taken.length}`, text, middle, y, { face, fill, align: 'center' });
   }
 }
 
-/** The right edge of the last column at or below an LSN; the left edge of the picture when it lies before. */
-function edgeOf({ columns, from, to, left, xOf }: LadderPlan, lsn: number): number {
-  for (let i = to - 1; i >= from; i--) {
-    const column = columns[i];
-    const last = column?.kind === 'record' ? column.entry.lsn : (column?.last ?? 0);
-    if (last <= lsn) return xOf(i + 1);
-  }
-  return left;
+const isAnnulled = (
+  column: LogColumn | undefined,
+  { above, upTo }: { above: number; upTo: number },
+) => {
+  const lsn = column?.kind === 'record' ? column.entry.lsn : (column?.last ?? 0);
+  return lsn > above && lsn <= upTo;
+};
+
+/** What recoveries have annulled, across all rulers: where each range is, and what it is called. */
+export function annulledIn(plan: LogPlan): readonly (Rect & { readonly lsns: string })[] {
+  const { view, columns, from, to, xOf, top, bottom } = plan;
+  const shown = columns.slice(from, to);
+  return view.volume.ranges.flatMap((range) => {
+    const first = shown.findIndex((column) => isAnnulled(column, range));
+    if (first < 0) return [];
+    const last = shown.findLastIndex((column) => isAnnulled(column, range));
+    const [x, endX] = [xOf(from + first), xOf(from + last + 1)];
+    return { ...rect(x, top, endX - x, bottom - top), lsns: `${range.above + 1}–${range.upTo}` };
+  });
 }

@@ -1,73 +1,24 @@
 import type { LogEntry } from '../../history/log-history.ts';
 import type { ClusterView, SegmentView } from '../../protocol/view/view.ts';
 
-/** What one row of the ladder tells. */
-export type LadderRow = {
-  readonly id: string;
-  readonly name: string;
-  /** The same where room is scarce. */
-  readonly short: string;
-  /** What stands beside the name. */
-  readonly more: string;
-} & (
+/** What the table of the log tells of each record. */
+export type LogRow = { readonly name: string; readonly more: string } & (
   | { readonly kind: 'writer' }
   | { readonly kind: 'copy'; readonly segment: SegmentView }
-  /** How far something reaches. */
-  | {
-      readonly kind: 'point';
-      readonly lsn: number;
-      readonly tone: 'durable' | 'read' | 'past';
-    }
 );
 
-/** Writer, copies of the groups shown, then the points of group, volume and readers. */
-export function ladderRows(view: ClusterView, group: number | 'all'): readonly LadderRow[] {
-  const groups = view.groups.filter(({ id }) => group === 'all' || id === group);
-  const writer = view.instances.find(({ role }) => role === 'writer');
-  const { vcl, vdl, pgmrpl } = view.volume;
-  const floors = groups.flatMap(({ segments }) => segments.map(({ floor }) => floor));
-  return [
-    { kind: 'writer', id: writer?.id ?? 'W', name: 'Writer', short: 'Writer', more: 'sent' },
-    ...groups.flatMap((each) => groupRows(each, group === 'all')),
-    point('vcl', 'Volume complete', 'VCL', vcl, 'durable'),
-    point('vdl', 'Durable up to', 'VDL', vdl, 'durable'),
-    ...view.instances
-      .filter(({ role }) => role === 'replica')
-      .map(({ id, readPoint }) => point(id, `${id} reads`, 'read view', readPoint, 'read')),
-    point('pgmrpl', 'Oldest read view', 'PGMRPL', pgmrpl, 'past'),
-    ...(floors.length > 0
-      ? [point('floor', 'Log kept above', 'floor', Math.min(...floors), 'past')]
-      : []),
-  ];
-}
-
-function groupRows(
-  { id, segments, pgcl }: ClusterView['groups'][number],
-  amongOthers: boolean,
-): readonly LadderRow[] {
-  const copies = segments.map(
-    (segment): LadderRow => ({
-      kind: 'copy',
-      id: segment.id,
-      name: segment.host,
-      short: amongOthers ? `${segment.host} ${id}` : segment.host,
-      more: amongOthers ? `PG ${id} ${segment.member}` : segment.member,
-      segment,
-    }),
-  );
-  return [...copies, point(`pgcl ${id}`, `PG ${id} durable`, 'PGCL', pgcl, 'durable')];
-}
-
-function point(
-  id: string,
-  name: string,
-  more: string,
-  lsn: number,
-  tone: 'durable' | 'read' | 'past',
-): LadderRow {
-  const short = tone === 'read' ? id : more;
-  return { kind: 'point', id, name, short, more, lsn, tone };
-}
+/** The writer, and the copies of the groups shown. */
+export const logRows = ({ groups }: ClusterView, group: number | 'all'): readonly LogRow[] => [
+  { kind: 'writer', name: 'Writer', more: 'sent' },
+  ...groups
+    .filter(({ id }) => group === 'all' || id === group)
+    .flatMap(({ id, segments }) =>
+      segments.map((segment): LogRow => {
+        const more = group === 'all' ? `PG ${id} ${segment.member}` : segment.member;
+        return { kind: 'copy', name: segment.host, more, segment };
+      }),
+    ),
+];
 
 /** Whether a copy has a record, and what is missing when it has not. */
 export type CellState =
@@ -100,17 +51,15 @@ const SAID: Readonly<Record<CellState, string>> = {
   waits: 'not sent yet',
 };
 
+/** How a record stands at a copy, in words. */
+export function recordAtWords(segment: SegmentView, entry: LogEntry): string {
+  const how = entry.stored.get(segment.id)?.how;
+  const by = how === 'gossip' ? ', by gossip' : how === 'base page' ? ', in a base page' : '';
+  return `${SAID[cellStateOf(segment, entry)]}${by}`;
+}
+
 /** One cell in words. */
-export function cellWords(row: LadderRow, entry: LogEntry): string {
-  switch (row.kind) {
-    case 'writer':
-      return entry.sentUs === null ? 'waits in the boxcar' : 'sent';
-    case 'point':
-      return entry.lsn <= row.lsn ? 'reached' : 'not reached';
-    case 'copy': {
-      const how = entry.stored.get(row.segment.id)?.how;
-      const by = how === 'gossip' ? ', by gossip' : how === 'base page' ? ', in a base page' : '';
-      return `${SAID[cellStateOf(row.segment, entry)]}${by}`;
-    }
-  }
+export function cellWords(row: LogRow, entry: LogEntry): string {
+  if (row.kind === 'copy') return recordAtWords(row.segment, entry);
+  return entry.sentUs === null ? 'waits in the boxcar' : 'sent';
 }

@@ -1,40 +1,29 @@
 import { type ScaleLinear, scaleLinear } from 'd3';
+import type { Rect } from '../drawing/display.ts';
 import { timeTexts } from './axis-words.ts';
-import type { Panel, Plot, PlotMark } from './plot.ts';
+import type { Panel, PlotMark } from './plot.ts';
 import type { TimeRange } from './range.ts';
 
-type Scale = ScaleLinear<number, number>;
+export type Scale = ScaleLinear<number, number>;
 
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+const TICK_PX = 110;
+const LABEL_PX = 15;
 
-/** Room around what is drawn: figures on the left, names of lines on the right, time below. */
-export const MARGIN = { left: 46, right: 66, top: 8, bottom: 20 } as const;
-
-const TICK_PX = 52;
-const LABEL_PX = 13;
-
-/** Time across a chart. */
-export const scaleOf = ({ fromUs, toUs }: TimeRange, { width }: Size): Scale =>
-  scaleLinear([fromUs, toUs], [MARGIN.left, Math.max(MARGIN.left + 1, width - MARGIN.right)]);
+/** Time across the area of a chart. */
+export const scaleOf = ({ fromUs, toUs }: TimeRange, { x, w }: Rect): Scale =>
+  scaleLinear([fromUs, toUs], [x, x + Math.max(1, w)]);
 
 /** Room between two panels. */
-const GAP = 14;
+const GAP = 18;
 /** How much of the height the upper of two panels has. */
 const UPPER = 0.6;
 
 /** The value axis of each panel, one above the other. */
-export function scalesOf({ panels }: Plot, { height }: Size): readonly Scale[] {
-  const bottom = height - MARGIN.bottom;
-  const room = bottom - MARGIN.top - GAP * (panels.length - 1);
-  return panels.map(({ domain }, i) => {
-    const isLower = i > 0;
-    const top = isLower ? MARGIN.top + room * UPPER + GAP : MARGIN.top;
-    const end = panels.length > 1 && !isLower ? MARGIN.top + room * UPPER : bottom;
-    return scaleLinear(domain, [end, top]);
-  });
+export function scalesOf(panels: readonly Panel[], { y, h }: Rect): readonly Scale[] {
+  const upperPx = panels.length > 1 ? (h - GAP) * UPPER : h;
+  return panels.map(({ domain }, i) =>
+    scaleLinear(domain, i > 0 ? [y + h, y + upperPx + GAP] : [y + upperPx, y]),
+  );
 }
 
 interface Tick {

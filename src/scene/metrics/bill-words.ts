@@ -12,7 +12,7 @@ const wholeDollars = new Intl.NumberFormat('en', {
 });
 
 /** The same in a sentence: `$0`, `$0.42`, `$1,042`. */
-const dollarsText = (amount: number): string =>
+export const dollarsText = (amount: number): string =>
   (amount > 0 && amount < 99.995 ? dollars : wholeDollars).format(amount);
 
 /** Which configuration costs less, and how much either does. */

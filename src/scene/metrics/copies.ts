@@ -27,6 +27,7 @@ export function copiesPlot(
     id: 'copies',
     name: 'Healthy copies',
     finding: now ? findingOf(now, write) : 'Nothing is known of the copies',
+    figure: { label: 'Copies', value: now ? `${now.healthy} of ${now.copies}` : '–' },
     key: 'Of the protection group that is worst off.',
     holds: true,
     panels: [

@@ -26,6 +26,10 @@ export function fanPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
     id: 'fan',
     name: 'Quorum fan',
     finding: findingOf(known.length > 0 ? known : shown),
+    figure: {
+      label: 'Quorum after',
+      value: known.length > 0 ? `${figure(median(known, sealMs) ?? 0)} ms` : '–',
+    },
     key: 'Bar: one commit, cut at each acknowledgement. Heavy: write quorum. Pale: nobody waited for these.',
     holds: false,
     panels: [

@@ -17,6 +17,7 @@ export function frontierPlot(metrics: Metrics, stretch: TimeRange, nowUs: number
     id: 'frontier',
     name: 'Durability frontier',
     finding: findingOf(known.length > 0 ? known : shown),
+    figure: { label: 'Most in flight', value: String(max(known, openOf) ?? 0) },
     key: 'Above: allocated, VCL, VDL and where each replica reads. Below: what is between allocated and VDL.',
     holds: true,
     panels: [frontierPanel(held, stretch), flightPanel(held, stretch)],

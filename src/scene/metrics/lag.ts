@@ -23,6 +23,10 @@ export function lagPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
     id: 'lag',
     name: 'Replica lag',
     finding: findingOf(known.length > 0 ? known : shown),
+    figure: {
+      label: 'Replicas behind',
+      value: known.length > 0 ? lengthText(median(known, ({ lagUs }) => lagUs) ?? 0) : '–',
+    },
     key: 'Dot: a replica moves its read point. Its lag: the age of that point.',
     holds: false,
     panels: [

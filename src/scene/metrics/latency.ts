@@ -44,6 +44,10 @@ export function latencyPlot(
     id: 'latency',
     name: 'Commit latency',
     finding: findingOf(known.length > 0 ? known : shown, open),
+    figure: {
+      label: 'The slowest',
+      value: known.length > 0 ? lengthText(sortedWaits(known).at(-1) ?? 0) : '–',
+    },
     key: `Dot: one commit; ring: one that waits. Lines: of the last ${WINDOW}.`,
     holds: false,
     panels: [

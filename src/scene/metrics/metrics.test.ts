@@ -87,7 +87,7 @@ describe('the charts of a calm run', () => {
     );
   });
 
-  it.each(['latency', 'fan', 'frontier', 'lag', 'copies', 'traffic'] as const)(
+  it.each(['answers', 'latency', 'fan', 'frontier', 'lag', 'copies', 'traffic'] as const)(
     'keep to their axes, but for bars that are marked as cut: %s',
     (id) => {
       for (const { domain, marks, ticks } of plots[id].panels) {
@@ -114,7 +114,7 @@ describe('the charts of a run in trouble', () => {
     const history = measured(['A1', 'B1', 'C1'].map((host) => crash(300, host)));
     const range = timeRange(history, times, 'auto');
     const waiting = [{ txn: 7, sinceUs: millis(310) }];
-    const [latency, , , , copies] = plotsOf(history, range, { ...present, waiting });
+    const [, latency, , , , copies] = plotsOf(history, range, { ...present, waiting });
     expect(latency!.finding).toBe('1 commit waits, the oldest for 90.0 ms');
     expect(copies!.finding).toMatch(/^PG \d has 3 of 6 copies: its writes wait$/);
     expect(pointsOf(copies!, 'line', 'copies').map(([, healthy]) => healthy)).toContain(3);
@@ -122,7 +122,7 @@ describe('the charts of a run in trouble', () => {
 
   it('show five parts of a bar while one copy is away', () => {
     const history = measured([crash(100, 'A1')]);
-    const [, fan] = plotsOf(history, timeRange(history, times, millis(200)), present);
+    const [, , fan] = plotsOf(history, timeRange(history, times, millis(200)), present);
     const late = pointsOf(fan!, 'bars', 'late');
     expect(late.length).toBeLessThan(2 * fan!.points.length);
   });

@@ -9,7 +9,7 @@ const THIN_PX = 3;
 
 /** Whether a mark has so many points, or so narrow bars, that it is drawn finer. */
 export const isDense = ({ kind, points }: PlotMark, barPx: number): boolean =>
-  kind === 'dots' ? points.length > MANY_DOTS : barPx < THIN_PX;
+  kind === 'dots' || kind === 'stems' ? points.length > MANY_DOTS : barPx < THIN_PX;
 
 /** A mark as an SVG path, against the axes. Round line ends make dots of lines without length. */
 export function pathOf(mark: PlotMark, x: Scale, y: Scale, barPx: number): string {
@@ -32,6 +32,13 @@ export function pathOf(mark: PlotMark, x: Scale, y: Scale, barPx: number): strin
     case 'dots':
       // A line without length, round at its ends, is a dot.
       return mark.points.map(([timeUs, value]) => `M${px(x(timeUs))} ${px(y(value))}h0`).join('');
+    case 'stems':
+      return mark.points
+        .map(
+          ([timeUs, value]) =>
+            `M${px(x(timeUs))} ${px(y(0) - 1)}V${px(y(value))}m-1.5 0a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0`,
+        )
+        .join('');
     case 'rings':
       return mark.points
         .map(

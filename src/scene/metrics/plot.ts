@@ -1,7 +1,7 @@
 import type { FrontierSample } from '../../history/metrics/frontier-history.ts';
 
 /** A place in the run that a point of a chart stands for. */
-export type PlotMoment = FrontierSample['at'];
+type PlotMoment = FrontierSample['at'];
 
 /** Time in microseconds, and a value in the unit of the panel. */
 export type Mark2 = readonly [timeUs: number, value: number];
@@ -12,6 +12,8 @@ export type Mark3 = readonly [timeUs: number, from: number, to: number];
 export type PlotInk =
   | 'commit'
   | 'waiting'
+  | 'late answer'
+  | 'stall'
   | 'median'
   | 'high'
   | 'highest'
@@ -50,8 +52,8 @@ export type PlotMark =
       readonly stepped: boolean;
     }
   | {
-      /** Rings are of what is not over yet. */
-      readonly kind: 'dots' | 'rings';
+      /** A stem stands on the axis, and has a dot on top. */
+      readonly kind: 'dots' | 'rings' | 'stems';
       readonly ink: PlotInk;
       readonly label: null;
       readonly points: readonly Mark2[];
@@ -90,6 +92,8 @@ export interface Panel {
   readonly ticks: readonly number[];
   readonly guides: readonly Guide[];
   readonly marks: readonly PlotMark[];
+  /** Words beside single points, the most telling first. */
+  readonly notes?: readonly { readonly at: Mark2; readonly text: string }[];
 }
 
 /** Something in a chart that can be read out and gone to. */
@@ -105,10 +109,12 @@ export interface PlotPoint {
 }
 
 export interface Plot {
-  readonly id: 'latency' | 'fan' | 'frontier' | 'lag' | 'copies' | 'traffic';
+  readonly id: 'answers' | 'latency' | 'fan' | 'frontier' | 'lag' | 'copies' | 'traffic';
   readonly name: string;
   /** What it shows, in words and figures. */
   readonly finding: string;
+  /** The one figure that stands for it, and what that is. */
+  readonly figure: { readonly label: string; readonly value: string };
   /** The same of other seeds, where these are shown. */
   readonly seeds?: string;
   /** What its marks mean. */

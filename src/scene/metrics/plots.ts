@@ -1,4 +1,5 @@
 import type { Metrics } from '../../history/metrics/metrics-history.ts';
+import { answersPlot } from './answers.ts';
 import { copiesPlot, type Needs } from './copies.ts';
 import { fanPlot } from './fan.ts';
 import { frontierPlot } from './frontier.ts';
@@ -15,12 +16,13 @@ export interface ChartedMoment {
   readonly waiting: readonly UnansweredCommit[];
 }
 
-/** The six charts of a stretch of time, in reading order. What they find is true of the present moment. */
+/** The charts of a stretch of time, in reading order. What they find is true of the present moment. */
 export const plotsOf = (
   metrics: Metrics,
   range: TimeRange,
   { nowUs, needs, waiting }: ChartedMoment,
 ): readonly Plot[] => [
+  answersPlot(metrics, range, nowUs, waiting),
   latencyPlot(metrics, range, nowUs, waiting),
   fanPlot(metrics, range, nowUs),
   frontierPlot(metrics, range, nowUs),

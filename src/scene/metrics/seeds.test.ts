@@ -27,6 +27,7 @@ const plot = (id: Plot['id']): Plot => ({
   id,
   name: id,
   finding: 'found',
+  figure: { label: 'Figure', value: '1' },
   key: 'Key.',
   holds: false,
   points: [],

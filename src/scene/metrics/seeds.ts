@@ -30,7 +30,7 @@ export const withSeeds = (plots: readonly Plot[], seeds: Seeds): readonly Plot[]
   });
 
 function bandsOf(id: Plot['id'], { waits, quorums, lags }: SeedSummary): readonly Band[] {
-  if (id === 'latency') return waits.bands;
+  if (id === 'answers' || id === 'latency') return waits.bands;
   if (id === 'lag') return lags.bands;
   return id === 'fan' ? quorums.bands : [];
 }
@@ -76,7 +76,7 @@ const lineOf = (bands: readonly Band[], label: string | null): PlotMark => ({
 function findingOf(id: Plot['id'], { summary, count }: Seeds): string | null {
   const of = plural(count, 'seed');
   const { waits, lags, acks } = summary;
-  if (id === 'latency' && waits.all) {
+  if ((id === 'answers' || id === 'latency') && waits.all) {
     const { p50Us, p95Us, p99Us } = waits.all;
     const [half, most, nearlyAll] = [p50Us, p95Us, p99Us].map((us) => figure(msOf(us)));
     return `${of}: half in ${half} ms, 95 % in ${most} ms, 99 % in ${nearlyAll} ms`;

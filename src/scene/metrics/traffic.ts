@@ -21,6 +21,7 @@ export function trafficPlot(metrics: Metrics, range: TimeRange, nowUs: number): 
     from: (cost: CommitCost) => number,
     to: (cost: CommitCost) => number,
   ): readonly Mark3[] => costs.map((cost) => [whenOf(cost.commit), from(cost), to(cost)]);
+  const newest = known.at(-1);
   const none = () => 0;
   const writes = ({ writes }: CommitCost) => writes;
   const answered = (cost: CommitCost) => cost.writes + cost.acks;
@@ -28,7 +29,8 @@ export function trafficPlot(metrics: Metrics, range: TimeRange, nowUs: number): 
   return {
     id: 'traffic',
     name: 'Traffic of a commit',
-    finding: findingOf(known.at(-1) ?? costs.at(0)),
+    finding: findingOf(newest ?? costs.at(0)),
+    figure: { label: 'Messages a commit', value: newest ? figure(messageCount(newest)) : '–' },
     key: `Average of ${WINDOW} commits. Redo counts once for each copy it is sent to.`,
     holds: false,
     panels: [

@@ -26,10 +26,10 @@ describe('the axis of time', () => {
         const axis = axisOf(busy, { fromUs: 0, toUs }, pxPerUs, folds);
         let before = Number.NEGATIVE_INFINITY;
         for (let us = 0; us <= toUs; us += Math.max(1, Math.floor(toUs / 200))) {
-          const y = axis.yOf(us);
-          expect(y).toBeGreaterThan(before);
-          expect(axis.usAt(y)).toBeCloseTo(us, 1);
-          before = y;
+          const px = axis.pxOf(us);
+          expect(px).toBeGreaterThan(before);
+          expect(axis.usAt(px)).toBeCloseTo(us, 1);
+          before = px;
         }
       }),
       { numRuns: 60 },
@@ -47,8 +47,8 @@ describe('the axis of time', () => {
           const span = { fromUs: 0, toUs: stir.toUs + 500 };
           const on = axisOf(growing, span, pxPerUs, true);
           const anew = axisOf([...growing], span, pxPerUs, true);
-          expect(on.heightPx).toBeCloseTo(anew.heightPx);
-          expect(stretchesIn(on, 0, on.heightPx)).toEqual(stretchesIn(anew, 0, anew.heightPx));
+          expect(on.lengthPx).toBeCloseTo(anew.lengthPx);
+          expect(stretchesIn(on, 0, on.lengthPx)).toEqual(stretchesIn(anew, 0, anew.lengthPx));
         }
       }),
       { numRuns: 60 },
@@ -57,20 +57,20 @@ describe('the axis of time', () => {
 
   it('gives the same room to the same time wherever something happens', () => {
     const axis = axisOf([{ fromUs: 9_000, toUs: 11_000 }], { fromUs: 0, toUs: 60_000 }, 0.1, true);
-    expect(axis.yOf(11_000) - axis.yOf(9_000)).toBeCloseTo(200);
-    expect(stretchesIn(axis, 0, axis.heightPx).map(({ folded }) => folded)).toEqual([
+    expect(axis.pxOf(11_000) - axis.pxOf(9_000)).toBeCloseTo(200);
+    expect(stretchesIn(axis, 0, axis.lengthPx).map(({ folded }) => folded)).toEqual([
       true,
       false,
       true,
     ]);
-    expect(axis.heightPx).toBeLessThan(300);
+    expect(axis.lengthPx).toBeLessThan(300);
   });
 
   it('does not jump while idle time goes on', () => {
     const heights = Array.from(
       { length: 200 },
       (_, i) =>
-        axisOf([{ fromUs: 0, toUs: 10 }], { fromUs: 0, toUs: 100 + i * 10 }, 0.15, true).heightPx,
+        axisOf([{ fromUs: 0, toUs: 10 }], { fromUs: 0, toUs: 100 + i * 10 }, 0.15, true).lengthPx,
     );
     for (let i = 1; i < heights.length; i++)
       expect(Math.abs(heights[i]! - heights[i - 1]!)).toBeLessThan(2);
@@ -78,7 +78,7 @@ describe('the axis of time', () => {
 
   it('cuts nothing when it is not to fold, and ticks at round moments', () => {
     const axis = axisOf([], { fromUs: 0, toUs: 50_000 }, 0.01, false);
-    expect(stretchesIn(axis, 0, axis.heightPx)).toHaveLength(1);
+    expect(stretchesIn(axis, 0, axis.lengthPx)).toHaveLength(1);
     expect(axisTicks(axis, 0, 500, 100)).toEqual([0, 10_000, 20_000, 30_000, 40_000, 50_000]);
   });
 });

@@ -15,16 +15,16 @@ export interface AxisStretch extends Stir {
   readonly folded: boolean;
 }
 
-/** Time running down. Both ways never turn back: later is always lower. */
+/** Time running to the right. Both ways never turn back: later is always further. */
 export interface Axis {
   /** Those that nothing can change any more, as far as `settled` counts, and behind them the newest. */
   readonly old: readonly AxisStretch[];
   readonly settled: number;
   readonly newest: readonly AxisStretch[];
-  readonly heightPx: number;
+  readonly lengthPx: number;
   readonly pxPerUs: number;
-  yOf(us: Micros): number;
-  usAt(y: number): Micros;
+  pxOf(us: Micros): number;
+  usAt(px: number): Micros;
 }
 
 /** Kept free of cutting before and after whatever happens. */
@@ -102,30 +102,30 @@ export function axisOf(stirs: readonly Stir[], span: Stir, pxPerUs: number, fold
   if (old) for (const stir of stirs.slice(old.stirs)) addStir(rest, stir, toUs, pxPerUs);
   add(rest, toUs, folds, pxPerUs);
   const newest = rest.stretches;
-  const heightPx = rest.startPx;
+  const lengthPx = rest.startPx;
   // The axis goes on for what is under way.
   const beyond: AxisStretch = {
     fromUs: toUs,
     toUs: toUs + 1,
-    fromPx: heightPx,
-    toPx: heightPx + pxPerUs,
+    fromPx: lengthPx,
+    toPx: lengthPx + pxPerUs,
     folded: false,
   };
   const parts = { old: old?.stretches ?? [], settled, newest };
   return {
     ...parts,
-    heightPx,
+    lengthPx,
     pxPerUs,
-    yOf: (us) => {
+    pxOf: (us) => {
       const part = us > toUs ? beyond : (stretchAt(parts, byTime.right, us) ?? beyond);
       return (
         part.fromPx + ((us - part.fromUs) * (part.toPx - part.fromPx)) / (part.toUs - part.fromUs)
       );
     },
-    usAt: (y) => {
-      const part = y > heightPx ? beyond : (stretchAt(parts, byPlace.right, y) ?? beyond);
+    usAt: (px) => {
+      const part = px > lengthPx ? beyond : (stretchAt(parts, byPlace.right, px) ?? beyond);
       return (
-        part.fromUs + ((y - part.fromPx) * (part.toUs - part.fromUs)) / (part.toPx - part.fromPx)
+        part.fromUs + ((px - part.fromPx) * (part.toUs - part.fromUs)) / (part.toPx - part.fromPx)
       );
     },
   };
@@ -134,7 +134,7 @@ export function axisOf(stirs: readonly Stir[], span: Stir, pxPerUs: number, fold
 type Parts = Pick<Axis, 'old' | 'settled' | 'newest'>;
 type Search = (all: readonly AxisStretch[], value: number, lo?: number, hi?: number) => number;
 
-/** Every stretch by its place from the top. */
+/** Every stretch by its place from the beginning. */
 const nth = ({ old, settled, newest }: Parts, at: number): AxisStretch | undefined =>
   at < settled ? old[at] : newest[at - settled];
 
@@ -152,9 +152,9 @@ const byTime = bisector((stretch: AxisStretch) => stretch.fromUs);
 const byPlace = bisector((stretch: AxisStretch) => stretch.fromPx);
 
 /** The parts of the axis that lie between two places of it. */
-export function stretchesIn(axis: Axis, topPx: number, bottomPx: number): readonly AxisStretch[] {
-  const first = Math.max(0, countTo(axis, byPlace.right, topPx) - 1);
-  const last = countTo(axis, byPlace.right, bottomPx);
+export function stretchesIn(axis: Axis, fromPx: number, toPx: number): readonly AxisStretch[] {
+  const first = Math.max(0, countTo(axis, byPlace.right, fromPx) - 1);
+  const last = countTo(axis, byPlace.right, toPx);
   return Array.from({ length: Math.max(0, last - first) }, (_, i) => nth(axis, first + i)).flatMap(
     (part) => part ?? [],
   );
@@ -166,16 +166,16 @@ export const beginOf = (axis: Axis): Micros => nth(axis, 0)?.fromUs ?? 0;
 /** Round moments between two places of the axis, about so far apart, and none where time is cut. */
 export function axisTicks(
   axis: Axis,
-  topPx: number,
-  bottomPx: number,
+  fromPx: number,
+  toPx: number,
   apartPx: number,
 ): readonly Micros[] {
   const stepUs = Math.max(1, tickStep(0, apartPx / axis.pxPerUs, 1));
   const ticks: Micros[] = [];
-  for (const { fromUs, toUs, folded } of stretchesIn(axis, topPx, bottomPx)) {
+  for (const { fromUs, toUs, folded } of stretchesIn(axis, fromPx, toPx)) {
     if (folded) continue;
-    const last = Math.min(toUs, axis.usAt(bottomPx));
-    const first = Math.max(fromUs, axis.usAt(topPx));
+    const last = Math.min(toUs, axis.usAt(toPx));
+    const first = Math.max(fromUs, axis.usAt(fromPx));
     for (let at = Math.ceil(first / stepUs) * stepUs; at <= last; at += stepUs) ticks.push(at);
   }
   return ticks;

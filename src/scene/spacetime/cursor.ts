@@ -5,7 +5,6 @@ import type { Micros } from '../drawing/view-types.ts';
 import { eventSubject, messageSubject } from './hit.ts';
 import type { Lane } from './lanes.ts';
 import { eventWords, messageWords } from './message-words.ts';
-import { LANE_HEAD_PX } from './plan.ts';
 import type { SpacetimePlan } from './seen.ts';
 
 /** Something on a lane that the cursor can stand on: an end of a message, or a deed. */
@@ -77,9 +76,9 @@ export function drawLaneCursor(pen: Pen, plan: SpacetimePlan): void {
   const lane = cursor && laneOf(plan, cursor.lane);
   const atUs = lane ? momentOf(plan, { lane: lane.id, mark: cursor.mark }) : null;
   if (!lane || atUs === null) return;
-  const y = plan.yOf(atUs);
-  if (y > LANE_HEAD_PX)
-    pen.circle('cursor', 'frame', lane.x, y, 9, { stroke: pen.ink.focus, width: 2 });
+  const x = plan.xOf(atUs);
+  if (x > plan.leftPx)
+    pen.circle('cursor', 'frame', x, lane.y, 11, { stroke: pen.ink.focus, width: 2 });
 }
 
 /** When what the cursor stands on happened on its lane; null where it is not in the picture. */

@@ -1,32 +1,28 @@
 import { describe, expect, it } from 'vitest';
-import { coneOf } from '../../history/messages/causal-cone.ts';
 import type { LocalEvent, SentMessage } from '../../history/messages/message.ts';
 import { act, played } from '../../history/messages/played.testkit.ts';
 import type { Intervention } from '../../protocol/intervention.ts';
-import type { DisplayItem, TextItem } from '../drawing/display.ts';
-import { overlaps } from '../drawing/geometry.ts';
-import { spotAt } from '../drawing/picture.ts';
-import { measure } from '../measure.testkit.ts';
+import { type PictureSize, spotAt } from '../drawing/picture.ts';
+import { illegibleIn, itemsIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
 import { stopsOf, stopWords } from './cursor.ts';
 import { type Diagram, diagramOf } from './diagram.ts';
 import { lineOf } from './lines.ts';
 import { runsOf } from './marks.ts';
 import { runAt } from './opened.ts';
 import type { SpacetimeLook } from './seen.ts';
+import { waitParts } from './write-words.ts';
 
-const ROOM = { widthPx: 792, heightPx: 480 };
+const [ROOM] = SIZES;
 
 const LOOK: SpacetimeLook = {
-  theme: 'dark',
   labels: 'usual',
   group: 0,
   selected: null,
-  hovered: null,
+  pointed: null,
   pxPerMs: null,
   folds: true,
   endUs: null,
   nowUs: 0,
-  cone: null,
   cursor: null,
   opened: null,
 };
@@ -35,108 +31,56 @@ function diagramAt(
   untilMs: number,
   look: Partial<SpacetimeLook> = {},
   interventions: readonly Intervention[] = [],
-  room = ROOM,
+  size: PictureSize = ROOM,
 ) {
   const { history, view } = played(untilMs, interventions);
   const full = { ...LOOK, nowUs: view.timeUs, ...look };
-  return { history, view, diagram: diagramOf(view, history, full, room, measure) };
+  return { history, view, diagram: diagramOf(view, history, full, roomOf(size)) };
 }
 
-const all = ({ scene }: Diagram): readonly DisplayItem[] => [
-  ...scene.ground,
-  ...scene.actors,
-  ...scene.front,
-];
-
-const boxOf = ({ x, y, w, size, align }: TextItem) => ({
-  x: align === 'center' ? x - w / 2 : align === 'right' ? x - w : x,
-  y: y - size * 0.75,
-  w,
-  h: size,
-});
-
-/** Texts that touch each other below the head; what has scrolled under it is not seen. */
-function clashes({ scene }: Diagram): readonly string[] {
-  const texts = [...scene.ground, ...scene.actors].filter(
-    (item): item is TextItem => item.kind === 'text' && item.y > 56,
-  );
-  return texts.flatMap((a, i) =>
-    texts
-      .slice(i + 1)
-      .filter((b) => overlaps(boxOf(a), boxOf(b)))
-      .map((b) => `${a.text} | ${b.text}`),
-  );
-}
+const all = ({ scene }: Diagram) => itemsIn(scene);
 
 describe('the space-time diagram', () => {
-  it('has a lane for clients, each instance and each member in its zone, and counts the others', () => {
-    const { diagram } = diagramAt(20);
-    const { lanes } = diagram.plan;
-    expect(lanes.all.map(({ name }) => name)).toEqual(
-      'Clients W R1 R2 A1 A2 B1 B2 C1 C2 Others'.split(' '),
-    );
-    expect(lanes.all.at(-1)!.more).toBe('+6');
-    expect(lanes.bands.map(({ zone }) => zone)).toEqual(['A', 'B', 'C']);
-    const xs = lanes.all.map(({ x }) => x);
-    expect(xs).toEqual(xs.toSorted((a, b) => a - b));
+  it('has the writer between the zones, and a lane for each copy in its zone', () => {
+    const { all: lanes, bands, writer } = diagramAt(20).diagram.plan.lanes;
+    const copies = lanes.filter(({ kind }) => kind === 'member');
+    expect(copies.map(({ name }) => name).sort()).toEqual('A1 A2 B1 B2 C1 C2'.split(' '));
+    for (const { name, y } of copies)
+      expect(bands.find((band) => y > band.y && y < band.y + band.h)?.zone).toBe(name[0]);
+    const middle = lanes.find(({ id }) => id === writer)!.y;
+    expect(new Set(copies.map(({ y }) => y < middle)).size).toBe(2);
   });
 
-  it.each([
-    [792, 480, 0],
-    [724, 330, 0],
-    [390, 280, 0],
-    [792, 480, 'all'],
-  ] as const)(
-    'has no words over each other at %i × %i for group %s',
-    (widthPx, heightPx, group) => {
-      for (const untilMs of [1.2, 8, 20, 61]) {
-        const { diagram } = diagramAt(untilMs, { group }, [], { widthPx, heightPx });
-        expect(clashes(diagram)).toEqual([]);
-      }
-    },
-  );
-
-  it('says how to begin before anything has happened', () => {
-    const { diagram } = diagramAt(0);
-    expect(all(diagram).some(({ id }) => id === 'nothing')).toBe(true);
+  it.each(SIZES)('can be read in $widthPx × $heightPx', (size) => {
+    const trouble = [
+      act(0.5, { op: 'drop-next', target: '0/e' }),
+      act(7, { op: 'crash', target: 'B1' }),
+    ];
+    for (const group of [0, 'all'] as const)
+      for (const untilMs of [1.2, 8, 20, 61])
+        expect(illegibleIn(diagramAt(untilMs, { group }, trouble, size).diagram.scene)).toEqual([]);
   });
 
-  it('has every line run down, and end at the present when it is under way', () => {
-    const { diagram } = diagramAt(61);
-    const { plan } = diagram;
+  it('says so before anything has happened', () => {
+    expect(diagramAt(0).diagram.says).toBe('Nothing has happened yet.');
+  });
+
+  it('has every line run to the right, and end at the present when it is under way', () => {
+    const { plan } = diagramAt(1.2).diagram;
+    const lines = plan.messages.map((seen) => lineOf(plan, seen));
+    for (const { x0, x1 } of lines) expect(x1).toBeGreaterThanOrEqual(x0);
+    const ends = lines.filter(({ state }) => state === 'under way').map(({ x1 }) => x1);
+    expect(new Set(ends)).toEqual(new Set([plan.xOf(plan.look.nowUs)]));
+  });
+
+  it('keeps one scale, to the microsecond', () => {
+    const { plan } = diagramAt(2, { group: 'all', folds: false, pxPerMs: 400 }).diagram;
     expect(plan.messages.length).toBeGreaterThan(10);
     for (const seen of plan.messages) {
-      const { y0, y1, state } = lineOf(plan, seen);
-      expect(y1).toBeGreaterThanOrEqual(y0);
-      if (state === 'under way') expect(y1).toBe(plan.yOf(plan.look.nowUs));
+      const { x0, x1, state } = lineOf(plan, seen);
+      if (state === 'arrived')
+        expect((x1 - x0) / 0.4).toBeCloseTo(seen.message.dueUs - seen.message.sentUs, 3);
     }
-  });
-
-  it('draws a batch as a double line and says once what it carries', () => {
-    const { diagram } = diagramAt(2);
-    const lines = all(diagram).filter(({ id }) => /^m\d+\.line$/.test(id));
-    const batches = diagram.plan.messages.filter(
-      ({ message: { count, kind } }) => kind === 'redo' && count > 1,
-    );
-    expect(batches.length).toBeGreaterThan(0);
-    for (const { message } of batches) {
-      const line = lines.find(({ id }) => id === `m${message.order}.line`);
-      expect(line?.kind === 'lines' && line.points.length).toBe(8);
-    }
-  });
-
-  it('with few labels tells what becomes durable and what is selected, not every batch', () => {
-    const texts = (look: Partial<SpacetimeLook>) =>
-      all(diagramAt(20, look).diagram).flatMap((item) =>
-        item.kind === 'text' && item.id.includes('label') ? [item.text] : [],
-      );
-    const [usual, few] = [texts({}), texts({ labels: 'few' })];
-    expect(few.length).toBeLessThan(usual.length);
-    expect(few.some((text) => text.startsWith('VDL'))).toBe(true);
-    const batch = usual.find((text) => /^\d+(–\d+ ×\d+)?$/.test(text))!;
-    expect(few).not.toContain(batch);
-    const selected = { kind: 'record', id: /\d+/.exec(batch)![0] };
-    expect(texts({ labels: 'few', selected })).toContain(batch);
   });
 
   it('ends a lost message in a cross with its reason', () => {
@@ -147,28 +91,30 @@ describe('the space-time diagram', () => {
     const ids = all(diagram).map(({ id }) => id);
     expect(ids).toContain(`m${lost!.order}.cross`);
     expect(ids).not.toContain(`m${lost!.order}.glyph`);
-    const words = all(diagram).flatMap((item) => (item.kind === 'text' ? item.text : []));
-    expect(words).toContain('dropped by hand');
+    expect(wordsIn(diagram.scene)).toContain('dropped by hand');
   });
 
-  it('shows four acknowledgements of a commit, the fourth heavy', () => {
-    const { history, diagram } = diagramAt(2);
-    const [commit] = history.commits;
-    const of = (name: string) => all(diagram).find(({ id }) => id === `c${commit!.lsn}.${name}`);
-    const thin = of('acks');
-    const heavy = of('seal');
-    expect(thin?.kind === 'lines' && thin.points.length).toBe(12);
-    expect(heavy?.kind === 'lines' && heavy.points.length).toBe(4);
-    expect(heavy?.kind === 'lines' && heavy.width).toBe(3);
+  it('has a sail for each of the four answers that counted, and their parts make the whole wait', () => {
+    const { diagram } = diagramAt(2, { group: 'all' });
+    const { write } = diagram.plan;
+    expect(all(diagram).filter(({ id }) => id.startsWith('sail '))).toHaveLength(4);
+    expect(write?.trips.filter(({ part }) => part === 'decides')).toHaveLength(1);
+    const { durableUs, closedUs } = write!.commit;
+    expect(waitParts(write!).reduce((sum, [, us]) => sum + us, 0)).toBe(durableUs! - closedUs);
   });
 
   it('tells the deeds of an opened pill one by one, within the picture', () => {
-    const { diagram } = diagramAt(20, { folds: false, pxPerMs: 60 });
+    const wide = { folds: false, pxPerMs: 3 };
+    const recovered = [
+      act(20, { op: 'crash', target: 'W' }),
+      act(40, { op: 'restore', target: 'W' }),
+    ];
+    const { diagram } = diagramAt(400, wide, recovered);
     const [pill] = diagram.pills;
     const { x, y, w, h } = pill!.box;
     const spot = spotAt(diagram, x + w / 2, y + h / 2)!;
     expect(spot.name).toMatch(/in a row.*Press to unfold\.$/);
-    const { diagram: told } = diagramAt(20, { folds: false, pxPerMs: 60, opened: runAt(spot) });
+    const { diagram: told } = diagramAt(400, { ...wide, opened: runAt(spot) }, recovered);
     const rows = told.scene.front.filter(({ id }) => id.startsWith('opened.row'));
     expect(rows.length).toBe(Math.min(9, pill!.run.events.length));
     const card = told.scene.front.find(({ id }) => id === 'opened.card')!;
@@ -176,29 +122,18 @@ describe('the space-time diagram', () => {
     expect(card.kind === 'rect' && card.y + card.h).toBeLessThanOrEqual(ROOM.heightPx);
   });
 
-  it('lights the cone of a mark and leaves the rest at 35 %', () => {
-    const { history } = diagramAt(20);
-    const returned = history.events.find(({ deed }) => deed === 'return');
-    const cone = coneOf(history.messages, returned!);
-    const { diagram } = diagramAt(20, { cone, endUs: 2_000 });
-    const alphas = (lit: boolean) =>
-      all(diagram)
-        .filter(({ id }) => /^m\d+\.glyph$/.test(id))
-        .filter(({ id }) => cone.messages.has(Number(id.slice(1).split('.')[0])) === lit)
-        .map(({ alpha = 1 }) => alpha);
-    expect(new Set(alphas(true))).toEqual(new Set([1]));
-    expect(new Set(alphas(false))).toEqual(new Set([0.35]));
+  it('has in ink what could have mattered to the write, and not the answers that came after', () => {
+    const { write, cone } = diagramAt(3, { group: 'all' }).diagram.plan;
+    expect(write?.trips).toHaveLength(6);
+    for (const { back, part } of write!.trips)
+      expect(cone?.messages.has(back!.order)).toBe(part !== 'late');
   });
 
-  it('lets the rest step back for what is selected, but not for what is not to be seen', () => {
-    const strengths = (selected: SpacetimeLook['selected']) => {
-      const { diagram } = diagramAt(2, { group: 2, selected });
-      const glyphs = all(diagram).filter(({ id }) => /^m\d+\.glyph$/.test(id));
-      return new Set(glyphs.map(({ alpha = 1 }) => alpha));
-    };
-    expect(strengths(null)).toEqual(new Set([1]));
-    expect(strengths({ kind: 'segment', id: '2/c' })).toEqual(new Set([1, 0.45]));
-    expect(strengths({ kind: 'record', id: '999999' })).toEqual(new Set([1]));
+  it('shows the cone of what is selected, but not of what is not to be seen', () => {
+    const coneFor = (selected: SpacetimeLook['selected']) =>
+      diagramAt(2, { group: 2, selected }).diagram.plan.cone;
+    expect(coneFor({ kind: 'segment', id: '2/c' })).not.toEqual(coneFor(null));
+    expect(coneFor({ kind: 'record', id: '999999' })).toEqual(coneFor(null));
   });
 
   it('finds with the pointer what is drawn there, and tells it', () => {
@@ -209,14 +144,14 @@ describe('the space-time diagram', () => {
     const spot = spotAt(diagram, x1 - (x1 - x0) * 0.02, y1 - (y1 - y0) * 0.02);
     expect(spot?.name).toMatch(/^Redo \d+/);
     expect(spot?.stands?.kind).toBe('record');
-    expect(spotAt(diagram, plan.lanes.all[1]!.x, 20)?.stands).toEqual({
+    expect(spotAt(diagram, 20, plan.lanes.of('W')!.y)?.stands).toEqual({
       kind: 'instance',
       id: 'W',
     });
   });
 
   it('reads every end and deed of a lane in order', () => {
-    const { diagram } = diagramAt(61);
+    const { diagram } = diagramAt(61, { pxPerMs: 20 });
     const stops = stopsOf(diagram.plan, 'W');
     expect(stops.length).toBeGreaterThan(50);
     const ns = stops.map(({ n }) => n);

@@ -1,59 +1,47 @@
 import type { ClusterView } from '../../protocol/view/view.ts';
-import type { Measure, Scene } from '../drawing/display.ts';
-import { Pen } from '../drawing/pen.ts';
-import type { Picture, PictureSize } from '../drawing/picture.ts';
+import type { Picture, Room } from '../drawing/picture.ts';
+import { sheetsFor } from '../drawing/sheets.ts';
 import { drawLaneCursor } from './cursor.ts';
-import { drawLaneFrame } from './frame.ts';
-import { drawLaneHeads } from './head.ts';
+import { drawLaneFrame, drawLaneNames } from './frame.ts';
 import { laneSpots, thingAt } from './hit.ts';
 import { drawMarkLabels } from './labels.ts';
 import { drawMessages } from './lines.ts';
 import { drawLaneMarks, type Pill } from './marks.ts';
 import { drawOpened, pillAt } from './opened.ts';
 import { spacetimePlan } from './plan.ts';
+import { drawHeldReads, drawSails, drawWrite } from './sails.ts';
 import type { SpacetimeLook, SpacetimePlan, SpacetimeTelling } from './seen.ts';
-import { drawWaits } from './waits.ts';
+import { diagramWords } from './write-words.ts';
 
 export interface Diagram extends Picture {
   readonly plan: SpacetimePlan;
   readonly pills: readonly Pill[];
+  readonly says: string;
 }
 
-/** A run as a space-time diagram: who across, when down, every message a slanted line. */
+/** A run as a space-time diagram: who down, when across, every message a slanted line. */
 export function diagramOf(
   view: ClusterView,
   telling: SpacetimeTelling,
   look: SpacetimeLook,
-  room: PictureSize,
-  measure: Measure,
+  room: Room,
 ): Diagram {
   const plan = spacetimePlan(view, telling, look, room);
-  const { ink } = plan;
-  const [ground, actors, front] = [
-    new Pen(ink, measure),
-    new Pen(ink, measure),
-    new Pen(ink, measure),
-  ];
+  const { ground, actors, front, scene } = sheetsFor(room);
   drawLaneFrame(ground, plan);
-  drawWaits(actors, plan);
+  drawSails(actors, plan);
+  drawHeldReads(actors, plan);
   drawMessages(actors, plan);
   const pills = drawLaneMarks(actors, plan);
+  drawWrite(actors, plan);
   drawMarkLabels(
     actors,
     plan,
     pills.map(({ box }) => box),
   );
+  drawLaneNames(front, plan);
   drawOpened(front, plan, pills);
   drawLaneCursor(front, plan);
-  drawLaneHeads(front, plan);
-  const scene: Scene = {
-    width: room.widthPx,
-    height: room.heightPx,
-    background: ink.stage,
-    ground: ground.items,
-    actors: actors.items,
-    front: front.items,
-  };
   const at = (px: number, py: number) => pillAt(plan, pills, px, py) ?? thingAt(plan, px, py);
-  return { scene, plan, pills, spots: laneSpots(plan), at };
+  return { scene, plan, pills, says: diagramWords(plan), spots: laneSpots(plan), at };
 }

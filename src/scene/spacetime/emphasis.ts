@@ -1,89 +1,77 @@
-import type { LocalEvent, SentMessage } from '../../history/messages/message.ts';
-import type { Lanes } from './lanes.ts';
-import type { SeenCommit, SeenEvent, SeenMessage, SpacetimePlan } from './seen.ts';
+import type { LocalDeed, LocalEvent, SentMessage } from '../../history/messages/message.ts';
+import type { FlightKind } from '../../protocol/view/view.ts';
+import type { ThingRef } from '../drawing/picture.ts';
+import type { SeenMessage, SpacetimePlan } from './seen.ts';
 
-/** What could not have affected what is pointed at. */
-const OUTSIDE = 0.35;
-/** What is not selected, while something that the picture shows is. */
-const NOT_SELECTED = 0.45;
-/** What other groups hear and say: it is told, but does not lie over the group in focus. */
-const ELSEWHERE = 0.4;
-const FULL = 1;
+/** What could not have affected what the picture is about. */
+const OUTSIDE = 0.4;
 
-interface Pointed {
-  readonly kind: string;
-  readonly id: string;
-}
+const ROUTINE_DEEDS: ReadonlySet<LocalDeed> = new Set<LocalDeed>([
+  ...(['persist', 'close', 'queue', 'durable', 'return', 'apply', 'skip', 'read view'] as const),
+  ...(['coalesce', 'collect'] as const),
+]);
+const ROUTINE_KINDS: readonly FlightKind[] = [
+  'redo',
+  'ack',
+  'stream',
+  'query',
+  'reply',
+  'feedback',
+];
+
+/** Every write brings it about: it has no colour, unless it belongs to the write that is followed. */
+export const isRoutine = (mark: LocalEvent | SentMessage): boolean =>
+  'deed' in mark
+    ? ROUTINE_DEEDS.has(mark.deed)
+    : ROUTINE_KINDS.includes(mark.kind) && mark.lost === null;
 
 /** How strongly a message is drawn. */
-export function strengthOf({ look, emphasised }: SpacetimePlan, seen: SeenMessage): number {
-  if (look.cone) return look.cone.messages.has(seen.message.order) ? FULL : OUTSIDE;
-  if (emphasised === null) return isElsewhere(seen) ? ELSEWHERE : FULL;
-  return isAbout(emphasised, seen) ? FULL : NOT_SELECTED;
-}
-
-const isElsewhere = ({ from, to }: SeenMessage): boolean =>
-  from.kind === 'others' || to.kind === 'others';
+export const strengthOf = ({ cone }: SpacetimePlan, { message }: SeenMessage): number =>
+  cone === null || cone.messages.has(message.order) ? 1 : OUTSIDE;
 
 /** How strongly something that happened at one place is drawn. */
-export function eventStrength(
-  { look, lanes, emphasised }: SpacetimePlan,
-  event: LocalEvent,
-): number {
-  if (look.cone) return event.n <= (look.cone.until.get(event.actor) ?? -1) ? FULL : OUTSIDE;
-  return emphasised === null || isOf(emphasised, event, lanes) ? FULL : NOT_SELECTED;
+export const eventStrength = ({ cone }: SpacetimePlan, { n, actor }: LocalEvent): number =>
+  cone === null || n <= (cone.until.get(actor) ?? -1) ? 1 : OUTSIDE;
+
+type Seen = Pick<SpacetimePlan, 'messages' | 'events'>;
+
+/** A mark by its name, if it is in the picture. */
+export function markNamed(
+  { messages, events }: Seen,
+  name: string | null,
+): LocalEvent | SentMessage | null {
+  if (name === null) return null;
+  const message = messages.find((seen) => `m${seen.message.order}` === name)?.message;
+  return message ?? events.find(({ event }) => `e${event.id}` === name)?.event ?? null;
 }
 
-export function commitStrength(
-  { look, emphasised }: SpacetimePlan,
-  { commit, lane }: SeenCommit,
-): number {
-  if (look.cone)
-    return commit.queuedN <= (look.cone.until.get(commit.instance) ?? -1) ? FULL : OUTSIDE;
-  if (emphasised === null || same(lane.stands, emphasised)) return FULL;
-  const { kind, id } = emphasised;
-  const about =
-    (kind === 'record' && String(commit.lsn) === id) ||
-    (kind === 'transaction' && String(commit.txn) === id);
-  return about ? FULL : NOT_SELECTED;
+/** The last in the picture that a thing has done or had, else that has come to it or carried it. */
+export function lastAbout(
+  { messages, events }: Seen,
+  thing: ThingRef | null,
+): LocalEvent | SentMessage | null {
+  if (thing === null) return null;
+  const { kind, id } = thing;
+  const isThing = (actors: readonly string[]): boolean =>
+    ['node', 'instance', 'segment'].includes(kind) && actors.includes(id);
+  const deed = events.findLast(({ event: { lsn, page }, lane }) =>
+    kind === 'record' || kind === 'page'
+      ? String(kind === 'page' ? page : lsn) === id
+      : isThing(lane.actors),
+  );
+  const message = messages.findLast(
+    (seen) => isThing(seen.to.actors) || carries(seen.message, thing),
+  );
+  return deed?.event ?? message?.message ?? null;
 }
 
-/** What is selected, if anything in the picture is about it: nothing steps back for what is not to be seen. */
-export function emphasisIn(
-  selected: Pointed | null,
-  messages: readonly SeenMessage[],
-  events: readonly SeenEvent[],
-  lanes: Lanes,
-): Pointed | null {
-  if (selected === null) return null;
-  const shown =
-    messages.some((seen) => isAbout(selected, seen)) ||
-    events.some(({ event }) => isOf(selected, event, lanes));
-  return shown ? selected : null;
-}
-
-const same = (a: Pointed | null, b: Pointed | null): boolean =>
-  a !== null && b !== null && a.kind === b.kind && a.id === b.id;
-
-/** Whether a message comes from, goes to or carries what is selected. */
-const isAbout = (selected: Pointed, { message, from, to }: SeenMessage): boolean =>
-  same(from.stands, selected) || same(to.stands, selected) || carries(message, selected);
-
-function carries({ first, last, page, txns }: SentMessage, { kind, id }: Pointed): boolean {
+function carries({ first, last, page, txns }: SentMessage, { kind, id }: ThingRef): boolean {
   switch (kind) {
     case 'record':
       return first !== null && last !== null && Number(id) >= first && Number(id) <= last;
     case 'page':
       return String(page) === id;
-    case 'transaction':
-      return txns.some((txn) => String(txn) === id);
     default:
-      return false;
+      return kind === 'transaction' && txns.includes(Number(id));
   }
-}
-
-function isOf(selected: Pointed, { actor, lsn, page }: LocalEvent, lanes: Lanes): boolean {
-  if (selected.kind === 'record') return String(lsn) === selected.id;
-  if (selected.kind === 'page') return String(page) === selected.id;
-  return same(lanes.of(actor)?.stands ?? null, selected);
 }

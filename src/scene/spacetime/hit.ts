@@ -1,12 +1,10 @@
 import type { LocalEvent, SentMessage } from '../../history/messages/message.ts';
-import { contains, rect } from '../drawing/geometry.ts';
+import { rect } from '../drawing/geometry.ts';
 import type { Spot } from '../drawing/picture.ts';
 import { lineOf, type MessageLine } from './lines.ts';
 import { LEAST_RUN, runsOf } from './marks.ts';
-import { actorWords, commitWords, messageWords, runWords } from './message-words.ts';
-import { LANE_HEAD_PX } from './plan.ts';
+import { actorWords, messageWords, runWords } from './message-words.ts';
 import type { SpacetimePlan } from './seen.ts';
-import { waitBoxes } from './waits.ts';
 
 type Stands = Spot['stands'];
 
@@ -28,61 +26,36 @@ function actorStands(actor: string): Stands {
   return /^[ABC]\d+$/.test(actor) ? { kind: 'node', id: actor } : null;
 }
 
-/** The heads of the lanes. */
-export function laneSpots({ lanes, view }: SpacetimePlan): readonly Spot[] {
-  return lanes.all.map(({ id, name, more, kind, x, stands }) => ({
-    id: `lane ${id}`,
-    name:
-      kind === 'member' || kind === 'instance'
-        ? `Lane of ${actorWords(view, id)}, ${more}`
-        : `${name} ${more}`,
-    stands,
-    ...rect(x - lanes.stepPx / 2, 0, lanes.stepPx, LANE_HEAD_PX),
-  }));
-}
+/** The names of the lanes. */
+export const laneSpots = ({ lanes, view, leftPx }: SpacetimePlan): readonly Spot[] =>
+  lanes.all
+    .filter(({ kind }) => kind !== 'clients')
+    .map(({ id, more, kind, y, stands }) => ({
+      id: `lane ${id}`,
+      name:
+        kind === 'others' ? `Lane of all others${more}` : `Lane of ${actorWords(view, id)}${more}`,
+      stands,
+      ...rect(0, y - lanes.stepPx / 2, leftPx, lanes.stepPx),
+    }));
 
-const NEAR_PX = 5;
-const MARK_PX = 7;
+const NEAR_PX = 6;
 
-/** What lies at a place: a mark on a lane, a commit's wait, else the nearest line. */
-export function thingAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
-  if (py < LANE_HEAD_PX) return null;
-  return markAt(plan, px, py) ?? waitAt(plan, px, py) ?? lineAt(plan, px, py);
-}
+/** What lies at a place: a mark on a lane, else the nearest line. */
+export const thingAt = (plan: SpacetimePlan, px: number, py: number): Spot | null =>
+  px < plan.leftPx ? null : (markAt(plan, px, py) ?? lineAt(plan, px, py));
 
 function markAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
-  const lane = plan.lanes.all.find(({ x }) => Math.abs(px - x) <= MARK_PX);
+  const lane = plan.lanes.all.find(({ y }) => Math.abs(py - y) <= NEAR_PX);
   if (lane === undefined) return null;
-  for (const run of runsOf(plan)) {
-    const [first] = run.events;
-    const last = run.events.at(-1);
-    if (run.lane !== lane || first === undefined || last === undefined) continue;
-    const near =
-      run.events.length >= LEAST_RUN
-        ? py > plan.yOf(first.atUs) - MARK_PX && py < plan.yOf(last.atUs) + MARK_PX
-        : run.events.some(({ atUs }) => Math.abs(plan.yOf(atUs) - py) <= 4);
-    if (near)
-      return {
-        id: `e${last.id}`,
-        name: runWords(plan.view, run.events),
-        stands: eventSubject(last),
-        ...rect(lane.x - MARK_PX, py, 2 * MARK_PX, 1),
-      };
-  }
-  return null;
-}
-
-function waitAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
-  const box = waitBoxes(plan).find((each) =>
-    contains(rect(each.x - 1, each.y, each.w + 2, each.h), { x: px, y: py }),
-  );
-  if (box === undefined) return null;
-  const { commit, ...room } = box;
+  const isNear = ({ atUs }: LocalEvent): boolean => Math.abs(plan.xOf(atUs) - px) <= 4;
+  const run = runsOf(plan).findLast((each) => each.lane === lane && each.events.some(isNear));
+  const event = run?.events.findLast(isNear);
+  if (!run || !event) return null;
   return {
-    id: `c${commit.lsn}`,
-    name: commitWords(commit, plan.look.nowUs),
-    stands: { kind: 'record', id: String(commit.lsn) },
-    ...room,
+    id: `e${event.id}`,
+    name: runWords(plan.view, run.events.length >= LEAST_RUN ? run.events : [event]),
+    stands: eventSubject(event),
+    ...rect(px, py, 1, 1),
   };
 }
 

@@ -1,35 +1,33 @@
 import type { LocalDeed, LocalEvent } from '../../history/messages/message.ts';
-import { durationText, rangeText } from '../drawing/amount-words.ts';
+import { durationText } from '../drawing/amount-words.ts';
 import type { Rect } from '../drawing/display.ts';
 import { rect } from '../drawing/geometry.ts';
-import { glyphs, tint } from '../drawing/glyphs.ts';
 import { type LabelWish, placeLabels } from '../drawing/labels.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { eventStrength, strengthOf } from './emphasis.ts';
 import { lineOf } from './lines.ts';
-import { LANE_HEAD_PX } from './plan.ts';
 import type { SeenMessage, SpacetimePlan } from './seen.ts';
-import { waitBoxes } from './waits.ts';
 
-const MOST = 40;
-/** From here on: what is lost or slow, goes down, changes hands, or becomes durable. */
+const MOST = 8;
+/** From here on: what is lost or slow, goes down or changes hands. */
 const MATTERS = 7;
 /** What is selected or pointed at comes before all else. */
 const PICKED = 20;
 
 /** Words beside the marks that matter most, wherever they cover nothing. */
 export function drawMarkLabels(pen: Pen, plan: SpacetimePlan, taken: readonly Rect[]): void {
-  const { heightPx, widthPx, leftPx } = plan;
-  const area = rect(leftPx, LANE_HEAD_PX, widthPx - leftPx, heightPx - LANE_HEAD_PX);
+  const { bottomPx, widthPx, leftPx } = plan;
+  const area = rect(leftPx, 0, widthPx - leftPx, bottomPx);
   const wishes = [...eventWishes(pen, plan), ...messageWishes(pen, plan)].filter(
-    ({ anchors: [at] }) => at !== undefined && at.y > LANE_HEAD_PX && at.y < heightPx,
+    ({ anchors: [at] }) => at !== undefined && at.x > leftPx && at.x < widthPx,
   );
-  const obstacles = [...taken, ...heads(plan), ...waitBoxes(plan)];
+  if (wishes.length === 0) return;
+  const obstacles = [...taken, ...heads(plan)];
   const least = plan.look.labels === 'few' ? MATTERS : 0;
   const rules = { most: MOST, least, repeats: true };
   const placed = placeLabels(wishes, area, obstacles, pen.measure, rules);
   for (const { wish, x, y, box } of placed) {
-    pen.rect(`paper ${wish.id}`, 'label', box, 2, { fill: pen.ink.stage }, 0.8);
+    pen.rect(`paper ${wish.id}`, 'label', box, 2, { fill: pen.ink.band }, 0.85);
     pen.text(`label ${wish.id}`, wish.text, x, y, { face: 'figure', fill: wish.fill });
   }
 }
@@ -52,7 +50,6 @@ const SAID: Partial<Readonly<Record<LocalDeed, number>>> = {
   stall: 9,
   'bad block': 8,
   'read held': 8,
-  durable: 7,
   truncate: 6,
   recover: 6,
   gap: 6,
@@ -66,7 +63,7 @@ function* eventWishes({ ink }: Pen, plan: SpacetimePlan): Generator<LabelWish> {
   for (const { event, lane } of plan.events) {
     const priority = SAID[event.deed];
     if (priority === undefined) continue;
-    const anchors = [{ x: lane.x, y: plan.yOf(event.atUs) }];
+    const anchors = [{ x: plan.xOf(event.atUs), y: lane.y }];
     const text = wordOf(event);
     const fill = eventStrength(plan, event) < 1 ? ink.faint : ink.text;
     const wish = { id: `e${event.id}`, text, fill, anchors, clear: 15, priority };
@@ -77,8 +74,6 @@ function* eventWishes({ ink }: Pen, plan: SpacetimePlan): Generator<LabelWish> {
 /** One word or two: of what has steps, which one. */
 function wordOf({ deed, lsn, page, says }: LocalEvent): string {
   switch (deed) {
-    case 'durable':
-      return `VDL ${lsn}`;
     case 'fill':
       return 'filled';
     case 'read held':
@@ -94,9 +89,8 @@ function wordOf({ deed, lsn, page, says }: LocalEvent): string {
 }
 
 function* messageWishes(pen: Pen, plan: SpacetimePlan): Generator<LabelWish> {
-  const said = new Set<string>();
   for (const seen of plan.messages) {
-    const wish = fateWish(pen, plan, seen) ?? batchWish(pen, plan, seen, said);
+    const wish = fateWish(pen, plan, seen);
     if (!wish) continue;
     const strength = strengthOf(plan, seen);
     // What steps back keeps its words, but they step back as well.
@@ -106,8 +100,8 @@ function* messageWishes(pen: Pen, plan: SpacetimePlan): Generator<LabelWish> {
 }
 
 /** Whether it stands out because something is selected or pointed at. */
-const isPicked = ({ look, emphasised }: SpacetimePlan, strength: number): boolean =>
-  strength === 1 && (look.cone !== null || emphasised !== null);
+const isPicked = ({ cone }: SpacetimePlan, strength: number): boolean =>
+  strength === 1 && cone !== null;
 
 const picked = (wish: LabelWish): LabelWish => ({ ...wish, priority: wish.priority + PICKED });
 
@@ -124,23 +118,4 @@ function fateWish({ ink }: Pen, plan: SpacetimePlan, seen: SeenMessage): LabelWi
   const text = `slow, ${durationText(dueUs - sentUs)}`;
   const anchors = [{ x: (x0 + x1) / 2, y: (y0 + y1) / 2 }];
   return { id, text, fill: ink.warnText, anchors, clear: 4, priority: 8 };
-}
-
-/** A batch tells its records once, where it leaves. */
-function batchWish(
-  { ink }: Pen,
-  plan: SpacetimePlan,
-  seen: SeenMessage,
-  said: Set<string>,
-): LabelWish | null {
-  const { order, first, last, count, kind } = seen.message;
-  const batch = `${seen.from.id} ${first} ${last}`;
-  if (count === 0 || kind === 'ack' || said.has(batch)) return null;
-  said.add(batch);
-  const { x0, y0 } = lineOf(plan, seen);
-  const fill = tint(ink, glyphs[kind].colour).text;
-  const text = rangeText(first, last, count);
-  // Lines go down from here: the place above them is free.
-  const anchors = [{ x: x0, y: y0 - 10 }];
-  return { id: `m${order}`, text, fill, anchors, clear: 9, priority: kind === 'redo' ? 5 : 2 };
 }

@@ -1,160 +1,148 @@
-import type { ClusterView, HostView, InstanceView, SegmentView } from '../../protocol/view/view.ts';
+import type { ClusterView, InstanceView } from '../../protocol/view/view.ts';
+import { recoveringIn, writerOf } from '../../things/machines.ts';
 import type { Spot } from '../drawing/picture.ts';
 
 export interface Lane {
   readonly id: string;
   readonly name: string;
-  /** Second line of its head. */
+  /** What is said of it after its name. */
   readonly more: string;
   readonly kind: 'clients' | 'instance' | 'member' | 'others';
-  /** The zone whose band it stands in; null outside the bands. */
+  /** The zone whose band it lies in; null outside the bands. */
   readonly zone: string | null;
   readonly stands: Spot['stands'];
-  readonly x: number;
+  readonly actors: readonly string[];
+  readonly y: number;
 }
 
 interface Band {
   readonly zone: string;
-  readonly x: number;
-  readonly w: number;
+  readonly y: number;
+  readonly h: number;
 }
 
 export interface Lanes {
   readonly all: readonly Lane[];
   readonly bands: readonly Band[];
+  /** The lane that all others lie around. */
+  readonly writer: string;
   /** Distance from one to the next. */
   readonly stepPx: number;
   /** The lane of an actor or a host; null for who stands on none. */
   of(actor: string): Lane | null;
 }
 
-type Draft = Omit<Lane, 'x'> & { readonly actors: readonly string[] };
+type Draft = Omit<Lane, 'y'>;
 
 /** Replicas beyond these stand with the others. */
 const MOST_REPLICAS = 4;
-const LEAST_STEP_PX = 24;
-/** Between the instances and the first zone, and between zones: shares of a step. */
-const APART = 0.45;
+const ZONES_APART_PX = 8;
+/** The lane of the others, and the clients' distance from the writer, in steps. */
+const OTHERS = 0.6;
+const CLIENTS = 0.58;
 
-/** Who has a lane: clients, the writer, replicas, the members in focus by zone, and one for all others. */
-export function lanesOf(
-  view: ClusterView,
-  group: number | 'all',
-  leftPx: number,
-  widthPx: number,
-): Lanes {
-  const instances = instanceLanes(view.instances, widthPx);
-  const members = group === 'all' ? hostLanes(view) : memberLanes(view, group);
-  const drafts = [clientsLane(view), ...instances, ...members];
-  const all = [...drafts, othersLane(view, drafts)];
-  const zones = [...new Set(members.map(({ zone }) => zone))];
-  const steps = all.length + APART * (zones.length + 1);
-  const stepPx = widthPx / steps;
-  const lanes: Lane[] = [];
-  let x = leftPx + stepPx / 2;
-  all.forEach(({ actors: _, ...lane }, i) => {
-    const before = all[i - 1];
-    if (before !== undefined && before.zone !== lane.zone) x += APART * stepPx;
-    lanes.push({ ...lane, x: Math.round(x) + 0.5 });
-    x += stepPx;
+/**
+ * The hexagon unrolled around whoever writes: the copies of its own zone on either side, another zone above and one
+ * below, replicas outermost in theirs.
+ */
+export function lanesOf(view: ClusterView, group: number | 'all', heightPx: number): Lanes {
+  const writer = recoveringIn(view) ?? writerOf(view) ?? view.instances[0];
+  const members =
+    group === 'all' && view.groups.length > 1 ? hostLanes(view) : memberLanes(view, group);
+  const others = view.instances.filter((each) => each !== writer).slice(0, MOST_REPLICAS);
+  const at = view.zones.findIndex(({ az }) => az === writer?.az);
+  const zones: readonly string[] = [-1, 0, 1].map(
+    (by) => view.zones.at((at + by) % view.zones.length)?.az ?? '',
+  );
+  const drafts = zones.flatMap((zone, i) => {
+    const copies = members.filter((lane) => lane.zone === zone);
+    const instances = others
+      .filter(({ az }) => az === zone)
+      .map((each) => instanceLane(each, false));
+    if (i === 0) return [...instances, ...copies];
+    const middle = i === 1 && writer ? [instanceLane(writer, true)] : [];
+    return [...copies.toSpliced(Math.ceil(copies.length / 2), 0, ...middle), ...instances];
   });
-  return { all: lanes, bands: bandsOf(lanes, stepPx), stepPx, of: finder(lanes, all) };
-}
-
-function finder(lanes: readonly Lane[], drafts: readonly Draft[]): Lanes['of'] {
-  const byActor = new Map<string, Lane>();
-  drafts.forEach(({ actors }, i) => {
-    const lane = lanes[i];
-    if (lane) for (const actor of actors) byActor.set(actor, lane);
+  const stepPx = Math.max(1, (heightPx - 2 * ZONES_APART_PX) / (drafts.length + OTHERS));
+  const placed = drafts.map((draft, i): Lane => {
+    const y = (i + 0.5) * stepPx + zones.indexOf(draft.zone ?? '') * ZONES_APART_PX;
+    return { ...draft, y: Math.round(y) + 0.5 };
   });
-  const clients = lanes[0] ?? null;
-  const others = lanes.at(-1) ?? null;
-  return (actor) => {
-    if (actor === 'outside') return null;
-    if (/^(?:app|you|load)/.test(actor)) return clients;
-    return byActor.get(actor) ?? others;
-  };
-}
-
-function bandsOf(lanes: readonly Lane[], stepPx: number): readonly Band[] {
-  const zones = [...new Set(lanes.flatMap(({ zone }) => zone ?? []))];
-  return zones.map((zone) => {
-    const here = lanes.filter((lane) => lane.zone === zone);
-    const first = here[0]?.x ?? 0;
-    const last = here.at(-1)?.x ?? first;
-    return { zone, x: first - stepPx * 0.6, w: last - first + stepPx * 1.2 };
-  });
-}
-
-function clientsLane({ clients }: ClusterView): Draft {
-  const more = clients.length === 0 ? '' : `${clients.length}`;
-  return {
+  const writerY = placed.find(({ id }) => id === writer?.id)?.y ?? 0;
+  const clients: Lane = {
+    ...NOBODY,
     id: 'clients',
-    name: 'Clients',
-    more,
+    name: '',
     kind: 'clients',
-    zone: null,
-    stands: null,
-    actors: [],
+    y: writerY - CLIENTS * stepPx,
+  };
+  const hidden = view.hosts.length + view.instances.length - drafts.length;
+  const rest: Lane = {
+    ...NOBODY,
+    ...{
+      id: 'others',
+      name: 'others',
+      more: hidden > 0 ? `: ${hidden} machines, and services` : '',
+    },
+    kind: 'others',
+    y: Math.round(heightPx - (OTHERS * stepPx) / 2) + 0.5,
+  };
+  return {
+    all: [...placed, clients, rest].sort((a, b) => a.y - b.y),
+    bands: zones.flatMap((zone) => bandOf(zone, placed, stepPx)),
+    writer: writer?.id ?? '',
+    stepPx,
+    of: finder(placed, clients, rest),
   };
 }
 
-function instanceLanes(instances: readonly InstanceView[], widthPx: number): readonly Draft[] {
-  const writers = instances.filter(({ role }) => role !== 'replica');
-  const room = Math.max(1, Math.floor(widthPx / LEAST_STEP_PX) - 9 - writers.length);
-  const replicas = instances
-    .filter(({ role }) => role === 'replica')
-    .slice(0, Math.min(MOST_REPLICAS, room));
-  return [...writers, ...replicas].map(({ id, role }) => ({
+const NOBODY = { more: '', zone: null, stands: null, actors: [] } as const;
+
+function finder(lanes: readonly Lane[], clients: Lane, others: Lane): Lanes['of'] {
+  const byActor = new Map(lanes.flatMap((lane) => lane.actors.map((actor) => [actor, lane])));
+  return (actor) => {
+    const lane = byActor.get(actor);
+    if (lane || actor === 'outside') return lane ?? null;
+    return /^(?:app|you|load)/.test(actor) ? clients : others;
+  };
+}
+
+function bandOf(zone: string, lanes: readonly Lane[], stepPx: number): readonly Band[] {
+  const here = lanes.filter((lane) => lane.zone === zone);
+  const [first] = here;
+  return first
+    ? [{ zone, y: Math.round(first.y - 0.5 - stepPx / 2), h: Math.round(here.length * stepPx) }]
+    : [];
+}
+
+const instanceLane = ({ id, role, az }: InstanceView, writes: boolean): Draft => ({
+  id,
+  name: writes && id === 'W' ? 'writer' : id,
+  more: `, ${role}`,
+  kind: 'instance',
+  zone: az,
+  stands: { kind: 'instance', id },
+  actors: [id],
+});
+
+const memberLanes = ({ groups }: ClusterView, group: number | 'all'): readonly Draft[] =>
+  (groups[group === 'all' ? 0 : group]?.segments ?? []).map(({ id, host, az }) => ({
     id,
-    name: id,
-    more: role,
-    kind: 'instance',
-    zone: null,
-    stands: { kind: 'instance', id },
-    actors: [id],
+    name: host,
+    more: '',
+    kind: 'member',
+    zone: az,
+    stands: { kind: 'segment', id },
+    actors: [id, host],
   }));
-}
 
-function memberLanes({ groups }: ClusterView, group: number): readonly Draft[] {
-  const segments = groups[group]?.segments ?? [];
-  return segments
-    .toSorted((a, b) => (a.az < b.az ? -1 : a.az > b.az ? 1 : 0))
-    .map(({ id, host, member, az }) => ({
-      id,
-      name: host,
-      more: member,
-      kind: 'member',
-      zone: az,
-      stands: { kind: 'segment', id },
-      actors: [id, host],
-    }));
-}
-
-function hostLanes({ hosts, groups }: ClusterView): readonly Draft[] {
-  const segments = groups.flatMap((group) => group.segments);
-  const lane = ({ id, az }: HostView): Draft => ({
+const hostLanes = ({ hosts }: ClusterView): readonly Draft[] =>
+  hosts.map(({ id, az, segments }) => ({
     id,
     name: id,
     more: '',
     kind: 'member',
     zone: az,
     stands: { kind: 'node', id },
-    actors: [id, ...segments.filter(({ host }: SegmentView) => host === id).map((each) => each.id)],
-  });
-  return hosts.map(lane);
-}
-
-function othersLane(view: ClusterView, drafts: readonly Draft[]): Draft {
-  const shown = new Set(drafts.flatMap(({ actors }) => actors));
-  const hidden = [...view.hosts, ...view.instances].filter(({ id }) => !shown.has(id)).length;
-  return {
-    id: 'others',
-    name: 'Others',
-    more: hidden > 0 ? `+${hidden}` : '',
-    kind: 'others',
-    zone: null,
-    stands: null,
-    actors: [],
-  };
-}
+    actors: [id, ...segments],
+  }));

@@ -1,7 +1,7 @@
 import type { SentMessage } from '../../history/messages/message.ts';
 import { drawGlyph, drawLoss, glyphs, tint } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { strengthOf } from './emphasis.ts';
+import { isRoutine, strengthOf } from './emphasis.ts';
 import type { SeenMessage, SpacetimePlan } from './seen.ts';
 
 /** A message in the picture: from where it was sent to where it has come. */
@@ -13,67 +13,68 @@ export interface MessageLine {
   readonly state: 'under way' | 'arrived' | 'lost';
 }
 
-/** Lines stop short of the lane's middle by this much, so that the glyph stands on the lane. */
 export function lineOf(
-  { yOf, look }: SpacetimePlan,
+  { xOf, look }: SpacetimePlan,
   { message, from, to }: SeenMessage,
 ): MessageLine {
   const { sentUs, dueUs, lost, reach } = message;
-  const y0 = yOf(sentUs);
-  const endX = from.x + (to.x - from.x) * reach;
-  const endY = yOf(dueUs);
+  const [x0, endX] = [xOf(sentUs), xOf(dueUs)];
+  const endY = from.y + (to.y - from.y) * reach;
   if (dueUs <= look.nowUs)
-    return { x0: from.x, y0, x1: endX, y1: endY, state: lost === null ? 'arrived' : 'lost' };
-  const nowY = yOf(look.nowUs);
-  const share = endY > y0 ? Math.min(1, (nowY - y0) / (endY - y0)) : 1;
-  return { x0: from.x, y0, x1: from.x + (endX - from.x) * share, y1: nowY, state: 'under way' };
+    return { x0, y0: from.y, x1: endX, y1: endY, state: lost === null ? 'arrived' : 'lost' };
+  const nowX = xOf(look.nowUs);
+  const share = endX > x0 ? Math.min(1, (nowX - x0) / (endX - x0)) : 1;
+  return { x0, y0: from.y, x1: nowX, y1: from.y + (endY - from.y) * share, state: 'under way' };
 }
 
-/** Every message of the picture: its line, and the shape of its kind at the head. */
+/** Every message but those of the write that is followed: routine ones without colour, a few strokes for all. */
 export function drawMessages(pen: Pen, plan: SpacetimePlan): void {
-  for (const seen of plan.messages)
+  const { write, cone, chosen, look } = plan;
+  const own = [
+    write?.query,
+    write?.reply,
+    ...(write?.trips.flatMap(({ there, back }) => [there, back]) ?? []),
+  ];
+  const strokes = { cone: [] as number[], plain: [] as number[], dotted: [] as number[] };
+  const special: SeenMessage[] = [];
+  const others = plan.messages.filter(
+    ({ message }) => !own.includes(message) || message.lost !== null,
+  );
+  for (const seen of others) {
+    const { message } = seen;
+    if (message === chosen || look.pointed === `m${message.order}` || !isRoutine(message)) {
+      special.push(seen);
+      continue;
+    }
+    const { x0, y0, x1, y1 } = lineOf(plan, seen);
+    strokes[cone?.messages.has(message.order) ? 'cone' : faintOf(seen)].push(x0, y0, x1, y1);
+  }
+  const { ghost, muted } = pen.ink;
+  pen.lines('dotted', 'flight', strokes.dotted, { stroke: ghost, width: 1, dash: [2, 5] }, 0.8);
+  pen.lines('plain', 'flight', strokes.plain, { stroke: ghost, width: 1 }, 0.8);
+  pen.lines('cone', 'flight', strokes.cone, { stroke: muted, width: 1 }, 0.8);
+  for (const seen of special)
     pen.for(`m${seen.message.order}`, strengthOf(plan, seen), () => drawMessage(pen, plan, seen));
 }
 
-/** Finished ones step back behind what is still under way. */
-const AT_REST = 0.72;
-const SMALL = 0.8;
-/** Half the distance between the two lines of a batch. */
-const TWIN_PX = 1.75;
+/** What goes to replicas, and to the copies of other groups, steps back furthest. */
+const faintOf = ({ message, from, to }: SeenMessage): 'plain' | 'dotted' =>
+  message.kind === 'stream' || from.kind === 'others' || to.kind === 'others' ? 'dotted' : 'plain';
 
+/** A message in its colour, with the shape of its kind at the head. */
 function drawMessage(pen: Pen, plan: SpacetimePlan, seen: SeenMessage): void {
   const { message } = seen;
-  const line = lineOf(plan, seen);
-  const { x0, y0, x1, y1, state } = line;
-  const stroke = tint(pen.ink, glyphs[message.kind].colour).stroke;
-  const ink = {
-    stroke,
-    width: glyphs[message.kind].line === 'solid' ? 1.5 : 1,
-    ...dashOf(message, plan.telling.isSlow(message)),
-  };
-  const quiet = state === 'arrived' ? AT_REST : 1;
-  pen.lines('line', 'flight', pointsOf(message, line), ink, quiet);
-  if (state === 'under way') pen.glow('light', x1, y1, 14, stroke, 0.5);
+  const { x0, y0, x1, y1, state } = lineOf(plan, seen);
+  const { stroke } = tint(pen.ink, glyphs[message.kind].colour);
+  const ink = { stroke, width: 1.5, ...dashOf(message, plan.telling.isSlow(message)) };
+  pen.lines('line', 'flight', [x0, y0, x1, y1], ink);
   if (state === 'lost') drawLoss(pen, x1, y1, 1);
-  else {
-    const back = message.undoes > 0 && message.undoes === message.count;
-    drawGlyph(pen, message.kind, x1, y1, { scale: state === 'arrived' ? SMALL : 1, back });
-  }
+  else
+    drawGlyph(pen, message.kind, x1, y1, {
+      back: message.undoes > 0 && message.undoes === message.count,
+    });
   if (message.unheard)
-    pen.circle('unheard', 'mark', x1, y1, 7, { stroke: pen.ink.failText, width: 1.25 });
-  pen.circle('start', 'port', x0, y0, 1.75, { fill: stroke });
-}
-
-/** An acknowledgement names records but carries none. */
-const isBatch = ({ count, kind }: SentMessage): boolean => count > 1 && kind !== 'ack';
-
-/** One line, or two beside each other for several records. */
-function pointsOf(message: SentMessage, { x0, y0, x1, y1 }: MessageLine): readonly number[] {
-  const length = Math.max(1, Math.hypot(x1 - x0, y1 - y0));
-  if (!isBatch(message)) return [x0, y0, x1, y1];
-  const dx = (-(y1 - y0) / length) * TWIN_PX;
-  const dy = ((x1 - x0) / length) * TWIN_PX;
-  return [x0 + dx, y0 + dy, x1 + dx, y1 + dy, x0 - dx, y0 - dy, x1 - dx, y1 - dy];
+    pen.circle('unheard', 'mark', x1, y1, 8, { stroke: pen.ink.failText, width: 1.25 });
 }
 
 function dashOf({ kind }: SentMessage, slow: boolean): { readonly dash?: readonly number[] } {

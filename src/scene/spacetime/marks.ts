@@ -3,8 +3,9 @@ import type { LocalDeed, LocalEvent } from '../../history/messages/message.ts';
 import type { Rect } from '../drawing/display.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { faces } from '../theme/fonts.ts';
 import type { Shades } from '../theme/shades.ts';
-import { eventStrength } from './emphasis.ts';
+import { eventStrength, isRoutine } from './emphasis.ts';
 import type { Lane } from './lanes.ts';
 import type { SeenEvent, SpacetimePlan } from './seen.ts';
 
@@ -119,12 +120,18 @@ export interface Pill {
   readonly box: Rect;
 }
 
-/** Draws every run; returns those that became pills. */
+/** Draws every run; returns those that became pills. What every write brings about is a notch in its lane. */
 export function drawLaneMarks(pen: Pen, plan: SpacetimePlan): readonly Pill[] {
   const pills: Pill[] = [];
+  const notches = plan.events.flatMap(({ event, lane: { y } }) => {
+    const x = plan.xOf(event.atUs);
+    return isRoutine(event) ? [x, y - 2.5, x, y + 2.5] : [];
+  });
+  pen.lines('routine', 'mark', notches, { stroke: pen.ink.ghost, width: 1 });
+  if (notches.length === 4 * plan.events.length) return pills;
   for (const run of runsOf(plan)) {
     const [first] = run.events;
-    if (first === undefined) continue;
+    if (first === undefined || isRoutine(first)) continue;
     const strength = Math.max(...run.events.map((event) => eventStrength(plan, event)));
     pen.for(`e${first.id}`, strength, () => {
       const box = run.events.length >= LEAST_RUN ? drawPill(pen, plan, run, pills) : null;
@@ -135,37 +142,34 @@ export function drawLaneMarks(pen: Pen, plan: SpacetimePlan): readonly Pill[] {
   return pills;
 }
 
-const PILL_PX = 16;
+const PILL_PX = 20;
 
-/** One pill beside the lane, with a bracket over the time of the run; null where another one stands. */
+/** One pill above the lane, with a bar over the time of the run; null where another one stands. */
 function drawPill(
   pen: Pen,
-  plan: SpacetimePlan,
-  { deed, lane, events }: DeedRun,
+  { xOf }: SpacetimePlan,
+  { deed, lane: { y }, events }: DeedRun,
   others: readonly Pill[],
 ): Rect | null {
   const { ink } = pen;
-  const y0 = plan.yOf(events[0]?.atUs ?? 0);
-  const y1 = plan.yOf(events.at(-1)?.atUs ?? 0);
-  const whole = `${deed} ×${events.length}`;
-  const font = { face: 'caption', fill: ink.text } as const;
-  const text = plan.lanes.stepPx < 72 ? `×${events.length}` : whole;
-  const w = text.length * 6.6 + 12;
-  const box = rect(lane.x + 7, (y0 + y1) / 2 - PILL_PX / 2, w, PILL_PX);
+  const [x0, x1] = [xOf(events[0]?.atUs ?? 0), xOf(events.at(-1)?.atUs ?? 0)];
+  const text = `${deed} ×${events.length}`;
+  const w = pen.measure(text, faces.dense.font) + 14;
+  const box = rect((x0 + x1 - w) / 2, y - 7 - PILL_PX, w, PILL_PX);
   if (others.some((other) => overlaps(other.box, box))) return null;
   const stroke = inkOf(ink, deed);
-  pen.lines('run', 'mark', [lane.x, y0, lane.x, Math.max(y1, y0 + 2)], { stroke, width: 4 });
+  pen.lines('run', 'mark', [x0, y, Math.max(x1, x0 + 2), y], { stroke, width: 4 });
   pen.rect('pill', 'chip', box, PILL_PX / 2, { fill: ink.surface, stroke, width: 1 });
-  const middle = box.x + w / 2;
-  pen.text('pill text', text, middle, box.y + 12, { ...font, align: 'center' });
+  const how = { face: 'dense', fill: ink.text, align: 'center' } as const;
+  pen.text('pill text', text, box.x + w / 2, box.y + 14.5, how);
   return box;
 }
 
-const drawMark = (pen: Pen, { yOf }: SpacetimePlan, { event, lane }: SeenEvent): void =>
-  drawDeed(pen, `mark ${event.id}`, event.deed, lane.x, yOf(event.atUs));
+const drawMark = (pen: Pen, { xOf }: SpacetimePlan, { event, lane }: SeenEvent): void =>
+  drawDeed(pen, `mark ${event.id}`, event.deed, xOf(event.atUs), lane.y);
 
 /** The mark of a deed, centred on a point. */
-export function drawDeed(pen: Pen, name: string, deed: LocalDeed, x: number, y: number): void {
+function drawDeed(pen: Pen, name: string, deed: LocalDeed, x: number, y: number): void {
   const stroke = inkOf(pen.ink, deed);
   const line = { stroke, width: 1.5 };
   switch (SHAPES[deed][0]) {
@@ -176,10 +180,10 @@ export function drawDeed(pen: Pen, name: string, deed: LocalDeed, x: number, y: 
       pen.circle(name, 'mark', x, y, 4, { fill: pen.ink.stage, ...line });
       break;
     case 'tick':
-      pen.lines(name, 'mark', [x - 4, y, x + 4, y], line);
+      pen.lines(name, 'mark', [x, y - 4, x, y + 4], line);
       break;
     case 'bar':
-      pen.lines(name, 'mark', [x - 12, y, x + 12, y], { stroke, width: 3 });
+      pen.lines(name, 'mark', [x, y - 12, x, y + 12], { stroke, width: 3 });
       break;
     case 'cross':
       pen.lines(name, 'mark', [x - 4, y - 4, x + 4, y + 4, x + 4, y - 4, x - 4, y + 4], {

@@ -1,4 +1,3 @@
-import type { CommitLife } from '../../history/commits/commits.ts';
 import type { LocalEvent, SentMessage } from '../../history/messages/message.ts';
 import type { ClusterView, FlightKind } from '../../protocol/view/view.ts';
 import { durationText, rangeText } from '../drawing/amount-words.ts';
@@ -100,17 +99,4 @@ export function runWords(view: Pick<ClusterView, 'groups'>, events: readonly Loc
   if (events.length === 1) return eventWords(view, first);
   const span = last.atUs > first.atUs ? ` within ${durationText(last.atUs - first.atUs)}` : '';
   return `${actorWords(view, first.actor)}: ${first.deed}, ${events.length} times in a row${span}; the last ${last.says}, at ${momentText(last.atUs)}.`;
-}
-
-/** A commit's wait in a sentence. */
-export function commitWords(
-  { lsn, txn, acks, closedUs, durableUs, brokenUs }: CommitLife,
-  nowUs: Micros,
-): string {
-  const heard = acks.filter(({ atUs }) => atUs <= (durableUs ?? nowUs)).length;
-  const of = `Commit ${lsn} of transaction ${txn}`;
-  if (durableUs !== null)
-    return `${of}: durable ${durationText(durableUs - closedUs)} after its mini-transaction closed, at acknowledgement ${heard}.`;
-  if (brokenUs !== null) return `${of}: its writer went away before it was durable.`;
-  return `${of}: waits for ${durationText(nowUs - closedUs)}, ${heard} acknowledgements so far.`;
 }

@@ -4,7 +4,6 @@ import type { Spot } from '../drawing/picture.ts';
 import { faces } from '../theme/fonts.ts';
 import type { Pill } from './marks.ts';
 import { momentText, runWords } from './message-words.ts';
-import { LANE_HEAD_PX } from './plan.ts';
 import type { SpacetimePlan } from './seen.ts';
 
 /** How a run of deeds is called. */
@@ -24,7 +23,7 @@ export function pillAt(
   py: number,
 ): Spot | null {
   const pill = pills.find(({ box }) => contains(box, { x: px, y: py }));
-  if (pill === undefined || py < LANE_HEAD_PX) return null;
+  if (pill === undefined || px < plan.leftPx) return null;
   const how = plan.look.opened === nameOfRun(pill) ? 'Press to fold.' : 'Press to unfold.';
   const name = `${runWords(plan.view, pill.run.events)} ${how}`;
   return { id: `${PREFIX}${nameOfRun(pill)}`, name, stands: null, ...pill.box };
@@ -42,14 +41,10 @@ export function drawOpened(pen: Pen, plan: SpacetimePlan, pills: readonly Pill[]
   const rows = events.slice(0, MOST_ROWS).map(({ atUs, says }) => `${momentText(atUs)}  ${says}`);
   if (events.length > MOST_ROWS) rows.push(`and ${events.length - MOST_ROWS} more`);
   const most = plan.widthPx - 2 * PAD_PX - 8;
-  const wide = Math.min(most, Math.max(...rows.map((row) => pen.measure(row, faces.caption.font))));
+  const wide = Math.min(most, Math.max(...rows.map((row) => pen.measure(row, faces.dense.font))));
   const [w, h] = [wide + 2 * PAD_PX, rows.length * ROW_PX + 2 * PAD_PX - 4];
   const x = clamp(pill.box.x, 4, Math.max(4, plan.widthPx - w - 4));
-  const y = clamp(
-    pill.box.y + pill.box.h + 4,
-    LANE_HEAD_PX + 4,
-    Math.max(LANE_HEAD_PX + 4, plan.heightPx - h - 4),
-  );
+  const y = clamp(pill.box.y + pill.box.h + 4, 4, Math.max(4, plan.heightPx - h - 4));
   const { ink } = pen;
   pen.for('opened', 1, () => {
     pen.rect('card', 'frame', rect(x, y, w, h), 6, {
@@ -58,7 +53,7 @@ export function drawOpened(pen: Pen, plan: SpacetimePlan, pills: readonly Pill[]
       width: 1,
     });
     rows.forEach((row, i) => {
-      const how = { face: 'caption', fill: ink.text, room: wide } as const;
+      const how = { face: 'dense', fill: ink.text, room: wide } as const;
       pen.text(`row ${i}`, row, x + PAD_PX, y + PAD_PX + 10 + i * ROW_PX, how);
     });
   });

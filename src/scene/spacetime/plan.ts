@@ -4,12 +4,11 @@ import type { ClusterView } from '../../protocol/view/view.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { shades } from '../theme/shades.ts';
 import { axisOf } from './axis.ts';
-import { emphasisIn } from './emphasis.ts';
+import { lastAbout, markNamed } from './emphasis.ts';
+import { commitToFollow, followed } from './followed.ts';
 import { type Lanes, lanesOf } from './lanes.ts';
 import type {
-  SeenCommit,
   SeenEvent,
   SeenMessage,
   SpacetimeLook,
@@ -17,67 +16,52 @@ import type {
   SpacetimeTelling,
 } from './seen.ts';
 
-/** What is seen at once when nobody has chosen a scale. */
-const USUAL_MS = 2.8;
-const USUAL_PX_PER_MS = [80, 160] as const;
+/** What is seen at once when nobody has chosen a scale: a write from its statement to its last answer. */
+const USUAL_MS = 2.5;
 export const LEAST_PX_PER_MS = 0.5;
-export const MOST_PX_PER_MS = 1_500;
-export const LANE_HEAD_PX = 56;
-const TIMES_PX = 72;
-const NARROW_TIMES_PX = 52;
-const NARROW = 560;
-const RIGHT_PX = 12;
-/** Free below the present moment, for glyphs and labels. */
-const FOOT_PX = 32;
-
-/** The scale that shows a write as a whole in a picture so high. */
-export const usualPxPerMs = (heightPx: number): number =>
-  clamp((heightPx - LANE_HEAD_PX) / USUAL_MS, ...USUAL_PX_PER_MS);
+export const MOST_PX_PER_MS = 4_000;
+const NARROW_PX = 560;
+const TIMES_PX = 40;
+/** Free behind the present moment, for what has just arrived. */
+const AHEAD_PX = 40;
 
 export function spacetimePlan(
   view: ClusterView,
   telling: SpacetimeTelling,
   look: SpacetimeLook,
-  room: PictureSize,
+  { widthPx, heightPx }: PictureSize,
 ): SpacetimePlan {
-  const { widthPx, heightPx } = room;
-  const narrow = widthPx < NARROW;
-  const leftPx = narrow ? NARROW_TIMES_PX : TIMES_PX;
-  const lanes = lanesOf(view, look.group, leftPx, widthPx - leftPx - RIGHT_PX);
+  const narrow = widthPx < NARROW_PX;
+  const leftPx = narrow ? 52 : 92;
+  const bottomPx = heightPx - (narrow ? TIMES_PX * 0.65 : TIMES_PX);
+  const insidePx = Math.max(2 * AHEAD_PX, widthPx - leftPx);
+  const lanes = lanesOf(view, look.group, bottomPx);
+  const pxPerMs = look.pxPerMs ?? (insidePx - AHEAD_PX) / USUAL_MS;
   const span = { fromUs: beginOf(telling), toUs: look.nowUs };
-  const axis = axisOf(
-    telling.stirs,
-    span,
-    (look.pxPerMs ?? usualPxPerMs(heightPx)) / 1_000,
-    look.folds,
+  const axis = axisOf(telling.stirs, span, pxPerMs / 1_000, look.folds);
+  const mostPx = Math.max(0, axis.lengthPx + AHEAD_PX - insidePx);
+  const scrollPx = clamp(
+    look.endUs === null ? mostPx : axis.pxOf(look.endUs) - insidePx,
+    0,
+    mostPx,
   );
-  const insidePx = heightPx - LANE_HEAD_PX;
-  const mostPx = Math.max(0, axis.heightPx + FOOT_PX - insidePx);
-  const wantedPx = look.endUs === null ? mostPx : axis.yOf(look.endUs) - insidePx;
-  const scrollPx = clamp(wantedPx, 0, mostPx);
   const fromUs = axis.usAt(scrollPx);
   const toUs = Math.min(look.nowUs, axis.usAt(scrollPx + insidePx));
-  const messages = messagesIn(telling, lanes, fromUs, toUs);
-  const events = eventsIn(telling, lanes, fromUs, toUs);
+  const seen = {
+    messages: messagesIn(telling, lanes, fromUs, toUs),
+    events: eventsIn(telling, lanes, fromUs, toUs),
+  };
+  const chosen = markNamed(seen, look.cursor?.mark ?? null) ?? lastAbout(seen, look.selected);
+  const commit = commitToFollow(telling.commits, look, chosen, { fromUs, toUs });
+  const end =
+    commit && telling.events.findLast(({ deed, lsn }) => deed === 'return' && lsn === commit.lsn);
+  const tip = markNamed(seen, look.pointed) ?? (commit && !look.cursor ? end : chosen);
   return {
-    ink: shades(look.theme),
-    view,
-    telling,
-    look,
-    lanes,
-    axis,
-    widthPx,
-    heightPx,
-    leftPx,
-    narrow,
-    scrollPx,
-    messages,
-    events,
-    commits: commitsIn(telling, lanes, fromUs, toUs),
-    emphasised:
-      emphasisIn(look.hovered, messages, events, lanes) ??
-      emphasisIn(look.selected, messages, events, lanes),
-    yOf: (us) => LANE_HEAD_PX + axis.yOf(us) - scrollPx,
+    ...{ view, telling, look, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
+    ...{ scrollPx, toUs, chosen, ...seen },
+    write: commit && followed(commit, telling.messages, view),
+    cone: tip ? telling.coneOf(tip) : null,
+    xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
   };
 }
 
@@ -117,22 +101,6 @@ function eventsIn(
     const lane = lanes.of(event.actor);
     // What others do by themselves would only crowd their one lane, but for what concerns everybody.
     if (lane && (lane.kind !== 'others' || event.deed === 'failover')) seen.push({ event, lane });
-  }
-  return seen;
-}
-
-function commitsIn(
-  { commits }: SpacetimeTelling,
-  lanes: Lanes,
-  fromUs: Micros,
-  toUs: Micros,
-): readonly SeenCommit[] {
-  const seen: SeenCommit[] = [];
-  for (const commit of commits) {
-    if (commit.closedUs > toUs) break;
-    const endUs = commit.durableUs ?? commit.brokenUs ?? toUs;
-    const lane = endUs < fromUs ? null : lanes.of(commit.instance);
-    if (lane?.kind === 'instance') seen.push({ commit, lane });
   }
   return seen;
 }

@@ -4,62 +4,78 @@ import type { LocalEvent, SentMessage } from '../../history/messages/message.ts'
 import type { MessageHistory } from '../../history/messages/message-history.ts';
 import type { ClusterView } from '../../protocol/view/view.ts';
 import type { LabelDensity } from '../drawing/labels.ts';
+import type { PictureSize, ThingRef } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import type { Theme } from '../theme/palettes.ts';
-import type { Shades } from '../theme/shades.ts';
 import type { Axis } from './axis.ts';
 import type { Lane, Lanes } from './lanes.ts';
 
 /** What was said and done: what the picture is made of. */
 export type SpacetimeTelling = Pick<
   MessageHistory,
-  'messages' | 'events' | 'commits' | 'outages' | 'stirs' | 'isSlow'
+  'messages' | 'events' | 'commits' | 'outages' | 'stirs' | 'isSlow' | 'coneOf'
 >;
 
 /** How the diagram is looked at. */
 export interface SpacetimeLook {
-  readonly theme: Theme;
   readonly labels: LabelDensity;
   readonly group: number | 'all';
-  readonly selected: { readonly kind: string; readonly id: string } | null;
-  /** What is pointed at, here or anywhere else. */
-  readonly hovered: SpacetimeLook['selected'];
+  /** What is pointed at elsewhere on the page, else what is selected. */
+  readonly selected: ThingRef | null;
+  /** The mark under the pointer: `m` and the order of a message, or `e` and the name of an event. */
+  readonly pointed: string | null;
+  readonly cursor: { readonly lane: string; readonly mark: string } | null;
   /** Null lets the picture choose: a write is seen whole. */
   readonly pxPerMs: number | null;
   /** Idle time is cut short. */
   readonly folds: boolean;
-  /** The moment at the lower edge; null follows the present. */
+  /** The moment at the right edge; null follows the present. */
   readonly endUs: Micros | null;
   readonly nowUs: Micros;
-  /** What is pointed at stands out with all that could have affected it; null when nothing is. */
-  readonly cone: Cone | null;
-  readonly cursor: { readonly lane: string; readonly mark: string } | null;
   /** The run of deeds that is told one by one, by the name of its first; null for none. */
   readonly opened: string | null;
 }
 
+/** A commit record's way to one copy, and that of its answer. */
+export interface Trip {
+  readonly there: SentMessage | null;
+  readonly back: SentMessage | null;
+  readonly slot: string;
+  /** `late`: the write quorum was complete without it. */
+  readonly part: 'open' | 'counted' | 'decides' | 'late';
+}
+
+/** The write that the picture is about. */
+export interface FollowedWrite {
+  readonly commit: CommitLife;
+  readonly trips: readonly Trip[];
+  readonly query: SentMessage | null;
+  readonly reply: SentMessage | null;
+}
+
 /** Where everything in the diagram stands, and what of it can be seen. */
-export interface SpacetimePlan {
-  readonly ink: Shades;
+export interface SpacetimePlan extends PictureSize {
   readonly view: ClusterView;
   readonly telling: SpacetimeTelling;
   readonly look: SpacetimeLook;
   readonly lanes: Lanes;
   readonly axis: Axis;
-  readonly widthPx: number;
-  readonly heightPx: number;
-  /** Where lanes begin. */
+  /** Where lanes begin, and below which there is only time. */
   readonly leftPx: number;
+  readonly bottomPx: number;
   readonly narrow: boolean;
-  /** How much of the axis lies above the picture. */
+  /** How much of the axis lies left of the picture. */
   readonly scrollPx: number;
+  /** The last moment in the picture. */
+  readonly toUs: Micros;
   readonly messages: readonly SeenMessage[];
   readonly events: readonly SeenEvent[];
-  readonly commits: readonly SeenCommit[];
-  /** What is pointed at, else selected, and to be seen: the rest steps back. */
-  readonly emphasised: SpacetimeLook['selected'];
+  readonly write: FollowedWrite | null;
+  /** What the cursor stands on, or else what is selected. */
+  readonly chosen: LocalEvent | SentMessage | null;
+  /** What could have affected what is pointed at, chosen, or the write: it is in ink. */
+  readonly cone: Cone | null;
   /** Where a moment stands in the picture. */
-  yOf(us: Micros): number;
+  xOf(us: Micros): number;
 }
 
 export interface SeenMessage {
@@ -70,10 +86,5 @@ export interface SeenMessage {
 
 export interface SeenEvent {
   readonly event: LocalEvent;
-  readonly lane: Lane;
-}
-
-export interface SeenCommit {
-  readonly commit: CommitLife;
   readonly lane: Lane;
 }

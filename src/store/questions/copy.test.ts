@@ -3,8 +3,8 @@ import { copyPicture } from '../../questions/copy/copy-picture.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { TextItem } from '../../scene/drawing/display.ts';
 import { encloses } from '../../scene/drawing/geometry.ts';
-import { expectWordsApart } from '../../scene/laboratory/words-apart.testkit.ts';
 import { measure } from '../../scene/measure.testkit.ts';
+import { illegibleIn } from '../../scene/texts.testkit.ts';
 import { questionRoom } from '../../scene/world/question-room.ts';
 import { asked } from './asking.testkit.ts';
 
@@ -34,7 +34,7 @@ it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its page
     for (const room of ROOMS) {
       const draw = copyPicture(measure, () => ({ segment: segment.id, page }));
       const { scene, places, says } = draw(moment, room, LOOK);
-      expectWordsApart(scene);
+      expect(illegibleIn(scene)).toEqual([]);
       const texts = scene.actors.filter((item): item is TextItem => item.kind === 'text');
       expect(Math.min(...texts.map(({ size }) => size))).toBeGreaterThanOrEqual(13);
       const frame = places[segment.host];

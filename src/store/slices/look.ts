@@ -15,6 +15,18 @@ export interface Zoomable {
   show?(selection: ThingRef): boolean;
 }
 
+/** What can be done next in a view. */
+export interface ViewDeed {
+  readonly words: string;
+  run(): void;
+}
+
+/** What the view in sight has to say first, below its picture. */
+interface ViewTelling {
+  readonly says: string;
+  readonly deed: ViewDeed | null;
+}
+
 /** Dialogs that exist; one is open at a time. */
 export type DialogName =
   | 'help'
@@ -82,6 +94,9 @@ export interface LookSlice {
   readonly bill: boolean;
   /** The picture in sight, when it can be looked at more closely. */
   readonly zoomable: Zoomable | null;
+  readonly viewTelling: ViewTelling | null;
+  /** Where the view in sight puts its figures and tools; null while Inspect shows something else. */
+  readonly viewPanel: HTMLElement | null;
   readonly killMode: boolean;
   readonly dialog: DialogName | null;
   /** What the dialog that shares opens with. */
@@ -108,6 +123,8 @@ export interface LookSlice {
   setLegend(open: boolean): void;
   setBill(open: boolean): void;
   setZoomable(picture: Zoomable | null): void;
+  setViewTelling(telling: ViewTelling | null): void;
+  setViewPanel(place: HTMLElement | null): void;
   setKillMode(on: boolean): void;
   openDialog(dialog: DialogName | null): void;
   share(tab: ShareTab): void;
@@ -143,6 +160,8 @@ export const lookSlice: Slice<LookSlice> = (set, get) => ({
   legend: false,
   bill: false,
   zoomable: null,
+  viewTelling: null,
+  viewPanel: null,
   killMode: false,
   dialog: null,
   shareTab: 'link',
@@ -175,6 +194,8 @@ export const lookSlice: Slice<LookSlice> = (set, get) => ({
   setLegend: (legend) => set({ legend }),
   setBill: (bill) => set({ bill }),
   setZoomable: (zoomable) => set({ zoomable }),
+  setViewTelling: (viewTelling) => set({ viewTelling }),
+  setViewPanel: (viewPanel) => set({ viewPanel }),
   // Whoever wants to kill by a click needs something to click.
   setKillMode: (killMode) =>
     set(killMode ? { killMode, tab: 'cluster', asTable: false } : { killMode }),

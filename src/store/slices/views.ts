@@ -8,12 +8,12 @@ export const VIEWS = [
   {
     id: 'log',
     title: 'Log',
-    says: 'Each column is one log record. A filled cell means that copy has it.',
+    says: 'Each ruler is one copy’s log, earlier to later. Left of the green line all is safe.',
   },
   {
     id: 'spacetime',
     title: 'Space-time',
-    says: 'Time runs down. Each slanted line is one message.',
+    says: 'Time runs to the right. Each slanted line is one message, each sail a round trip.',
   },
   {
     id: 'fleet',
@@ -23,12 +23,12 @@ export const VIEWS = [
   {
     id: 'metrics',
     title: 'Metrics',
-    says: 'Six charts on one axis of time: what commits wait for, and what they cost.',
+    says: 'Charts on one axis of time: what commits wait for, and what they cost.',
   },
   {
     id: 'compare',
     title: 'Compare',
-    says: 'Same workload, same faults. Left Aurora, right MySQL mirrored over EBS.',
+    says: 'One write on one clock: above Aurora, below MySQL mirrored over EBS.',
   },
   {
     id: 'lab',

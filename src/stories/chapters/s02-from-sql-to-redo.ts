@@ -73,10 +73,10 @@ export const FROM_SQL_TO_REDO: Chapter = {
       deed: { says: 'Select record 1001', acts: [], looks: ['record:1001'], plays: false },
       until: { looked: ['record'], different: 1 },
       hint: 'Click a column in the log view, or move to it with the arrow keys and press Enter.',
-      out: 'The brackets above the columns are mini-transactions. A diamond marks the last record of each, a consistency point (CPL): up to there the data make sense, in between they may not. Keep this in mind: after a crash, the log may end only at a diamond.',
+      out: 'Records come in mini-transactions. A diamond below the rulers marks the last record of each, a consistency point (CPL): up to there the data make sense, in between they may not. Keep this in mind: after a crash, the log may end only at a diamond.',
       claims: [{ ask: 'instance', id: 'W', is: 'writer' }],
       notes:
-        'Point at a bracket and ask what half of a page split would look like to a reader. Here an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
+        'Point between two diamonds and ask what half of a page split would look like to a reader. Here an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
     },
     {
       id: 'durable',

@@ -119,7 +119,7 @@ export const READING: Chapter = {
     {
       id: 'rebuild',
       title: 'Old version, later records',
-      say: 'The page of order 2000 is gone from memory. Read that order again. The request names a [[read point]]: the durable point at that moment. In the space-time view time runs down, and each slanted line is a message. Watch the copy that is asked.',
+      say: 'The page of order 2000 is gone from memory. Read that order again. The request names a [[read point]]: the durable point at that moment. In the space-time view time runs to the right, and each slanted line is a message. Watch the copy that is asked.',
       view: 'spacetime',
       focus: ['segment:1/a'],
       deed: {

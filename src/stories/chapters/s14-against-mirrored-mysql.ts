@@ -102,7 +102,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
         plays: true,
       },
       until: { noted: { type: 'commit-returned' }, times: 40 },
-      hint: 'Press “Take AZ B down” above the two systems.',
+      hint: 'In Inspect, open “Faults” and press “Take AZ B down”.',
       out: 'Aurora commits with the four copies left; every one of them has to answer now. MySQL answers nobody until it gives its standby up. From then on a single zone holds its data. Here the story of how Aurora works ends. Puzzles follow, and chapters on places where the papers’ own words go wrong.',
       claims: [
         { ask: 'writes', group: 0, are: 'possible' },

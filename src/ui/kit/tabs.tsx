@@ -8,10 +8,14 @@ const MOVES: Readonly<Record<string, (index: number, count: number) => number>> 
   End: (_, count) => count - 1,
 };
 
+const UPRIGHT: Readonly<Record<string, string>> = { ArrowUp: 'ArrowLeft', ArrowDown: 'ArrowRight' };
+
 function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
   const tabs = [...event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]')];
   const at = tabs.indexOf(event.target as HTMLElement);
-  const next = at < 0 ? undefined : MOVES[event.key]?.(at, tabs.length);
+  const isUpright = event.currentTarget.ariaOrientation === 'vertical';
+  const next =
+    at < 0 ? undefined : MOVES[(isUpright && UPRIGHT[event.key]) || event.key]?.(at, tabs.length);
   const tab = next === undefined ? undefined : tabs[next];
   if (!tab) return;
   tab.focus();
@@ -23,16 +27,19 @@ function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
 export function TabList({
   label,
   hidden = false,
+  orientation,
   children,
 }: {
   readonly label: string;
   readonly hidden?: boolean;
+  readonly orientation?: 'vertical';
   readonly children: ReactNode;
 }) {
   return (
     <div
       role="tablist"
       aria-label={label}
+      aria-orientation={orientation}
       hidden={hidden}
       className={styles['list']}
       onKeyDown={onKeyDown}

@@ -38,9 +38,12 @@ export const DRAWN: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> =
 /** What is not a mark of its own. */
 export const NOTES: Partial<Readonly<Record<ViewTab, string>>> = {
   cluster: IN_WORDS,
-  spacetime: 'A zig-zag across the lanes stands for idle time that was cut out; it says how much.',
+  spacetime:
+    'In ink: whatever could have affected the write, or what is pointed at. A slit across the lanes stands for idle time that was cut out; it says how much.',
   fleet:
-    'Redder means fewer copies, and the count in the middle says how many. Far away, a hexagon is one colour and its group’s worst news. Stripes need room: where hexagons are too small for them, go closer. Pointing at a group counts and names its databases.',
+    'Pale: whole. Ink: it lacks a copy. Red: its writes wait. The count says how many copies answer. Many groups are numbered from the middle, where the large hexagon is their sum. Stripes need room: where hexagons are too small for them, go closer. Pointing at a group counts and names its databases.',
+  compare:
+    'Each arc is one message and its answer, as wide as they took. Heavy: the one that decided. Dashed: nobody waited for it.',
   metrics:
-    'Under the title of each chart stands what its marks are; lines and areas are named at their ends. A ring is a commit that still waits.',
+    'Green: commits, as high as they waited. Amber: answers that no commit waited for; a slope is one stalled copy, whose answers end together. A ring is a commit that still waits. Lines and areas are named at their ends.',
 };

@@ -1,12 +1,11 @@
 import { useEffect, useState } from 'react';
-import type { Help } from '../../situation/help.ts';
 import type { Prospect, Toast } from '../../store/slices/app-store.ts';
 import { VIEWS } from '../../store/slices/views.ts';
 import { answerPlace, FORESEEN_ID } from '../foresight/use-foresight.ts';
 import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { useDoneBelow } from '../hooks/use-done-below.ts';
+import { useHelp } from '../hooks/use-help.ts';
 import { useKillMode } from '../hooks/use-kill-mode.ts';
-import { useIntervene } from '../hooks/use-perform.ts';
 import { Button } from '../kit/button.tsx';
 import { useToastTime } from '../notices/toast.tsx';
 import { Rules } from './rules.tsx';
@@ -34,49 +33,48 @@ function Foreseen({ answer }: { readonly answer: NonNullable<Prospect['answer']>
   );
 }
 
-/** What is so and what everybody waits for; beneath it what was just done, else what happened last. */
-function Situation() {
+/** Sentences of more letters are written smaller. */
+const LONG = 76;
+
+/** What the view in sight says first, else what is so; a table says how to read it until something is the matter. */
+function useTold() {
   const tab = useApp((state) => state.tab);
+  const own = useApp((state) => state.viewTelling);
   const { says, deed, awaits } = useSummary((summary) => summary.situation);
+  const help = useHelp();
+  // The laboratory is about other runs.
+  const isAmiss = tab !== 'lab' && (deed !== null || awaits);
+  if (own) return { ...own, isSmall: own.says.length > LONG, more: isAmiss ? says : '' };
+  if (tab === 'cluster' || isAmiss) return { says, deed: help, isSmall: false, more: null };
+  return { says: VIEWS.find(({ id }) => id === tab)?.says, deed: null, isSmall: true, more: null };
+}
+
+/** The sentence and its deed; beneath it what was just done, else one line more. */
+function Situation() {
+  const { says, deed, isSmall, more } = useTold();
   const killMode = useKillMode();
   const done = useDoneBelow();
-  // Another view says how to read it, until something is the matter. The laboratory is about other runs.
-  const isReading = tab === 'lab' || (tab !== 'cluster' && !deed && !awaits);
-  const reading = VIEWS.find(({ id }) => id === tab)?.says;
-  const helps = deed && !isReading ? <Helps deed={deed} /> : null;
+  const below = more === null ? <Last /> : <p className={styles['more']}>{more}</p>;
+  const next = deed && (
+    <Button kind="primary" onClick={deed.run}>
+      {deed.words}
+    </Button>
+  );
   return (
     <>
-      <div className={styles['words']} data-reading={isReading || undefined}>
-        <p className={styles['says']}>
-          {killMode ? 'Press anything to kill it.' : isReading ? reading : says}
-        </p>
+      <div className={styles['words']} data-small={isSmall || undefined}>
+        <p className={styles['says']}>{killMode ? 'Press anything to kill it.' : says}</p>
         {done ? (
           <p className={styles['more']} role="status">
             {done.text}
           </p>
         ) : (
-          <Last />
+          below
         )}
       </div>
-      {killMode ? <LeaveKillMode /> : helps}
+      {killMode ? <LeaveKillMode /> : next}
       {done ? <Undo done={done} /> : null}
     </>
-  );
-}
-
-function Helps({ deed }: { readonly deed: Help }) {
-  const intervene = useIntervene();
-  return (
-    <Button
-      kind="primary"
-      onClick={() => {
-        intervene(deed.act);
-        // The button goes with the wait that it ends.
-        document.getElementById('telling')?.focus();
-      }}
-    >
-      {deed.words}
-    </Button>
   );
 }
 

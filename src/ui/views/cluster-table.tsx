@@ -1,6 +1,6 @@
 import { useView } from '../hooks/page.ts';
 import { clusterRows } from './cluster-rows.ts';
-import { DataTable } from './data-table.tsx';
+import { DataTable } from './frame/data-table.tsx';
 
 /** The stage as a table: every storage node and what it holds. */
 export function ClusterTable() {

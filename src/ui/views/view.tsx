@@ -3,7 +3,6 @@ import type { ViewTab } from '../../store/slices/views.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { loadedLater } from '../kit/later.tsx';
 import { RegionBoundary } from '../kit/region-boundary.tsx';
-import { GroupChoice } from './group-choice.tsx';
 import styles from './view.module.css';
 
 const Room = () => <div className={styles['room']} aria-busy />;
@@ -64,9 +63,6 @@ const TABLES = {
   lab: LabTable,
 } as const;
 
-/** Views that tell of one protection group at a time. */
-const OF_ONE_GROUP: readonly ViewTab[] = ['log', 'spacetime', 'compare'];
-
 /** One way to look at the run: its picture, or the same as a table. What fails in it leaves the rest alone. */
 export function View({ tab }: { readonly tab: ViewTab }) {
   const { api } = usePage();
@@ -77,7 +73,6 @@ export function View({ tab }: { readonly tab: ViewTab }) {
   return (
     <div className={styles['view']} key={`${tab} ${asTable}`}>
       <RegionBoundary name="View">
-        {OF_ONE_GROUP.includes(tab) ? <GroupChoice /> : null}
         <Shown />
       </RegionBoundary>
     </div>

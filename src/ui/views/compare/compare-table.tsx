@@ -2,10 +2,11 @@ import { clockText } from '../../../protocol/narration/clock-text.ts';
 import { type Pair, pairAt, pairsUpTo } from '../../../scene/compare/pairs.ts';
 import { lengthText } from '../../../scene/metrics/axis-words.ts';
 import { useApp, useSummary, useView } from '../../hooks/page.ts';
-import { DataTable } from '../data-table.tsx';
+import { DataTable } from '../frame/data-table.tsx';
 import styles from './compare.module.css';
 import { Unmatched } from './faults.tsx';
-import { Board, Decides, Footer } from './numbers.tsx';
+import { Board, SinceFault } from './numbers.tsx';
+import { Published } from './published.tsx';
 import { shownWait, txnOf } from './shown.ts';
 import { useComparison } from './use-comparison.ts';
 
@@ -24,14 +25,14 @@ export function CompareTable() {
   const first = pairAt(known, nowUs, selected);
   const now = first && shown(first);
   return (
-    <div className={styles['body']} data-table>
-      <Decides />
+    <div className={styles['table']}>
       <Unmatched />
       <Board
         both={both}
         hops={{ aurora: now?.aurora.hops ?? null, mysql: now?.mysql?.hops ?? null }}
       />
-      <Footer both={both} />
+      <SinceFault both={both} />
+      <Published both={both} />
       <div className={styles['listing']}>
         <DataTable
           caption={`Newest ${pairs.length} transactions that both have answered, newest first; simulated.`}

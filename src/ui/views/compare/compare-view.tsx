@@ -1,31 +1,29 @@
 import { type KeyboardEvent, useState } from 'react';
-import { counterpartOf } from '../../../scenario/comparison/counterpart.ts';
+import type { BarCursor } from '../../../scene/compare/moment.ts';
 import { pairsUpTo } from '../../../scene/compare/pairs.ts';
-import { type ComparisonSketch, comparisonOf } from '../../../scene/compare/picture.ts';
-import type { BarCursor, Shown } from '../../../scene/compare/plan.ts';
-import type { ThingRef } from '../../../store/slices/app-store.ts';
+import { type Comparison, comparisonOf } from '../../../scene/compare/picture.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
-import { useHint } from '../../hooks/use-hint.ts';
-import { SketchCanvas } from '../sketch-canvas.tsx';
-import styles from './compare.module.css';
-import { Faults, Unmatched } from './faults.tsx';
+import { ViewPicture } from '../frame/view-picture.tsx';
+import { CompareTelling } from './compare-telling.tsx';
 import { barAfter, barOf } from './moves.ts';
-import { Board, Decides, Footer } from './numbers.tsx';
 import { txnOf, useMoment } from './shown.ts';
 import { useComparison } from './use-comparison.ts';
 
-/** The run on Aurora and on mirrored MySQL, and what one transaction waited for on each. */
+const HINT = 'Arrow keys read steps, page keys other transactions.';
+
+/** What one transaction waited for on Aurora and on mirrored MySQL. */
 export function CompareView() {
   const { player, store } = usePage();
   const compared = useComparison();
   const { mirrored, both } = compared;
-  const group = useApp((state) => state.focusGroup);
-  const selected = useApp((state) => state.selection);
-  const hovered = useApp((state) => state.hover);
+  const selected = useApp((state) => txnOf(state.selection));
+  const [picked, pick] = useState<number | null>(null);
   const [cursor, setCursor] = useState<BarCursor | null>(null);
+  // Nothing moves in it: it is drawn as often as React shows the run.
+  useSummary((summary) => summary.shownUs);
   useSummary((summary) => summary.count);
-  const moment = useMoment(compared, txnOf(selected));
-  const { shown, nothing } = moment();
+  const momentNow = useMoment(compared, selected ?? picked);
+  const { shown } = momentNow();
 
   const choose = (txn: number | undefined): void => {
     if (txn !== undefined) store.getState().select({ kind: 'transaction', id: String(txn) });
@@ -36,61 +34,26 @@ export function CompareView() {
     choose(pairs[at + by]?.aurora.txn);
     setCursor(null);
   };
-  const onKey = ({ key }: KeyboardEvent, { plan }: ComparisonSketch): boolean => {
-    const next = barAfter(key, cursor, plan.moment.shown);
-    if (next) setCursor(next);
-    else if (key === 'PageUp' || key === 'PageDown') turn(key === 'PageUp' ? -1 : 1);
-    else if (key === 'Enter') choose(plan.moment.shown?.txn);
+  const onKey = ({ key }: KeyboardEvent): boolean => {
+    const next = barAfter(key, cursor, shown);
+    if (next || key === 'Escape') setCursor(next);
+    else if (key === 'PageUp') turn(-1);
+    else if (key === 'PageDown') turn(1);
+    else if (key === 'Enter') choose(shown?.txn);
     else return false;
-    return true;
+    return key !== 'Escape';
   };
-  const hint = useHint(HINT, HINT_BY_TOUCH);
-  const hops = { aurora: shown?.aurora.hops ?? null, mysql: shown?.mysql?.hops ?? null };
-  return (
-    <>
-      <Decides />
-      <Faults />
-      <Unmatched />
-      <div className={styles['body']}>
-        <div className={styles['picture']}>
-          <div className={styles['canvas']}>
-            <SketchCanvas
-              label="Compare: Aurora and mirrored MySQL"
-              reading={readingOf(shown, cursor, hint) ?? nothing}
-              stamp={() => `${player.count()} ${player.shownUs()} ${mirrored.version()}`}
-              isReady={() => mirrored.isThere}
-              onKey={onKey}
-              draw={({ width: widthPx, height: heightPx }, measure, _sight, theme) => {
-                const nowUs = player.shownUs();
-                const twin = twinOf(hovered) ?? twinOf(selected);
-                const look = { theme, group, selected, hovered, twin, cursor, nowUs } as const;
-                return comparisonOf(moment(), look, { widthPx, heightPx }, measure);
-              }}
-            />
-          </div>
-          <Board both={both} hops={hops} />
-        </div>
-        <Footer both={both} />
-      </div>
-    </>
-  );
-}
-
-/** The part of the mirrored database to which an act on this would be done. */
-function twinOf(selection: ThingRef | null): string | null {
-  if (selection?.kind !== 'node' && selection?.kind !== 'instance') return null;
-  const act = counterpartOf({ op: 'crash', target: selection.id });
-  return act?.op === 'crash' ? act.target : null;
-}
-
-const HINT = 'Arrow keys read steps, page keys other transactions.';
-const HINT_BY_TOUCH = '';
-
-function readingOf(shown: Shown | null, cursor: BarCursor | null, hint: string): string | null {
   const bar = barOf(shown, cursor);
-  if (bar) return `${bar.says}; simulated.`;
-  if (!shown) return null;
-  const { txn, aurora, mysql } = shown;
-  const there = mysql ? `${mysql.hops} on MySQL` : 'not answered on MySQL yet';
-  return `Transaction ${txn}: ${aurora.hops} hops in a row on Aurora, ${there}; simulated. ${hint}`;
+  return (
+    <ViewPicture<Comparison>
+      label="Compare: Aurora and mirrored MySQL"
+      hint={shown ? `Transaction ${shown.txn}; simulated. ${HINT}` : HINT}
+      reading={bar && `${bar.says}; simulated.`}
+      isReady={() => mirrored.isThere}
+      onKey={onKey}
+      draw={(room) => comparisonOf(momentNow(), cursor, room)}
+    >
+      {(comparison) => <CompareTelling {...{ comparison, both, picked, pick }} />}
+    </ViewPicture>
+  );
 }

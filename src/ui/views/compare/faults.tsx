@@ -1,4 +1,3 @@
-import { HardDrive, MapPinOff, PowerOff } from 'lucide-react';
 import type { Intervention } from '../../../protocol/intervention.ts';
 import { WRITER } from '../../../protocol/volume/topology.ts';
 import type { Deed } from '../../../scenario/acts/act-kind.ts';
@@ -10,10 +9,10 @@ import { perform } from '../../../store/commands/acts.ts';
 import { instanceIn, isOff, writerOf } from '../../../things/machines.ts';
 import { usePage, useSummary, useView } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
-import styles from './compare.module.css';
+import { Buttons, Note } from '../frame/panel.tsx';
 
 /** The node whose disk is slowed, and what stands for it on the other side. */
-const SLOWED = 'B1';
+export const SLOWED = 'B1';
 
 /** What can be done to both systems at once; pressed again it is taken back. */
 export function Faults() {
@@ -27,10 +26,9 @@ export function Faults() {
     if (act) perform(player, store, act);
     else if (reason) store.getState().toast(reason, { tone: 'problem' });
   };
-  const fault = (title: string, to: string, icon: typeof HardDrive, deed: Deed) => (
+  const fault = (title: string, to: string, deed: Deed) => (
     <Button
       key={title}
-      icon={icon}
       title={to}
       aria-pressed={deed.on}
       aria-disabled={deed.reason !== null}
@@ -40,32 +38,16 @@ export function Faults() {
     </Button>
   );
   return (
-    <div className={styles['faults']} role="toolbar" aria-label="Do to both">
+    <Buttons name="Do to both">
       {fault(
         'Slow one disk ×10',
         `${SLOWED} on Aurora, the EBS volume of zone B on MySQL`,
-        HardDrive,
         slowness(view, SLOWED),
       )}
-      {fault(
-        'Take AZ B down',
-        'Two copies and a replica; the standby',
-        MapPinOff,
-        zonePower(view, 'B'),
-      )}
-      {fault(
-        'Take AZ C down',
-        'Two copies and a replica; nothing of MySQL',
-        MapPinOff,
-        zonePower(view, 'C'),
-      )}
-      {fault(
-        'Crash the database',
-        'The writer; the primary',
-        PowerOff,
-        power(view, database?.id ?? null),
-      )}
-    </div>
+      {fault('Take AZ B down', 'Two copies and a replica; the standby', zonePower(view, 'B'))}
+      {fault('Take AZ C down', 'Two copies and a replica; nothing of MySQL', zonePower(view, 'C'))}
+      {fault('Crash the database', 'The writer; the primary', power(view, database?.id ?? null))}
+    </Buttons>
   );
 }
 
@@ -83,9 +65,9 @@ export function Unmatched() {
   const done = actDone(last.act, last.at.timeUs, player.writerAt(last.at));
   const others = acts.length > 1 ? ` (and ${acts.length - 1} more before)` : '';
   return (
-    <p className={styles['unmatched']}>
+    <Note>
       <strong>On Aurora alone:</strong> {done}
       {others}. MySQL has no counterpart: {whyNoCounterpart(last.act)}.
-    </p>
+    </Note>
   );
 }

@@ -1,4 +1,4 @@
-import type { BarCursor, Shown, Side } from '../../../scene/compare/plan.ts';
+import type { BarCursor, Shown, Side } from '../../../scene/compare/moment.ts';
 import type { Bar } from '../../../scene/compare/waterfall.ts';
 
 const barsOf = (shown: Shown | null, side: Side): readonly Bar[] => shown?.[side]?.bars ?? [];

@@ -1,8 +1,8 @@
 import { useRef } from 'react';
 import type { ClusterView } from '../../../protocol/view/view.ts';
 import type { Run } from '../../../scenario/run.ts';
+import { type ComparedMoment, type Shown, stoppedIn } from '../../../scene/compare/moment.ts';
 import { type Both, type Pair, pairAt } from '../../../scene/compare/pairs.ts';
-import type { ComparedMoment, Shown } from '../../../scene/compare/plan.ts';
 import { auroraWaterfall, mirroredWaterfall } from '../../../scene/compare/waterfall.ts';
 import type { ThingRef } from '../../../store/slices/app-store.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -50,13 +50,13 @@ export function useMoment(
   const held = useRef<{ readonly pair: Pair; readonly run: unknown; readonly sinceMs: number }>(
     null,
   );
-  const pairNow = (known: Both, nowUs: number): Pair | null => {
+  const pairNow = (known: Both, nowUs: number, txn: number | null): Pair | null => {
     const last = held.current;
     const playing = player.state() === 'playing';
     const now = frames.now();
-    if (playing && asked === null && last?.run === player.run() && now - last.sinceMs < HELD_MS)
-      return last.pair;
-    const pair = pairAt(known, nowUs, asked);
+    const isHeld = last?.run === player.run() && now - last.sinceMs < HELD_MS;
+    if (playing && asked === null && isHeld) return last.pair;
+    const pair = pairAt(known, nowUs, txn);
     held.current = pair && { pair, run: player.run(), sinceMs: now };
     return pair;
   };
@@ -64,11 +64,13 @@ export function useMoment(
     const view = player.view();
     const known = both();
     const nowUs = player.shownUs();
-    const pair = pairNow(known, nowUs);
+    const stopped = stoppedIn(view, mirrored.isThere ? mirrored.view() : null);
+    // What MySQL answered last says nothing of a MySQL that has stopped.
+    const newest = known.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
+    const pair = pairNow(known, nowUs, asked ?? (stopped.mysql ? (newest?.txn ?? null) : null));
     return {
-      aurora: view,
-      mysql: mirrored.view(),
-      behindUs: mirrored.isThere ? null : mirrored.timeUs,
+      stopped,
+      isBehind: !mirrored.isThere && player.state() !== 'playing',
       shown: pair && shownWait(pair, known, view, nowUs),
       nothing: nothingIn(player.run(), known),
     };

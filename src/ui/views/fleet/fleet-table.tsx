@@ -5,7 +5,7 @@ import { pagesWords } from '../../../scene/fleet/owner-words.ts';
 import { useView } from '../../hooks/page.ts';
 import { usePageOwners } from '../../hooks/use-page-owners.ts';
 import { lsnText } from '../../kit/format.ts';
-import { DataTable } from '../data-table.tsx';
+import { DataTable } from '../frame/data-table.tsx';
 
 const SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
 

@@ -1,3 +1,5 @@
+import { Setting } from '../frame/panel.tsx';
+
 interface ChoiceFieldProps<T extends string | number> {
   readonly label: string;
   readonly value: T;
@@ -12,8 +14,7 @@ export function ChoiceField<T extends string | number>(props: ChoiceFieldProps<T
   const { label, value, options, says, onChoose } = props;
   const shown = options.includes(value) ? options : [...options, value];
   return (
-    <label>
-      <span>{label}</span>
+    <Setting name={label}>
       <select
         value={value}
         onChange={({ target }) => {
@@ -27,6 +28,6 @@ export function ChoiceField<T extends string | number>(props: ChoiceFieldProps<T
           </option>
         ))}
       </select>
-    </label>
+    </Setting>
   );
 }

@@ -3,6 +3,7 @@ import { readAsked } from '../../../laboratory/asked.ts';
 import { turnTo } from '../../../store/laboratory/turn-to.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import { Tab, TabList } from '../../kit/tabs.tsx';
+import { ViewPanel } from '../frame/panel.tsx';
 import { BrokenQuestion } from './broken/broken-question.tsx';
 import { BrokenTable } from './broken/broken-table.tsx';
 import { SweepQuestion } from './curves/sweep-question.tsx';
@@ -44,29 +45,33 @@ function Asked({ as }: { readonly as: 'picture' | 'table' }) {
   const asked = readAsked(useApp((state) => state.lab)).question;
   const question = QUESTIONS.find(({ id }) => id === asked) ?? QUESTIONS[0];
   return (
-    <div className={styles['lab']}>
-      <TabList label="Questions">
-        {QUESTIONS.map(({ id, title }) => (
-          <Tab
-            key={id}
-            id={id}
-            group="question"
-            selected={id === question.id}
-            onSelect={() => turnTo(store, id)}
-          >
-            {title}
-          </Tab>
-        ))}
-      </TabList>
+    <>
+      <ViewPanel>
+        <div className={styles['questions']}>
+          <TabList label="Questions" orientation="vertical">
+            {QUESTIONS.map(({ id, title }) => (
+              <Tab
+                key={id}
+                id={id}
+                group="question"
+                selected={id === question.id}
+                onSelect={() => turnTo(store, id)}
+              >
+                {title}
+              </Tab>
+            ))}
+          </TabList>
+        </div>
+      </ViewPanel>
       <div
         role="tabpanel"
         id={`question-${question.id}-panel`}
-        aria-labelledby={`question-${question.id}-tab`}
+        aria-label={question.title}
         className={styles['panel']}
         key={question.id}
       >
         {question[as]}
       </div>
-    </div>
+    </>
   );
 }

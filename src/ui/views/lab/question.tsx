@@ -1,9 +1,10 @@
-import { Play, Square } from 'lucide-react';
-import { type ReactNode, useRef } from 'react';
+import type { ReactNode } from 'react';
 import type { CrossCheck } from '../../../laboratory/checks/cross-check.ts';
 import type { StudyState } from '../../../laboratory/study.ts';
-import { Button } from '../../kit/button.tsx';
+import type { ViewDeed } from '../../../store/slices/look.ts';
 import { StudyProgress } from '../../kit/progress.tsx';
+import { Fold, Note, ViewPanel } from '../frame/panel.tsx';
+import { Says } from '../frame/says.ts';
 import styles from './lab.module.css';
 import { useVerdict } from './use-answer.ts';
 
@@ -11,15 +12,19 @@ interface QuestionSheetProps {
   /** The question, as a person would ask it. */
   readonly asks: string;
   /** The answer as a sentence, as far as it is known. */
-  readonly answer: ReactNode;
+  readonly answer: string;
   /** There is no answer yet, and one will come by itself. */
   readonly isAwaited?: boolean;
-  /** What the answer rests on, in small letters: how much was tried, what is assumed. */
-  readonly note?: ReactNode;
+  /** What begins or ends the search for it. */
+  readonly deed: ViewDeed | null;
+  /** How far that search is, or what kept it from going on. */
+  readonly progress?: ReactNode;
+  readonly problem: string | null;
+  /** How much was tried, and what is assumed. */
+  readonly tried: string;
+  readonly assumes?: string;
   /** Null while there is nothing to check. */
   readonly check: CrossCheck | null;
-  /** What begins and ends the search for it. */
-  readonly controls?: ReactNode;
   readonly settings: ReactNode;
   /** The picture, or a table of the same; null while there is none. */
   readonly children: ReactNode;
@@ -28,71 +33,61 @@ interface QuestionSheetProps {
 const VERDICTS: Readonly<Record<CrossCheck['verdict'], string>> = {
   agrees: 'A calculation agrees',
   differs: 'A calculation differs',
-  none: 'Not compared with a calculation',
+  none: 'No calculation compared',
 };
 
-/** One question: asked on top, answered in a sentence, pictured, and then what it can be asked about. */
+/** One question: asked above its picture and answered below it; in the panel, what it can be asked about. */
 export function QuestionSheet(props: QuestionSheetProps) {
-  const { asks, answer, isAwaited = false, note, check, controls, settings, children } = props;
-  const verdict = useRef<HTMLParagraphElement>(null);
-  const basis = useRef<HTMLParagraphElement>(null);
-  const textOf = (element: HTMLElement | null): string => element?.textContent ?? '';
-  useVerdict(() => ({
-    says: `${asks} ${textOf(verdict.current)}`,
-    note: textOf(basis.current),
-  }));
+  const {
+    asks,
+    answer,
+    isAwaited = false,
+    deed,
+    progress,
+    problem,
+    tried,
+    assumes = '',
+    check,
+  } = props;
+  useVerdict(() => ({ says: `${asks} ${answer}`, note: `${tried} ${assumes}`.trim() }));
   return (
     <div className={styles['question']} aria-busy={isAwaited}>
       <header>
         <h2>{asks}</h2>
-        <p ref={verdict} className={styles['answer']}>
-          {answer}
-        </p>
-        {controls ? <div className={styles['controls']}>{controls}</div> : null}
+        {progress ?? <p>{tried}</p>}
+        {problem === null ? null : <p role="alert">{problem}</p>}
       </header>
-      {children ? <div className={styles['picture']}>{children}</div> : null}
-      {note ? (
-        <p ref={basis} className={styles['note']}>
-          {note}
-        </p>
-      ) : null}
-      {check ? (
-        <details className={styles['check']}>
-          <summary>{VERDICTS[check.verdict]}</summary>
-          <p>{check.says}</p>
-        </details>
-      ) : null}
-      <div className={styles['settings']}>{settings}</div>
+      {props.children}
+      <Says says={answer} deed={deed} />
+      <ViewPanel>
+        <div>{props.settings}</div>
+        {check || assumes ? (
+          <Fold name={check ? VERDICTS[check.verdict] : 'What it assumes'}>
+            {check ? <Note>{check.says}</Note> : null}
+            {assumes ? <Note>{assumes}</Note> : null}
+          </Fold>
+        ) : null}
+      </ViewPanel>
     </div>
   );
 }
 
-interface RunButtonProps {
-  /** Says what a press begins. */
-  readonly children: string;
+interface Studied {
   readonly state: StudyState<unknown, unknown>;
+  /** Says what a press begins; null where nothing is left to try. */
+  readonly words: string | null;
   begin(): void;
   stop(): void;
 }
 
-/** Begins and stops a study, and tells how far it is. */
-export function RunButton({ children, state, begin, stop }: RunButtonProps) {
+/** What begins and stops a study, and how far it is. */
+export function studied({ state, words, begin, stop }: Studied) {
   const { isRunning, problem } = state;
-  if (!isRunning)
-    return (
-      <>
-        <Button kind="primary" icon={Play} onClick={begin}>
-          {children}
-        </Button>
-        {problem === null ? null : <span role="alert">{problem}</span>}
-      </>
-    );
-  return (
-    <>
-      <Button icon={Square} onClick={stop}>
-        Stop
-      </Button>
+  if (!isRunning) return { deed: words === null ? null : { words, run: begin }, problem };
+  const progress = (
+    <p>
       <StudyProgress part="run" state={state} />
-    </>
+    </p>
   );
+  return { deed: { words: 'Stop', run: stop }, problem, progress };
 }

@@ -1,8 +1,10 @@
 import type { LogEntry } from '../../../history/log-history.ts';
 import { columnsOf } from '../../../scene/log/columns.ts';
-import { cellWords, ladderRows } from '../../../scene/log/rows.ts';
+import { cellWords, logRows } from '../../../scene/log/rows.ts';
 import { useApp, useView } from '../../hooks/page.ts';
-import { DataTable } from '../data-table.tsx';
+import { DataTable } from '../frame/data-table.tsx';
+import { GroupChoice } from '../frame/group-choice.tsx';
+import styles from '../view.module.css';
 import { useLog } from './use-log.ts';
 
 const MOST_ROWS = 200;
@@ -13,39 +15,44 @@ function durability({ annulled, volumeUs, durableUs }: LogEntry): string {
   return durableUs === null ? 'no' : 'in its group';
 }
 
-/** The ladder as a table: one row a record, newest first. */
+/** The log as a table: one row a record, newest first. */
 export function LogTable() {
   const view = useView();
   const group = useApp((state) => state.focusGroup);
   const log = useLog();
   if (!view) return null;
-  const rows = ladderRows(view, group).filter(({ kind }) => kind !== 'point');
+  const rows = logRows(view, group);
   const entries = columnsOf(log().entries, group, view)
     .flatMap((column) => (column.kind === 'record' ? [column.entry] : []))
     .slice(-MOST_ROWS)
     .reverse();
   const of = group === 'all' ? 'all protection groups' : `protection group ${group}`;
   return (
-    <DataTable
-      caption={`Newest ${entries.length} records of ${of}, newest first; simulated. VCL ${view.volume.vcl}, VDL ${view.volume.vdl}.`}
-      heads={[
-        'Record',
-        'PG',
-        'Page',
-        'Mini-transaction',
-        'Transaction',
-        'Durable',
-        ...rows.map(({ name, more }) => `${name} ${more}`),
-      ]}
-      rows={entries.map((entry) => [
-        entry.lsn,
-        entry.group,
-        entry.page,
-        `${entry.mtr}${entry.cpl ? ', ends here' : ''}`,
-        entry.txn === 0 ? 'none' : entry.txn,
-        durability(entry),
-        ...rows.map((row) => cellWords(row, entry)),
-      ])}
-    />
+    <>
+      <div className={styles['group']}>
+        <GroupChoice />
+      </div>
+      <DataTable
+        caption={`Newest ${entries.length} records of ${of}, newest first; simulated. VCL ${view.volume.vcl}, VDL ${view.volume.vdl}.`}
+        heads={[
+          'Record',
+          'PG',
+          'Page',
+          'Mini-transaction',
+          'Transaction',
+          'Durable',
+          ...rows.map(({ name, more }) => `${name} ${more}`),
+        ]}
+        rows={entries.map((entry) => [
+          entry.lsn,
+          entry.group,
+          entry.page,
+          `${entry.mtr}${entry.cpl ? ', ends here' : ''}`,
+          entry.txn === 0 ? 'none' : entry.txn,
+          durability(entry),
+          ...rows.map((row) => cellWords(row, entry)),
+        ])}
+      />
+    </>
   );
 }

@@ -1,91 +1,97 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
-import type { LadderColumn } from '../../../scene/log/columns.ts';
-import { type Ladder, ladderOf } from '../../../scene/log/ladder.ts';
-import { type LadderLook, LEAST_COLUMN_PX, MOST_COLUMN_PX } from '../../../scene/log/plan.ts';
-import { cursorWords } from '../../../scene/log/record-words.ts';
+import { clamp } from '../../../scene/drawing/geometry.ts';
+import { type LogPicture, logPicture } from '../../../scene/log/log-picture.ts';
+import { cursorWords } from '../../../scene/log/log-words.ts';
+import {
+  LEAST_COLUMN_PX,
+  type LogLook,
+  type LogPlan,
+  MOST_COLUMN_PX,
+} from '../../../scene/log/plan.ts';
 import type { ThingRef } from '../../../store/slices/app-store.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
-import { useHint } from '../../hooks/use-hint.ts';
 import { useZoomable } from '../../hooks/use-zoomable.ts';
-import { SketchCanvas } from '../sketch-canvas.tsx';
+import { ViewPicture } from '../frame/view-picture.tsx';
+import { LogTelling } from './log-telling.tsx';
 import { useLog } from './use-log.ts';
 
 const ZOOM = 1.25;
 const PAGE_COLUMNS = 10;
+const HINT = 'Arrow keys read record by record; Enter selects one; + and − change the width.';
 
-type Cursor = NonNullable<LadderLook['cursor']>;
+type Cursor = NonNullable<LogLook['cursor']>;
 
 const lsnOf = (selection: ThingRef | null): number | null =>
   selection?.kind === 'record' ? Number(selection.id) : null;
 
-const HINT = 'Arrow keys read cell by cell; Enter selects a record; + and − change the width.';
-const HINT_BY_TOUCH = 'Tap a record to see all about it.';
-
-/** The log as a ladder. Follows the newest record until somebody reads further back. */
+/** The log on the rulers of its copies. Follows the newest record until somebody reads further back. */
 export function LogView() {
   const { player, store } = usePage();
   const log = useLog();
   const group = useApp((state) => state.focusGroup);
   const selected = useApp((state) => lsnOf(state.selection));
   const hovered = useApp((state) => lsnOf(state.hover));
-  const [chosenPx, setColumnPx] = useState<number | null>(null);
+  const [columnPx, setColumnPx] = useState<number | null>(null);
   const shownPx = useRef(0);
   const [back, setBack] = useState(0);
   const [cursor, setCursor] = useState<Cursor | null>(null);
-  const hint = useHint(HINT, HINT_BY_TOUCH);
   const [reading, setReading] = useState<string | null>(null);
-  const look = { group, selected, hovered, columnPx: chosenPx, back, cursor } as const;
 
-  const moveTo = (ladder: Ladder, to: Cursor): void => {
-    const column = Math.max(0, Math.min(ladder.columns.length - 1, to.column));
-    const row = Math.max(0, Math.min(ladder.rows.length - 1, to.row));
+  const moveTo = (plan: LogPlan, wanted: Cursor): void => {
+    const { columns, rulers, from, to } = plan;
+    const column = clamp(wanted.column, 0, columns.length - 1);
+    const row = clamp(wanted.row, 0, rulers.length - 1);
     setCursor({ row, column });
-    setReading(cursorWords(ladder, row, column));
-    const fit = ladder.to - ladder.from;
-    if (column < ladder.from) setBack(Math.max(0, ladder.columns.length - column - fit));
-    if (column >= ladder.to) setBack(Math.max(0, ladder.columns.length - column - 1));
+    setReading(cursorWords(plan, row, column));
+    if (column < from) setBack(Math.max(0, columns.length - column - (to - from)));
+    if (column >= to) setBack(columns.length - column - 1);
   };
-  const select = (column: LadderColumn | undefined): void => {
-    if (column?.kind !== 'record') return;
-    store.getState().select({ kind: 'record', id: String(column.entry.lsn) });
+  const onKey = ({ key }: KeyboardEvent, { plan }: LogPicture): boolean => {
+    const here = cursor ?? { row: 0, column: plan.to - 1 };
+    const to = MOVES[key]?.(here, plan);
+    if (to) moveTo(plan, cursor ? to : here);
+    const column = plan.columns[here.column];
+    if (key === 'Enter' && column?.kind === 'record')
+      store.getState().select({ kind: 'record', id: String(column.entry.lsn) });
+    if (key === 'Escape') {
+      setCursor(null);
+      setReading(null);
+    }
+    return to !== undefined || key === 'Enter';
   };
-  const onKey = (event: KeyboardEvent, ladder: Ladder): boolean => {
-    const { row, column } = cursor ?? { row: 0, column: ladder.to - 1 };
-    const to = MOVES[event.key]?.(row, column, ladder);
-    if (to) moveTo(ladder, cursor ? to : { row, column });
-    if (event.key === 'Enter') select(ladder.columns[column]);
-    return to !== undefined || event.key === 'Enter';
-  };
-  const widen = (by: number): void =>
-    setColumnPx(Math.max(LEAST_COLUMN_PX, Math.min(MOST_COLUMN_PX, shownPx.current * by)));
-  useZoomable({
-    zoomIn: () => widen(ZOOM),
-    zoomOut: () => widen(1 / ZOOM),
-    fit: () => setColumnPx(null),
-  });
+  const widen = (direction: 1 | -1): void =>
+    setColumnPx(clamp(shownPx.current * ZOOM ** direction, LEAST_COLUMN_PX, MOST_COLUMN_PX));
+  useZoomable({ zoomIn: () => widen(1), zoomOut: () => widen(-1), fit: () => setColumnPx(null) });
   return (
-    <SketchCanvas
-      label="Log: records across, copies down"
-      reading={reading ?? hint}
+    <ViewPicture<LogPicture>
+      label="Log: a ruler for each copy, earlier to later"
+      hint={HINT}
+      reading={reading}
       stamp={() => player.count()}
       onKey={onKey}
-      draw={({ width: widthPx, height: heightPx }, measure, _sight, theme) => {
-        const room = { widthPx, heightPx };
-        const ladder = ladderOf(player.view(), log().entries, { ...look, theme }, room, measure);
-        shownPx.current = ladder.columnPx;
-        return ladder;
+      onZoom={widen}
+      onPan={(dxPx, { plan: { columns, from, to } }) =>
+        setBack((now) => clamp(now - dxPx / shownPx.current, 0, columns.length - (to - from)))
+      }
+      draw={(room) => {
+        const look = { group, selected, hovered, columnPx, back: Math.round(back), cursor };
+        const picture = logPicture(player.view(), log().entries, look, room);
+        shownPx.current = picture.plan.columnPx;
+        return picture;
       }}
-    />
+    >
+      {(picture) => <LogTelling picture={picture} />}
+    </ViewPicture>
   );
 }
 
-const MOVES: Readonly<Record<string, (row: number, column: number, ladder: Ladder) => Cursor>> = {
-  ArrowLeft: (row, column) => ({ row, column: column - 1 }),
-  ArrowRight: (row, column) => ({ row, column: column + 1 }),
-  ArrowUp: (row, column) => ({ row: row - 1, column }),
-  ArrowDown: (row, column) => ({ row: row + 1, column }),
-  PageUp: (row, column) => ({ row, column: column - PAGE_COLUMNS }),
-  PageDown: (row, column) => ({ row, column: column + PAGE_COLUMNS }),
-  Home: (row) => ({ row, column: 0 }),
-  End: (row, _, { columns }) => ({ row, column: columns.length - 1 }),
+const MOVES: Readonly<Record<string, (from: Cursor, plan: LogPlan) => Cursor>> = {
+  ArrowLeft: ({ row, column }) => ({ row, column: column - 1 }),
+  ArrowRight: ({ row, column }) => ({ row, column: column + 1 }),
+  ArrowUp: ({ row, column }) => ({ row: row - 1, column }),
+  ArrowDown: ({ row, column }) => ({ row: row + 1, column }),
+  PageUp: ({ row, column }) => ({ row, column: column - PAGE_COLUMNS }),
+  PageDown: ({ row, column }) => ({ row, column: column + PAGE_COLUMNS }),
+  Home: ({ row }) => ({ row, column: 0 }),
+  End: ({ row }, { columns }) => ({ row, column: columns.length - 1 }),
 };

@@ -8,7 +8,7 @@ import { plotsOf } from '../../../scene/metrics/plots.ts';
 import { commitsIn } from '../../../scene/metrics/range.ts';
 import { SEED_HEADS, seedRows } from '../../../scene/metrics/seeds.ts';
 import { costsOf, messageCount } from '../../../scene/metrics/traffic.ts';
-import { DataTable } from '../data-table.tsx';
+import { DataTable } from '../frame/data-table.tsx';
 import { BillBar } from './bill-bar.tsx';
 import { useBill } from './use-bill.ts';
 import { useMetrics } from './use-metrics.ts';

@@ -1,45 +1,87 @@
-import { useMemo, useRef, useState } from 'react';
-import { clockText } from '../../../protocol/narration/clock-text.ts';
-import { createRuler } from '../../../render/measure.ts';
-import { durationText } from '../../../scene/drawing/amount-words.ts';
+import { type KeyboardEvent, useMemo, useState } from 'react';
+import { afterAll, comparePositions } from '../../../engine/time.ts';
+import { clamp } from '../../../scene/drawing/geometry.ts';
 import { billFinding } from '../../../scene/metrics/bill-words.ts';
-import { metricsScene } from '../../../scene/metrics/metrics-scene.ts';
+import { type ChartReading, indexAt } from '../../../scene/metrics/chart.ts';
+import {
+  type ChartSpot,
+  chartSheet,
+  type MetricsLook,
+  metricsPicture,
+  readingWords,
+} from '../../../scene/metrics/metrics-picture.ts';
+import type { Plot } from '../../../scene/metrics/plot.ts';
 import { plotsOf } from '../../../scene/metrics/plots.ts';
-import { type RangeLength, SPANS, type TimeRange } from '../../../scene/metrics/range.ts';
+import type { RangeLength } from '../../../scene/metrics/range.ts';
 import { withSeeds } from '../../../scene/metrics/seeds.ts';
-import type { ThingRef } from '../../../store/slices/app-store.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
-import { useShowing } from '../../hooks/showing.ts';
-import { useArrangement } from '../../hooks/use-arrangement.ts';
-import { useHint } from '../../hooks/use-hint.ts';
+import { useIntervene } from '../../hooks/use-perform.ts';
+import { Says } from '../frame/says.ts';
+import { ViewPicture } from '../frame/view-picture.tsx';
 import { BillBar } from './bill-bar.tsx';
-import { type ChartReading, MetricChart, readingMoment } from './chart.tsx';
-import styles from './metrics.module.css';
-import { SeedsBar, SeedsButton } from './seeds-bar.tsx';
+import { MetricsTelling } from './metrics-telling.tsx';
 import { useBill } from './use-bill.ts';
 import { useMetrics } from './use-metrics.ts';
 import { useSeeds } from './use-seeds.ts';
 
-const HINT = 'Arrow keys read a chart point by point; Enter or a click goes there.';
+const HINT = 'Arrow keys read the chart point by point; Enter goes there.';
 
-const HINT_BY_TOUCH = 'Tap a chart to go to that moment.';
-
-/** As a file, charts need not be as narrow as a phone. */
-const LEAST_WIDTH_PX = 640;
-
-const txnOf = (selection: ThingRef | null): number | null =>
-  selection?.kind === 'transaction' ? Number(selection.id) : null;
-
-/** Six charts on one axis of time. */
+/** Charts on one axis of time, one of them large. */
 export function MetricsView() {
-  const { player, store } = usePage();
   const [span, setSpan] = useState<RangeLength>('auto');
-  const [reading, setReading] = useState<ChartReading | null>(null);
-  const small = ['narrow', 'short'].includes(useArrangement());
-  const hint = useHint(HINT, HINT_BY_TOUCH);
+  const [open, setOpen] = useState<MetricsLook['open']>('answers');
+  const isBillOpen = useApp((state) => state.bill);
+  const selected = useApp(({ selection }) =>
+    selection?.kind === 'transaction' ? Number(selection.id) : null,
+  );
+  const { isEmpty, keptFromUs, ...charted } = useCharted(span);
+  const known = useBill();
+  const { plots, nowUs } = charted;
+  const plot = plots.find(({ id }) => id === open) ?? plots[0];
+  const { reading, setReading, onKey, go } = useReading(plot, nowUs);
+  const bill = { finding: billFinding(known.bill.total), origin: `Prices: ${known.origin}` };
+  if (isEmpty)
+    return (
+      <>
+        <Nothing />
+        <BillBar known={known} />
+      </>
+    );
+  return (
+    <>
+      <ViewPicture
+        label={`Metrics: ${open === 'all' ? 'all charts' : plot?.name}`}
+        hint={`${plot?.key} ${HINT}`}
+        reading={reading && readingWords(reading)}
+        onKey={onKey}
+        onPoint={(spot) => setReading((spot as ChartSpot | null)?.reading ?? null)}
+        onPress={(spot) => {
+          const pressed = spot as ChartSpot;
+          if (pressed.reading) go(pressed.reading);
+          else setOpen(pressed.plot);
+          return true;
+        }}
+        draw={(room) => metricsPicture({ ...charted, bill }, { open, reading, selected }, room)}
+        print={(room) => chartSheet({ ...charted, bill }, room)}
+      />
+      {isBillOpen ? <BillBar known={known} /> : null}
+      <MetricsTelling
+        {...{ ...charted, known, keptFromUs, span, setSpan, open, setOpen }}
+        says={`${plot?.finding}.`}
+      />
+    </>
+  );
+}
+
+function Nothing() {
+  const intervene = useIntervene();
+  const deed = { words: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
+  return <Says says="No commit yet." deed={deed} />;
+}
+
+/** All charts of a stretch of time, with what other seeds did. */
+function useCharted(span: RangeLength) {
   const count = useSummary((summary) => summary.count);
-  const pointedTxn = useApp((state) => txnOf(state.hover));
-  const selectedTxn = useApp((state) => txnOf(state.selection));
   const { metrics, range, present } = useMetrics(span);
   const { nowUs } = present;
   const { fromUs, toUs } = range;
@@ -50,125 +92,57 @@ export function MetricsView() {
   );
   const { shown: seeds } = useSeeds();
   const plots = useMemo(() => (seeds ? withSeeds(own, seeds) : own), [own, seeds]);
-  const known = useBill();
-  const charts = useRef<HTMLDivElement>(null);
-  useShowing(({ theme, room }) => {
-    const box = charts.current;
-    if (!box) return null;
-    const { width: widthPx, height: heightPx } = room ?? {
-      width: Math.max(LEAST_WIDTH_PX, box.clientWidth),
-      height: box.scrollHeight,
-    };
-    const bill = {
-      finding: billFinding(known.bill.total),
-      origin: `Prices: ${known.origin}`,
-    };
-    const shown = { plots, range, nowUs, bill };
-    return metricsScene(shown, theme, { widthPx, heightPx }, createRuler().measure);
-  });
-  if (metrics.commits.length === 0 && present.waiting.length === 0)
-    return (
-      <>
-        <Nothing />
-        <BillBar known={known} />
-      </>
-    );
+  const isEmpty = metrics.commits.length === 0 && present.waiting.length === 0;
+  return { plots, range, nowUs, isEmpty, keptFromUs: metrics.fromUs };
+}
 
-  const read = (next: ChartReading | null): void => {
-    setReading(next);
-    const txn = next?.point.txn ?? null;
-    store.getState().setHover(txn === null ? null : { kind: 'transaction', id: String(txn) });
-  };
-  const go = (next: ChartReading): void => {
-    read(next);
+const STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowRight: 1,
+  ArrowDown: -1,
+  ArrowUp: 1,
+  PageUp: -10,
+  PageDown: 10,
+  Home: Number.NEGATIVE_INFINITY,
+  End: Number.POSITIVE_INFINITY,
+  Enter: 0,
+};
+
+/** What is read in the large chart, and the way to its moment. */
+function useReading(plot: Plot | undefined, nowUs: number) {
+  const { player, store } = usePage();
+  const [reading, setReading] = useState<ChartReading | null>(null);
+  const go = ({ point: { at, txn, timeUs: ownUs }, timeUs }: ChartReading): void => {
     player.pause();
-    player.seek(readingMoment(next));
-    const { txn } = next.point;
+    player.seek(timeUs > ownUs ? afterAll(timeUs) : at);
     if (txn !== null) store.getState().select({ kind: 'transaction', id: String(txn) });
   };
-  const controls = <Controls {...{ span, range }} keptFromUs={metrics.fromUs} onSpan={setSpan} />;
-  return (
-    <>
-      <div ref={charts} className={styles['charts']} data-small={small || undefined}>
-        {small ? (
-          <div>
-            {controls}
-            <SeedsBar />
-            <BillBar known={known} />
-          </div>
-        ) : null}
-        {plots.map((plot) => (
-          <MetricChart
-            key={plot.id}
-            {...{ plot, range, nowUs, pointedTxn, selectedTxn }}
-            reading={reading}
-            onRead={read}
-            onGo={go}
-          />
-        ))}
-      </div>
-      {small ? null : (
-        <>
-          <SeedsBar />
-          <BillBar known={known} />
-        </>
-      )}
-      <div className={styles['foot']} data-small={small || undefined}>
-        <p id="view-reading">
-          {reading ? (
-            <>
-              <span className={styles['when']}>{clockText(reading.timeUs)}</span>{' '}
-              {reading.point.says}
-            </>
-          ) : (
-            hint
-          )}
-        </p>
-        {small ? null : controls}
-      </div>
-    </>
-  );
+  const onKey = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean => {
+    if (key === 'Escape') setReading(null);
+    const step = ctrlKey || metaKey || altKey || shiftKey ? undefined : STEPS[key];
+    const next = plot && step !== undefined ? readingAfter(plot, reading, step, nowUs) : null;
+    if (!next) return false;
+    setReading(next);
+    if (key === 'Enter') go(next);
+    return true;
+  };
+  return { reading, setReading, onKey, go };
 }
 
-interface ControlsProps {
-  readonly span: RangeLength;
-  readonly range: TimeRange;
-  /** Nothing from before is known any more; 0 while all is. */
-  readonly keptFromUs: number;
-  onSpan(span: RangeLength): void;
-}
-
-/** How much time the charts show. */
-function Controls({ span, range, keptFromUs, onSpan }: ControlsProps) {
-  return (
-    <div className={styles['controls']}>
-      {keptFromUs > 0 ? <small>kept from {clockText(keptFromUs)}</small> : null}
-      <SeedsButton range={range} />
-      <label>
-        <span className="visually-hidden">Time shown</span>
-        <select
-          value={span}
-          onChange={({ target: { value } }) =>
-            onSpan(value === 'auto' || value === 'all' ? value : Number(value))
-          }
-        >
-          <option value="auto">Latest commits</option>
-          {SPANS.map((each) => (
-            <option key={each} value={each}>
-              {durationText(each)}
-            </option>
-          ))}
-          <option value="all">The whole run</option>
-        </select>
-      </label>
-    </div>
+/** So many points on from what is read; what is read first is what stands at the present moment. */
+function readingAfter(
+  plot: Plot,
+  from: ChartReading | null,
+  step: number,
+  nowUs: number,
+): ChartReading | null {
+  const { id, points } = plot;
+  const read = from?.plot === id ? from.point : null;
+  // Charts are made anew as time goes on: a point is known by what it stands for.
+  const here = points.findIndex(
+    ({ at, txn }) => read && comparePositions(at, read.at) === 0 && txn === read.txn,
   );
-}
-
-function Nothing() {
-  return (
-    <p className={styles['nothing']}>
-      No commit yet. Press <kbd>W</kbd> for one write.
-    </p>
-  );
+  const isFirst = here < 0 && Number.isFinite(step);
+  const point = points[isFirst ? indexAt(plot, nowUs) : clamp(here + step, 0, points.length - 1)];
+  return point ? { plot: id, point, timeUs: point.timeUs } : null;
 }

@@ -1,7 +1,6 @@
 import { bisector } from 'd3';
 import { type CursorStop, laneOf, stopsOf } from '../../../scene/spacetime/cursor.ts';
 import type { Diagram } from '../../../scene/spacetime/diagram.ts';
-import { LANE_HEAD_PX } from '../../../scene/spacetime/plan.ts';
 import type { SpacetimePlan } from '../../../scene/spacetime/seen.ts';
 
 export interface LaneCursor {
@@ -20,21 +19,18 @@ export function cursorAfter(
   if (!/^Arrow/.test(key)) return undefined;
   const here = cursor && stopOf(plan, cursor);
   if (!here) return firstStop(plan);
-  if (key === 'ArrowUp' || key === 'ArrowDown')
-    return along(plan, here, key === 'ArrowUp' ? -1 : 1);
-  return across(plan, here, key === 'ArrowLeft' ? -1 : 1);
+  if (key === 'ArrowLeft' || key === 'ArrowRight')
+    return along(plan, here, key === 'ArrowLeft' ? -1 : 1);
+  return across(plan, here, key === 'ArrowUp' ? -1 : 1);
 }
 
 export const stopOf = (plan: SpacetimePlan, { lane, mark }: LaneCursor): CursorStop | null =>
   stopsOf(plan, laneOf(plan, lane)?.id ?? lane).find((each) => each.mark === mark) ?? null;
 
-/** The newest on the first instance's lane that can be seen. */
+/** The newest on the lane of whoever writes that can be seen. */
 function firstStop(plan: SpacetimePlan): CursorStop | null {
-  const lane = plan.lanes.all.find(({ kind }) => kind === 'instance');
-  if (lane === undefined) return null;
-  const stops = stopsOf(plan, lane.id);
-  const lastUs = plan.axis.usAt(plan.scrollPx + plan.heightPx - LANE_HEAD_PX);
-  return stops[byTime.right(stops, lastUs) - 1] ?? null;
+  const stops = stopsOf(plan, plan.lanes.writer);
+  return stops[byTime.right(stops, plan.toUs) - 1] ?? null;
 }
 
 function along(plan: SpacetimePlan, here: CursorStop, by: 1 | -1): CursorStop {

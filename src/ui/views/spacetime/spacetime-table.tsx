@@ -5,7 +5,7 @@ import {
   kindWords,
 } from '../../../scene/spacetime/message-words.ts';
 import { useView } from '../../hooks/page.ts';
-import { DataTable } from '../data-table.tsx';
+import { DataTable } from '../frame/data-table.tsx';
 import { useMessages } from './use-messages.ts';
 
 const MOST_ROWS = 200;

@@ -1,4 +1,3 @@
-import { Link, Play, Square, Unlink } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { BROKEN_CHECK } from '../../../../laboratory/broken/broken-report.ts';
 import {
@@ -6,13 +5,14 @@ import {
   brokenPicture,
   type StopSpot,
 } from '../../../../scene/laboratory/broken-picture.ts';
+import type { ViewDeed } from '../../../../store/slices/look.ts';
 import { usePage } from '../../../hooks/page.ts';
-import { useHint } from '../../../hooks/use-hint.ts';
 import { Button } from '../../../kit/button.tsx';
-import { SketchCanvas } from '../../sketch-canvas.tsx';
+import { Buttons, Fold } from '../../frame/panel.tsx';
+import { ViewPicture } from '../../frame/view-picture.tsx';
+import styles from '../lab.module.css';
 import { nextSpot } from '../next-spot.ts';
 import { QuestionSheet } from '../question.tsx';
-import styles from './broken.module.css';
 import { BrokenLines } from './broken-lines.tsx';
 import { BreakableRules } from './broken-rules.tsx';
 import { answerText, triedText } from './broken-words.ts';
@@ -24,10 +24,6 @@ export function BrokenQuestion() {
   const [chosen, choose] = useState<{ readonly of: unknown; readonly spot: StopSpot } | null>(null);
   // In another picture it is nowhere.
   const cursor = chosen && chosen.of === story ? chosen.spot : null;
-  const hint = useHint(
-    'Press an act to see the run there; arrow keys go from one to the next.',
-    'Tap an act to see the run there.',
-  );
   const onKey = (key: string, { spots }: BrokenPicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.run, cursor.line);
     const next = nextSpot(key, cursor?.id ?? null, spots);
@@ -37,30 +33,20 @@ export function BrokenQuestion() {
   return (
     <BrokenFrame>
       {story === null ? null : (
-        <>
-          <div className={styles['picture']}>
-            <SketchCanvas<BrokenPicture>
-              label="The same acts with the rule broken and in place"
-              reading={cursor?.name ?? hint}
-              stamp={() => story}
-              onKey={({ key }, picture) => onKey(key, picture)}
-              onPress={(spot) => {
-                const { run, line } = spot as StopSpot;
-                open(run, line);
-                return true;
-              }}
-              draw={({ width: widthPx, height: heightPx }, measure, _, theme) =>
-                brokenPicture(
-                  story,
-                  { theme, cursor: cursor?.id ?? null },
-                  { widthPx, heightPx },
-                  measure,
-                )
-              }
-            />
-          </div>
-          <BrokenLines story={story} />
-        </>
+        <div className={styles['room']}>
+          <ViewPicture<BrokenPicture>
+            label="The same acts with the rule broken and in place"
+            hint="Arrow keys go from act to act; Enter shows the run there."
+            reading={cursor?.name ?? null}
+            onKey={({ key }, picture) => onKey(key, picture)}
+            onPress={(spot) => {
+              const { run, line } = spot as StopSpot;
+              open(run, line);
+              return true;
+            }}
+            draw={(room) => brokenPicture(story, cursor?.id ?? null, room)}
+          />
+        </div>
       )}
     </BrokenFrame>
   );
@@ -68,23 +54,48 @@ export function BrokenQuestion() {
 
 /** The rule, what comes of it so far, and the rules to choose from, around a picture or a table. */
 export function BrokenFrame({ children }: { readonly children: ReactNode }) {
-  const { rule, search, story } = useBroken();
+  const { links } = usePage();
+  const used = useBroken();
+  const { rule, search, shortening, story } = used;
+  const isOfThis = search.setup?.rule === rule.id;
+  const { done, size } = shortening;
   return (
     <QuestionSheet
       asks={`${rule.title}. ${rule.says}`}
-      answer={story ? answerText(story) : <Awaited />}
-      controls={<Controls />}
-      note={search.isRunning || search.setup?.rule !== rule.id ? null : triedText(search)}
+      answer={story ? answerText(story) : awaitedText(used)}
+      deed={deedOf(used)}
+      progress={
+        isOfThis && shortening.isRunning ? (
+          <progress aria-label="Shortening" value={done} max={size} />
+        ) : null
+      }
+      problem={search.problem ?? shortening.problem}
+      tried={isOfThis ? triedText(search) : ''}
       check={story && BROKEN_CHECK}
-      settings={<BreakableRules />}
+      settings={
+        <>
+          <BreakableRules />
+          {story ? (
+            <Buttons name="This story">
+              <Button onClick={() => void links.copyFragment(story.link)}>Copy link</Button>
+            </Buttons>
+          ) : null}
+          {story ? (
+            <Fold name="Step by step">
+              <BrokenLines story={story} />
+            </Fold>
+          ) : null}
+        </>
+      }
     >
       {children}
     </QuestionSheet>
   );
 }
 
-function Awaited() {
-  const { rule, search, shortening } = useBroken();
+type Used = ReturnType<typeof useBroken>;
+
+function awaitedText({ rule, search, shortening }: Used): string {
   if (search.setup?.rule !== rule.id) return 'What would go wrong?';
   if (search.isRunning) return 'Looking for a run that this spoils.';
   if (shortening.isRunning) return 'Found one. Looking for fewer acts that do the same.';
@@ -93,44 +104,10 @@ function Awaited() {
   return 'Nothing has gone wrong so far.';
 }
 
-/** Begins and stops the search, and tells how far it is. */
-function Controls() {
-  const { links } = usePage();
-  const { rule, search, shortening, story, begin, stop, play } = useBroken();
-  const problem = search.problem ?? shortening.problem;
-  const isIdle = !search.isRunning && !shortening.isRunning;
-  const isOfOther = search.setup?.rule !== rule.id;
-  if (isOfOther || (isIdle && story === null))
-    return (
-      <>
-        <Button kind="primary" icon={Unlink} onClick={() => begin(rule)}>
-          Break it
-        </Button>
-        {problem === null ? null : <span role="alert">{problem}</span>}
-      </>
-    );
-  if (isIdle && story !== null)
-    return (
-      <>
-        <Button kind="primary" icon={Play} onClick={play}>
-          Play it
-        </Button>
-        <Button icon={Link} onClick={() => void links.copyFragment(story.link)}>
-          Copy link
-        </Button>
-      </>
-    );
-  const { done, size } = shortening;
-  return (
-    <>
-      <Button icon={Square} onClick={stop}>
-        Stop
-      </Button>
-      {search.isRunning ? (
-        <span>{triedText(search)}</span>
-      ) : (
-        <progress aria-label="Shortening" value={done} max={size} />
-      )}
-    </>
-  );
+/** Begins the search, stops it, or plays what it found. */
+function deedOf({ rule, search, shortening, story, begin, stop, play }: Used): ViewDeed {
+  const isOfThis = search.setup?.rule === rule.id;
+  if (isOfThis && (search.isRunning || shortening.isRunning)) return { words: 'Stop', run: stop };
+  if (isOfThis && story !== null) return { words: 'Play it', run: play };
+  return { words: 'Break it', run: () => begin(rule) };
 }

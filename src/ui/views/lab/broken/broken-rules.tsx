@@ -1,34 +1,27 @@
 import { RULES_BY_HARM } from '../../../../laboratory/broken/harm.ts';
-import styles from './broken.module.css';
+import { Setting } from '../../frame/panel.tsx';
 import { useBroken } from './use-broken.ts';
 
-/** Every rule that can be broken; pressing one breaks it. */
+/** Every rule that can be broken, by the harm that it does; choosing one breaks it. */
 export function BreakableRules() {
   const { rule, begin } = useBroken();
+  const choose = (id: string): void => {
+    const chosen = RULES_BY_HARM.flatMap(({ rules }) => rules).find((each) => each.id === id);
+    if (chosen) begin(chosen);
+  };
   return (
-    <div className={styles['rules']}>
-      {RULES_BY_HARM.map(({ title, rules }) => (
-        <section key={title} aria-label={title}>
-          <h3>{title}</h3>
-          <ul>
-            {rules.map((each) => (
-              <li key={each.id}>
-                <button
-                  type="button"
-                  aria-current={each.id === rule.id}
-                  onClick={({ currentTarget }) => {
-                    begin(each);
-                    currentTarget.closest('[role=tabpanel]')?.scrollTo({ top: 0 });
-                  }}
-                >
-                  <strong>{each.title}</strong>
-                  <span>{each.says}</span>
-                </button>
-              </li>
+    <Setting name="Rule">
+      <select value={rule.id} onChange={({ target }) => choose(target.value)}>
+        {RULES_BY_HARM.map(({ title, rules }) => (
+          <optgroup key={title} label={title}>
+            {rules.map(({ id, title: name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
             ))}
-          </ul>
-        </section>
-      ))}
-    </div>
+          </optgroup>
+        ))}
+      </select>
+    </Setting>
   );
 }

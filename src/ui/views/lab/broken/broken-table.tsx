@@ -1,5 +1,5 @@
 import { clockText } from '../../../../protocol/narration/clock-text.ts';
-import { DataTable } from '../../data-table.tsx';
+import { DataTable } from '../../frame/data-table.tsx';
 import { SIDES } from './broken-lines.tsx';
 import { BrokenFrame } from './broken-question.tsx';
 import { useBroken } from './use-broken.ts';

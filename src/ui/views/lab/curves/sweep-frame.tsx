@@ -3,9 +3,8 @@ import type { CurvesReport } from '../../../../laboratory/curves/curves-report.t
 import { plural } from '../../../../scene/drawing/amount-words.ts';
 import { usePage } from '../../../hooks/page.ts';
 import { useStudy, whenOver } from '../../../hooks/use-study.ts';
-import { Button } from '../../../kit/button.tsx';
 import { ChoiceField } from '../choice.tsx';
-import { QuestionSheet, RunButton } from '../question.tsx';
+import { QuestionSheet, studied } from '../question.tsx';
 import { useAnswer } from '../use-answer.ts';
 import { useAsked } from '../use-asked.ts';
 import { curvesRows } from './curves-rows.ts';
@@ -37,36 +36,26 @@ export function SweepFrame({ sweep, asks, children }: SweepFrameProps) {
   useAnswer(() => report && curvesRows(report));
   const isAwaited = report === null && (isRunning || !isCurrent);
   const size = sweep.size(asked);
-  const { over = [], ...others } = sweep.choices;
   // What grows is not set.
-  const fields = Object.entries(others).filter(([name]) => name !== asked['over']);
+  const fields = Object.entries(sweep.choices).filter(([name]) => name !== asked['over']);
   return (
     <QuestionSheet
       asks={asks}
       answer={report?.answer ?? (isAwaited ? 'Trying …' : 'Stopped before there was an answer.')}
       isAwaited={isAwaited}
-      controls={
-        <>
-          {over.map((value, i) => (
-            <Button
-              key={value}
-              aria-pressed={value === asked['over']}
-              onClick={() => change({ over: i === 0 ? null : value })}
-            >{`By ${value}`}</Button>
-          ))}
-          {done === size ? null : (
-            <RunButton state={state} begin={() => study.begin(asked)} stop={() => study.stop()}>
-              {`Try ${plural(size, 'run')}`}
-            </RunButton>
-          )}
-        </>
-      }
-      note={report && `Simulated: ${plural(done, 'run')}. ${report.basis}`}
+      {...studied({
+        state,
+        words: done === size ? null : `Try ${plural(size, 'run')}`,
+        begin: () => study.begin(asked),
+        stop: () => study.stop(),
+      })}
+      tried={report ? `Simulated: ${plural(done, 'run')}.` : ''}
+      assumes={report?.basis ?? ''}
       check={report?.check ?? null}
       settings={fields.map(([name, values]) => (
         <ChoiceField
           key={name}
-          label={SETTING_LABELS[name] ?? name}
+          label={name === 'over' ? 'By' : (SETTING_LABELS[name] ?? name)}
           value={asked[name] ?? values[0]}
           options={values.toSorted((a, b) => Number(a) - Number(b) || 0)}
           says={String}

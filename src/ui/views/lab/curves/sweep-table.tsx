@@ -1,5 +1,5 @@
 import { curveFigure, pointName, publishedAs } from '../../../../scene/laboratory/curves-words.ts';
-import { DataTable } from '../../data-table.tsx';
+import { DataTable } from '../../frame/data-table.tsx';
 import { SweepFrame } from './sweep-frame.tsx';
 import type { SweepSheet } from './sweep-sheets.ts';
 

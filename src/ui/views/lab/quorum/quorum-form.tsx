@@ -33,8 +33,10 @@ export function QuorumForm({ asked, change }: Pick<UsedQuorum, 'asked' | 'change
     return (
       <label key={name} className={styles['slider']}>
         <span>{label}</span>
+        <output>{says}</output>
         <input
           type="range"
+          aria-label={label}
           aria-valuetext={says}
           min={0}
           max={steps.length - 1}
@@ -44,7 +46,6 @@ export function QuorumForm({ asked, change }: Pick<UsedQuorum, 'asked' | 'change
             change({ [name]: next === usual ? null : next });
           }}
         />
-        <output>{says}</output>
       </label>
     );
   });

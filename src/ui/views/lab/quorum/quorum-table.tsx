@@ -5,7 +5,7 @@ import {
   oftenText,
   timesText,
 } from '../../../../scene/laboratory/quorum-words.ts';
-import { DataTable } from '../../data-table.tsx';
+import { DataTable } from '../../frame/data-table.tsx';
 import { QuorumFrame } from './quorum-question.tsx';
 import { useQuorum } from './use-quorum.ts';
 

@@ -11,7 +11,7 @@ import {
   type QuorumAsked,
   readQuorum,
 } from '../../../../laboratory/quorum/quorum-settings.ts';
-import { comparedRule } from '../../../../laboratory/rules/rule.ts';
+import { comparedRule, copiesOf } from '../../../../laboratory/rules/rule.ts';
 import type { StudyState } from '../../../../laboratory/study.ts';
 import type { RiskRow } from '../../../../scene/laboratory/quorum-words.ts';
 import { useStudy } from '../../../hooks/use-study.ts';
@@ -51,6 +51,7 @@ export function useQuorum(): UsedQuorum {
         ({ rule, risks }): RiskRow => ({
           id: rule,
           name: comparedRule(rule)?.name ?? rule,
+          copies: copiesOf(rule),
           risks,
           nodesBesideZone: enoughNodes(rule, 'reads', 1),
         }),

@@ -1,9 +1,10 @@
+import type { PropsWithChildren } from 'react';
 import { COMPARED_RULES } from '../../../../laboratory/rules/rule.ts';
 import { MOST_RULES } from '../../../../laboratory/rules/rules-settings.ts';
 import { durationText, numberText, plural } from '../../../../scene/drawing/amount-words.ts';
 import { Button } from '../../../kit/button.tsx';
+import { Buttons, Fold } from '../../frame/panel.tsx';
 import { ChoiceField } from '../choice.tsx';
-import styles from '../lab.module.css';
 import type { UsedRules } from './use-rules.ts';
 
 const everyText = (ms: number): string =>
@@ -15,28 +16,45 @@ const DISKS = ['gone', 'kept'] as const;
 type Changeable = Pick<UsedRules, 'asked' | 'change'>;
 
 /** Which rules, under what load, and what fails. */
-export function RulesForm({ asked, run, change }: Pick<UsedRules, 'asked' | 'run' | 'change'>) {
+export function RulesForm({
+  asked,
+  run,
+  change,
+  children,
+}: PropsWithChildren<Pick<UsedRules, 'asked' | 'run' | 'change'>>) {
   const acts = run.interventions.length;
   return (
     <>
-      <RuleButtons {...{ asked, change }} />
       <ChoiceField
         label="What fails"
         value={asked.byHand ? 'by-hand' : 'random'}
         options={FAILURES}
-        says={(how) =>
-          how === 'random' ? 'nodes at random' : `what was done in this run: ${plural(acts, 'act')}`
-        }
+        says={(how) => (how === 'random' ? 'any node' : `${plural(acts, 'act')} of this run`)}
         onChoose={(how) => change({ fails: how === 'random' ? null : how })}
       />
-      {asked.byHand ? null : <AtRandom {...{ asked, change }} />}
-      <ChoiceField
-        label="Runs"
-        value={asked.runs}
-        options={[300, 1_000, 3_000, 10_000]}
-        says={numberText}
-        onChoose={(runs) => change({ runs: String(runs) })}
-      />
+      {asked.byHand ? null : (
+        <ChoiceField
+          label="Each fails"
+          value={asked.node}
+          options={[0, 3_000, 10_000, 30_000, 100_000]}
+          says={everyText}
+          onChoose={(node) => change({ node: String(node) })}
+        />
+      )}
+      <Fold name="Rules">
+        <RuleButtons {...{ asked, change }} />
+      </Fold>
+      <Fold name="More">
+        {asked.byHand ? null : <AtRandom {...{ asked, change }} />}
+        <ChoiceField
+          label="Runs"
+          value={asked.runs}
+          options={[300, 1_000, 3_000, 10_000]}
+          says={numberText}
+          onChoose={(runs) => change({ runs: String(runs) })}
+        />
+        {children}
+      </Fold>
     </>
   );
 }
@@ -44,13 +62,6 @@ export function RulesForm({ asked, run, change }: Pick<UsedRules, 'asked' | 'run
 function AtRandom({ asked, change }: Changeable) {
   return (
     <>
-      <ChoiceField
-        label="Each node fails"
-        value={asked.node}
-        options={[0, 3_000, 10_000, 30_000, 100_000]}
-        says={everyText}
-        onChoose={(node) => change({ node: String(node) })}
-      />
       <ChoiceField
         label="Its disk"
         value={asked.losesDisk ? 'gone' : 'kept'}
@@ -69,7 +80,7 @@ function AtRandom({ asked, change }: Changeable) {
         label="Load"
         value={asked.load}
         options={[10, 40, 400]}
-        says={(load) => `${plural(load, 'transaction')} a second`}
+        says={(load) => `${load} a second`}
         onChoose={(load) => change({ load: String(load) })}
       />
     </>
@@ -79,8 +90,7 @@ function AtRandom({ asked, change }: Changeable) {
 /** Up to four at a time, one at least. */
 function RuleButtons({ asked: { rules }, change }: Changeable) {
   return (
-    <fieldset className={styles['rules']}>
-      <legend>Rules, up to four</legend>
+    <Buttons name="Rules">
       {COMPARED_RULES.map(({ id, name, says }) => {
         const isOn = rules.includes(id);
         const cannot = isOn ? rules.length === 1 : rules.length === MOST_RULES;
@@ -97,6 +107,6 @@ function RuleButtons({ asked: { rules }, change }: Changeable) {
           </Button>
         );
       })}
-    </fieldset>
+    </Buttons>
   );
 }

@@ -8,38 +8,41 @@ import {
 } from '../../../../laboratory/rules/rules-settings.ts';
 import type { StudyState } from '../../../../laboratory/study.ts';
 import { durationText, plural } from '../../../../scene/drawing/amount-words.ts';
+import { type Hanging, hangingIn } from '../../../../scene/laboratory/icicles.ts';
 import {
-  type DotSpot,
-  heightFor,
+  type IcicleSpot,
   type RulesPicture,
   rulesPicture,
 } from '../../../../scene/laboratory/rules-picture.ts';
 import { verdictOf } from '../../../../scene/laboratory/rules-words.ts';
-import { useHint } from '../../../hooks/use-hint.ts';
-import { SketchCanvas } from '../../sketch-canvas.tsx';
+import { ViewPicture } from '../../frame/view-picture.tsx';
+import { ChoiceField } from '../choice.tsx';
 import styles from '../lab.module.css';
 import { nextSpot } from '../next-spot.ts';
-import { QuestionSheet, RunButton } from '../question.tsx';
+import { QuestionSheet, studied } from '../question.tsx';
 import { useAnswer } from '../use-answer.ts';
 import { RulesForm } from './rules-form.tsx';
 import { rulesRows } from './rules-rows.ts';
 import { type UsedRules, useFirstAnswer, useRules } from './use-rules.ts';
 import { useRulesCheck } from './use-rules-check.ts';
 
-/** The line below the picture. */
-const READING_PX = 40;
+const KEYS: Readonly<Record<Hanging, string>> = {
+  standstills: 'An icicle is the time without writes in one run.',
+  waits: 'A hundred icicles for the waits of all commits.',
+};
+const SHOWN = { standstills: 'standstills', waits: 'commits’ waits' } as const;
 
 /** The same load and the same failures under several rules, on many seeds. */
 export function RulesQuestion() {
   const used = useRules();
-  const { asked, rows, open, state } = used;
-  const [chosen, choose] = useState<{ readonly of: unknown; readonly spot: DotSpot } | null>(null);
-  // Another question has other dots.
-  const cursor = chosen && chosen.of === state.setup ? chosen.spot : null;
-  const hint = useHint(
-    'A hundred dots for all commits. Press one to see its run; arrow keys go from dot to dot.',
-    'A hundred dots for all commits. Tap one to see its run.',
+  const { rows, open, state } = used;
+  const [wanted, want] = useState<Hanging | null>(null);
+  const hanging = wanted ?? hangingIn(rows);
+  const [chosen, choose] = useState<{ readonly of: unknown; readonly spot: IcicleSpot } | null>(
+    null,
   );
+  // Another question has other icicles.
+  const cursor = chosen && chosen.of === state.setup ? chosen.spot : null;
   const onKey = (key: string, { spots }: RulesPicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.rule, cursor.example);
     const next = nextSpot(key, cursor?.id ?? null, spots);
@@ -47,30 +50,31 @@ export function RulesQuestion() {
     return next !== undefined || key === 'Enter';
   };
   return (
-    <RulesFrame used={used}>
-      <div
-        className={styles['room']}
-        style={{ minBlockSize: heightFor(asked.rules.length) + READING_PX }}
-      >
-        <SketchCanvas<RulesPicture>
-          label="Compare rules: how long commits waited"
-          reading={cursor?.name ?? (rows.length > 0 ? hint : '')}
-          stamp={() => rows}
+    <RulesFrame
+      used={used}
+      shown={
+        <ChoiceField<Hanging>
+          label="Icicles"
+          value={hanging}
+          options={['standstills', 'waits']}
+          says={(each) => SHOWN[each]}
+          onChoose={want}
+        />
+      }
+    >
+      <div className={styles['room']}>
+        <ViewPicture<RulesPicture>
+          label="Compare rules: a column for each"
+          hint={`${KEYS[hanging]} Arrow keys go to the next; Enter shows its run.`}
+          reading={cursor?.name ?? null}
           isReady={() => rows.length > 0}
           onKey={({ key }, picture) => onKey(key, picture)}
           onPress={(spot) => {
-            const { rule, example } = spot as DotSpot;
+            const { rule, example } = spot as IcicleSpot;
             open(rule, example);
             return true;
           }}
-          draw={({ width: widthPx, height: heightPx }, measure, _, theme) =>
-            rulesPicture(
-              rows,
-              { theme, cursor: cursor?.id ?? null },
-              { widthPx, heightPx },
-              measure,
-            )
-          }
+          draw={(room) => rulesPicture(rows, { hanging, cursor: cursor?.id ?? null }, room)}
         />
       </div>
     </RulesFrame>
@@ -79,11 +83,13 @@ export function RulesQuestion() {
 
 interface RulesFrameProps {
   readonly used: UsedRules;
+  /** What only the picture can be asked. */
+  readonly shown?: ReactNode;
   readonly children: ReactNode;
 }
 
 /** The question, its answer so far, and what it is asked about, around a picture or a table. */
-export function RulesFrame({ used, children }: RulesFrameProps) {
+export function RulesFrame({ used, shown, children }: RulesFrameProps) {
   const { asked, state, rows, run, change, begin, stop } = used;
   useFirstAnswer(used);
   useAnswer(() => {
@@ -107,28 +113,22 @@ export function RulesFrame({ used, children }: RulesFrameProps) {
       asks="Would another rule have held?"
       answer={rows.length > 0 ? verdictOf(rows, isApart) : unknown}
       isAwaited={isAwaited}
-      controls={
-        <RunButton state={state} begin={more} stop={stop}>
-          {`Try ${plural(runs, 'run')}`}
-        </RunButton>
-      }
-      note={
+      {...studied({ state, words: `Try ${plural(runs, 'run')}`, begin: more, stop })}
+      tried={
         isOfOther
           ? 'This is about another run than the present one. Try again for that.'
-          : noteOf(state)
+          : triedOf(state)
       }
+      assumes={`Under each rule the same fails.${asked.byHand ? '' : ' Only storage does, hurried so that something happens; repair is hurried, too.'}`}
       check={check}
-      settings={<RulesForm {...used} />}
+      settings={<RulesForm {...used}>{shown}</RulesForm>}
     >
       {children}
     </QuestionSheet>
   );
 }
 
-function noteOf({ setup, done }: StudyState<RulesSetup, RulesResult>): string {
-  if (setup === null) return '';
-  const { untilUs } = conditionsOf(setup);
-  const runs = `Simulated: ${plural(done, 'run')} of ${durationText(untilUs)} under each rule, in which the same fails.`;
-  if (setup.asked.byHand) return runs;
-  return `${runs} Only storage does, hurried so that something happens; repair is hurried, too.`;
-}
+const triedOf = ({ setup, done }: StudyState<RulesSetup, RulesResult>): string =>
+  setup
+    ? `Simulated: ${plural(done, 'run')} of ${durationText(conditionsOf(setup).untilUs)} each.`
+    : '';

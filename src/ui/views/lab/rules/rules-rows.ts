@@ -1,5 +1,5 @@
 import type { Estimate } from '../../../../laboratory/rules/figures.ts';
-import type { RuleRow } from '../../../../scene/laboratory/rules-picture.ts';
+import type { RuleRow } from '../../../../scene/laboratory/icicles.ts';
 import type { OfferedRows } from '../../../hooks/offer.ts';
 
 const estimate = (key: string, head: string, unit: string): OfferedRows['columns'] => [

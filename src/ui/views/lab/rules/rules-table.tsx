@@ -1,6 +1,6 @@
 import { numberText } from '../../../../scene/drawing/amount-words.ts';
 import { shareEstimate, waitEstimate } from '../../../../scene/laboratory/rules-words.ts';
-import { DataTable } from '../../data-table.tsx';
+import { DataTable } from '../../frame/data-table.tsx';
 import { RulesFrame } from './rules-question.tsx';
 import { useRules } from './use-rules.ts';
 

@@ -18,7 +18,7 @@ import {
 import type { StudyState } from '../../../../laboratory/study.ts';
 import { isFault } from '../../../../scenario/acts/acts.ts';
 import type { Run } from '../../../../scenario/run.ts';
-import type { RuleRow } from '../../../../scene/laboratory/rules-picture.ts';
+import type { RuleRow } from '../../../../scene/laboratory/icicles.ts';
 import { useApp, usePage, useSummary } from '../../../hooks/page.ts';
 import { useStudy, whenOver } from '../../../hooks/use-study.ts';
 import { useAsked } from '../use-asked.ts';
@@ -34,8 +34,8 @@ export interface UsedRules {
   change(changes: Readonly<Record<string, string | null>>): void;
   begin(runs: number): void;
   stop(): void;
-  /** Opens the run of a commit where it begins to wait. */
-  open(rule: string, example: Example): void;
+  /** Opens a run where the waiting begins. */
+  open(rule: string, example: Pick<Example, 'seed' | 'queuedUs'>): void;
 }
 
 /** As many as give a first answer. */
@@ -98,10 +98,8 @@ function rowsOf(setup: RulesSetup | null, result: RulesResult | null): readonly 
     const known = result[id];
     const figures = known && ruleFigures(known, untilUs);
     if (!known || !figures) return [];
-    const { worst, firstLost: seed } = known;
-    // What is gone is seen at the end.
-    const loss = seed === null ? null : { seed, queuedUs: untilUs, waitedUs: null };
+    const { worst, standstills } = known;
     const name = comparedRule(id)?.name ?? id;
-    return [{ id, name, copies: copiesOf(id), figures, dots: dotsOf(known), worst, loss }];
+    return [{ id, name, copies: copiesOf(id), figures, dots: dotsOf(known), worst, standstills }];
   });
 }

@@ -1,0 +1,42 @@
+import type { Page } from '@playwright/test';
+
+const CONTROLS =
+  'button, a[href], input, select, textarea, summary, [role=slider], [role=separator]';
+
+/** Everything in sight that can be pressed, dragged or typed into. */
+export const controls = (page: Page): Promise<number> =>
+  page
+    .locator(CONTROLS)
+    .evaluateAll(
+      (all) =>
+        all.filter((each) => each.checkVisibility() && each.getBoundingClientRect().top >= 0)
+          .length,
+    );
+
+/** The words of the page that eyes can read: of a list to choose from, what is chosen. */
+export const words = (page: Page): Promise<number> =>
+  page.locator('#root').evaluate((root) => {
+    const texts = [...root.querySelectorAll('*')].flatMap((each) => {
+      const { width, height } = each.getBoundingClientRect();
+      if (width <= 1 || height <= 1 || !each.checkVisibility({ opacityProperty: true })) return [];
+      if (each instanceof HTMLSelectElement) return each.selectedOptions[0]?.text ?? [];
+      return [...each.childNodes].flatMap((node) => (node instanceof Text ? node.data : []));
+    });
+    return texts.join(' ').match(/\S*[\p{L}\d]\S*/gu)?.length ?? 0;
+  });
+
+/** The words on the canvases of a view, counted while they are drawn anew. */
+export const drawnWords = (page: Page): Promise<number> =>
+  page.evaluate(async () => {
+    const drawn = new Set<string>();
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+      if (this.canvas.closest('#stage')) drawn.add(`${x},${y},${text}`);
+      fillText.call(this, text, x, y);
+    };
+    for (const canvas of document.querySelectorAll('#stage canvas'))
+      canvas.dispatchEvent(new Event('contextrestored'));
+    await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+    CanvasRenderingContext2D.prototype.fillText = fillText;
+    return [...drawn].join(' ').split(/\s+/).filter(Boolean).length;
+  });

@@ -1,0 +1,53 @@
+import type { BaselineView } from '../../baseline/view.ts';
+import type { ClusterView } from '../../protocol/view/view.ts';
+import { isWriting } from '../../things/machines.ts';
+import type { TxnId } from '../drawing/view-types.ts';
+import type { Waterfall } from './waterfall.ts';
+
+/** The two systems. */
+export type Side = 'aurora' | 'mysql';
+
+/** The stretch of a wait that arrow keys have come to. */
+export interface BarCursor {
+  readonly side: Side;
+  readonly bar: number;
+}
+
+/** The transaction whose waits are drawn. */
+export interface Shown {
+  readonly txn: TxnId;
+  /** What MySQL numbers it; null while it has not been answered there. */
+  readonly mysqlTxn: TxnId | null;
+  readonly text: string;
+  readonly aurora: Waterfall;
+  readonly mysql: Waterfall | null;
+}
+
+/** What is compared at one moment. */
+export interface ComparedMoment {
+  readonly stopped: Readonly<Record<Side, boolean>>;
+  /** The other system has not been computed this far yet. */
+  readonly isBehind: boolean;
+  readonly shown: Shown | null;
+  /** Why none is shown. */
+  readonly nothing: string;
+}
+
+/** Who cannot answer a write until something changes. Of MySQL nothing is known without its view. */
+export const stoppedIn = (
+  aurora: ClusterView,
+  mysql: BaselineView | null,
+): ComparedMoment['stopped'] => ({
+  aurora: !aurora.instances.some(isWriting) || aurora.groups.some(({ writesOk }) => !writesOk),
+  mysql: mysql?.isStopped ?? false,
+});
+
+/** What the comparison says first. */
+export function comparedWords({ stopped, shown, nothing }: ComparedMoment): string {
+  if (stopped.aurora && stopped.mysql) return 'Both have stopped.';
+  if (stopped.mysql) return 'MySQL has stopped. Aurora goes on.';
+  if (stopped.aurora) return 'Aurora has stopped. MySQL goes on.';
+  if (!shown) return nothing;
+  if (!shown.mysql) return 'Aurora has answered. MySQL has not yet.';
+  return `One round trip against ${shown.mysql.hops} hops in a row.`;
+}

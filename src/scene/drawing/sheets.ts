@@ -1,0 +1,23 @@
+import { shades } from '../theme/shades.ts';
+import type { Scene } from './display.ts';
+import { Pen } from './pen.ts';
+import type { Room } from './picture.ts';
+
+/** A pen for each layer of a picture that fills a room, and the scene that they draw. */
+export function sheetsFor({ theme, measure, widthPx, heightPx }: Room) {
+  const ink = shades(theme);
+  const [ground, actors, front] = [
+    new Pen(ink, measure),
+    new Pen(ink, measure),
+    new Pen(ink, measure),
+  ];
+  const scene: Scene = {
+    width: widthPx,
+    height: heightPx,
+    background: ink.stage,
+    ground: ground.items,
+    actors: actors.items,
+    front: front.items,
+  };
+  return { ground, actors, front, scene };
+}

@@ -1,0 +1,34 @@
+import type { Point } from '../drawing/display.ts';
+import { rect } from '../drawing/geometry.ts';
+import { sectorPath } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+
+const SHAPE = { r: 40, hole: 0.42, gap: 3, pairGap: 5 };
+
+/** A rule by the places of a group that have a copy; without any, as MySQL's two pairs of volumes. */
+export function drawRuleMark(
+  pen: Pen,
+  copies: readonly string[],
+  { x, y }: Point,
+  r: number,
+): void {
+  const { text, ghost } = pen.ink;
+  if (copies.length === 0) {
+    for (const dx of [-0.8, 0.1])
+      for (const dy of [-0.74, 0.04])
+        pen.rect(
+          `volume ${dx} ${dy}`,
+          'sector',
+          rect(x + dx * r, y + dy * r, r * 0.7, r * 0.7),
+          3,
+          {
+            fill: text,
+          },
+        );
+    return;
+  }
+  for (const slot of 'abcdef') {
+    const look = copies.includes(slot) ? { fill: text } : { stroke: ghost, width: 1, dash: [2, 3] };
+    pen.path(slot, 'sector', sectorPath(slot, SHAPE), [x, y, r / SHAPE.r], look);
+  }
+}

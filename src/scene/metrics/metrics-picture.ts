@@ -1,0 +1,133 @@
+import { clamp, contains, rect } from '../drawing/geometry.ts';
+import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import { sheetsFor } from '../drawing/sheets.ts';
+import { lengthText } from './axis-words.ts';
+import { type Chart, type ChartReading, chartIn, drawChart, drawRing, readingAt } from './chart.ts';
+import type { Plot } from './plot.ts';
+import type { TimeRange } from './range.ts';
+
+export interface Charted {
+  readonly plots: readonly Plot[];
+  readonly range: TimeRange;
+  readonly nowUs: number;
+  /** What the run would cost, in a sentence below a sheet of charts, and where its prices come from. */
+  readonly bill?: { readonly finding: string; readonly origin: string };
+}
+
+/** How the charts are looked at. */
+export interface MetricsLook {
+  /** The chart that is large, or all alike. */
+  readonly open: Plot['id'] | 'all';
+  readonly reading: ChartReading | null;
+  /** The transaction that is selected. */
+  readonly selected: number | null;
+}
+
+/** A point of a chart that is read; of a small chart, none: a press opens that. */
+export interface ChartSpot extends Spot {
+  readonly plot: Plot['id'];
+  readonly reading: ChartReading | null;
+}
+
+const UNTOUCHED = { reading: null, selected: null } as const;
+const GAP_PX = 8;
+/** Beside the large chart, as far as they are not that one. */
+const SMALL: readonly Plot['id'][] = ['copies', 'lag', 'answers'];
+const LOW_PX = 300;
+
+/** One chart large and two small below it; or all of them. */
+export function metricsPicture(
+  charted: Charted,
+  look: MetricsLook,
+  room: Room,
+): Picture<ChartSpot> {
+  const { plots, range } = charted;
+  const { widthPx, heightPx } = room;
+  const open = plots.find(({ id }) => id === look.open);
+  if (!open) return chartSheet(charted, room, look);
+  const smallPx = heightPx < LOW_PX ? 0 : clamp(heightPx * 0.2, 76, 140);
+  const others = SMALL.filter((id) => id !== open.id)
+    .slice(0, smallPx > 0 ? 2 : 0)
+    .flatMap((id) => plots.find((plot) => plot.id === id) ?? []);
+  const w = (widthPx - GAP_PX) / 2;
+  const charts = [
+    chartIn(open, range, rect(0, 0, widthPx, heightPx - smallPx - (smallPx && GAP_PX)), 'large'),
+    ...others.map((plot, i) =>
+      chartIn(plot, range, rect(i * (w + GAP_PX), heightPx - smallPx, w, smallPx), 'small'),
+    ),
+  ];
+  return { ...pictureOf(charts, charted, look, room), says: `${open.finding}.` };
+}
+
+const COLUMN_PX = 320;
+const LEAST_HEIGHT_PX = 170;
+const BILL_PX = 44;
+
+/** Every chart with its finding. On paper it is as high as they need; on the screen they shrink, and lose their axes. */
+export function chartSheet(charted: Charted, room: Room, look?: MetricsLook): Picture<ChartSpot> {
+  const { plots, range, bill } = charted;
+  const columns = Math.min(
+    plots.length,
+    clamp(Math.floor(room.widthPx / COLUMN_PX), look ? 2 : 1, 3),
+  );
+  const rows = Math.ceil(plots.length / columns);
+  const billPx = bill ? BILL_PX : 0;
+  const w = (room.widthPx + GAP_PX) / columns - GAP_PX;
+  const fitsPx = (room.heightPx - billPx + GAP_PX) / rows - GAP_PX;
+  const h = look ? fitsPx : Math.max(LEAST_HEIGHT_PX, fitsPx);
+  const size = w < COLUMN_PX * 0.75 || h < LEAST_HEIGHT_PX * 0.7 ? 'small' : 'titled';
+  const charts = plots.map((plot, i) => {
+    const box = rect((i % columns) * (w + GAP_PX), Math.floor(i / columns) * (h + GAP_PX), w, h);
+    return chartIn(plot, range, box, size);
+  });
+  const heightPx = rows * (h + GAP_PX) - GAP_PX + billPx;
+  return {
+    ...pictureOf(charts, charted, look ?? UNTOUCHED, { ...room, heightPx }, bill),
+    says: `${plots[0]?.finding}.`,
+  };
+}
+
+function pictureOf(
+  charts: readonly Chart[],
+  { range, nowUs }: Charted,
+  { reading, selected }: Omit<MetricsLook, 'open'>,
+  room: Room,
+  bill?: Charted['bill'],
+): Picture<ChartSpot> {
+  const { actors: pen, scene } = sheetsFor(room);
+  for (const chart of charts)
+    pen.for(chart.plot.id, 1, () => {
+      drawChart(pen, chart, nowUs);
+      const chosen = chart.plot.points.find(({ txn }) => txn !== null && txn === selected);
+      if (chosen) drawRing(pen, 'selected', chart, chosen, pen.ink.selected);
+      if (reading?.plot === chart.plot.id)
+        drawRing(pen, 'read', chart, reading.point, pen.ink.text);
+    });
+  [bill?.finding, bill?.origin].forEach((words, i) => {
+    const how = {
+      face: i ? 'dense' : 'name',
+      fill: i ? pen.ink.muted : pen.ink.text,
+      room: room.widthPx - 32,
+    } as const;
+    if (words) pen.text(`bill ${i}`, words, 16, room.heightPx - BILL_PX + 20 + 18 * i, how);
+  });
+  const at = (px: number, py: number): ChartSpot | null => {
+    const chart = charts.find((each) => contains(each, { x: px, y: py }));
+    const read = chart && chart.size !== 'small' ? readingAt(chart, range, px, py) : null;
+    return chart ? spotOf(chart, read) : null;
+  };
+  return { scene, spots: [], at };
+}
+
+export const readingWords = ({ point, timeUs }: ChartReading): string =>
+  `At ${lengthText(timeUs)}: ${point.says}`;
+
+function spotOf({ plot, x, y, w, h }: Chart, reading: ChartReading | null): ChartSpot {
+  const txn = reading?.point.txn ?? null;
+  return {
+    id: `${plot.id} ${reading?.timeUs}`,
+    name: reading ? readingWords(reading) : `${plot.finding}.`,
+    stands: txn === null ? null : { kind: 'transaction', id: String(txn) },
+    ...{ plot: plot.id, reading, x, y, w, h },
+  };
+}

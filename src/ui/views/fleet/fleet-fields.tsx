@@ -1,0 +1,68 @@
+import { Search } from 'lucide-react';
+import { type FormEvent, useState } from 'react';
+import { unscalable } from '../../../history/fleet/fleet-at-scale.ts';
+import { SCALES } from '../../../history/fleet/fleet-scales.ts';
+import { numberText, plural } from '../../../scene/drawing/amount-words.ts';
+import type { FleetScale } from '../../../store/slices/app-store.ts';
+import { useApp, useView } from '../../hooks/page.ts';
+import styles from './fleet.module.css';
+
+export interface FleetFields {
+  readonly scale: FleetScale;
+  onScale(scale: FleetScale): void;
+  /** Goes to a group or a node; false when there is no such thing. */
+  onSeek(text: string): boolean;
+}
+
+export function ScaleSelect({ scale, onScale }: Pick<FleetFields, 'scale' | 'onScale'>) {
+  const view = useView();
+  const blocked = view && unscalable(view);
+  return (
+    <select
+      aria-label="Size of the volume"
+      title={blocked ?? undefined}
+      value={scale}
+      onChange={({ target: { value } }) => onScale(value === 'live' ? 'live' : Number(value))}
+    >
+      <optgroup label="This run">
+        <option value="live">{plural(view?.groups.length ?? 0, 'group')}</option>
+      </optgroup>
+      <optgroup label="Extrapolated, not simulated group by group">
+        {SCALES.map(({ groups }) => (
+          <option key={groups} value={groups} disabled={blocked !== null}>
+            {`${numberText(groups)} groups`}
+          </option>
+        ))}
+      </optgroup>
+    </select>
+  );
+}
+
+export function SeekBox({ onSeek }: Pick<FleetFields, 'onSeek'>) {
+  const toast = useApp((state) => state.toast);
+  const [text, setText] = useState('');
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (!text.trim() || onSeek(text)) return;
+    toast(`There is no group and no node called ${text.trim()} here. Try PG 2 or A1.`, {
+      tone: 'problem',
+    });
+  };
+  return (
+    <form
+      className={styles['seek']}
+      role="search"
+      aria-label="Find a group or node"
+      onSubmit={submit}
+    >
+      <Search aria-hidden="true" />
+      <input
+        type="search"
+        aria-label="Group or node"
+        placeholder="Group or node"
+        value={text}
+        onChange={({ target: { value } }) => setText(value)}
+      />
+    </form>
+  );
+}

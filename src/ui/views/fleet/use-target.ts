@@ -1,0 +1,31 @@
+import { useState } from 'react';
+import { useApp } from '../../hooks/page.ts';
+import { hostTarget, type LossTarget } from './targets.ts';
+
+/** The nodes whose loss is considered. */
+export interface Target {
+  /** Those pointed at, else chosen, in this view. */
+  readonly asked: LossTarget | null;
+  /** Those, else a node that is pointed at or selected anywhere on the page: their copies are outlined. */
+  readonly shown: LossTarget | null;
+  point(target: LossTarget | null): void;
+  choose(target: LossTarget | null): void;
+  toggle(target: LossTarget): void;
+}
+
+export function useTarget(): Target {
+  const [pointed, point] = useState<LossTarget | null>(null);
+  const [chosen, choose] = useState<LossTarget | null>(null);
+  const id = useApp(({ hover, selection }) =>
+    hover?.kind === 'node' ? hover.id : selection?.kind === 'node' ? selection.id : null,
+  );
+  const asked = pointed ?? chosen;
+  const toggle = (target: LossTarget): void => choose(chosen?.name === target.name ? null : target);
+  return {
+    asked,
+    shown: asked ?? (id === null ? null : hostTarget({ id })),
+    point,
+    choose,
+    toggle,
+  };
+}

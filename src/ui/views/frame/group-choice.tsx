@@ -1,0 +1,31 @@
+import { useApp, usePage, useView } from '../../hooks/page.ts';
+import { Setting } from './panel.tsx';
+
+/** More are found by Search, or in the Fleet. */
+const MOST_LISTED = 64;
+
+/** Which protection group a view tells of, where there are several. */
+export function GroupChoice() {
+  const { store } = usePage();
+  const groups = useView()?.groups ?? [];
+  const focus = useApp((state) => (state.focusPinned ? state.focusGroup : 'newest'));
+  if (groups.length < 2) return null;
+  const choose = (value: string): void =>
+    store
+      .getState()
+      .setFocusGroup(value === 'newest' ? null : value === 'all' ? 'all' : Number(value));
+  const listed = groups.filter(({ id }) => id < MOST_LISTED || id === focus);
+  return (
+    <Setting name="Protection group">
+      <select value={focus} onChange={({ target }) => choose(target.value)}>
+        <option value="newest">last written</option>
+        <option value="all">all</option>
+        {listed.map(({ id, writesOk, health }) => (
+          <option key={id} value={id}>
+            {writesOk ? `PG ${id}` : `PG ${id}, ${health}`}
+          </option>
+        ))}
+      </select>
+    </Setting>
+  );
+}

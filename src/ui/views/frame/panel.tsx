@@ -1,0 +1,60 @@
+import { type ReactNode, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useApp } from '../../hooks/page.ts';
+import inspector from '../../inspector/inspector.module.css';
+import styles from './panel.module.css';
+
+interface Within {
+  readonly children: ReactNode;
+}
+
+/** A view's figures and tools, in Inspect while nothing is selected. */
+export function ViewPanel({ children }: Within) {
+  const place = useApp((state) => state.viewPanel);
+  return place && createPortal(children, place);
+}
+
+export function Title({ children, more }: Within & { readonly more?: string }) {
+  return (
+    <h2 className={styles['title']}>
+      {children} {more ? <small>{more}</small> : null}
+    </h2>
+  );
+}
+
+/** A setting on a line of its own: its name, and at the right its field. */
+export function Setting({ name, children }: Within & { readonly name: string }) {
+  return (
+    // biome-ignore lint/a11y/noLabelWithoutControl: the field is among its children.
+    <label className={styles['setting']}>
+      <span>{name}</span>
+      {children}
+    </label>
+  );
+}
+
+/** Buttons that belong together, as many in a row as fit. */
+export function Buttons({ name, children }: Within & { readonly name: string }) {
+  return (
+    <div className={styles['buttons']} role="group" aria-label={name}>
+      {children}
+    </div>
+  );
+}
+
+/** What is one press away. */
+export function Fold({ name, children }: Within & { readonly name: string }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details
+      className={inspector['more']}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>{name}</summary>
+      {isOpen ? <div className={styles['unfolded']}>{children}</div> : null}
+    </details>
+  );
+}
+
+/** What a figure rests on, or what went wrong, in small letters. */
+export const Note = ({ children }: Within) => <p className={styles['note']}>{children}</p>;

@@ -1,0 +1,50 @@
+import { clockText } from '../../../protocol/narration/clock-text.ts';
+import { actDone } from '../../../scenario/acts/acts.ts';
+import { numberText, plural } from '../../../scene/drawing/amount-words.ts';
+import { usePage } from '../../hooks/page.ts';
+import { StudyProgress } from '../../kit/progress.tsx';
+import { Note } from '../frame/panel.tsx';
+import { useSeeds } from './use-seeds.ts';
+
+/** How far the other seeds are, and what they are; nothing before anybody asked for them. */
+export function SeedsTold() {
+  const { state } = useSeeds();
+  const { isRunning, result, problem } = state;
+  if (problem !== null) return <Note>{problem}</Note>;
+  if (!isRunning && !result) return null;
+  return (
+    <section aria-label="Other seeds">
+      <Note>{isRunning ? <StudyProgress part="seed" state={state} /> : <Told />}</Note>
+    </section>
+  );
+}
+
+/** What was run, and what it cannot tell. */
+function Told() {
+  const { player } = usePage();
+  const { setup, result, done } = useSeeds().state;
+  if (!setup || !result) return null;
+  const { run, slices } = setup;
+  const { waiting, refused, broken } = result;
+  const acts = run.interventions.filter(({ at }) => at.timeUs <= slices.toUs);
+  const idle = acts.filter(({ at }) => refused.has(at.timeUs));
+  return (
+    <>
+      {`Seeds 1 to ${numberText(done)} of this scenario`}
+      {acts.length > 0 ? ` with its ${plural(acts.length, 'intervention')}` : ''}
+      {`, ${clockText(slices.fromUs)} to ${clockText(slices.toUs)}. Shade: 5 to 95 % of them; line: half. `}
+      {idle.map(({ act, at }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the acts of a run keep their places.
+        <span key={i}>
+          {`In ${plural(refused.get(at.timeUs) ?? 0, 'seed')} “${actDone(act, at.timeUs, player.writerAt(at))}” found nothing to do. `}
+        </span>
+      ))}
+      {waiting > 0
+        ? `${plural(waiting, 'commit')} still waited at the end and ${waiting === 1 ? 'is' : 'are'} not counted. `
+        : ''}
+      {broken > 0
+        ? `${plural(broken, 'seed')} contradicted the model and ended early. That is our bug.`
+        : ''}
+    </>
+  );
+}

@@ -157,5 +157,8 @@ test.describe('on a phone', () => {
     const { width, height } = (await comb(page).boundingBox())!;
     await comb(page).tap({ position: { x: width / 2 - 20, y: height / 2 } });
     await expect(reading(page)).toHaveText(/^PG \d\b.* 6 of 6 copies answer/);
+    await page.getByRole('button', { name: 'Kill zone C' }).tap();
+    await go(page, 20);
+    await expect(reading(page)).toHaveText(/^PG \d: 4 of 6 copies answer/);
   });
 });

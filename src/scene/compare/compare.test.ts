@@ -224,6 +224,11 @@ describe('the picture', () => {
     expect(says.includes('stopped')).toBe(wordsIn(scene).includes('stopped'));
   });
 
+  it('says nothing of a MySQL that has not been computed so far', () => {
+    const { moment, view } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
+    expect(drawn({ ...moment, stopped: stoppedIn(view, null) }).says).toBe('Aurora has stopped.');
+  });
+
   it('steps back while it is being computed', () => {
     const { scene } = drawn({ ...momentAt(100.5).moment, isBehind: true });
     expect(Math.max(...scene.actors.map(({ alpha = 1 }) => alpha))).toBe(0.5);

@@ -25,7 +25,8 @@ export interface Shown {
 
 /** What is compared at one moment. */
 export interface ComparedMoment {
-  readonly stopped: Readonly<Record<Side, boolean>>;
+  /** Null while that is not known. */
+  readonly stopped: Readonly<Record<Side, boolean | null>>;
   /** The other system has not been computed this far yet. */
   readonly isBehind: boolean;
   readonly shown: Shown | null;
@@ -39,14 +40,15 @@ export const stoppedIn = (
   mysql: BaselineView | null,
 ): ComparedMoment['stopped'] => ({
   aurora: !aurora.instances.some(isWriting) || aurora.groups.some(({ writesOk }) => !writesOk),
-  mysql: mysql?.isStopped ?? false,
+  mysql: mysql?.isStopped ?? null,
 });
 
 /** What the comparison says first. */
 export function comparedWords({ stopped, shown, nothing }: ComparedMoment): string {
   if (stopped.aurora && stopped.mysql) return 'Both have stopped.';
   if (stopped.mysql) return 'MySQL has stopped. Aurora goes on.';
-  if (stopped.aurora) return 'Aurora has stopped. MySQL goes on.';
+  if (stopped.aurora)
+    return `Aurora has stopped.${stopped.mysql === null ? '' : ' MySQL goes on.'}`;
   if (!shown) return nothing;
   if (!shown.mysql) return 'Aurora has answered. MySQL has not yet.';
   return `One round trip against ${shown.mysql.hops} hops in a row.`;

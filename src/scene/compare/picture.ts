@@ -197,7 +197,7 @@ function drawFigure(
 ): void {
   const { ink } = pen;
   const { widthPx, heightPx, narrow } = clock;
-  const isStopped = moment.stopped[side];
+  const isStopped = moment.stopped[side] === true;
   const text = figureOf(moment.shown?.[side], isStopped);
   const size = Math.round(clamp(Math.min(widthPx / 9.5, heightPx / 8.5), 18, 80));
   const [face, small] = [

@@ -93,6 +93,10 @@ describe('the log as rulers', () => {
     );
   });
 
+  it('says of a group that the volume has not grown to that it is not there', () => {
+    expect(logAt(5, { group: 9 }).says).toBe('PG 9 does not exist yet.');
+  });
+
   it('brings a dead node back by its sign of power', () => {
     const { spots } = logAt(20, { group: 0 }, [act(5, { op: 'crash', target: 'B1' })]);
     const { deed } = spots.find(({ name }) => name === 'Bring back B1')!;

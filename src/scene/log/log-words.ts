@@ -6,7 +6,8 @@ import type { LogPlan } from './plan.ts';
 import { cellStateOf, recordAtWords } from './rows.ts';
 
 /** What the log says first: how far it is safe, and who has all of that. */
-export function safeWords({ safe, groups, view }: LogPlan): string {
+export function safeWords({ safe, groups, view, look }: LogPlan): string {
+  if (groups.length === 0) return `PG ${look.group} does not exist yet.`;
   if (safe === null) {
     const id = recoveringIn(view)?.id;
     return `${id === 'W' ? 'The writer' : id} has to ask the copies what is safe.`;

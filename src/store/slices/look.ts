@@ -97,6 +97,8 @@ export interface LookSlice {
   readonly viewTelling: ViewTelling | null;
   /** Where the view in sight puts its figures and tools; null while Inspect shows something else. */
   readonly viewPanel: HTMLElement | null;
+  /** What was selected when somebody turned to the laboratory, which is about other runs. */
+  readonly leftBehind: ThingRef | null;
   readonly killMode: boolean;
   readonly dialog: DialogName | null;
   /** What the dialog that shares opens with. */
@@ -162,6 +164,7 @@ export const lookSlice: Slice<LookSlice> = (set, get) => ({
   zoomable: null,
   viewTelling: null,
   viewPanel: null,
+  leftBehind: null,
   killMode: false,
   dialog: null,
   shareTab: 'link',
@@ -187,7 +190,7 @@ export const lookSlice: Slice<LookSlice> = (set, get) => ({
     if (!get().focusPinned && get().focusGroup !== focusGroup) set({ focusGroup });
   },
   follow: (followedTxn) => set({ followedTxn }),
-  setTab: (tab) => set({ tab }),
+  setTab: (tab) => set({ tab, leftBehind: tab === 'lab' ? get().selection : null }),
   setFleet: (change) => set({ fleet: { ...get().fleet, ...change } }),
   setLab: (lab) => set({ lab }),
   setAsTable: (asTable) => set({ asTable }),

@@ -59,7 +59,7 @@ export const FOUR_OF_SIX: Chapter = {
       deed: { says: 'Switch the load on', acts: [steadyLoad(400)], plays: true },
       until: { noted: RETURNED, times: 200 },
       hint: 'Press U for the load, and let time run until 200 commits have returned.',
-      out: 'Of all commits in this step half returned within {median}, 99 of 100 within {most}; the charts head those they show. A commit takes as long as the fourth of six answers, and so one or two late ones should change nothing. That can be tried.',
+      out: 'Of all commits in this step half returned within {median}, 99 of 100 within {most}; “The slowest” in Inspect charts both. A commit takes as long as the fourth of six answers, and so one or two late ones should change nothing. That can be tried.',
       figures: {
         median: { of: RETURNED, rank: 0.5, field: 'waitedUs' },
         most: { of: RETURNED, rank: 0.99, field: 'waitedUs' },

@@ -33,7 +33,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
     {
       id: 'load',
       title: 'What is written',
-      say: 'Start a steady load and compare the bytes of each commit. MySQL writes its redo log and a binary log. Later it writes each changed page of 16 KB too, and twice: first to an area of its own, then in its place, so that a crash cannot tear both. That is the [[double-write]].',
+      say: 'Start a steady load and compare the bytes of each commit in Inspect. MySQL writes its redo log and a binary log. Later it writes each changed page of 16 KB too, and twice: first to an area of its own, then in its place, so that a crash cannot tear both. That is the [[double-write]].',
       view: 'compare',
       focus: ['instance:W'],
       deed: {
@@ -81,14 +81,14 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
         plays: true,
       },
       until: { noted: { type: 'commit-returned' }, times: 40 },
-      hint: 'Press “Slow one disk ×10” above the two systems.',
+      hint: 'Press “Slow one disk on both” below the picture.',
       out: 'Aurora’s commits go on as before; MySQL’s wait for the slow disk. It is MySQL’s four disks that must all have the same data before a commit returns. Aurora is fast because it does not ask for that: any four of six are enough.',
       claims: [
         { ask: 'node', id: 'B1', is: 'slow' },
         { noted: { type: 'commit-returned' }, times: 40 },
       ],
       notes:
-        'Point at p99 on both sides. The paper: such steps are synchronous, latencies add up, and one slow party delays everything (SIGMOD 2017, §3.1).',
+        'Point at “99 of 100” in Inspect. The paper: such steps are synchronous, latencies add up, and one slow party delays everything (SIGMOD 2017, §3.1).',
     },
     {
       id: 'zone',

@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { useApp, useView } from '../hooks/page.ts';
 import { loadedLater } from '../kit/later.tsx';
 import styles from './inspector.module.css';
@@ -13,19 +12,10 @@ export function Inspector() {
   // A view puts its own figures and tools here; of its tables only the laboratory's have any.
   const isOfView = useApp(({ tab, asTable }) => tab === 'lab' || (tab !== 'cluster' && !asTable));
   const place = useApp((state) => state.setViewPanel);
-  const isLeftBehind = useLeftBehind();
+  const isLeftBehind = useApp((state) => state.leftBehind === state.selection);
   if (!view) return null;
   if (isOfView && (!selection || isLeftBehind))
     return <div ref={place} className={styles['inspector']} />;
   if (!selection) return <TheVolume view={view} />;
   return <Selected view={view} selection={selection} />;
-}
-
-/** Whether what is selected was so before somebody turned to the laboratory, which is about other runs. */
-function useLeftBehind(): boolean {
-  const isLab = useApp((state) => state.tab === 'lab');
-  const selection = useApp((state) => state.selection);
-  const [before, setBefore] = useState(selection);
-  if (!isLab && before !== selection) setBefore(selection);
-  return isLab && before === selection;
 }

@@ -9,12 +9,13 @@ import type { FleetSketch } from '../../../scene/fleet/fleet-sketch.ts';
 import { MATRIX_GROUPS } from '../../../scene/fleet/matrix.ts';
 import { capital, numbered } from '../../../things/words.ts';
 import { offered } from '../../actions/power-action.ts';
-import { useCommand, usePage } from '../../hooks/page.ts';
+import { usePage } from '../../hooks/page.ts';
 import { useHelp } from '../../hooks/use-help.ts';
 import { useIntervene, usePerform } from '../../hooks/use-perform.ts';
 import type { Fact } from '../../inspector/facts/fact.ts';
 import { Figures } from '../../inspector/facts/figures.tsx';
 import { Button } from '../../kit/button.tsx';
+import { Closer } from '../frame/closer.tsx';
 import { Buttons, Fold, Note, Title, ViewPanel } from '../frame/panel.tsx';
 import { Says } from '../frame/says.ts';
 import { type FleetFields, ScaleSelect, SeekBox } from './fleet-fields.tsx';
@@ -108,20 +109,6 @@ function Tools({ isMatrix, size }: { readonly isMatrix: boolean; readonly size: 
           Grow by 10 GB
         </Button>
       ) : null}
-    </Buttons>
-  );
-}
-
-/** For whoever has neither wheel nor keys. */
-function Closer() {
-  const commands = [useCommand('zoom-in'), useCommand('zoom-out'), useCommand('zoom-fit')];
-  return (
-    <Buttons name="Zoom">
-      {commands.map((command) => (
-        <Button key={command.id} onClick={() => void command.run()}>
-          {command.title()}
-        </Button>
-      ))}
     </Buttons>
   );
 }

@@ -46,10 +46,11 @@ export function FleetView() {
   const fleetNow = useFleet(scale);
   const target = useTarget();
   const selected = useApp((state) => state.selection);
-  const { shown, asked } = target;
+  const { shown } = target;
+  const told = cursor ?? (scale === 'live' ? cursorAt(selected, size) : null);
   // What is read follows the run; the picture does by itself.
   const reading = useSummary(() =>
-    asked ? targetWords(fleetNow(), asked) : cursor && wordsFor(fleetNow(), cursor),
+    shown ? targetWords(fleetNow(), shown) : told && wordsFor(fleetNow(), told),
   );
 
   const onScale = (next: FleetScale): void => {
@@ -130,6 +131,12 @@ function useCloser(
 function groupOf(kind: ThingRef['kind'], id: string): number | null {
   if (kind === 'group') return Number(id);
   return kind === 'segment' ? partsOf(id as SegmentId).group : null;
+}
+
+/** The group that is selected, or a copy of which is, if it is among so many. */
+function cursorAt(selected: ThingRef | null, groups: number): FleetCursor | null {
+  const group = selected && groupOf(selected.kind, selected.id);
+  return group === null || group >= groups ? null : { group, place: null };
 }
 
 const sightIsClose = (camera: Camera | null): boolean => (camera?.transform.k ?? 1) > 1;

@@ -4,9 +4,7 @@ import { hostTarget, type LossTarget } from './targets.ts';
 
 /** The nodes whose loss is considered. */
 export interface Target {
-  /** Those pointed at, else chosen, in this view. */
-  readonly asked: LossTarget | null;
-  /** Those, else a node that is pointed at or selected anywhere on the page: their copies are outlined. */
+  /** Those pointed at or chosen in this view, else a node that is so anywhere on the page: their copies are outlined. */
   readonly shown: LossTarget | null;
   point(target: LossTarget | null): void;
   choose(target: LossTarget | null): void;
@@ -22,7 +20,6 @@ export function useTarget(): Target {
   const asked = pointed ?? chosen;
   const toggle = (target: LossTarget): void => choose(chosen?.name === target.name ? null : target);
   return {
-    asked,
     shown: asked ?? (id === null ? null : hostTarget({ id })),
     point,
     choose,

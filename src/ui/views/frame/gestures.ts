@@ -56,3 +56,19 @@ export function useWheel(frame: RefObject<HTMLElement | null>, wheel: Wheel | nu
     return () => element.removeEventListener('wheel', turn);
   }, [frame, isOn]);
 }
+
+/** A finger never leaves: what it has touched is left when something else is pressed, or the picture goes. */
+export function useLeaving(frame: RefObject<HTMLElement | null>, leave: (() => void) | null): void {
+  const latest = useRef(leave);
+  latest.current = leave;
+  useEffect(() => {
+    const pressed = ({ target }: Event): void => {
+      if (!frame.current?.contains(target as Node)) latest.current?.();
+    };
+    document.addEventListener('pointerdown', pressed);
+    return () => {
+      document.removeEventListener('pointerdown', pressed);
+      latest.current?.();
+    };
+  }, [frame]);
+}

@@ -18,7 +18,7 @@ export interface Drawing<P extends Picture> {
   readonly label: string;
   /** The present moment, seen through the camera where there is one. */
   draw(room: Room, sight: Transform): P;
-  /** The same for paper, where that shows more than the screen. */
+  /** The same for paper and files, where that shows more than the screen. */
   print?(room: Room): Picture;
   /** Whether what it draws has come to the present moment; without it, it always has. */
   isReady?(): boolean;
@@ -90,7 +90,7 @@ export function useHost<P extends Picture>(
       if (!hosted.host || !hosted.picture) return null;
       const { draw, print = draw } = latest.current;
       const here = { ...hosted.host.room, theme };
-      if (!room) return draw(here, hosted.sight).scene;
+      if (!room) return print(here, hosted.sight).scene;
       return print({ ...here, widthPx: room.width, heightPx: room.height }, STILL).scene;
     },
     () => latest.current.isReady?.() ?? true,

@@ -9,7 +9,7 @@ import {
 } from 'react';
 import { type Picture, type Spot, spotAt } from '../../../scene/drawing/picture.ts';
 import { usePage, useSummary } from '../../hooks/page.ts';
-import { type Dragged, useDrag, useWheel } from './gestures.ts';
+import { type Dragged, useDrag, useLeaving, useWheel } from './gestures.ts';
 import { type Drawing, type Hosted, useHost } from './use-host.ts';
 import styles from './view-picture.module.css';
 
@@ -44,6 +44,7 @@ export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
     if (spot?.id !== pointed?.id) props.onPoint?.(spot);
     store.getState().setHover(spot?.stands ?? null);
   };
+  useLeaving(frame, pointed && (() => point(null)));
   const at = ({ currentTarget, clientX, clientY }: PointerEvent<HTMLElement>): Spot | null => {
     const { left, top } = currentTarget.getBoundingClientRect();
     return hosted.picture && spotAt(hosted.picture, clientX - left, clientY - top);

@@ -8,6 +8,7 @@ import type { Fact } from '../../inspector/facts/fact.ts';
 import { newestChange, safeUpTo } from '../../inspector/facts/facts-of-volume.ts';
 import { Figures } from '../../inspector/facts/figures.tsx';
 import { lsnText } from '../../kit/format.ts';
+import { Closer } from '../frame/closer.tsx';
 import { GroupChoice } from '../frame/group-choice.tsx';
 import { Fold, Title, ViewPanel } from '../frame/panel.tsx';
 import { Says } from '../frame/says.ts';
@@ -47,6 +48,7 @@ export function LogTelling({ picture: { says, plan } }: { readonly picture: LogP
         <GroupChoice />
         <Fold name="More">
           <MorePoints plan={plan} readers={readers.slice(MOST_READERS)} />
+          <Closer />
         </Fold>
       </ViewPanel>
     </>

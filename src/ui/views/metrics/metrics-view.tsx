@@ -31,9 +31,10 @@ export function MetricsView() {
   const [span, setSpan] = useState<RangeLength>('auto');
   const [open, setOpen] = useState<MetricsLook['open']>('answers');
   const isBillOpen = useApp((state) => state.bill);
-  const selected = useApp(({ selection }) =>
-    selection?.kind === 'transaction' ? Number(selection.id) : null,
-  );
+  const selected = useApp(({ hover, selection }) => {
+    const meant = [hover, selection].find((thing) => thing?.kind === 'transaction');
+    return meant ? Number(meant.id) : null;
+  });
   const { isEmpty, keptFromUs, ...charted } = useCharted(span);
   const known = useBill();
   const { plots, nowUs } = charted;

@@ -7,6 +7,7 @@ import { useSummary } from '../../hooks/page.ts';
 import { useHelp } from '../../hooks/use-help.ts';
 import { Figures } from '../../inspector/facts/figures.tsx';
 import { Button } from '../../kit/button.tsx';
+import { Closer } from '../frame/closer.tsx';
 import { GroupChoice } from '../frame/group-choice.tsx';
 import { Buttons, Fold, Note, Title, ViewPanel } from '../frame/panel.tsx';
 import { Says } from '../frame/says.ts';
@@ -61,6 +62,7 @@ export function SpacetimeTelling({
               Cut idle time short
             </Button>
           </Buttons>
+          <Closer />
         </Fold>
         {/* Last, since they come and go with every write. */}
         <Figures facts={parts.map(([label, us]) => ({ label, value: `${numberText(us)} µs` }))} />

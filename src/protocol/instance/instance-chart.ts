@@ -39,7 +39,7 @@ import {
   readyKnown,
   undoPageArrived,
 } from '../recovery/recovery-open.ts';
-import { decide, heard, pollAgain } from '../recovery/recovery-poll.ts';
+import { decide, heard, membersChanged, pollAgain } from '../recovery/recovery-poll.ts';
 import { rangeRecorded, truncateAgain, truncated } from '../recovery/recovery-truncate.ts';
 import { newReplica, type ReplicaInput } from '../replica/replica.ts';
 import { forwarding } from '../replica/replica-forwarding.ts';
@@ -50,7 +50,7 @@ import { acknowledge } from '../writer/writer-acks.ts';
 import { forwarded } from '../writer/writer-forwarding.ts';
 import { adoptGeometry, askForGroupAgain } from '../writer/writer-growth.ts';
 import { flush } from '../writer/writer-issue.ts';
-import { adoptInRecovery, adoptMembership, refresh } from '../writer/writer-membership.ts';
+import { adoptMembership, refresh } from '../writer/writer-membership.ts';
 import { tellPoints } from '../writer/writer-points.ts';
 import * as writer from '../writer/writer-reads.ts';
 import { resend } from '../writer/writer-resend.ts';
@@ -217,7 +217,7 @@ const RECOVERING = {
     ...RUNNING,
     QUERY: { actions: step(mindingPatch(refuse)) },
     REFUSED: [FENCED, { actions: step(asWriter(refresh)) }],
-    MEMBERSHIP: { actions: step(asWriter(adoptInRecovery)) },
+    MEMBERSHIP: { actions: step(asWriter(membersChanged)) },
     ASK_MEMBERSHIP: { actions: step(asWriter(answerMembership)) },
     VOLUME_REFUSED: {
       guard: isForThisBoot,

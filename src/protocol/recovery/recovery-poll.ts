@@ -1,5 +1,13 @@
-import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import {
+  arm,
+  type Delivery,
+  disarm,
+  type Effect,
+  type Outcome,
+  send,
+} from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
+import type { MembershipIs } from '../messages/messages-membership.ts';
 import type { RecoveryRead, RecoveryState } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
@@ -13,6 +21,7 @@ import {
 } from '../writer/recovery.ts';
 import type { GroupPoll, Heard } from '../writer/recovery-state.ts';
 import { copyOf, copyOfGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
+import { adoptInRecovery } from '../writer/writer-membership.ts';
 import { recordRange } from './recovery-truncate.ts';
 
 /** With read quorums everywhere, late answers are waited for so long (protocol choice). */
@@ -80,11 +89,33 @@ export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>
     polls,
     ({ members }, { answers }) => answers.length === members.length,
   );
-  if (hasAll) effects.push(arm('grace', 0, signal('GRACE_OVER')));
+  // Answers of former members may make the number full.
+  const mayDecide = isEnough || !playsBy(writer.settings.engine, 'the read quorum is of now');
+  if (hasAll && mayDecide) effects.push(arm('grace', 0, signal('GRACE_OVER')));
   else if (isEnough && !recovery.isEnough)
     effects.push(arm('grace', GRACE_US, signal('GRACE_OVER')));
   next.recovery = { ...recovery, polls, isEnough };
   next.vdlAtUs = atUs;
+  return [next, effects];
+}
+
+/**
+ * A group has other members. The answers of those who left count no more: where the rest is no read quorum, nothing
+ * may be decided until the new ones have answered.
+ */
+export function membersChanged(writer: Writer, delivery: Delivery<MembershipIs>): Outcome<Writer> {
+  const [adopted] = adoptInRecovery(writer, delivery);
+  const { recovery } = adopted;
+  const isLost =
+    recovery?.isEnough &&
+    recovery.found === null &&
+    playsBy(writer.settings.engine, 'the read quorum is of now') &&
+    !everyGroup(adopted, recovery.polls, hasReadQuorum);
+  if (!isLost) return [adopted, []];
+  const next = copyOf(adopted);
+  next.recovery = { ...recovery, isEnough: false };
+  const effects = [disarm('grace')];
+  poll(next, effects);
   return [next, effects];
 }
 

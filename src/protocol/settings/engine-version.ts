@@ -41,6 +41,8 @@ const SINCE = {
   'writes forwarded': 5,
   /** A page that is taken again is read first, so that its next record points back to its last. */
   'free pages are read': 5,
+  /** A recovery whose read quorum is replaced before it has decided asks the new members. */
+  'the read quorum is of now': 5,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

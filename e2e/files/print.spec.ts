@@ -64,7 +64,8 @@ for (const [name, groups] of [
     await expect(quorums.nth(1)).toContainText(/PG \d\s*6 of 6\s*4\/6 of abcdef\s*writes continue/);
     await expect(sheet.getByRole('heading', { name: /beats? up to this moment/ })).toBeVisible();
     // Drawn as lines and letters, not as pixels.
-    expect(await sheet.locator('figure svg text').count()).toBeGreaterThan(6);
+    const texts = await sheet.locator('figure svg text').count();
+    expect(texts).toBeGreaterThan(name === 'Log' ? 9 : 10);
     expect(await sheet.locator('img, canvas').count()).toBe(0);
     // The charts of Metrics name their marks themselves.
     const marks = await sheet.locator('section', { hasText: 'Legend' }).locator('li svg').count();

@@ -30,9 +30,15 @@ export function put<K extends Key, V>(map: SortedMap<K, V>, key: K, value: V): S
   if (map === null) return { key, value, left: null, right: null, height: 1 };
   const { left, right, height } = map;
   if (isSame(map.key, key)) return { key, value, left, right, height };
-  return isBefore(key, map.key)
-    ? balanced(map.key, map.value, put(left, key, value), right)
-    : balanced(map.key, map.value, left, put(right, key, value));
+  const goesLeft = isBefore(key, map.key);
+  const was = goesLeft ? left : right;
+  const now = put(was, key, value);
+  const newLeft = goesLeft ? now : left;
+  const newRight = goesLeft ? right : now;
+  // Mostly nothing has grown, and the other side, far away in memory, need not be looked at.
+  return heightOf(now) === heightOf(was)
+    ? { key: map.key, value: map.value, left: newLeft, right: newRight, height }
+    : balanced(map.key, map.value, newLeft, newRight);
 }
 
 /** The map without a key, which it need not have had. O(log n). */

@@ -67,12 +67,14 @@ export function burstOf(
 export function nextTransaction(options: WorkloadOptions, luck: number): readonly Statement[] {
   const reads = below(redraw(luck, DRAW.reads), 1000) < options.readPermille;
   const count = Math.min(MOST_STATEMENTS, Math.max(1, options.statementsPerTransaction));
-  const accesses = Array.from({ length: count }, (_, i) => {
+  const access = (i: number): Access => {
     const draw = redraw(luck, DRAW.statement + (i << 8));
     return reads ? readOf(keyFor(options, draw), draw) : writeOf(keyFor(options, draw), draw);
-  });
+  };
+  if (count === 1) return [access(0).statement];
+  const accesses = Array.from({ length: count }, (_, i) => access(i));
   const inOrder = accesses.sort((a, b) => a.id - b.id).map(({ statement }) => statement);
-  return reads || count === 1 ? inOrder : [{ kind: 'begin' }, ...inOrder, { kind: 'commit' }];
+  return reads ? inOrder : [{ kind: 'begin' }, ...inOrder, { kind: 'commit' }];
 }
 
 /** A statement and the first row it touches. */

@@ -39,8 +39,8 @@ const loadedByItself: Readonly<Record<string, RegExp>> = {
   mount: /src\/ui\/mount\.tsx$/,
   narration:
     /src\/(store\/page\/fleet-sight|protocol\/narration\/narrate|store\/reading\/(follow|track))\.ts$/,
-  panels: /src\/(ui\/panels\.tsx|render\/camera\.ts|scene\/stage\/hit\.ts)$/,
-  idle: /src\/ui\/idle\.tsx$/,
+  panels: /src\/(ui\/panels\.tsx|render\/camera\.ts)$/,
+  idle: /src\/ui\/(idle|views\/view)\.tsx$/,
 };
 
 /**

@@ -44,7 +44,6 @@ for (const [rule, answer] of [
 ] as const)
   test(`${rule} is found, and told as in Node`, async ({ page }) => {
     await openPage(page, linkTo(rule));
-    await breakIt(page).click();
     // While others are shortened, the story may still become a shorter one.
     await soon(page.getByRole('button', { name: 'Play it' })).toBeVisible();
     await expect(page.getByRole('paragraph').getByText(answer)).toBeVisible();
@@ -78,7 +77,6 @@ test('by keys alone: a rule from the list, its story, a moment of it, and back',
 
 test('a story plays to where it shows, at a speed that is on offer', async ({ page }) => {
   await openPage(page, linkTo('three-writes'));
-  await breakIt(page).click();
   await soon(page.getByRole('button', { name: 'Play it' })).toBeVisible();
   await page.getByRole('button', { name: 'Play it' }).click();
   await expect(page.getByRole('button', { name: /^Speed: / })).toHaveText(/^(1|5|50) ms a second/);
@@ -86,15 +84,20 @@ test('a story plays to where it shows, at a speed that is on offer', async ({ pa
   await expect.poll(async () => (await stateOf(page)).checker.broken).toBeGreaterThan(0);
 });
 
-test('a search for one rule is not told as one for another', async ({ page }) => {
+test('a search begins by itself, can be stopped, and begins anew for another rule', async ({
+  page,
+}) => {
   // It never ends.
   await page.route(/assets\/worker-[^/]*\.js$/, () => undefined);
   await openPage(page, linkTo('three-writes'));
-  await breakIt(page).click();
-  await expect(page.getByText('Looking for a run that this spoils.')).toBeVisible();
+  const looking = page.getByText('Looking for a run that this spoils.');
+  await expect(looking).toBeVisible();
+  await page.getByRole('button', { name: 'Stop' }).click();
+  await expect(breakIt(page)).toBeVisible();
+  await expect(looking).toBeHidden();
   await page.evaluate((link) => {
     location.hash = link;
   }, linkTo('no-checksum'));
-  await expect(page.getByText('What would go wrong?')).toBeVisible();
-  await expect(breakIt(page)).toBeVisible();
+  await expect(page.getByRole('combobox', { name: 'Rule' })).toHaveValue('no-checksum');
+  await expect(looking).toBeVisible();
 });

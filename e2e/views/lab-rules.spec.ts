@@ -100,8 +100,24 @@ test('what is chosen is answered anew, and stands in the address', async ({ page
     return opened.ok && opened.value.link.ui['lab'];
   };
   await expect.poll(told).toBe(`rules?${SETTINGS.replace('4/6,2/3', '6/6')}`);
+  await unfold(page, 'More');
+  await page.getByRole('combobox', { name: 'Icicles' }).selectOption('waits');
+  await expect.poll(told).toMatch(/&show=waits$/);
   await page.reload();
   await soon(page.getByText(/^With 6 of 6, writes were possible/)).toBeVisible();
+  await expect(reading(page)).toHaveText(/^A hundred icicles for the waits/);
+});
+
+test('unasked it opens with more failures than a link that asks nothing', async ({ page }) => {
+  const often = page.getByRole('combobox', { name: 'Each fails' });
+  await page.route(/assets\/worker-[^/]*\.js$/, () => undefined);
+  await openPage(page);
+  await page.getByRole('tab', { name: 'Lab' }).click();
+  await expect(often).toHaveValue('3000');
+  const link = { run: DEFAULT_RUN, at: null, play: false, title: '', ui: { view: 'lab' } };
+  await page.goto('about:blank');
+  await openPage(page, encodeLink(link));
+  await expect(often).toHaveValue('10000');
 });
 
 test('threads that fail are told once, and not begun again and again', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest, openPage, seek } from '../in-page.ts';
+import { atRest, openPage, rest, seek } from '../in-page.ts';
 import { unfold } from '../journey.ts';
 
 test.beforeEach(async ({ page }) => {
@@ -24,6 +24,10 @@ test('arrows read mark by mark, Enter selects, and the reading tells it in words
   await picture.press('Enter');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'The volume' })).toHaveCount(0);
+  await expect(inspector.getByRole('button', { name: 'Clear the selection' })).toBeVisible();
+  // The view's own tools stay, below what is selected.
+  await inspector.getByRole('button', { name: 'Quorum write', exact: true }).click();
+  await expect(reading).toHaveText(/^Quorum write: /);
 });
 
 test('patterns are jumped to, and the reading says where there is none', async ({ page }) => {
@@ -43,13 +47,21 @@ test('the picture scrolls back with wheel and keys, and follows the present agai
   page,
 }) => {
   const picture = page.getByRole('group', diagram);
-  await picture.hover();
+  const pixels = () =>
+    picture.locator('canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  await rest(page);
+  const present = await pixels();
+  await picture.hover({ position: { x: 4, y: 4 } });
   await page.mouse.wheel(0, -600);
+  await expect.poll(pixels).not.toBe(present);
+  await page.mouse.move(0, 0);
   await picture.press('PageUp');
   await picture.press('Home');
-  await picture.press('+');
   await picture.press('End');
-  await picture.press('-');
+  // Only what scrolls was painted anew, and has left nothing behind.
+  await expect.poll(pixels).toBe(present);
+  await picture.press('+');
+  await expect.poll(pixels).not.toBe(present);
   await unfold(page, 'More');
   await page.getByRole('button', { name: 'Cut idle time short' }).click();
   await expectAccessible(page);

@@ -2,11 +2,9 @@ import { each, type SortedMap } from '../database/sorted-map.ts';
 import { begin } from '../engine/charts/driver.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { Kernel } from '../engine/kernel/kernel.ts';
-import type { Micros } from '../engine/time.ts';
 import { birthOf } from './baseline.ts';
 import type { Baseline } from './baseline-happening.ts';
 import type { BlockVolume } from './block-volume.ts';
-import type { BlockKind } from './blocks.ts';
 import type { BaselineCounters, Mysql } from './mysql/mysql.ts';
 import { INSTANCES, MIRRORS, VOLUMES, ZONES, type Zone } from './places.ts';
 
@@ -16,7 +14,6 @@ export type BaselineWorld = Kernel<Baseline>;
 export interface BaselineView {
   readonly instances: readonly BaselineInstanceView[];
   readonly volumes: readonly VolumeView[];
-  readonly flights: readonly BaselineFlight[];
   /** No write can be answered until something changes. */
   readonly isStopped: boolean;
   /** Of whichever instance has done the writing so far. */
@@ -44,17 +41,6 @@ interface VolumeView {
   readonly lastLsn: number;
 }
 
-/** A block or its confirmation on its way. */
-interface BaselineFlight {
-  readonly id: number;
-  readonly from: ActorId;
-  readonly to: ActorId;
-  readonly sentUs: Micros;
-  readonly dueUs: Micros;
-  readonly type: string;
-  readonly block: BlockKind | null;
-}
-
 /** Everything that may be shown of the present moment. Pure. */
 export function baselineViewOf(world: BaselineWorld): BaselineView {
   const both = ZONES.map((zone) => seen<Mysql>(world, INSTANCES[zone]));
@@ -75,7 +61,6 @@ export function baselineViewOf(world: BaselineWorld): BaselineView {
     instances,
     isStopped: isBroken || lead?.state !== 'open',
     volumes,
-    flights: flightsIn(world),
     counters: writer.counters,
   };
 }
@@ -133,14 +118,4 @@ function volumeView(world: BaselineWorld, zone: Zone, kind: VolumeView['kind']):
     queue: queue.length,
     lastLsn: store.log.last?.lsn ?? store.checkpoint,
   };
-}
-
-function flightsIn(world: BaselineWorld): readonly BaselineFlight[] {
-  const flights: BaselineFlight[] = [];
-  for (const { order, timer, from, to, sentUs, atUs, type, message } of world.waiting) {
-    if (timer !== null || atUs === sentUs) continue;
-    const block = 'block' in message ? message.block.kind : null;
-    flights.push({ id: order, from, to, sentUs, dueUs: atUs, type, block });
-  }
-  return flights;
 }

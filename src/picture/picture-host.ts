@@ -68,6 +68,11 @@ export class PictureHost<S extends Spot> {
     });
   }
 
+  /** What it is painted on, from the first picture on. */
+  get surface(): Surface | null {
+    return this.#surface;
+  }
+
   /** Takes the picture off the page for good. */
   destroy(): void {
     this.#end.abort();

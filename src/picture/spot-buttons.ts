@@ -25,6 +25,7 @@ export class SpotButtons<S extends Spot> {
   constructor(container: HTMLElement, acts: SpotActs<S>) {
     this.#acts = acts;
     const { root } = this;
+    root.hidden = true;
     root.role = 'group';
     root.ariaLabel = 'Cluster';
     this.#refusal.role = 'status';
@@ -76,7 +77,8 @@ export class SpotButtons<S extends Spot> {
   }
 
   show(spots: readonly S[]): void {
-    if (spots === this.#spots) return;
+    // Even to hide what is hidden has the page's styles computed anew.
+    if (spots === this.#spots || spots.length + this.#spots.length === 0) return;
     this.#spots = spots;
     this.#put();
   }

@@ -24,7 +24,7 @@ export interface Camera {
   destroy(): void;
 }
 
-const MOST = 4;
+const MOST_ZOOM = 4;
 const STEP = 1.5;
 /** Room left around an area that is brought close. */
 const BREATH = 0.8;
@@ -48,7 +48,7 @@ export function isZoomGesture(event: Event, zoomed: boolean): boolean {
 export function createCamera(
   element: HTMLElement,
   changed: (transform: Transform) => void,
-  most = MOST,
+  most = MOST_ZOOM,
 ): Camera {
   let transform: Transform = { k: 1, x: 0, y: 0 };
   const { clientWidth: width, clientHeight: height } = element;

@@ -192,7 +192,6 @@ function paintWeave(context: Brush, { x, y, w, h, at, tileW, tileH, parts }: Wea
 }
 
 function paintText(context: Brush, item: TextItem): void {
-  context.font = item.font;
   context.textAlign = item.align;
   context.fillStyle = item.fill;
   context.fillText(item.text, item.x, item.y);
@@ -238,7 +237,13 @@ export function paintItems(context: Brush, items: readonly DisplayItem[], sprite
   context.lineCap = 'round';
   context.lineJoin = 'round';
   context.textBaseline = 'alphabetic';
+  let font = '';
   for (const item of items) {
+    // Even the same font is looked up anew whenever it is set.
+    if (item.kind === 'text' && item.font !== font) {
+      font = item.font;
+      context.font = font;
+    }
     context.globalAlpha = item.alpha ?? 1;
     paintItem(context, item, sprites);
   }

@@ -1,4 +1,4 @@
-import type { Dirty, DisplayItem, PaintPatch, Scene } from '../scene/drawing/display.ts';
+import type { Dirty, DisplayItem, PaintPatch, Rect, Scene } from '../scene/drawing/display.ts';
 import { type Brush, paintItems } from './canvas-painter.ts';
 import { createSprites } from './sprites.ts';
 
@@ -51,20 +51,35 @@ export class Layers {
     this.#screen = screen;
   }
 
-  paint(scene: Scene, { ground, actors, front, patches }: Dirty): void {
+  paint(scene: Scene, { ground, actors, front, patches, within }: Dirty): void {
     if (!ground && !actors && !front) return;
     if (ground) {
-      // Whoever moves the camera has all of it painted at every frame: nothing is worth keeping yet.
-      this.#keepsStill = false;
-      this.#keepsGround = false;
-      this.#putGround(this.#screen, scene);
-      this.#put(this.#screen, scene.actors);
+      this.#paintBelow(scene, within);
     } else {
       if (actors && patches && this.#keepsStill) this.#patch(scene, patches);
       else if (actors || !this.#keepsStill) this.#keepStill(scene);
       copy(this.#still, this.#screen);
     }
-    this.#put(this.#screen, scene.front);
+    if (!within) this.#put(this.#screen, scene.front);
+  }
+
+  /** Whoever moves the camera has all of it painted at every frame: nothing is worth keeping yet. */
+  #paintBelow(scene: Scene, within?: Rect): void {
+    this.#keepsStill = false;
+    this.#keepsGround = false;
+    if (within) this.#clip(this.#screen, within);
+    this.#putGround(this.#screen, scene);
+    this.#put(this.#screen, scene.actors);
+    this.#screen.context.restore();
+  }
+
+  /** Until the sheet's context is restored. */
+  #clip({ context }: Sheet, { x, y, w, h }: Rect): void {
+    context.save();
+    context.setTransform(this.transform);
+    context.beginPath();
+    context.rect(x, y, w, h);
+    context.clip();
   }
 
   /** The same picture on another canvas: to paint it again costs a tenth of copying the screen. */
@@ -103,16 +118,11 @@ export class Layers {
       this.#putGround(this.#ground, scene);
       this.#keepsGround = true;
     }
-    const { context } = this.#still;
     for (const { area, items } of patches) {
-      context.save();
-      context.setTransform(this.transform);
-      context.beginPath();
-      context.rect(area.x, area.y, area.w, area.h);
-      context.clip();
+      this.#clip(this.#still, area);
       copy(this.#ground, this.#still);
       this.#put(this.#still, items);
-      context.restore();
+      this.#still.context.restore();
     }
   }
 

@@ -9,8 +9,8 @@ import { groupWindow, heldBy, rulerTicks } from './machines/ruler.ts';
 import { measure } from './measure.testkit.ts';
 import { firstWrite, pageRebuild } from './plates.testkit.ts';
 import { clusterScene, featured } from './stage/cluster-scene.ts';
-import { flightAt } from './stage/hit.ts';
 import { breath } from './stage/lights.ts';
+import { messageAt } from './stage/message-at.ts';
 import { everyState } from './states.testkit.ts';
 import { bundlesOf } from './travel/flights.ts';
 import { rebuildMoment } from './travel/rebuild-motion.ts';
@@ -84,8 +84,8 @@ describe('pointing', () => {
   it('finds the message that is near, and none where there is none', () => {
     const glyph = scene.front.find(({ id }) => id === '600.glyph');
     if (glyph?.kind !== 'rect') throw new Error('redo is a square');
-    expect(flightAt(scene, glyph.x + 6, glyph.y + 6)).toBe(600);
-    expect(flightAt(scene, -400, -300)).toBeNull();
+    expect(messageAt(scene, states, glyph.x + 6, glyph.y + 6)?.id).toBe('600');
+    expect(messageAt(scene, states, -400, -300)).toBeNull();
   });
 });
 

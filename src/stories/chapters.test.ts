@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../scenario/links/link.ts';
 import { layoutCluster, topologyOf } from '../scene/layout/layout.ts';
 import { withChecker } from '../transcript/checked.ts';
-import { namesOf } from '../ui/stage/target-names.ts';
+import { namesOf } from '../ui/stage/spot-names.ts';
 import { CHAPTERS } from './chapters/chapters.ts';
 import { figuresOf } from './figures.ts';
 import { GLOSSARY } from './glossary/glossary.ts';
@@ -73,9 +73,9 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
       (_id, { step, view }) => {
         const room = { widthPx: 1_088, heightPx: 692 };
         const options = { coarse: false, focusGroup: 'all' } as const;
-        const { targets } = layoutCluster(topologyOf(view), room, options);
-        // The hexagon shows the group at hand, which is no target where it is the only one.
-        const there = [...targets.flatMap(namesOf), 'group:0'];
+        const { spots } = layoutCluster(topologyOf(view), room, options);
+        // The hexagon shows the group at hand, which is no spot where it is the only one.
+        const there = [...spots.flatMap(namesOf), 'group:0'];
         expect(step.focus.filter((place) => !there.includes(place))).toEqual([]);
       },
     );

@@ -18,7 +18,7 @@ import { statusNow } from '../store/feeds/announcer.ts';
 import { whatIsDown } from '../store/reading/cluster-words.ts';
 import type { ThingKind, ThingRef } from '../store/slices/app-store.ts';
 import { factsOf } from '../ui/inspector/facts/facts.ts';
-import { targetName } from '../ui/stage/target-names.ts';
+import { spotName } from '../ui/stage/spot-names.ts';
 import { clusterRows } from '../ui/views/cluster-rows.ts';
 import { hostTarget, targetWords, zoneTarget } from '../ui/views/fleet/targets.ts';
 
@@ -148,8 +148,7 @@ export const FACES: readonly Face[] = [
     of: ['node', 'instance', 'zone', 'segment', 'service'],
     omits: 'trifles',
     voice: 'expert',
-    says: ({ kind, id, view }) =>
-      targetName(view, { kind: kind === 'node' ? 'host' : (kind as 'zone'), id } as never),
+    says: ({ kind, id, view }) => spotName(view, { kind, id }),
   },
   {
     name: 'inspector',

@@ -2,8 +2,9 @@ import { useEffect } from 'react';
 import { usePage } from './hooks/page.ts';
 import { keepOffline, watchConnection } from './offline/keep-offline.ts';
 import { PrintSheet } from './print/print-sheet.tsx';
+import { fetchView } from './views/view.tsx';
 
-/** What can wait until the page is idle: printing, working offline, hearing of newer versions. */
+/** What can wait until the page is idle: printing, working offline, hearing of newer versions, the way to other views. */
 export function Idle() {
   const { store } = usePage();
   useEffect(() => {
@@ -11,5 +12,9 @@ export function Idle() {
     if (import.meta.env.PROD) void keepOffline(store);
     return watchConnection(store);
   }, [store]);
+  useEffect(
+    () => store.subscribe(({ tab }, before) => tab === before.tab || fetchView(tab)),
+    [store],
+  );
   return <PrintSheet />;
 }

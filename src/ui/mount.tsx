@@ -4,7 +4,7 @@ import type { AppParts } from '../store/app.ts';
 import { App } from './app.tsx';
 import type { Showing } from './hooks/offer.ts';
 import { PageContext } from './hooks/page.ts';
-import type { FirstPicture } from './painting/painter.ts';
+import type { FirstPicture } from './painting/cluster-picture.ts';
 
 /** Shows the whole page in place of its skeleton; the drawing moves into it and goes on. */
 export function mount(

@@ -4,14 +4,13 @@ import headerStyles from './header/header.module.css';
 import { arrangementFor, QUERIES } from './hooks/arrangement.ts';
 import frameStyles from './layout/frame.module.css';
 import panelStyles from './layout/panels.module.css';
-import hostStyles from './stage/canvas-host.module.css';
+import clusterStyles from './stage/cluster-view.module.css';
 import stageStyles from './stage/stage.module.css';
 
 export interface Skeleton {
   readonly page: HTMLElement;
   /** The room of the drawing. */
-  readonly host: HTMLElement;
-  readonly canvases: HTMLElement;
+  readonly room: HTMLElement;
 }
 
 function box(className: string | undefined, ...children: HTMLElement[]): HTMLElement {
@@ -30,13 +29,12 @@ export function skeleton(settings: Settings): Skeleton {
     short: matchMedia(QUERIES.short).matches,
     wide: matchMedia(QUERIES.wide).matches,
   });
-  const canvases = box(hostStyles['canvases']);
-  const host = box(hostStyles['host'], canvases);
+  const room = box(clusterStyles['room']);
   const panels = box(panelStyles['panels']);
   const page = box(
     frameStyles['frame'],
     box(headerStyles['header']),
-    box(frameStyles['stage'], box(stageStyles['stage'], host)),
+    box(frameStyles['stage'], box(stageStyles['stage'], room)),
     box(frameStyles['telling']),
     panels,
     box(frameStyles['playback']),
@@ -48,5 +46,5 @@ export function skeleton(settings: Settings): Skeleton {
   if (isPhone) panels.dataset['phone'] = 'true';
   else if (open && arrangement !== 'short') page.dataset['panel'] = open;
   page.style.setProperty('--panel-share', `${settings.panel.size}vw`);
-  return { page, host, canvases };
+  return { page, room };
 }

@@ -17,7 +17,7 @@ import { focused, focusOnceThere, focusRegion } from './layout/regions.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { sayIncomplete } from './notices/incomplete.ts';
 import { reloadPage } from './offline/reload-page.ts';
-import type { FirstPicture } from './painting/painter.ts';
+import type { FirstPicture } from './painting/cluster-picture.ts';
 import { sheetReady } from './print/sheet-ready.ts';
 
 const NO_SHEET = 'Printing could not be loaded. Reload the page to print.';

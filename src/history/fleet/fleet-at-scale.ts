@@ -6,6 +6,7 @@ import { AZS, SLOTS, type Slot } from '../../protocol/volume/topology.ts';
 import { conditionOf, isUp, machineAnswers } from '../../things/machines.ts';
 import { zonesDown } from '../../things/zones.ts';
 import {
+  answeringIn,
   blankFleet,
   type Fleet,
   type FleetHost,
@@ -15,6 +16,7 @@ import {
   type PlaceCondition,
   placeNumber,
 } from './fleet.ts';
+import type { Fate, Recoveries } from './recoveries.ts';
 
 /** Segments that a host carries at scale (our choice: none is published). 64 groups then fit the run's 12 hosts. */
 export const SEGMENTS_A_HOST = 32;
@@ -43,10 +45,14 @@ function pairsFor(groups: number, perZone: number): Uint16Array {
 
 /**
  * A volume of so many groups by the rules of the run: each group placed as the control plane places a new
- * one, the same quorum. Hosts and zones that are away in the run are away here, by zone and number; what
- * the run has repaired is not repaired here.
+ * one, the same quorum. Hosts and zones that are away in the run are away here, by zone and number. As large a share
+ * of their copies is mended as in the run, the first groups first.
  */
-export function fleetAtScale(view: ClusterView, groups: number): Fleet {
+export function fleetAtScale(
+  view: ClusterView,
+  groups: number,
+  recoveries: Recoveries = { hosts: {}, zones: {} },
+): Fleet {
   const live = view.hosts.length / AZS.length;
   const perZone = hostsPerZoneAt(groups, live);
   const pairs = pairsFor(groups, perZone);
@@ -63,8 +69,9 @@ export function fleetAtScale(view: ClusterView, groups: number): Fleet {
     blank.seats[at] = host;
     blank.states[at] = isOut(k) ? OUT : (states[host] ?? 0);
   }
+  mend(blank, hosts, recoveries);
   for (let group = 0; group < groups; group++) {
-    const mask = upIn(blank.states, group);
+    const mask = answeringIn(blank.states, group);
     blank.held[group] = quorums.held[mask] ?? 0;
     blank.writesOk[group] = quorums.writes[mask] ?? 0;
     blank.readsOk[group] = quorums.reads[mask] ?? 0;
@@ -73,16 +80,47 @@ export function fleetAtScale(view: ClusterView, groups: number): Fleet {
   return fleetOf({ ...blank, extrapolated: true, hosts, detail: unknown, pages: unknown });
 }
 
-/** The places of a group that answer, as bits. */
-function upIn(states: Uint8Array, group: number): number {
-  let mask = 0;
-  for (let k = 0; k < PLACES; k++) if (states[group * PLACES + k] === UP) mask |= 1 << k;
-  return mask;
+const MENDED: Readonly<Partial<Record<Fate, number>>> = {
+  moved: placeNumber(PLACE_CONDITIONS.well),
+  filling: placeNumber(PLACE_CONDITIONS.filling),
+  'catching up': placeNumber(PLACE_CONDITIONS['catching up']),
+};
+
+/** Gives each copy the fate that the run has at the same share of its node's copies, or of its zone's. */
+function mend(
+  { size, seats, states }: ReturnType<typeof blankFleet>,
+  hosts: readonly HostAt[],
+  recoveries: Recoveries,
+): void {
+  const fates = hosts.map(({ id, az }) => recoveries.zones[az] ?? recoveries.hosts[id] ?? []);
+  for (let at = 0; at < seats.length; at++) {
+    const [group, seat] = [Math.floor(at / PLACES), seats[at] ?? 0];
+    const all = fates[seat] ?? [];
+    const fate = all[Math.floor((group * all.length) / size)];
+    const state = fate && MENDED[fate];
+    if (state === undefined || states[at] === OUT) continue;
+    const to = fate === 'catching up' ? seat : successor(hosts, seat, seats[at ^ 1], group);
+    if (to === undefined) continue;
+    seats[at] = to;
+    states[at] = state;
+  }
+}
+
+/** A node of the same zone that answers and has no other copy of the group. */
+function successor(
+  hosts: readonly HostAt[],
+  seat: number,
+  taken: number | undefined,
+  group: number,
+) {
+  const free = hosts.flatMap(({ az, away }, i) =>
+    az === hosts[seat]?.az && away === null && i !== taken ? i : [],
+  );
+  return free[group % free.length];
 }
 
 const { well: WELL, isolated: ISOLATED, down: DOWN } = PLACE_CONDITIONS;
 const OUT = placeNumber(PLACE_CONDITIONS['not counted']);
-const UP = placeNumber(WELL);
 
 type HostAt = FleetHost & { readonly condition: PlaceCondition };
 

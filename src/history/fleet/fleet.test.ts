@@ -6,9 +6,11 @@ import type { Act, Intervention } from '../../protocol/intervention.ts';
 import { viewOf } from '../../protocol/view/cluster-view.ts';
 import { AZS } from '../../protocol/volume/topology.ts';
 import { QUIET } from '../../scenario/demonstrations/base-config.ts';
+import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { type Fleet, type FleetHost, liveFleet, PLACES, withoutHosts } from './fleet.ts';
 import { fleetAtScale, hostsPerZoneAt } from './fleet-at-scale.ts';
 import { SCALES } from './fleet-scales.ts';
+import { recoveriesIn } from './recoveries.ts';
 
 /** A quiet cluster in which these things were done, some time later. */
 function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {
@@ -135,5 +137,56 @@ describe('the fleet at scale', () => {
     const fleet = fleetAtScale(view, 64);
     expect(tallyOf(fleet)).toEqual([0, 0, 0, 0, 64, 0, 0]);
     expect(fleet.copy(0, 4)?.condition.name).toBe('not counted');
+  });
+});
+
+describe('healing at scale', () => {
+  /** Every fleet that a loaded cluster goes through: its own, and one of 1,024 groups. */
+  function* fleetsOf(acts: readonly (readonly [ms: number, Act])[], untilMs: number) {
+    const done = acts.map(([ms, act]): Intervention => ({ at: { timeUs: millis(ms), n: 0 }, act }));
+    const config = { ...DEFAULT_RUN.scenario.config, segmentBytes: 1e8 };
+    const world = new Kernel(auroraModel(config), 1, done);
+    for (let ms = acts.at(-1)![0] + 1; ms <= untilMs; ms += Math.ceil(ms / 50)) {
+      while (world.nextUs()! <= millis(ms)) world.step();
+      const view = viewOf(world);
+      yield { live: liveFleet(view), large: fleetAtScale(view, 1_024, recoveriesIn(view, done)) };
+    }
+  }
+
+  const copiesOf = (fleet: Fleet, condition: string) =>
+    Array.from({ length: fleet.size * PLACES }, (_, at) =>
+      fleet.copy(Math.floor(at / PLACES), at % PLACES),
+    ).filter((copy) => copy?.condition.name === condition);
+
+  it('goes through a zone that is back as it does in the run, the first groups first', () => {
+    const acts = [
+      [5, { op: 'crash-zone', az: 'C' }],
+      [105, { op: 'restore-zone', az: 'C' }],
+    ] as const;
+    const shares = new Set<number>();
+    for (const { live, large } of fleetsOf(acts, 400)) {
+      const share = (fleet: Fleet) =>
+        copiesOf(fleet, 'catching up').filter((copy) => copy?.host.az === 'C').length /
+        (2 * fleet.size);
+      if (large.hosts.some(({ away }) => away)) continue;
+      expect(share(large)).toBe(share(live));
+      shares.add(share(large));
+      const heals = [...large.healing.map((mask) => mask >> 4)];
+      expect(heals).toEqual(heals.toSorted());
+    }
+    expect(shares.size).toBeGreaterThan(2);
+    expect([...shares].at(-1)).toBe(0);
+  });
+
+  it('moves the copies of a dead node to others once the run has, and touches no other', () => {
+    const fleets = [...fleetsOf([[5, { op: 'lose', target: 'B1' }]], 2_000)];
+    const down = fleets.map(({ large }) => copiesOf(large, 'down').length);
+    expect([down[0], down.at(-1)]).toEqual([32, 0]);
+    for (const [i, { live }] of fleets.entries())
+      expect(down[i] === 0).toBe(copiesOf(live, 'down').length === 0);
+    const { large } = fleets.at(-1)!;
+    for (let group = 0; group < large.size; group++)
+      expect(large.copy(group, 2)?.host).not.toBe(large.copy(group, 3)?.host);
+    expect(tallyOf(large)).toEqual([0, 0, 0, 0, 0, 0, 1_024]);
   });
 });

@@ -53,6 +53,8 @@ export interface Fleet {
   readonly readsOk: Uint8Array;
   /** For each group: the places whose copy answers, as bits. */
   readonly answering: Uint8Array;
+  /** For each group: the places whose copy catches up or is being filled, as bits. */
+  readonly healing: Uint8Array;
   /** For each group: an index into `HEALTHS`. */
   readonly health: Uint8Array;
   /** The copy in a place, 0 to 5, of a group; null where the model has none. */
@@ -69,13 +71,14 @@ export const PLACES = SLOTS.length;
 const HEALTHS = ['at risk', 'waits', 'short', 'one short', 'whole'] as const;
 type Health = (typeof HEALTHS)[number];
 
-type Filled = Omit<Fleet, 'health' | 'answering' | 'copy'>;
+type Filled = Omit<Fleet, 'health' | 'answering' | 'healing' | 'copy'>;
 
 /** A fleet of what was filled in. */
 export function fleetOf(filled: Filled): Fleet {
   const health = Uint8Array.from(filled.held, (_, g) => HEALTHS.indexOf(healthOf(filled, g)));
-  const answering = Uint8Array.from(filled.held, (_, g) => answeringIn(filled, g));
-  return { ...filled, health, answering, copy: (group, k) => copyAt(filled, group, k) };
+  const answering = filled.held.map((_, g) => answeringIn(filled.states, g));
+  const healing = filled.held.map((_, g) => placesIn(filled.states, g, HEALS));
+  return { ...filled, health, answering, healing, copy: (group, k) => copyAt(filled, group, k) };
 }
 
 const ANSWERING: readonly PlaceCondition['name'][] = [
@@ -86,10 +89,15 @@ const ANSWERING: readonly PlaceCondition['name'][] = [
 ];
 /** By the numbers in `states`: 1 where a copy counts for its place now. */
 const ANSWERS = NUMBERED.map(({ name }) => (ANSWERING.includes(name) ? 1 : 0));
+const HEALS = NUMBERED.map(({ name }) => (name === 'catching up' || name === 'filling' ? 1 : 0));
 
-function answeringIn({ states }: Filled, group: number): number {
+/** The places of a group whose copy answers, as bits. */
+export const answeringIn = (states: Uint8Array, group: number): number =>
+  placesIn(states, group, ANSWERS);
+
+function placesIn(states: Uint8Array, group: number, meant: readonly number[]): number {
   let mask = 0;
-  for (let k = 0; k < PLACES; k++) mask |= (ANSWERS[states[group * PLACES + k] ?? 0] ?? 0) << k;
+  for (let k = 0; k < PLACES; k++) mask |= (meant[states[group * PLACES + k] ?? 0] ?? 0) << k;
   return mask;
 }
 

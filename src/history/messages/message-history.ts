@@ -39,6 +39,8 @@ export class MessageHistory {
   #outages: Outage[] = [];
   #stirs: Stir[] = [];
   #count = 0;
+  /** The longest that any message has taken. */
+  #longestUs = 0;
   readonly #underWay = new Map<number, Message>();
   readonly #commits = new Commits();
   readonly #usual = new UsualDelay();
@@ -68,6 +70,13 @@ export class MessageHistory {
   /** Changes whenever there is more. */
   get count(): number {
     return this.#count;
+  }
+
+  /** Those that are under way at any moment of a stretch of time, in order of sending. */
+  between(fromUs: Micros, toUs: Micros): readonly SentMessage[] {
+    const all = this.#messages;
+    const first = all.findLastIndex(({ sentUs }) => sentUs < fromUs - this.#longestUs) + 1;
+    return all.slice(first).filter(({ sentUs, dueUs }) => sentUs <= toUs && dueUs >= fromUs);
   }
 
   /** Whether it takes more than three times as long as others of its kind over such a distance. */
@@ -121,6 +130,7 @@ export class MessageHistory {
       distance: distanceOf(from, to),
     };
     this.#messages.push(message);
+    this.#longestUs = Math.max(this.#longestUs, atUs - sentUs);
     if (kind !== 'heartbeat') this.#stir(sentUs, atUs - sentUs > LONG_US ? sentUs : atUs);
     this.#underWay.set(order, message);
   }

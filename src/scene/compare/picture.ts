@@ -3,7 +3,7 @@ import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Picture, Room, Spot } from '../drawing/picture.ts';
 import { drawSeal } from '../drawing/seal.ts';
-import { sheetsFor } from '../drawing/sheets.ts';
+import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { lengthText, roundStep } from '../metrics/axis-words.ts';
 import { faces, sized } from '../theme/fonts.ts';
@@ -24,7 +24,6 @@ interface Clock extends Room {
   xOf(us: Micros): number;
 }
 
-const NARROW_PX = 560;
 const LEAST_US = 2_000;
 const AT_ORIGIN = [0, 0, 1] as const;
 

@@ -3,6 +3,9 @@ import type { Scene } from './display.ts';
 import { Pen } from './pen.ts';
 import type { Room } from './picture.ts';
 
+/** In less room than this a view's picture is a phone's. */
+export const NARROW_PX = 560;
+
 /** A pen for each layer of a picture that fills a room, and the scene that they draw. */
 export function sheetsFor({ theme, measure, widthPx, heightPx }: Room) {
   const ink = shades(theme);

@@ -83,16 +83,6 @@ export function lossWords(name: string, { segments, least, tally, away }: Left):
     : `${name} is ${away} with ${held}; ${left}.`;
 }
 
-/** The places of a group whose copies catch up or are being filled, as bits. */
-export function healingIn(fleet: Fleet, group: number): number {
-  let mask = 0;
-  for (let k = 0; k < 6 && !fleet.extrapolated; k++) {
-    const name = fleet.copy(group, k)?.condition.name;
-    if (name === 'catching up' || name === 'filling') mask |= 1 << k;
-  }
-  return mask;
-}
-
 const WHOLE = HEALTH_WORDS.length - 1;
 const said = new WeakMap<Fleet, string>();
 
@@ -133,7 +123,7 @@ function reachWords(fleet: Fleet): string {
   };
   const waiting = count((group) => writesOk[group] === 0);
   if (waiting > 0) return `${some(waiting)} cannot write.`;
-  const healing = count((group) => healingIn(fleet, group) > 0);
+  const healing = count((group) => fleet.healing[group] !== 0);
   if (healing > 0) return `${some(healing)} ${healing === 1 ? 'is' : 'are'} healing.`;
   const harmed = count((group) => health[group] !== WHOLE);
   if (harmed === 0) return `${some(size)} ${size === 1 ? 'is' : 'are'} whole.`;

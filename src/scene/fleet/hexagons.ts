@@ -8,7 +8,6 @@ import { mixed } from '../theme/colour.ts';
 import { faces } from '../theme/fonts.ts';
 import type { Shades } from '../theme/shades.ts';
 import { type Cell, cellsIn } from './comb.ts';
-import { healingIn } from './fleet-words.ts';
 import type { FleetPlan, Tones } from './plan.ts';
 import { brokenPath, CLOSED, COUNTED, filledPath, NAMED, sectorsPath, UNIT } from './shapes.ts';
 import { drawStripes, stripesIn } from './stripes.ts';
@@ -55,7 +54,7 @@ function drawCounted(pen: Pen, plan: FleetPlan, cell: Cell): void {
 
 /** Copies that catch up, or are being filled. */
 function drawHealing(pen: Pen, { fleet, comb }: FleetPlan, { at, x, y }: Cell): void {
-  const mask = healingIn(fleet, at);
+  const mask = fleet.healing[at] ?? 0;
   if (mask > 0)
     pen.path('healing', 'sector', sectorsPath(mask, COUNTED), [x, y, comb.r / UNIT], {
       fill: pen.ink.page,

@@ -7,13 +7,14 @@ import { sized } from '../theme/fonts.ts';
 import type { FleetPlan } from './plan.ts';
 import { CLOSED, NAMED, UNIT } from './shapes.ts';
 
-/** For each of the six places: how many groups have one, and in how many it answers. */
-function placesIn({ size, states, answering }: Fleet): readonly { all: number; answer: number }[] {
+/** For each of the six places: how many groups have one, in how many it answers, and in how many it heals. */
+function placesIn({ size, states, answering, healing }: Fleet) {
   return [0, 1, 2, 3, 4, 5].map((k) => {
-    const place = { all: 0, answer: 0 };
+    const place = { all: 0, answer: 0, heal: 0 };
     for (let group = 0; group < size; group++) {
       if (states[group * 6 + k] !== 0) place.all++;
       place.answer += ((answering[group] ?? 0) >> k) & 1;
+      place.heal += ((healing[group] ?? 0) >> k) & 1;
     }
     return place;
   });
@@ -33,7 +34,7 @@ export function drawSum(pen: Pen, { fleet, comb, look }: FleetPlan): void {
   const places = known.get(fleet) ?? placesIn(fleet);
   known.set(fleet, places);
   pen.path('outline', 'seal', CLOSED, at, { stroke: ink.lineStrong, width: 1.25 });
-  places.forEach(({ all, answer }, i) => {
+  places.forEach(({ all, answer, heal }, i) => {
     const slot = 'abcdef'.charAt(i);
     const d = sectorPath(slot, NAMED);
     if (answer > 0)
@@ -47,6 +48,8 @@ export function drawSum(pen: Pen, { fleet, comb, look }: FleetPlan): void {
         { stroke: ink.failStroke, width: 1 },
         0.4,
       );
+    if (heal > 0)
+      pen.path(`${slot} heals`, 'sector', d, at, { fill: ink.page }, 0.3 + (0.7 * heal) / all);
     const dashed = { stroke: ink.failStroke, width: 2.5, dash: [4, 3] };
     if (answer < all) pen.path(`${slot} harmed`, 'state', d, at, dashed);
     const middle = sectorCentre(slot, NAMED);

@@ -20,7 +20,7 @@ export function drawTexture(pen: Pen, plan: FleetPlan): void {
     for (let column = span.fromColumn; column < span.toColumn; column++) {
       const at = groupAt(comb, row, column);
       const look = at < 0 ? usual : lookOf(plan, at);
-      if (look === usual) continue;
+      if (at < 0 || isWoven(look, usual)) continue;
       const key = `${row} ${look}`;
       const cells = rows.get(key) ?? [];
       rows.set(key, cells);
@@ -43,9 +43,19 @@ function drawRings(pen: Pen, { fleet, comb: { r } }: FleetPlan, cells: readonly 
 
 const MOST_RINGS = 200;
 
-/** What a group looks like, as one number: its places that answer, and its health. */
+/** What a group looks like, as one number: its places that answer, and its tone. */
 const lookOf = ({ fleet }: FleetPlan, group: number): number =>
-  (fleet.answering[group] ?? 0) * 8 + (fleet.health[group] ?? 0);
+  (fleet.answering[group] ?? 0) * 8 +
+  (fleet.healing[group] && fleet.writesOk[group] ? HEALING : (fleet.health[group] ?? 0));
+
+/** The tone after those of health. */
+const HEALING = 5;
+
+/** Groups that have the usual sectors differ in tone alone, which their bar shows. */
+const isWoven = (look: number, usual: number): boolean => look >> 3 === usual >> 3;
+
+const toneOf = ({ tones, ink }: FleetPlan, look: number): string =>
+  tones.fill[look % 8] ?? ink.page;
 
 function usualLook(plan: FleetPlan): number {
   const counts = new Uint32Array(64 * 8);
@@ -56,23 +66,33 @@ function usualLook(plan: FleetPlan): number {
   return maxIndex(counts);
 }
 
-/** A bar for each stretch of a row that has groups. */
-function drawBars(pen: Pen, { comb, tones }: FleetPlan, span: CombWindow, look: number): void {
+/** A bar for each stretch of a row whose groups have one tone. */
+function drawBars(pen: Pen, plan: FleetPlan, span: CombWindow, usual: number): void {
+  const { comb } = plan;
   const half = (ROOT_3 * comb.r) / 2;
   const pitch = 1.5 * comb.r;
-  // What all have in common steps back: in full ink it would flicker, and hide those that differ.
-  const tone = tones.fill[look % 8] ?? '';
-  const fill = tone === pen.ink.wire ? tone : mixed(tone, pen.ink.stage, 0.55);
+  const lookAt = (row: number, column: number): number => {
+    const at = column < span.toColumn ? groupAt(comb, row, column) : -1;
+    if (at < 0) return -1;
+    return isWoven(lookOf(plan, at), usual) ? lookOf(plan, at) : usual;
+  };
   for (let row = span.fromRow; row < span.toRow; row++)
-    for (let column = span.fromColumn; column < span.toColumn; column++) {
-      const first = column;
-      while (column < span.toColumn && groupAt(comb, row, column) >= 0) column++;
-      if (column === first) continue;
+    for (let column = span.fromColumn; column < span.toColumn; ) {
+      const [first, look] = [column, lookAt(row, column)];
+      column++;
+      if (look < 0) continue;
+      while (lookAt(row, column) === look) column++;
       const [x, y] = [cellX(comb, row, first) - half, cellY(comb, row) - pitch / 2];
       // The overlap hides the hairline that two edges at broken pixels leave.
       const bar = { x, y, w: 2 * half * (column - first), h: pitch + 0.5 };
-      pen.rect(`row ${row} ${first}`, 'sector', bar, 0, { fill });
+      pen.rect(`row ${row} ${first}`, 'sector', bar, 0, { fill: barTone(plan, look) });
     }
+}
+
+/** What many have in common steps back: in full ink it would flicker, and hide those that differ. */
+function barTone(plan: FleetPlan, look: number): string {
+  const [tone, { wire, stage }] = [toneOf(plan, look), plan.ink];
+  return tone === wire ? tone : mixed(tone, stage, look % 8 === HEALING ? 0.25 : 0.55);
 }
 
 /** The net that makes hexagons of bars, with the sectors of the usual look that are gone left empty. */
@@ -129,7 +149,7 @@ function goneIn(mask: number, r: number, w: number): string {
 function drawOdd(pen: Pen, plan: FleetPlan, key: string, cells: readonly Cell[]): void {
   const look = Number(key.slice(key.indexOf(' ')));
   const { r } = plan.comb;
-  const fill = plan.tones.fill[look % 8] ?? '';
+  const fill = toneOf(plan, look);
   const first = cells[0];
   if (first === undefined) return;
   const scale = (r * 1.02) / UNIT;

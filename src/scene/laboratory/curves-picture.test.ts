@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CurvesReport } from '../../laboratory/curves/curves-report.ts';
-import { measure } from '../measure.testkit.ts';
-import { illegibleIn } from '../texts.testkit.ts';
+import { illegibleIn, roomOf } from '../texts.testkit.ts';
 import { curvesPicture } from './curves-picture.ts';
 import { textOfPoint } from './curves-words.ts';
 
@@ -37,14 +36,14 @@ const reportOf = (
 const DOUBLING = reportOf('log', [2, 4, 8, 16, 32], [18_750]);
 const PARTING = reportOf('linear', [100, 1_000, 2_000, 4_000], [0.002, 0.02]);
 
-describe.each([320, 390, 900])('a chart %i wide', (width) => {
+describe.each([
+  [320, 280],
+  [390, 280],
+  [900, 280],
+  [900, 540],
+])('a chart of %i × %i', (widthPx, heightPx) => {
   it.each([DOUBLING, PARTING])('keeps its words apart, and reads each point: $scale', (report) => {
-    const { scene, spots } = curvesPicture(
-      report,
-      { theme: 'dark', cursor: null },
-      { width, height: 280 },
-      measure,
-    );
+    const { scene, spots } = curvesPicture(report, null, roomOf({ widthPx, heightPx }));
     expect(illegibleIn(scene)).toEqual([]);
     expect(spots).toHaveLength(report.curves.flatMap(({ points }) => points).length);
     for (const { id, name } of spots) expect(textOfPoint(report, id)).toBe(name);

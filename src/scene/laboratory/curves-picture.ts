@@ -1,27 +1,29 @@
 import { scaleLinear, scaleLog } from 'd3';
 import type { Curve, CurvePoint, CurvesReport } from '../../laboratory/curves/curves-report.ts';
 import { numberText } from '../drawing/amount-words.ts';
-import type { Measure } from '../drawing/display.ts';
-import { Pen } from '../drawing/pen.ts';
-import type { Picture, Spot } from '../drawing/picture.ts';
+import { rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
 import { axisFromZero } from '../metrics/axis-words.ts';
-import type { Theme } from '../theme/palettes.ts';
-import { shades } from '../theme/shades.ts';
 import { curveFigure, pointName, pointText, publishedAs } from './curves-words.ts';
 
 const MARGIN_PX = 16;
 /** For the key and the unit above the chart, and for figures and unit below it. */
-const HEAD_PX = 56;
-const FOOT_PX = 42;
-const DIGIT_PX = 7;
+const HEAD_PX = 72;
+const FOOT_PX = 48;
+const DIGIT_PX = 8;
 /** Between the outermost points and the ends of the lines of the grid. */
-const INSET_PX = 24;
+const INSET_PX = 32;
 const SPOT_PX = 28;
 const APART_PX = 3;
+const LOW_PX = 340;
 
 interface Chart {
   readonly pen: Pen;
   readonly report: CurvesReport;
+  /** There is room for large figures. */
+  readonly isLarge: boolean;
   x(value: number): number;
   y(value: number): number;
 }
@@ -31,21 +33,15 @@ const pointsOf = ({ curves }: CurvesReport) => curves.flatMap(({ points }) => po
 /** Simulated curves, with published figures as rings; empty until there is a report. */
 export function curvesPicture(
   report: CurvesReport | null,
-  { theme, cursor }: { readonly theme: Theme; readonly cursor: string | null },
-  { width, height }: { readonly width: number; readonly height: number },
-  measure: Measure,
+  cursor: string | null,
+  room: Room,
 ): Picture {
-  const pen = new Pen(shades(theme), measure);
-  const scene = {
-    width,
-    height,
-    background: pen.ink.stage,
-    ground: [],
-    actors: pen.items,
-    front: [],
-  };
+  const { ground, actors: pen, scene } = sheetsFor(room);
+  const { widthPx, heightPx } = room;
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: pen.ink.band });
   if (report === null) return { scene, spots: [] };
-  const chart = drawAxes(pen, report, width - MARGIN_PX, height - FOOT_PX);
+  const isLarge = widthPx >= NARROW_PX && heightPx >= LOW_PX;
+  const chart = { ...drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOT_PX), isLarge };
   drawKey(chart);
   const spots = report.curves.flatMap((curve, i) => drawCurve(chart, curve, i));
   const chosen = spots.find(({ id }) => id === cursor);
@@ -65,7 +61,7 @@ function upwardAxis(report: CurvesReport) {
   return { domain, ticks: ticks.filter((tick) => /^[125]0*$/.test(`${tick}`)) };
 }
 
-function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number): Chart {
+function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number) {
   const { domain, ticks } = upwardAxis(report);
   const left = MARGIN_PX + DIGIT_PX * numberText(ticks.at(-1) ?? 0).length + 8;
   const steps = [...new Set(pointsOf(report).map(({ x }) => x))];
@@ -74,33 +70,27 @@ function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number)
     .domain([Math.min(...steps), Math.max(...steps)])
     .range([left + INSET_PX, right - INSET_PX]);
   const y = scale().domain(domain).range([bottom, HEAD_PX]);
-  const faint = { face: 'caption', fill: pen.ink.faint } as const;
+  const faint = { face: 'dense', fill: pen.ink.muted } as const;
   for (const tick of ticks) {
     const py = Math.round(y(tick)) + 0.5;
-    pen.lines(
-      `grid ${tick}`,
-      'ruler',
-      [left, py, right, py],
-      { stroke: pen.ink.line, width: 1 },
-      0.5,
-    );
+    const line = tick === 0 ? { stroke: pen.ink.text, width: 1.5 } : { stroke: pen.ink.line };
+    pen.lines(`grid ${tick}`, 'ruler', [left, py, right, py], line);
     pen.text(`y ${tick}`, numberText(tick), left - 8, py + 4, { ...faint, align: 'right' });
   }
   const centred = { ...faint, align: 'center' } as const;
   for (const step of steps) pen.text(`x ${step}`, numberText(step), x(step), bottom + 18, centred);
-  pen.text('x unit', report.xUnit, (left + right) / 2, bottom + 36, centred);
+  pen.text('x unit', report.xUnit, (left + right) / 2, bottom + 38, centred);
   const yUnit = report.scale === 'log' ? `${report.yUnit}, logarithmic` : report.yUnit;
-  pen.text('y unit', yUnit, MARGIN_PX, HEAD_PX - 18, faint);
+  pen.text('y unit', yUnit, MARGIN_PX, HEAD_PX - 26, faint);
   return { pen, report, x, y };
 }
 
 function drawKey({ pen, report }: Chart): void {
-  const y = 12;
+  const y = 20;
   let x = MARGIN_PX + 6;
   const name = (text: string): void => {
     x +=
-      34 +
-      pen.text(`key ${text} text`, text, x + 13, y + 4, { face: 'caption', fill: pen.ink.muted });
+      34 + pen.text(`key ${text} text`, text, x + 15, y + 4, { face: 'name', fill: pen.ink.text });
   };
   report.curves.forEach((curve, i) => {
     drawMark(pen, `key ${curve.name}`, i, x, y);
@@ -118,9 +108,9 @@ function drawKey({ pen, report }: Chart): void {
 
 function drawCurve(chart: Chart, { name, points }: Curve, index: number): readonly Spot[] {
   const { pen, report, x, y } = chart;
-  const stroke = index === 0 ? pen.ink.redoStroke : pen.ink.pageStroke;
+  const stroke = index === 0 ? pen.ink.ackStroke : pen.ink.redoStroke;
   const line = points.flatMap((point) => [x(point.x), y(point.simulated)]);
-  pen.poly(name, 'mark', line, { stroke, width: 1.5 });
+  pen.poly(name, 'mark', line, { stroke, width: 3 });
   return points.map((point) => {
     const { simulated, least, most, published } = point;
     const id = pointName(report, name, point);
@@ -135,11 +125,19 @@ function drawCurve(chart: Chart, { name, points }: Curve, index: number): readon
 }
 
 /** Above the mark, unless another curve is there. Of a mark and a ring apart from it, the lower has its figure below. */
-function drawFigures({ pen, report, x, y }: Chart, id: string, point: CurvePoint): void {
+function drawFigures({ pen, report, isLarge, x, y }: Chart, id: string, point: CurvePoint): void {
   const { simulated, published } = point;
+  // Curves rise to the right: that side of a figure is not free.
+  const [belowPx, asidePx] = isLarge ? [32, 12] : [25, 4];
   const write = (name: string, value: number, isBelow: boolean, fill: string): void => {
-    const how = { face: 'caption', fill, align: 'center' } as const;
-    pen.text(`${id} ${name}`, curveFigure(value), x(point.x), y(value) + (isBelow ? 22 : -14), how);
+    const how = { face: isLarge ? 'plate' : 'name', fill, align: 'center' } as const;
+    pen.text(
+      `${id} ${name}`,
+      curveFigure(value),
+      x(point.x) - (isBelow ? 0 : asidePx),
+      y(value) + (isBelow ? belowPx : -18),
+      how,
+    );
   };
   const abovePx = (value: number): number => y(simulated) - y(value);
   const paperPx = published ? abovePx(published.value) : 0;
@@ -152,14 +150,14 @@ function drawFigures({ pen, report, x, y }: Chart, id: string, point: CurvePoint
   if (!isCovered) write('text', simulated, paperPx > APART_PX, pen.ink.text);
 }
 
-/** Each curve has its colour and its shape. */
+/** Each curve has its shape, and its colour as in Compare. */
 function drawMark(pen: Pen, id: string, index: number, x: number, y: number): void {
-  const { redo, redoStroke, page } = pen.ink;
-  if (index === 0) pen.circle(id, 'mark', x, y, 4, { fill: redo, stroke: redoStroke, width: 1 });
-  else pen.rect(id, 'mark', { x: x - 4, y: y - 4, w: 8, h: 8 }, 1, { fill: page });
+  const { ack, redo, redoStroke } = pen.ink;
+  if (index === 0) pen.circle(id, 'mark', x, y, 6, { fill: ack });
+  else pen.rect(id, 'mark', rect(x - 6, y - 6, 12, 12), 2, { fill: redo, stroke: redoStroke });
 }
 
 function drawRing(pen: Pen, id: string, isDerived: boolean, x: number, y: number): void {
   const ink = isDerived ? { stroke: pen.ink.muted, dash: [2, 3] } : { stroke: pen.ink.text };
-  pen.circle(id, 'mark', x, y, 8, { ...ink, width: 1.5 });
+  pen.circle(id, 'mark', x, y, 10, { ...ink, width: 1.5 });
 }

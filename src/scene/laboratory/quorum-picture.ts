@@ -4,12 +4,11 @@ import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Picture, Room, Spot } from '../drawing/picture.ts';
-import { sheetsFor } from '../drawing/sheets.ts';
+import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { everyText, type RiskRow, riskText } from './quorum-words.ts';
 import { drawRuleMark } from './rule-mark.ts';
 
-const NARROW_PX = 560;
 const BELOW_PX = 64;
 const HOUR = 1 / (24 * 365.25);
 /** What is rarer stands at the end. */

@@ -1,5 +1,5 @@
 import { least, max, type ScaleLinear, scaleLinear } from 'd3';
-import { plural } from '../drawing/amount-words.ts';
+import { durationText, plural } from '../drawing/amount-words.ts';
 import type { Rect } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -29,7 +29,7 @@ const TICKS = 4;
 const GAP_PX = 6;
 const TOP_PX = 20;
 const FOOT_PX = 104;
-const NARROW_PX = 220;
+const NARROW_COLUMN_PX = 220;
 const LEAST_PLACE_PX = 4;
 /** Icicles are thinner than fingertips. */
 const REACH_PX = 12;
@@ -38,7 +38,7 @@ const REACH_PX = 12;
 export function rulesPicture(rows: readonly RuleRow[], look: Look, room: Room): RulesPicture {
   const { ground, actors: pen, front, scene } = sheetsFor(room);
   const w = (room.widthPx + GAP_PX) / Math.max(1, rows.length) - GAP_PX;
-  const edgePx = w < NARROW_PX ? 8 : 24;
+  const edgePx = w < NARROW_COLUMN_PX ? 8 : 24;
   const all = rows.map((row) => ({
     row,
     ...iciclesOf(row, look.hanging, (w - 2 * edgePx) / LEAST_PLACE_PX),
@@ -94,7 +94,7 @@ function drawScale(pen: Pen, depth: Depth, { x, w }: Rect): void {
 
 function drawLengths(pen: Pen, depth: Depth, x: number): void {
   for (const us of depth.ticks(TICKS).slice(1)) {
-    const words = us < 1e6 ? `${us / 1e3} ms` : `${us / 1e6} s`;
+    const words = durationText(us);
     const paper = rect(x - 2, depth(us) - 18, pen.measure(words, faces.figure.font) + 6, 17);
     pen.rect(`${us} paper`, 'label', paper, 2, { fill: pen.ink.band });
     pen.text(`${us}`, words, x, depth(us) - 5, { face: 'figure', fill: pen.ink.muted });
@@ -126,7 +126,7 @@ function drawFoot(
 ): void {
   const { text, muted, failText } = pen.ink;
   const { writable, p50Us, lossyRuns } = figures;
-  const isNarrow = inside.w < NARROW_PX;
+  const isNarrow = inside.w < NARROW_COLUMN_PX;
   const top = inside.y + inside.h - FOOT_PX;
   const r = isNarrow ? 17 : 38;
   const mark = isNarrow
@@ -147,7 +147,7 @@ function drawFoot(
   });
   if (lossyRuns === 0) return;
   const lost = pen.wording(
-    [`× lost writes in ${plural(lossyRuns, 'run')}`, `× ${lossyRuns} lost`],
+    [`× ${plural(lossyRuns, 'run')} lost writes`, `× ${lossyRuns} lost`],
     face,
     room,
   );

@@ -53,7 +53,7 @@ const withoutWrites = ({ figures }: Judged): number => 1 - (figures.writable.val
 const losesMore = (a: Figures, b: Figures): boolean =>
   a.lossyRuns - b.lossyRuns > 2 * Math.sqrt(a.lossyRuns + b.lossyRuns);
 
-const CHANCE = 'So far that may be chance.';
+const CHANCE = 'That may be chance.';
 
 /**
  * What sets the rules apart: answered writes that were lost, else time without writes, else waiting. `isApart` tells
@@ -74,10 +74,8 @@ export function verdictOf(
   const byWrites = judged.toSorted((a, b) => withoutWrites(a) - withoutWrites(b));
   const [best = first, worst = first] = [byWrites[0], byWrites.at(-1)];
   if (withoutWrites(worst) === 0) return waiting(judged);
-  const compared = stopping(best, worst) + losing(unsafe);
-  return best === worst || isApart(best.figures, worst.figures)
-    ? compared
-    : `${compared} ${CHANCE}`;
+  const isSure = best === worst || isApart(best.figures, worst.figures);
+  return stopping(best, worst) + (isSure ? losing(unsafe) : ` ${CHANCE}`);
 }
 
 const losing = ({ name, figures }: Judged): string =>

@@ -2,6 +2,7 @@ import type { ClusterView } from '../../protocol/view/view.ts';
 import type { Az, HostId, SegmentId, Slot } from '../../protocol/volume/topology.ts';
 import { recoveringIn, writerOf } from '../../things/machines.ts';
 import type { Point, Rect } from '../drawing/display.ts';
+import type { Spot, ThingRef } from '../drawing/picture.ts';
 import { servicesWithNews } from './service-news.ts';
 
 /** What has to be placed. Taken from a view, and equal for two views of the same cluster. */
@@ -100,12 +101,11 @@ export interface GroupPlace extends HexagonPlace {
   readonly id: number;
 }
 
-export interface PointerTarget {
-  readonly id: string;
-  readonly kind: 'service' | 'zone' | 'instance' | 'host' | 'segment' | 'client' | 'group';
-  readonly rect: Rect;
+/** A spot with its place in the grid of buttons. Its name tells how it stands, and so comes with the moment. */
+export interface GridSpot extends Omit<Spot, 'name'> {
+  readonly stands: ThingRef;
   readonly power: Rect | null;
-  /** Copies that it stands for: those without a target of their own. */
+  /** Copies that it stands for: those without a spot of their own. */
   readonly copies?: readonly SegmentId[];
   /** Place in the grid: zones in row 0, instances below, then groups, then hosts. */
   readonly row: number;
@@ -132,7 +132,7 @@ export interface ClusterLayout {
   /** Where a page is rebuilt, by zone; one area across the stage when a column is too narrow. */
   readonly rebuild: ReadonlyMap<Az, Rect>;
   /** What can be pressed, in grid order. */
-  readonly targets: readonly PointerTarget[];
+  readonly spots: readonly GridSpot[];
 }
 
 /** Whoever the group at hand hangs from. */

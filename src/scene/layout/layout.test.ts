@@ -59,7 +59,7 @@ describe('what stands beside the cluster', () => {
     const topology = { ...topologyOf(restingView()), services };
     const options = { coarse: widthPx < 560, focusGroup: 0, selected };
     const layout = layoutCluster(topology, { widthPx, heightPx: 640 }, options);
-    return layout.targets.filter(({ kind }) => kind === 'service').map(({ id }) => id);
+    return layout.spots.filter(({ stands }) => stands.kind === 'service').map(({ id }) => id);
   };
 
   it.each([390, 724, 1088])(
@@ -101,14 +101,14 @@ describe('a layout', () => {
     );
   });
 
-  it('makes every target large enough for what presses it', () => {
+  it('makes every spot large enough for what presses it', () => {
     const least = ({ w, h }: Rect): number => Math.min(w, h);
-    hold(({ targets, narrow }) =>
-      targets.filter(({ rect: box }) => least(box) < (narrow ? 44 : 24)).map(({ id }) => id),
+    hold(({ spots, narrow }) =>
+      spots.filter((box) => least(box) < (narrow ? 44 : 24)).map(({ id }) => id),
     );
-    hold(({ targets }) =>
-      targets
-        .filter(({ rect: box, power }) => power && !(least(power) >= 24 && encloses(box, power)))
+    hold(({ spots }) =>
+      spots
+        .filter(({ power, ...box }) => power && !(least(power) >= 24 && encloses(box, power)))
         .map(({ id }) => `power of ${id}`),
     );
   });
@@ -124,7 +124,7 @@ describe('a layout', () => {
       fc.property(fc.constantFrom(...SIZES), fc.integer({ min: 0, max: 15 }), (size, replicas) => {
         const layout = layoutOf(size, 4, replicas);
         expect(layout).toEqual(layoutOf(size, 4, replicas));
-        const numbers = layout.targets.flatMap(({ rect: { x, y, w, h } }) => [x, y, w, h]);
+        const numbers = layout.spots.flatMap(({ x, y, w, h }) => [x, y, w, h]);
         expect(numbers.every(Number.isInteger)).toBe(true);
       }),
       { numRuns: 20 },
@@ -134,7 +134,7 @@ describe('a layout', () => {
 
 describe('what can be pressed', () => {
   it('comes in grid order: client, zones, instances, groups, then nodes row by row', () => {
-    const ids = layoutOf([1088, 692], 4, 2).targets.filter(({ kind }) => kind !== 'segment');
+    const ids = layoutOf([1088, 692], 4, 2).spots.filter(({ stands }) => stands.kind !== 'segment');
     expect(ids.map(({ id }) => id).join(' ')).toBe(
       'clients A B C W R1 R2 0 1 2 3 A1 A2 B1 B2 C1 C2 A3 A4 B3 B4 C3 C4',
     );
@@ -142,12 +142,14 @@ describe('what can be pressed', () => {
   it('is at most 25 buttons where there is one group', () => {
     const view = restingView({ hostsPerZone: 2, replicas: 2, groups: 1 });
     const size = { widthPx: 1088, heightPx: 692 };
-    const { targets } = layoutCluster(topologyOf(view), size, { coarse: false, focusGroup: 0 });
-    expect(targets.length + targets.filter(({ power }) => power).length).toBeLessThanOrEqual(25);
+    const { spots } = layoutCluster(topologyOf(view), size, { coarse: false, focusGroup: 0 });
+    expect(spots.length + spots.filter(({ power }) => power).length).toBeLessThanOrEqual(25);
   });
   it('takes a finger from group to group on the large hexagon', () => {
-    const { targets } = layoutOf([390, 508], 2, 2);
-    expect(targets.filter(({ kind }) => kind === 'group').map(({ id }) => id)).toEqual(['1']);
+    const { spots } = layoutOf([390, 508], 2, 2);
+    expect(spots.filter(({ stands }) => stands.kind === 'group').map(({ id }) => id)).toEqual([
+      '1',
+    ]);
   });
 });
 

@@ -6,7 +6,7 @@ import { placeInstances } from './layout-instances.ts';
 import { FINGER_PX, type LayoutMetrics, metricsFor } from './layout-metrics.ts';
 import { placeNodes } from './layout-nodes.ts';
 import { placeServices } from './layout-services.ts';
-import { atLeast, leastPressed, targetsOf } from './layout-targets.ts';
+import { atLeast, leastPressed, spotsOf } from './layout-spots.ts';
 import type {
   ClusterLayout,
   HexagonPlace,
@@ -117,13 +117,13 @@ export function layoutCluster(
     nodesY: m.nodesY,
     rebuild: placeRebuilds(zones, hexagon, m),
   };
-  return { ...placed, targets: targetsOf(placed, clientBox, topology.groups, m, options) };
+  return { ...placed, spots: spotsOf(placed, clientBox, topology.groups, m, options) };
 }
 
 export type {
   ClusterLayout,
+  GridSpot,
   LayoutOptions,
-  PointerTarget,
   Topology,
   Viewport,
 } from './layout-types.ts';

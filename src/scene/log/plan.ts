@@ -3,6 +3,7 @@ import type { ClusterView, GroupView, SegmentView } from '../../protocol/view/vi
 import { recoveringIn } from '../../things/machines.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
+import { NARROW_PX } from '../drawing/sheets.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import { columnsOf, type LogColumn } from './columns.ts';
 import { completeTo, type Ruler, rulersOf } from './rulers.ts';
@@ -22,7 +23,6 @@ export interface LogLook {
 
 export const LEAST_COLUMN_PX = 6;
 export const MOST_COLUMN_PX = 40;
-const NARROW_PX = 560;
 /** Below this, capsules and figures take less room. */
 const LOW_PX = 340;
 /** LSNs that nobody was given take the room of so many records. */

@@ -115,9 +115,9 @@ describe('the space-time diagram', () => {
     const spot = spotAt(diagram, x + w / 2, y + h / 2)!;
     expect(spot.name).toMatch(/in a row.*Press to unfold\.$/);
     const { diagram: told } = diagramAt(400, { ...wide, opened: runAt(spot) }, recovered);
-    const rows = told.scene.front.filter(({ id }) => id.startsWith('opened.row'));
+    const rows = all(told).filter(({ id }) => id.startsWith('opened.row'));
     expect(rows.length).toBe(Math.min(9, pill!.run.events.length));
-    const card = told.scene.front.find(({ id }) => id === 'opened.card')!;
+    const card = all(told).find(({ id }) => id === 'opened.card')!;
     expect(card.kind === 'rect' && card.x + card.w).toBeLessThanOrEqual(ROOM.widthPx);
     expect(card.kind === 'rect' && card.y + card.h).toBeLessThanOrEqual(ROOM.heightPx);
   });

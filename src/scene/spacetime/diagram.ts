@@ -1,8 +1,9 @@
 import type { ClusterView } from '../../protocol/view/view.ts';
+import { rect } from '../drawing/geometry.ts';
 import type { Picture, Room } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { drawLaneCursor } from './cursor.ts';
-import { drawLaneFrame, drawLaneNames } from './frame.ts';
+import { drawLaneFrame, drawLaneNames, drawTimes } from './frame.ts';
 import { laneSpots, thingAt } from './hit.ts';
 import { drawMarkLabels } from './labels.ts';
 import { drawMessages } from './lines.ts';
@@ -39,9 +40,11 @@ export function diagramOf(
     plan,
     pills.map(({ box }) => box),
   );
+  drawTimes(actors, plan);
+  drawOpened(actors, plan, pills);
+  drawLaneCursor(actors, plan);
   drawLaneNames(front, plan);
-  drawOpened(front, plan, pills);
-  drawLaneCursor(front, plan);
+  const scrolls = rect(plan.leftPx, 0, room.widthPx - plan.leftPx, room.heightPx);
   const at = (px: number, py: number) => pillAt(plan, pills, px, py) ?? thingAt(plan, px, py);
-  return { scene, plan, pills, says: diagramWords(plan), spots: laneSpots(plan), at };
+  return { scene, scrolls, plan, pills, says: diagramWords(plan), spots: laneSpots(plan), at };
 }

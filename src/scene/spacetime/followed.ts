@@ -61,7 +61,7 @@ export function followed(
   const reply = since.find(({ kind, txns }) => kind === 'reply' && txns.includes(txn)) ?? null;
   const isQuery = ({ kind, from, to }: SentMessage): boolean =>
     kind === 'query' && from === reply?.to && to === instance;
-  const query = reply && messages.slice(0, first).findLast(isQuery);
+  const query = reply && messages.findLast((message, i) => i < first && isQuery(message));
   return { commit, trips, query: query ?? null, reply };
 }
 

@@ -36,14 +36,13 @@ const inkedUs = ({ cone }: SpacetimePlan, { actors }: Lane): number | undefined 
 function drawLane(pen: Pen, plan: SpacetimePlan, lane: Lane): void {
   const { id, y, kind } = lane;
   const { leftPx, widthPx, look, xOf } = plan;
-  const faint = { stroke: pen.ink.ghost, width: 1, ...(kind === 'others' ? { dash: [2, 5] } : {}) };
-  pen.lines(`lane ${id}`, 'ruler', [leftPx, y, Math.min(widthPx, xOf(look.nowUs)), y], faint);
+  const faint = { fill: kind === 'others' ? pen.ink.line : pen.ink.ghost };
+  const lengthPx = Math.min(widthPx, xOf(look.nowUs)) - leftPx;
+  pen.rect(`lane ${id}`, 'ruler', rect(leftPx, y - 0.5, lengthPx, 1), 0, faint);
   const untilUs = inkedUs(plan, lane);
-  if (untilUs === undefined || xOf(untilUs) <= leftPx) return;
-  pen.lines(`past ${id}`, 'ruler', [leftPx, y, xOf(untilUs), y], {
-    stroke: pen.ink.text,
-    width: 2,
-  });
+  const inkedPx = untilUs === undefined ? 0 : xOf(untilUs) - leftPx;
+  if (inkedPx > 0)
+    pen.rect(`past ${id}`, 'ruler', rect(leftPx, y - 1, inkedPx, 2), 0, { fill: pen.ink.text });
 }
 
 function drawOutage(pen: Pen, plan: SpacetimePlan, { id, fromUs, toUs }: Outage): void {
@@ -76,13 +75,12 @@ const foldsIn = ({ axis, scrollPx, widthPx, leftPx }: SpacetimePlan) =>
     .map((fold) => ({ ...fold, x: leftPx + (fold.fromPx + fold.toPx) / 2 - scrollPx }))
     .filter(({ x }) => x > leftPx && x < widthPx);
 
-/** Whose lanes these are, above whatever has scrolled away; and the time below them. */
+/** Whose lanes these are, above whatever has scrolled away. */
 export function drawLaneNames(pen: Pen, plan: SpacetimePlan): void {
   const { lanes, leftPx, heightPx } = plan;
   pen.rect('margin', 'frame', rect(0, 0, leftPx, heightPx), 0, { fill: pen.ink.stage });
   drawBands(pen, plan, 'margin', leftPx);
   if (lanes.stepPx >= faces.name.size) for (const lane of lanes.all) drawName(pen, plan, lane);
-  drawTimes(pen, plan);
 }
 
 function drawName(pen: Pen, plan: SpacetimePlan, lane: Lane): void {
@@ -100,7 +98,8 @@ function drawName(pen: Pen, plan: SpacetimePlan, lane: Lane): void {
 
 const TICKS_APART_PX = 160;
 
-function drawTimes(pen: Pen, plan: SpacetimePlan): void {
+/** The time below the lanes. */
+export function drawTimes(pen: Pen, plan: SpacetimePlan): void {
   const { ink } = pen;
   const { axis, scrollPx, widthPx, leftPx, bottomPx, narrow, xOf } = plan;
   const apartPx = narrow ? TICKS_APART_PX / 2 : TICKS_APART_PX;
@@ -117,8 +116,8 @@ function drawTimes(pen: Pen, plan: SpacetimePlan): void {
   const taken: (readonly [number, number])[] = [];
   for (const { x, text, us } of texts) {
     const half = pen.measure(text, faces.figure.font) / 2 + 5;
-    if (x + half > widthPx || taken.some(([from, to]) => x + half > from && x - half < to))
-      continue;
+    const isOutside = x - half + 5 < leftPx || x + half > widthPx;
+    if (isOutside || taken.some(([from, to]) => x + half > from && x - half < to)) continue;
     taken.push([x - half, x + half]);
     const at = Math.round(x) + 0.5;
     if (us !== null)

@@ -35,7 +35,7 @@ export function drawMessages(pen: Pen, plan: SpacetimePlan): void {
     write?.reply,
     ...(write?.trips.flatMap(({ there, back }) => [there, back]) ?? []),
   ];
-  const strokes = { cone: [] as number[], plain: [] as number[], dotted: [] as number[] };
+  const strokes = { cone: [] as number[], plain: [] as number[], aside: [] as number[] };
   const special: SeenMessage[] = [];
   const others = plan.messages.filter(
     ({ message }) => !own.includes(message) || message.lost !== null,
@@ -50,7 +50,7 @@ export function drawMessages(pen: Pen, plan: SpacetimePlan): void {
     strokes[cone?.messages.has(message.order) ? 'cone' : faintOf(seen)].push(x0, y0, x1, y1);
   }
   const { ghost, muted } = pen.ink;
-  pen.lines('dotted', 'flight', strokes.dotted, { stroke: ghost, width: 1, dash: [2, 5] }, 0.8);
+  pen.lines('aside', 'flight', strokes.aside, { stroke: ghost, width: 1 }, 0.35);
   pen.lines('plain', 'flight', strokes.plain, { stroke: ghost, width: 1 }, 0.8);
   pen.lines('cone', 'flight', strokes.cone, { stroke: muted, width: 1 }, 0.8);
   for (const seen of special)
@@ -58,8 +58,8 @@ export function drawMessages(pen: Pen, plan: SpacetimePlan): void {
 }
 
 /** What goes to replicas, and to the copies of other groups, steps back furthest. */
-const faintOf = ({ message, from, to }: SeenMessage): 'plain' | 'dotted' =>
-  message.kind === 'stream' || from.kind === 'others' || to.kind === 'others' ? 'dotted' : 'plain';
+const faintOf = ({ message, from, to }: SeenMessage): 'plain' | 'aside' =>
+  message.kind === 'stream' || from.kind === 'others' || to.kind === 'others' ? 'aside' : 'plain';
 
 /** A message in its colour, with the shape of its kind at the head. */
 function drawMessage(pen: Pen, plan: SpacetimePlan, seen: SeenMessage): void {

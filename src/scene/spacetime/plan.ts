@@ -3,6 +3,7 @@ import type { LocalEvent } from '../../history/messages/message.ts';
 import type { ClusterView } from '../../protocol/view/view.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
+import { NARROW_PX } from '../drawing/sheets.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { axisOf } from './axis.ts';
 import { lastAbout, markNamed } from './emphasis.ts';
@@ -20,7 +21,6 @@ import type {
 const USUAL_MS = 2.5;
 export const LEAST_PX_PER_MS = 0.5;
 export const MOST_PX_PER_MS = 4_000;
-const NARROW_PX = 560;
 const TIMES_PX = 40;
 /** Free behind the present moment, for what has just arrived. */
 const AHEAD_PX = 40;
@@ -35,7 +35,7 @@ export function spacetimePlan(
   const leftPx = narrow ? 52 : 92;
   const bottomPx = heightPx - (narrow ? TIMES_PX * 0.65 : TIMES_PX);
   const insidePx = Math.max(2 * AHEAD_PX, widthPx - leftPx);
-  const lanes = lanesOf(view, look.group, bottomPx);
+  const lanes = lanesFor(view, look.group, bottomPx);
   const pxPerMs = look.pxPerMs ?? (insidePx - AHEAD_PX) / USUAL_MS;
   const span = { fromUs: beginOf(telling), toUs: look.nowUs };
   const axis = axisOf(telling.stirs, span, pxPerMs / 1_000, look.folds);
@@ -65,20 +65,30 @@ export function spacetimePlan(
   };
 }
 
+/** A picture is drawn with every frame, and its view changes with events only. */
+const keptLanes = new WeakMap<ClusterView, { readonly key: string; readonly lanes: Lanes }>();
+
+function lanesFor(view: ClusterView, group: SpacetimeLook['group'], heightPx: number): Lanes {
+  const key = `${group} ${heightPx}`;
+  const known = keptLanes.get(view);
+  if (known?.key === key) return known.lanes;
+  const lanes = lanesOf(view, group, heightPx);
+  keptLanes.set(view, { key, lanes });
+  return lanes;
+}
+
 /** A breath before the first thing that is kept. */
 const beginOf = ({ stirs }: SpacetimeTelling): Micros => Math.max(0, (stirs[0]?.fromUs ?? 0) - 100);
 
 function messagesIn(
-  { messages }: SpacetimeTelling,
+  telling: SpacetimeTelling,
   lanes: Lanes,
   fromUs: Micros,
   toUs: Micros,
 ): readonly SeenMessage[] {
   const seen: SeenMessage[] = [];
-  for (const message of messages) {
-    const { sentUs, dueUs, kind } = message;
-    if (sentUs > toUs) break;
-    if (dueUs < fromUs || kind === 'heartbeat') continue;
+  for (const message of telling.between(fromUs, toUs)) {
+    if (message.kind === 'heartbeat') continue;
     const from = lanes.of(message.from);
     const to = lanes.of(message.to);
     if (from && to && from !== to) seen.push({ message, from, to });

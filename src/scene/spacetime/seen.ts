@@ -12,7 +12,7 @@ import type { Lane, Lanes } from './lanes.ts';
 /** What was said and done: what the picture is made of. */
 export type SpacetimeTelling = Pick<
   MessageHistory,
-  'messages' | 'events' | 'commits' | 'outages' | 'stirs' | 'isSlow' | 'coneOf'
+  'messages' | 'events' | 'commits' | 'outages' | 'stirs' | 'between' | 'isSlow' | 'coneOf'
 >;
 
 /** How the diagram is looked at. */

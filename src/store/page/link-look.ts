@@ -1,3 +1,4 @@
+import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUi } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { printPlace } from '../../stories/place.ts';
@@ -39,8 +40,8 @@ export const linkedView = ({ view }: LinkUi): ViewTab => (isViewTab(view) ? view
 
 /** Has the page look at a run as its link says. */
 export function wearLook(
-  { sel, lab, pg, rate, theme, panel }: LinkUi,
-  { scenario }: Run,
+  { sel, view, lab, pg, rate, theme, panel }: LinkUi,
+  { scenario, interventions }: Run,
   { player, store }: { readonly player: RunPlayer; readonly store: AppStore },
 ): void {
   const { select, setFocusGroup, setLab, showPanel, wearTheme } = store.getState();
@@ -48,7 +49,9 @@ export function wearLook(
   // Whoever names a panel, or a thing, means it to be seen.
   if (panel === 'none') showPanel(null);
   else if (panel || sel) showPanel(PANELS.find((name) => name === panel) ?? 'inspect');
-  setLab(String(lab ?? ''));
+  // A link that asks nothing of the laboratory means its usual question, not the one that it opens with unasked.
+  const isUsual = view === 'lab' && !interventions.some(({ act }) => isFault(act));
+  setLab(String(lab ?? (isUsual ? 'rules' : '')));
   const { groups } = scenario.config;
   const isKnown = typeof pg === 'number' && Number.isInteger(pg) && pg >= 0 && pg < groups;
   setFocusGroup(pg === 'all' || isKnown ? pg : null);

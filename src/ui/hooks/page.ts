@@ -4,7 +4,7 @@ import type { ClusterView } from '../../protocol/view/view.ts';
 import type { AppParts } from '../../store/app.ts';
 import type { Command } from '../../store/commands/command.ts';
 import type { AppState, Summary } from '../../store/slices/app-store.ts';
-import type { FirstPicture } from '../painting/painter.ts';
+import type { FirstPicture } from '../painting/cluster-picture.ts';
 import type { Showing } from './offer.ts';
 
 /** Everything behind the page, made once in `start.ts`, and what was drawn before there was a page. */

@@ -17,5 +17,9 @@ export function Inspector() {
   if (isOfView && (!selection || isLeftBehind))
     return <div ref={place} className={styles['inspector']} />;
   if (!selection) return <TheVolume view={view} />;
-  return <Selected view={view} selection={selection} />;
+  return (
+    <Selected view={view} selection={selection}>
+      {isOfView ? <div ref={place} className={styles['of-view']} /> : null}
+    </Selected>
+  );
 }

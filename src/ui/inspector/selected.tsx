@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { type PropsWithChildren, useEffect, useRef, useState } from 'react';
 import type { ClusterView, SegmentView } from '../../protocol/view/view.ts';
 import { durationText } from '../../scene/drawing/amount-words.ts';
 import type { ThingRef } from '../../store/slices/app-store.ts';
@@ -33,7 +33,7 @@ interface SelectionProps {
 }
 
 /** What is selected, or the volume where that is not there at this moment. */
-export function Selected({ view, selection }: SelectionProps) {
+export function Selected({ view, selection, children }: PropsWithChildren<SelectionProps>) {
   const owners = usePageOwners();
   // What somebody looks at of one thing is of interest of the next one, too.
   const [tab, setTab] = useState<TabName | null>(null);
@@ -51,6 +51,7 @@ export function Selected({ view, selection }: SelectionProps) {
       <Head kind={selection.kind} facts={facts} />
       <About key={key} {...{ view, selection, facts }} />
       <Tabs {...{ view, selection, facts, tab }} show={setTab} />
+      {children}
     </div>
   );
 }

@@ -1,50 +1,50 @@
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
 import type { ClusterView } from '../../protocol/view/view.ts';
-import type { ClusterLayout, PointerTarget } from '../../scene/layout/layout.ts';
+import type { Transform } from '../../render/camera.ts';
+import type { Rect } from '../../scene/drawing/display.ts';
+import type { ClusterLayout, GridSpot } from '../../scene/layout/layout.ts';
 import { meteredGroup } from '../../scene/machines/quorum-readings.ts';
 import type { ThingRef } from '../../store/slices/app-store.ts';
 import { type Action, powerAction } from '../actions/power-action.ts';
 import { foreseeable } from '../foresight/foreseeable.ts';
 import { type AnswerPlace, useForesight } from '../foresight/use-foresight.ts';
-import { useApp, usePage, useSummary, useView } from '../hooks/page.ts';
+import { useApp, usePage, useSummary } from '../hooks/page.ts';
 import { useMedia } from '../hooks/use-media.ts';
 import { usePerform } from '../hooks/use-perform.ts';
-import { useSlow } from '../hooks/use-slow.ts';
-import { targetAfterKey } from './neighbour.ts';
+import { useSlowSummary } from '../hooks/use-slow-summary.ts';
+import { spotAfterKey } from './neighbour.ts';
 import styles from './overlay-grid.module.css';
-import { KINDS, namesOf, targetName } from './target-names.ts';
+import { namesOf, spotName } from './spot-names.ts';
 
 /** Whether a thing is pointed out: by its name, or with all of its kind. */
 const isMeant = (at: string, name: string): boolean => at === name || name.startsWith(`${at}:`);
 
-const selectionOf = ({ kind, id }: PointerTarget): ThingRef => ({ kind: KINDS[kind], id });
-
 interface OverlayGridProps {
-  readonly targets: readonly PointerTarget[];
+  readonly spots: readonly GridSpot[];
   readonly hexagon: ClusterLayout['hexagon'];
   /** Where the camera looks. */
-  readonly transform: string;
+  readonly sight: Transform;
 }
 
 /**
  * A real, transparent button over everything drawn that can be pressed: for fingers, keyboards,
  * voices and screen readers alike. One tab stop; arrows go to the nearest neighbour.
  */
-export function OverlayGrid({ targets, hexagon, transform }: OverlayGridProps) {
-  const slowView = useSlow(useView(), 1_000);
+export function OverlayGrid({ spots, hexagon, sight: { k, x, y } }: OverlayGridProps) {
+  const slowView = useSlowSummary(1_000).view;
   const place = useAnswerPlace();
   const [current, setCurrent] = useState('');
   const grid = useRef<HTMLDivElement>(null);
-  const rows = useMemo(() => rowsOf(targets), [targets]);
+  const rows = useMemo(() => rowsOf(spots), [spots]);
   if (!slowView) return null;
-  const tabStop = targets.some(({ id }) => id === current) ? current : targets[0]?.id;
+  const tabStop = spots.some(({ id }) => id === current) ? current : spots[0]?.id;
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     // With these, arrows go back and forward in the browser.
     if (event.altKey || event.metaKey) return;
     const from = (event.target as HTMLElement).dataset['target'];
-    const target = targets.find(({ id }) => id === from);
-    const next = target && targetAfterKey(targets, target, event.key, event.ctrlKey);
+    const spot = spots.find(({ id }) => id === from);
+    const next = spot && spotAfterKey(spots, spot, event.key, event.ctrlKey);
     if (!next) return;
     event.preventDefault();
     event.stopPropagation();
@@ -61,7 +61,7 @@ export function OverlayGrid({ targets, hexagon, transform }: OverlayGridProps) {
       aria-label="Cluster"
       data-keys="stage"
       className={styles['grid']}
-      style={{ transform }}
+      style={{ transform: k === 1 ? 'none' : `translate(${x}px, ${y}px) scale(${k})` }}
       onKeyDown={onKeyDown}
       // Space is play and pause here; a button must not also be pressed by it.
       onKeyUp={(event) => event.key === ' ' && event.preventDefault()}
@@ -69,12 +69,12 @@ export function OverlayGrid({ targets, hexagon, transform }: OverlayGridProps) {
     >
       {rows.map((row) => (
         <div role="row" key={row[0]?.row} className={styles['row']}>
-          {row.map((target) => (
+          {row.map((spot) => (
             <Cell
-              key={target.id}
-              target={target}
-              name={targetName(slowView, target)}
-              tabStop={target.id === tabStop}
+              key={spot.id}
+              spot={spot}
+              name={spotName(slowView, spot.stands)}
+              tabStop={spot.id === tabStop}
               place={place}
             />
           ))}
@@ -106,9 +106,9 @@ function useAnswerPlace(): AnswerPlace {
   return isLow && !killMode ? 'beside' : 'stage';
 }
 
-function rowsOf(targets: readonly PointerTarget[]): readonly (readonly PointerTarget[])[] {
-  const rows = new Map<number, PointerTarget[]>();
-  for (const target of targets) rows.set(target.row, [...(rows.get(target.row) ?? []), target]);
+function rowsOf(spots: readonly GridSpot[]): readonly (readonly GridSpot[])[] {
+  const rows = new Map<number, GridSpot[]>();
+  for (const spot of spots) rows.set(spot.row, [...(rows.get(spot.row) ?? []), spot]);
   return [...rows.values()];
 }
 
@@ -121,7 +121,7 @@ function usePower(idOf: ((view: ClusterView) => string) | null) {
 }
 
 interface CellProps {
-  readonly target: PointerTarget;
+  readonly spot: GridSpot;
   readonly name: string;
   readonly tabStop: boolean;
   /** Where it says what it would do. */
@@ -129,10 +129,10 @@ interface CellProps {
 }
 
 /** Everything about it stands still while time runs on: it is not rendered again for each summary. */
-const Cell = memo(function Cell({ target, name, tabStop, place }: CellProps) {
+const Cell = memo(function Cell({ spot, name, tabStop, place }: CellProps) {
   const { store } = usePage();
   const perform = usePerform();
-  const names = useMemo(() => namesOf(target), [target]);
+  const names = useMemo(() => namesOf(spot), [spot]);
   const selected = useApp(
     ({ selection }) => selection !== null && names.includes(`${selection.kind}:${selection.id}`),
   );
@@ -140,14 +140,14 @@ const Cell = memo(function Cell({ target, name, tabStop, place }: CellProps) {
     state.pointed.some((at) => names.some((name) => isMeant(at, name))),
   );
   const killMode = useApp((state) => state.killMode);
-  const subject = selectionOf(target);
+  const subject = spot.stands;
   const { select, openMenu, setHover } = store.getState();
-  const isGroup = target.kind === 'group';
+  const isGroup = subject.kind === 'group';
   const isAtHand = useApp(
-    ({ focusPinned, focusGroup }) => isGroup && focusPinned && String(focusGroup) === target.id,
+    ({ focusPinned, focusGroup }) => isGroup && focusPinned && String(focusGroup) === spot.id,
   );
-  const killable = !isGroup && target.kind !== 'client' && target.kind !== 'service';
-  const kills = usePower(killMode && killable ? (view) => machineId(view, target) : null);
+  const killable = !isGroup && subject.kind !== 'client' && subject.kind !== 'service';
+  const kills = usePower(killMode && killable ? (view) => machineId(view, subject) : null);
   const { onPointerEnter, onPointerLeave, ...asking } = useForesight(
     kills && foreseeable(kills),
     place,
@@ -156,19 +156,19 @@ const Cell = memo(function Cell({ target, name, tabStop, place }: CellProps) {
   const onClick = (): void => {
     if (kills) perform(kills);
     // Pressed again, it lets the picture go on with whatever is written.
-    else if (isGroup) store.getState().setFocusGroup(isAtHand ? null : Number(target.id));
+    else if (isGroup) store.getState().setFocusGroup(isAtHand ? null : Number(spot.id));
     else select(subject);
   };
   return (
     <div role="gridcell" className={styles['cell']} aria-selected={selected}>
       <button
         type="button"
-        data-target={target.id}
+        data-target={spot.id}
         data-kind={subject.kind}
         data-pointed={pointed || undefined}
         tabIndex={tabStop ? 0 : -1}
         className={styles['target']}
-        style={placeOf(target.rect)}
+        style={placeOf(spot)}
         aria-label={name}
         aria-pressed={isGroup ? isAtHand : undefined}
         onClick={onClick}
@@ -189,29 +189,29 @@ const Cell = memo(function Cell({ target, name, tabStop, place }: CellProps) {
           onPointerLeave(event);
         }}
       />
-      {target.power ? <PowerButton target={target} place={place} /> : null}
+      {spot.power ? <PowerButton spot={spot} place={place} /> : null}
     </div>
   );
 });
 
 /** In kill mode a segment stands for the node it is on. */
-function machineId(view: ClusterView, { kind, id }: PointerTarget): string {
+function machineId(view: ClusterView, { kind, id }: ThingRef): string {
   if (kind !== 'segment') return id;
   const segments = view.groups.flatMap((group) => group.segments);
   return segments.find((segment) => segment.id === id)?.host ?? id;
 }
 
-function PowerButton({ target, place }: Pick<CellProps, 'target' | 'place'>) {
+function PowerButton({ spot, place }: Pick<CellProps, 'spot' | 'place'>) {
   const perform = usePerform();
-  const action = usePower(() => target.id);
+  const action = usePower(() => spot.id);
   const asking = useForesight(action && foreseeable(action), place);
-  if (!target.power || !action) return null;
+  if (!spot.power || !action) return null;
   return (
     <button
       type="button"
       tabIndex={-1}
       className={styles['power']}
-      style={placeOf(target.power)}
+      style={placeOf(spot.power)}
       aria-label={action.label}
       title={action.blocked}
       aria-disabled={action.blocked !== undefined}
@@ -221,7 +221,7 @@ function PowerButton({ target, place }: Pick<CellProps, 'target' | 'place'>) {
   );
 }
 
-const placeOf = ({ x, y, w, h }: PointerTarget['rect']) => ({
+const placeOf = ({ x, y, w, h }: Rect) => ({
   insetInlineStart: x,
   insetBlockStart: y,
   inlineSize: w,

@@ -3,7 +3,7 @@ import { drawsCluster } from '../../store/slices/look.ts';
 import { useApp } from '../hooks/page.ts';
 import { loadedLater } from '../kit/later.tsx';
 import { ActionMenu } from './action-menu-loader.tsx';
-import { CanvasHost } from './canvas-host.tsx';
+import { ClusterView } from './cluster-view.tsx';
 import styles from './stage.module.css';
 
 const View = loadedLater(
@@ -28,7 +28,7 @@ export function ClusterStage() {
       aria-labelledby={`views-${tab}-tab`}
       aria-busy={tab !== pressed}
     >
-      {drawsCluster({ tab, asTable }) ? <CanvasHost /> : <View tab={tab} />}
+      {drawsCluster({ tab, asTable }) ? <ClusterView /> : <View tab={tab} />}
       <Following />
       {legend ? <Legend /> : null}
       <ActionMenu />

@@ -63,7 +63,7 @@ export function FleetTelling({ sketch: { says, plan }, target, ...fields }: Flee
           <Closer />
           <Note>
             {scale
-              ? `${scale.size}: ${scale.source}. Placed by this run’s rule on ${numberText(fleet.hosts.length)} nodes, at most ${SEGMENTS_A_HOST} segments each (our choice). Nodes down in the run are down here; its repairs are not carried over.`
+              ? `${scale.size}: ${scale.source}. Placed by this run’s rule on ${numberText(fleet.hosts.length)} nodes, at most ${SEGMENTS_A_HOST} segments each (our choice). Nodes down in the run are down here. Of their copies as large a share is mended as in the run, from the middle outwards; a volume this large would take longer.`
               : `${view.groups.filter(({ meter }) => meter !== null).length} of its groups were written to in this run.`}{' '}
             One group that waits is enough to hold the VDL of the volume.
           </Note>

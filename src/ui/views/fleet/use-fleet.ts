@@ -1,32 +1,47 @@
 import { useState } from 'react';
 import { type Fleet, liveFleet } from '../../../history/fleet/fleet.ts';
 import { fleetAtScale } from '../../../history/fleet/fleet-at-scale.ts';
+import { type Recoveries, recoveriesIn } from '../../../history/fleet/recoveries.ts';
 import type { ClusterView } from '../../../protocol/view/view.ts';
+import type { RunPlayer } from '../../../store/run/run-player.ts';
 import type { FleetScale } from '../../../store/slices/app-store.ts';
 import { usePage } from '../../hooks/page.ts';
 import { type PagesOf, usePageOwners } from '../../hooks/use-page-owners.ts';
 
-/** All that a volume laid out by rule takes from the run: which hosts are away, which places count. */
-const keyOf = ({ hosts, volume, groups }: ClusterView, groupCount: number): string =>
+/** All that a volume laid out by rule takes from the run: which hosts are away, which places count, what is mended. */
+const keyOf = ({ hosts, volume, groups }: ClusterView, size: number, mended: Recoveries): string =>
   [
-    groupCount,
+    size,
     volume.model,
     ...hosts.map(({ id, state, isolated }) => `${id}${state}${isolated}`),
     ...(groups[0]?.places ?? []).map(({ struck }) => struck),
+    JSON.stringify(mended),
   ].join(' ');
 
 /** Remembers the last fleet, as long as nothing in it has changed. */
 class FleetMemo {
-  #key: unknown = null;
+  #view: ClusterView | null = null;
+  #scale: FleetScale = 'live';
+  #key = '';
   #fleet: Fleet | null = null;
 
-  of(view: ClusterView, scale: FleetScale, pages: PagesOf): Fleet {
-    const key = scale === 'live' ? view : keyOf(view, scale);
-    if (this.#fleet === null || key !== this.#key) {
-      this.#key = key;
-      this.#fleet = scale === 'live' ? liveFleet(view, pages) : fleetAtScale(view, scale);
-    }
+  of(player: RunPlayer, scale: FleetScale, pages: PagesOf): Fleet {
+    const view = player.view();
+    if (this.#fleet && view === this.#view && scale === this.#scale) return this.#fleet;
+    this.#view = view;
+    this.#scale = scale;
+    this.#fleet = scale === 'live' ? liveFleet(view, pages) : this.#atScale(player, scale);
     return this.#fleet;
+  }
+
+  #atScale(player: RunPlayer, size: number): Fleet {
+    const view = player.view();
+    const done = player.run().interventions.filter(({ at }) => at.timeUs <= view.timeUs);
+    const mended = recoveriesIn(view, done);
+    const key = keyOf(view, size, mended);
+    if (this.#fleet?.extrapolated && key === this.#key) return this.#fleet;
+    this.#key = key;
+    return fleetAtScale(view, size, mended);
   }
 }
 
@@ -35,5 +50,5 @@ export function useFleet(scale: FleetScale): () => Fleet {
   const { player } = usePage();
   const [memo] = useState(() => new FleetMemo());
   const owners = usePageOwners();
-  return () => memo.of(player.view(), scale, (group) => owners().group(group));
+  return () => memo.of(player, scale, (group) => owners().group(group));
 }

@@ -8,7 +8,7 @@ interface Within {
   readonly children: ReactNode;
 }
 
-/** A view's figures and tools, in Inspect while nothing is selected. */
+/** A view's figures and tools, in Inspect, below whatever is selected. */
 export function ViewPanel({ children }: Within) {
   const place = useApp((state) => state.viewPanel);
   return place && createPortal(children, place);

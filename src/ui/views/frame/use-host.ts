@@ -1,6 +1,7 @@
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { PictureHost } from '../../../picture/picture-host.ts';
 import type { Camera, Transform } from '../../../render/camera.ts';
+import { differences } from '../../../scene/drawing/differences.ts';
 import {
   type Picture,
   type PictureSize,
@@ -10,6 +11,7 @@ import {
 } from '../../../scene/drawing/picture.ts';
 import { usePage } from '../../hooks/page.ts';
 import { useShowing } from '../../hooks/showing.ts';
+import { STILL, useCamera } from '../../hooks/use-camera.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
 
 /** How a view is drawn. */
@@ -40,8 +42,6 @@ export interface Hosted<P extends Picture> {
   /** Hears of a picture that is new for another reason than that the run has moved. */
   redrawn(): void;
 }
-
-const STILL: Transform = { k: 1, x: 0, y: 0 };
 
 /** Shows a view by the picture host, anew whenever its stamp, its room or React has changed something. */
 export function useHost<P extends Picture>(
@@ -84,7 +84,18 @@ export function useHost<P extends Picture>(
       stamp = now;
     });
   });
-  useCamera(frame, (size && drawing.mostZoom?.(size)) ?? null, hosted, latest);
+  const asked = useRef(0);
+  useCamera(frame, {
+    room: size,
+    most: (size && drawing.mostZoom?.(size)) ?? null,
+    handle: drawing.camera,
+    // The picture is drawn anew through it, once a frame.
+    moved(transform) {
+      hosted.sight = transform;
+      cancelAnimationFrame(asked.current);
+      asked.current = requestAnimationFrame(() => paint(hosted, latest.current));
+    },
+  });
   useShowing(
     ({ theme, room }) => {
       if (!hosted.host || !hosted.picture) return null;
@@ -101,45 +112,18 @@ export function useHost<P extends Picture>(
 function paint<P extends Picture>(hosted: Hosted<P>, { draw, label }: Drawing<P>): void {
   hosted.host?.show((room) => {
     const picture = draw(room, hosted.sight);
+    const dirty =
+      hosted.picture && differences(hosted.picture.scene, picture.scene, picture.scrolls);
     hosted.picture = picture;
     // Marks are too many for a button each: arrow keys read them. What acts on the run has one.
     const spots = picture.spots.filter(({ deed }) => deed);
     const at = (px: number, py: number) => spotAt(picture, px, py);
-    return { scene: picture.scene, says: picture.says || label, spots, at };
+    return {
+      scene: picture.scene,
+      says: picture.says || label,
+      spots,
+      at,
+      ...(dirty && { dirty }),
+    };
   });
-}
-
-/** Zoom and pan: the picture is drawn anew through the camera, once a frame. */
-function useCamera<P extends Picture>(
-  frame: RefObject<HTMLElement | null>,
-  most: number | null,
-  hosted: Hosted<P>,
-  latest: RefObject<Drawing<P>>,
-): void {
-  useEffect(() => {
-    const element = frame.current;
-    if (!element || most === null) return;
-    let asked = 0;
-    let camera: Camera | null = null;
-    let gone = false;
-    const { camera: handle } = latest.current;
-    const moved = (transform: Transform): void => {
-      hosted.sight = transform;
-      cancelAnimationFrame(asked);
-      asked = requestAnimationFrame(() => paint(hosted, latest.current));
-    };
-    void import('../../../render/camera.ts').then(({ createCamera }) => {
-      if (gone) return;
-      camera = createCamera(element, moved, most);
-      camera.fit();
-      if (handle) handle.current = camera;
-    });
-    return () => {
-      gone = true;
-      cancelAnimationFrame(asked);
-      camera?.destroy();
-      hosted.sight = STILL;
-      if (handle) handle.current = null;
-    };
-  }, [frame, most, hosted, latest]);
 }

@@ -30,6 +30,9 @@ interface ViewPictureProps<P extends Picture> extends Drawing<P> {
   children?(picture: P): ReactNode;
 }
 
+/** What is read out stands at the top, clear of any axis, unless it would cover what it is about. */
+const READING_PX = 96;
+
 /** The picture of a view. Pointing at something reads it out; pressing selects it. */
 export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
   const { store } = usePage();
@@ -79,6 +82,7 @@ export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
         className={styles['reading']}
         id="view-reading"
         aria-live={pointed ? 'off' : 'polite'}
+        data-low={(pointed !== null && pointed.y + pointed.h < READING_PX) || undefined}
         data-hint={reading === null || undefined}
       >
         {reading ?? props.hint}

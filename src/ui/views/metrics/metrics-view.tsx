@@ -14,7 +14,7 @@ import type { Plot } from '../../../scene/metrics/plot.ts';
 import { plotsOf } from '../../../scene/metrics/plots.ts';
 import type { RangeLength } from '../../../scene/metrics/range.ts';
 import { withSeeds } from '../../../scene/metrics/seeds.ts';
-import { useApp, usePage, useSummary } from '../../hooks/page.ts';
+import { useApp, usePage } from '../../hooks/page.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
 import { Says } from '../frame/says.ts';
 import { ViewPicture } from '../frame/view-picture.tsx';
@@ -82,8 +82,7 @@ function Nothing() {
 
 /** All charts of a stretch of time, with what other seeds did. */
 function useCharted(span: RangeLength) {
-  const count = useSummary((summary) => summary.count);
-  const { metrics, range, present } = useMetrics(span);
+  const { count, metrics, range, present } = useMetrics(span);
   const { nowUs } = present;
   const { fromUs, toUs } = range;
   // biome-ignore lint/correctness/useExhaustiveDependencies: what was measured changes with these alone.

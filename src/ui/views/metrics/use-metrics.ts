@@ -5,26 +5,35 @@ import type { ChartedMoment } from '../../../scene/metrics/plots.ts';
 import { type RangeLength, type TimeRange, timeRange } from '../../../scene/metrics/range.ts';
 import { presentOf } from '../../../store/reading/metrics-present.ts';
 import { RunReader } from '../../../store/reading/run-reader.ts';
-import { usePage, useSummary } from '../../hooks/page.ts';
+import { usePage } from '../../hooks/page.ts';
+import { useSlowSummary } from '../../hooks/use-slow-summary.ts';
+
+/** While the run plays. All charts are made anew each time, and nobody reads figures faster. */
+const CHARTED_EVERY_MS = 500;
 
 export interface Measured {
+  /** Events up to the present moment. */
+  readonly count: number;
   readonly metrics: Metrics;
   readonly range: TimeRange;
   readonly present: ChartedMoment;
 }
 
-/** What was measured up to the furthest moment computed, as often as React shows the run. */
+/** What was measured up to the furthest moment computed. */
 export function useMetrics(span: RangeLength): Measured {
   const { player } = usePage();
-  const nowUs = useSummary((summary) => summary.shownUs);
-  const edgeUs = useSummary((summary) => summary.edge.timeUs);
-  const view = useSummary((summary) => summary.view);
+  const { shownUs: nowUs, edge, view, count } = useSlowSummary(CHARTED_EVERY_MS);
   const [reader] = useState(
     () => new RunReader(({ scenario }) => new MetricsHistory(scenario.config)),
   );
   const metrics = reader.upToEdge(player);
   if (comparePositions(player.position(), player.edge()) >= 0)
     metrics.agree(player.view(), player.position());
-  const times = { nowUs, edgeUs: Math.max(edgeUs, nowUs) };
-  return { metrics, range: timeRange(metrics, times, span), present: presentOf(view, nowUs) };
+  const times = { nowUs, edgeUs: Math.max(edge.timeUs, nowUs) };
+  return {
+    count,
+    metrics,
+    range: timeRange(metrics, times, span),
+    present: presentOf(view, nowUs),
+  };
 }

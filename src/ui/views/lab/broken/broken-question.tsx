@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { BROKEN_CHECK } from '../../../../laboratory/broken/broken-report.ts';
 import {
   type BrokenPicture,
@@ -59,6 +59,10 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
   const { rule, search, shortening, story } = used;
   const isOfThis = search.setup?.rule === rule.id;
   const { done, size } = shortening;
+  // It begins by itself, as every question does.
+  useEffect(() => {
+    if (!isOfThis) used.begin(rule);
+  });
   return (
     <QuestionSheet
       asks={`${rule.title}. ${rule.says}`}
@@ -96,8 +100,8 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
 type Used = ReturnType<typeof useBroken>;
 
 function awaitedText({ rule, search, shortening }: Used): string {
-  if (search.setup?.rule !== rule.id) return 'What would go wrong?';
-  if (search.isRunning) return 'Looking for a run that this spoils.';
+  if (search.setup?.rule !== rule.id || search.isRunning)
+    return 'Looking for a run that this spoils.';
   if (shortening.isRunning) return 'Found one. Looking for fewer acts that do the same.';
   if (search.result === null) return 'What would go wrong?';
   if (search.result.failed.length > 0) return 'Something goes wrong, but it was stopped too soon.';

@@ -28,9 +28,7 @@ export function SweepQuestion(sheet: SweepSheet) {
               setCursor(id);
               return true;
             }}
-            draw={({ widthPx: width, heightPx: height, theme, measure }) =>
-              curvesPicture(report, { theme, cursor }, { width, height }, measure)
-            }
+            draw={(room) => curvesPicture(report, cursor, room)}
           />
         </div>
       )}

@@ -10,16 +10,21 @@ import styles from '../lab.module.css';
 import { nextSpot } from '../next-spot.ts';
 import { QuestionSheet } from '../question.tsx';
 import { useAnswer } from '../use-answer.ts';
+import { useAsked } from '../use-asked.ts';
 import { askedText, QuorumForm } from './quorum-form.tsx';
 import { quorumRows } from './quorum-rows.ts';
 import { type UsedQuorum, useQuorum } from './use-quorum.ts';
+
+const LOSS_NAMES = ['writes', 'reads', 'data'] as const;
 
 /** How often each rule loses a quorum in a fleet, on one scale. */
 export function QuorumQuestion() {
   const used = useQuorum();
   const { rows } = used;
   const [cursor, setCursor] = useState<string | null>(null);
-  const [loss, setLoss] = useState<Loss>('reads');
+  const { settings, change } = useAsked('quorum');
+  const loss = LOSS_NAMES.find((each) => each === settings.get('show')) ?? 'reads';
+  const setLoss = (next: Loss): void => change({ show: next === 'reads' ? null : next });
   const read = rows.find(({ id }) => id === cursor);
   const onKey = (key: string, { spots }: Picture): boolean => {
     const next = nextSpot(key, cursor, spots);
@@ -75,7 +80,7 @@ export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumF
             <ChoiceField
               label="Lost"
               value={loss}
-              options={['writes', 'reads', 'data']}
+              options={LOSS_NAMES}
               says={(each) => LOSSES[each]}
               onChoose={setLoss}
             />

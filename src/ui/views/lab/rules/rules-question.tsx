@@ -21,6 +21,7 @@ import styles from '../lab.module.css';
 import { nextSpot } from '../next-spot.ts';
 import { QuestionSheet, studied } from '../question.tsx';
 import { useAnswer } from '../use-answer.ts';
+import { useAsked } from '../use-asked.ts';
 import { RulesForm } from './rules-form.tsx';
 import { rulesRows } from './rules-rows.ts';
 import { type UsedRules, useFirstAnswer, useRules } from './use-rules.ts';
@@ -30,14 +31,15 @@ const KEYS: Readonly<Record<Hanging, string>> = {
   standstills: 'An icicle is the time without writes in one run.',
   waits: 'A hundred icicles for the waits of all commits.',
 };
+const HANGINGS = ['standstills', 'waits'] as const;
 const SHOWN = { standstills: 'standstills', waits: 'commits’ waits' } as const;
 
 /** The same load and the same failures under several rules, on many seeds. */
 export function RulesQuestion() {
   const used = useRules();
   const { rows, open, state } = used;
-  const [wanted, want] = useState<Hanging | null>(null);
-  const hanging = wanted ?? hangingIn(rows);
+  const { settings, change } = useAsked('rules');
+  const hanging = HANGINGS.find((each) => each === settings.get('show')) ?? hangingIn(rows);
   const [chosen, choose] = useState<{ readonly of: unknown; readonly spot: IcicleSpot } | null>(
     null,
   );
@@ -56,9 +58,9 @@ export function RulesQuestion() {
         <ChoiceField<Hanging>
           label="Icicles"
           value={hanging}
-          options={['standstills', 'waits']}
+          options={HANGINGS}
           says={(each) => SHOWN[each]}
-          onChoose={want}
+          onChoose={(show) => change({ show })}
         />
       }
     >
@@ -129,6 +131,4 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
 }
 
 const triedOf = ({ setup, done }: StudyState<RulesSetup, RulesResult>): string =>
-  setup
-    ? `Simulated: ${plural(done, 'run')} of ${durationText(conditionsOf(setup).untilUs)} each.`
-    : '';
+  setup ? `Simulated: ${plural(done, 'run')} of ${durationText(conditionsOf(setup).untilUs)}.` : '';

@@ -41,6 +41,9 @@ export interface UsedRules {
 /** As many as give a first answer. */
 const FIRST_RUNS = 20;
 
+/** At the usual rate those few runs would mostly show no failure that matters. */
+const FIRST_QUESTION = { node: '3000' };
+
 /** The comparison of rules: picture and table show the same. */
 export function useRules(): UsedRules {
   const { player, say } = usePage();
@@ -86,7 +89,7 @@ export function useFirstAnswer({ asked, run, state: { setup }, change, begin }: 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the others are new with every run.
   useEffect(() => {
     const isBroken = run.interventions.some(({ act }) => isFault(act));
-    if (setup === null && isUnasked && isBroken) change({ fails: 'by-hand' });
+    if (setup === null && isUnasked) change(isBroken ? { fails: 'by-hand' } : FIRST_QUESTION);
     else if (isNew) begin(FIRST_RUNS);
   }, [isNew, text]);
 }

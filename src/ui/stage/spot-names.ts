@@ -1,7 +1,7 @@
 import type { ClusterView, HostView, InstanceView, SegmentView } from '../../protocol/view/view.ts';
 import { WRITER } from '../../protocol/volume/topology.ts';
 import { plural } from '../../scene/drawing/amount-words.ts';
-import type { PointerTarget } from '../../scene/layout/layout.ts';
+import type { GridSpot } from '../../scene/layout/layout.ts';
 import type { ThingRef } from '../../store/slices/app-store.ts';
 import { copyCondition, machineCondition } from '../../things/copies.ts';
 import { conditionOf, hostIn, instanceIn } from '../../things/machines.ts';
@@ -9,25 +9,14 @@ import { serviceCondition } from '../../things/services.ts';
 import { zoneCondition, zoneIn } from '../../things/zones.ts';
 import { segmentOf, segmentsOf } from '../actions/segments.ts';
 
-/** What is selected by pressing a target. */
-export const KINDS: Readonly<Record<PointerTarget['kind'], ThingRef['kind']>> = {
-  host: 'node',
-  instance: 'instance',
-  zone: 'zone',
-  segment: 'segment',
-  client: 'client',
-  service: 'service',
-  group: 'group',
-};
-
-/** What a target is called where things are pointed out: by itself, and by the copies that it stands for. */
-export const namesOf = ({ kind, id, copies = [] }: PointerTarget): readonly string[] => [
-  `${KINDS[kind]}:${id}`,
+/** What a spot is called where things are pointed out: by itself, and by the copies that it stands for. */
+export const namesOf = ({ stands: { kind, id }, copies = [] }: GridSpot): readonly string[] => [
+  `${kind}:${id}`,
   ...copies.map((copy) => `segment:${copy}`),
 ];
 
-/** What a target is called, with its state in words. */
-export function targetName(view: ClusterView, { kind, id }: PointerTarget): string {
+/** What a spot is called, with its state in words. */
+export function spotName(view: ClusterView, { kind, id }: ThingRef): string {
   switch (kind) {
     case 'group':
       return `PG ${id}, ${view.groups[Number(id)]?.health ?? 'not there'}`;
@@ -43,7 +32,7 @@ export function targetName(view: ClusterView, { kind, id }: PointerTarget): stri
       return instanceName(instanceIn(view, id));
     case 'segment':
       return copyName(view, segmentOf(view, id));
-    case 'host': {
+    default: {
       const host = hostIn(view, id);
       return host ? hostName(view, host) : id;
     }

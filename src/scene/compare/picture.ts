@@ -208,11 +208,11 @@ function drawFigure(
   const y =
     side === 'aurora'
       ? heightPx * 0.1 + size * 0.9
-      : heightPx * 0.95 - (narrow ? small.size * 1.3 : 0);
+      : heightPx * 0.95 - (narrow ? small.size * 1.7 : 0);
   const gap = size * 0.3;
   const freeX = Math.max(widthPx * 0.35, (max(beside, (arc) => arc.x + arc.w) ?? 0) + gap);
   const x = narrow ? widthPx - 16 - w : Math.min(freeX, widthPx - 24 - nameW - gap - w);
   pen.text(`${side} figure`, text, x, y, { face, fill: isStopped ? ink.failText : own });
-  const [nameX, nameY] = narrow ? [widthPx - 16 - nameW, y + small.size * 1.4] : [x + w + gap, y];
+  const [nameX, nameY] = narrow ? [widthPx - 16 - nameW, y + small.size * 1.7] : [x + w + gap, y];
   pen.text(`${side} name`, NAMES[side], nameX, nameY, { face: small, fill: ink.muted });
 }

@@ -31,7 +31,7 @@ type Detail = 'texture' | 'count' | 'names';
 const COUNT_R = 15;
 const NAMES_R = 48;
 /** Larger is not clearer. */
-const MOST_R = 150;
+const MOST_R = 190;
 const MARGIN = 16;
 
 const detailFor = (r: number): Detail =>

@@ -147,7 +147,9 @@ const MOST_NOTES = 5;
 
 function drawNotes(pen: Pen, { notes = [] }: Panel, { time, x, w }: Chart, y: Scale): void {
   const taken: Rect[] = [];
-  for (const { at, text } of notes) {
+  // Said once, it is understood of all that look the same.
+  const firsts = notes.filter(({ text }, i) => notes.findIndex((note) => note.text === text) === i);
+  for (const { at, text } of firsts) {
     const widthPx = pen.measure(text, faces.name.font);
     const box = rect(
       Math.min(time(at[0]) + 8, x + w - widthPx - 4),

@@ -14,6 +14,8 @@ class HandAddress implements Address {
   readonly copied: string[] = [];
   clipboard = true;
   readonly places: ViewTab[] = [];
+  /** The addresses of runs that Back leads to. */
+  readonly left: string[] = [];
   goBackTo = (_view: ViewTab): void => {};
   #listeners: ((fragment: string) => void)[] = [];
 
@@ -29,16 +31,15 @@ class HandAddress implements Address {
     this.run = run;
     this.written.push(fragment);
   }
-  push(fragment: string, view: ViewTab, run?: Run): void {
+  push(fragment: string, view: ViewTab, run: Run | undefined, isAnotherRun: boolean): void {
+    if (isAnotherRun) this.left.push(this.hash);
     this.hash = fragment;
     this.run = run;
     this.places.push(view);
   }
-  onReturn(listener: (view: ViewTab) => void): void {
-    this.goBackTo = listener;
-  }
-  onChange(listener: (fragment: string) => void): void {
-    this.#listeners.push(listener);
+  onMove({ toLink, toView }: Parameters<Address['onMove']>[0]): void {
+    this.goBackTo = toView;
+    this.#listeners.push(toLink);
   }
   async copy(text: string): Promise<boolean> {
     if (this.clipboard) this.copied.push(text);

@@ -1,7 +1,6 @@
 import type { AuroraHappening } from '../protocol/aurora-happening.ts';
 import { actDone } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
-import type { Run } from '../scenario/run.ts';
 import { type ParseSql, SqlRunner } from './answers/sql-runner.ts';
 import type { Frames } from './clock/frames.ts';
 import type { Command, Shell } from './commands/command.ts';
@@ -17,6 +16,7 @@ import { leadFocus } from './page/focus.ts';
 import { inspectSelected } from './page/inspect-selected.ts';
 import { LinkSync } from './page/link.ts';
 import { openToolsWhenNeeded } from './page/needs-tools.ts';
+import { tellNotKept } from './page/not-kept.ts';
 import { ALONE, beginPlaying, type Playing } from './player/begin-playing.ts';
 import { Asking } from './questions/asking.ts';
 import { Checking } from './reading/checking.ts';
@@ -110,6 +110,7 @@ export function createApp(
   const store = createAppStore(settingsStorage(platform.storage));
   openToolsWhenNeeded(store);
   inspectSelected(store);
+  tellNotKept(store);
   const { player, frames, stats } = playing;
   const voice = new Voice();
   const reducedMotion = (): boolean => {
@@ -208,17 +209,8 @@ async function load(
   const fragment = address.fragment();
   links.use({ ...codec, readFleetSight });
   track.use(new TrackReader());
-  if (fragment.length > 1) links.open(fragment, await keptRun(address));
+  if (fragment.length > 1) await links.went(fragment);
   feed.use(narrate);
-}
-
-/** The whole run of an address that has only room for a part of it. */
-async function keptRun(address: Address): Promise<Run | null> {
-  const kept = address.kept();
-  if (!kept) return null;
-  const { readRun } = await import('./console/console-runs.ts');
-  const read = readRun(kept);
-  return read.ok ? read.value.run : null;
 }
 
 /** The checker carries the run out a second time: nobody has to wait for it to begin. */

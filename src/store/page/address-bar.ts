@@ -14,13 +14,11 @@ export interface Address {
   /** Writes what stands there in place of what stood there; both are of this view. */
   replace(fragment: string, view: ViewTab, run?: Run): void;
   /** Writes it as a place of its own, to which the browser's Back leads from the next one. */
-  push(fragment: string, view: ViewTab, run?: Run): void;
+  push(fragment: string, view: ViewTab, run: Run | undefined, isAnotherRun: boolean): void;
   /** The run that the browser keeps beside an address which is too short for it; a reload finds it there. */
   kept(): unknown;
-  /** Tells where somebody went. By then the page may have written to the address again. */
-  onChange(listener: (fragment: string) => void): void;
-  /** Tells that somebody went back or forth to a place of this page, and which view it was of. */
-  onReturn(listener: (view: string) => void): void;
+  /** Tells where somebody went: to a link or back to a run that was left, or to another view of the same run. */
+  onMove(listeners: { toLink(fragment: string): void; toView(view: string): void }): void;
   /** False when the browser does not let the page write to the clipboard. */
   copy(text: string): Promise<boolean>;
 }
@@ -55,8 +53,10 @@ export class AddressBar {
   #waiting = false;
   /** How many may be written at once. */
   #spare = MOST_AT_ONCE;
-  /** The acts that the address tells. */
-  #acts: Run['interventions'] | null = null;
+  /** The run that the address tells. */
+  #run: Run | null = null;
+  /** What the address names is being opened. */
+  #isOpening = false;
   #held = false;
   /** The address tells only a part of the run, and that has been said. */
   #isPart = false;
@@ -77,7 +77,7 @@ export class AddressBar {
     player.subscribe(() => this.#changed());
     // Something may have been done before links could be made.
     if (player.canUndo()) this.#changed();
-    else this.#acts = player.run().interventions;
+    else this.#run = player.run();
     // Whoever goes may come back, and a page that is left is out of sight first.
     frames.onVisibility(() => {
       if (!frames.visible() && player.state() !== 'seeking') this.#write();
@@ -90,9 +90,30 @@ export class AddressBar {
   }
 
   /** A run is opened from what stands there already, or from a part of it; its look comes a moment later. */
-  tells({ interventions }: Run, isPart: boolean): void {
-    this.#acts = interventions;
+  tells(run: Run, isPart: boolean): void {
+    this.#run = run;
     this.#isPart = isPart;
+  }
+
+  /** The address names a question or a step, whose run comes a moment later: that needs no place of its own. */
+  async opens<T>(opening: () => Promise<T>): Promise<T> {
+    this.#isOpening = true;
+    try {
+      return await opening();
+    } finally {
+      this.#isOpening = false;
+      this.#run = this.#parts.player.run();
+    }
+  }
+
+  /** Whether the run of the address was left, rather than gone on with. */
+  #isLeft(): boolean {
+    const { player } = this.#parts;
+    const [told, now] = [this.#run, player.run()];
+    if (told === null || told === now || this.#isOpening) return false;
+    if (told.scenario !== now.scenario || told.seed !== now.seed) return true;
+    const isFresh = !player.canUndo() && !player.canRedo();
+    return isFresh && told.interventions.some((each) => !now.interventions.includes(each));
   }
 
   /** What could not be opened stays there, whatever was written meanwhile. */
@@ -137,7 +158,10 @@ export class AddressBar {
     if (this.#parts.store.getState().tab !== this.view) this.#push();
     const sinceMs = frames.now() - this.#written.atMs;
     // Whoever reloads right after an act means the run with it.
-    if (player.run().interventions !== this.#acts && this.#spare + sinceMs / APART_MS >= 1) {
+    if (
+      player.run().interventions !== this.#run?.interventions &&
+      this.#spare + sinceMs / APART_MS >= 1
+    ) {
       this.#write();
       return;
     }
@@ -151,14 +175,15 @@ export class AddressBar {
     });
   }
 
-  /** Another view is another place: Back leads from it to the one before. */
+  /** Another view or run is another place: Back leads from it to the one before. */
   #push(): void {
     const { address, store } = this.#parts;
     if (store.getState().linkProblem) return;
     this.view = store.getState().tab;
+    const isLeft = this.#isLeft();
     this.#note();
     const fragment = this.#links.present();
-    address.push(fragment, this.view, this.#beside(fragment));
+    address.push(fragment, this.view, this.#beside(fragment), isLeft);
   }
 
   #write(): void {
@@ -166,6 +191,10 @@ export class AddressBar {
     if (this.#held) return;
     // A link that could not be read stays in the address until the person decides what to do.
     if (store.getState().linkProblem) return;
+    if (this.#isLeft()) {
+      this.#push();
+      return;
+    }
     this.#note();
     const fragment = this.#links.present();
     address.replace(fragment, this.view, this.#beside(fragment));
@@ -186,7 +215,7 @@ export class AddressBar {
     const atMs = frames.now();
     const spared = (atMs - this.#written.atMs) / APART_MS;
     this.#spare = Math.min(MOST_AT_ONCE, this.#spare + spared) - 1;
-    this.#acts = player.run().interventions;
+    this.#run = player.run();
     this.#written = { key: this.#key(), atMs };
   }
 }

@@ -97,6 +97,13 @@ const noSuchStep = (place: StoryPlace): string =>
 const noSuchQuestion = (name: string): string =>
   `There is no question “${name}”: they go from #q=1 to #q=12.`;
 
+/** The whole run of an address that has only room for a part of it. */
+async function wholeRun(kept: unknown): Promise<Run | null> {
+  const { readRun } = await import('../console/console-runs.ts');
+  const read = readRun(kept);
+  return read.ok ? read.value.run : null;
+}
+
 /** Opens and makes links, and has the address bar tell the present moment. */
 export class LinkSync {
   readonly #parts: LinkParts;
@@ -115,14 +122,17 @@ export class LinkSync {
   use(codec: LinkCodec): void {
     const { address } = this.#parts;
     this.#codec = codec;
-    address.onChange((fragment) => this.#went(fragment));
-    address.onReturn((view) => this.#show(linkedView({ view })));
+    address.onMove({
+      toLink: (fragment) => void this.went(fragment),
+      toView: (view) => this.#show(linkedView({ view })),
+    });
     this.#bar.follow();
   }
 
-  /** A link that cannot be read stays in the address, whatever was written there meanwhile. */
-  #went(fragment: string): void {
-    if (!this.open(fragment)) this.#bar.keep(fragment);
+  /** Opens what the address says. A link that cannot be read stays there, whatever was written meanwhile. */
+  async went(fragment: string): Promise<void> {
+    const kept = this.#parts.address.kept();
+    if (!this.open(fragment, kept ? await wholeRun(kept) : null)) this.#bar.keep(fragment);
   }
 
   /** Shows a view that the address is of already. */
@@ -194,14 +204,14 @@ export class LinkSync {
     story.close();
     setSimple(true);
     if (/[&?]hall\b/i.test(raw)) setPresenting(true);
-    void asking.open(question, true);
+    void this.#bar.opens(() => asking.open(question, true));
     return true;
   }
 
   /** Whether the story has a step is known once its chapters are there. */
   async #openStep(step: StoryPlace, text: string): Promise<void> {
     const { store, story } = this.#parts;
-    if (await story.open(step)) return;
+    if (await this.#bar.opens(() => story.open(step))) return;
     store.getState().setLinkProblem({ sentence: noSuchStep(step), raw: text, newer: false });
     // Like any link that could not be opened it stays in the address, whatever was written there meanwhile.
     this.#bar.keep(text.slice(text.indexOf('#')));

@@ -1,4 +1,5 @@
 import { RotateCw } from 'lucide-react';
+import { browserAddress } from '../../store/page/browser-address.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { CopyDetails } from '../kit/copy-details.tsx';
@@ -12,7 +13,7 @@ export function LinkProblem() {
   const problem = useApp((state) => state.linkProblem);
   if (!problem) return null;
   const openDefault = (): void => {
-    history.replaceState(null, '', location.pathname + location.search);
+    browserAddress.replace('', 'cluster');
     // Nothing in the address stands for the default scenario.
     links.open('');
   };

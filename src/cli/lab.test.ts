@@ -51,3 +51,11 @@ it('joins the results of an older engine as its answer, and says when some are m
   expect(await joined(0)).toMatchObject({ value: { isWhole: true, report: { check } } });
   expect(await joined(1)).toMatchObject({ value: { isWhole: false } });
 });
+
+it('refuses a setting that it cannot take, but joins results that passed over it', async () => {
+  const words = ['lab', 'first-write', '--ask', 'quorum?node=45d'];
+  const refused = { ok: false, problem: expect.stringContaining('"node" is one of 30d, ') };
+  expect(await ask('first-write', 'quorum?node=45d')).toEqual(refused);
+  expect(questionIn(words)).toEqual(refused);
+  expect(questionIn(words, 4).ok).toBe(true);
+});

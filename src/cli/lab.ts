@@ -1,10 +1,11 @@
 import { bad, good, type Result } from '../engine/result.ts';
 import { printAsked, readAsked } from '../laboratory/asked.ts';
+import { askedProblems } from '../laboratory/asked-problems.ts';
 import { askedRule } from '../laboratory/broken/asked-rule.ts';
 import { BROKEN_CHECK, brokenReport } from '../laboratory/broken/broken-report.ts';
 import { FIND_BROKEN } from '../laboratory/broken/find-broken.ts';
 import { SHORTEN_BROKEN } from '../laboratory/broken/shorten-broken.ts';
-import { type Sweep, type SweepRuns, settingsNotTaken } from '../laboratory/curves/sweep.ts';
+import type { Sweep, SweepRuns } from '../laboratory/curves/sweep.ts';
 import { quorumCheck } from '../laboratory/quorum/quorum-check.ts';
 import { QUORUM_EXPERIMENT, type Samples } from '../laboratory/quorum/quorum-experiment.ts';
 import { quorumReport } from '../laboratory/quorum/quorum-report.ts';
@@ -63,7 +64,6 @@ function quorumAsked({ settings }: Asked) {
 const SWEEPS = [RECOVERY_EXPERIMENT, THROUGHPUT_EXPERIMENT];
 
 function sweepAsked(sweep: Sweep, { settings }: Asked) {
-  for (const remark of settingsNotTaken(sweep, settings)) console.error(remark);
   const setup = sweep.read(settings);
   const report = (runs: SweepRuns) => ({ ...sweep.report(setup, runs), asked: setup });
   return { experiment: sweep, setup, report };
@@ -116,7 +116,7 @@ const playedBy = (run: Run, engine: EngineVersion): Run => ({
 
 /** The same as something that many machines can share. Results of an older engine meant a preset as that played it. */
 export function labQuestion(command: LabCommand, older?: EngineVersion): Result<ShardedQuestion> {
-  const read = readLab(command);
+  const read = readLab(command, older !== undefined);
   if (!read.ok) return read;
   const { question, asked } = read.value;
   const { run, settings } = asked;
@@ -141,14 +141,16 @@ interface Read {
   readonly asked: Asked;
 }
 
-function readLab({ input: word, ask, workers }: LabCommand): Result<Read> {
+/** `isAnswered`: results that are there already passed over what could not be taken, and are joined as they are. */
+function readLab({ input: word, ask, workers }: LabCommand, isAnswered = false): Result<Read> {
   const input = inputFrom(word);
   if (!input.ok) return input;
   const { run, lab, remarks } = input.value;
   for (const remark of remarks) console.error(remark);
-  const { question, settings } = readAsked(ask ?? (lab || 'rules'));
+  const text = ask ?? (lab || 'rules');
+  const { question, settings } = readAsked(text);
   const answer = Object.hasOwn(QUESTIONS, question) ? QUESTIONS[question] : undefined;
-  const names = Object.keys(QUESTIONS).join(', ');
-  if (!answer) return bad(`The laboratory has no question "${question}": ask one of ${names}.`);
+  const problems = askedProblems(text);
+  if (!answer || (problems.length > 0 && !isAnswered)) return bad(problems.join('\n'));
   return good({ question, answer, asked: { run, settings, workers } });
 }

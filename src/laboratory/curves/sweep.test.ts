@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readAsked } from '../asked.ts';
 import { checkOfCurves, overSeeds } from './curves-report.ts';
 import { swept } from './sweep.testkit.ts';
-import { settingsNotTaken, sweepOf } from './sweep.ts';
+import { sweepOf } from './sweep.ts';
 
 const sweep = sweepOf({
   id: 'sums',
@@ -42,11 +42,7 @@ it('is judged by its worst point', () => {
   });
 });
 
-it('names the settings that it does not take', () => {
+it('passes over settings that it does not have', () => {
   const { settings } = readAsked('sums?seeds=7&constructor=1');
   expect(sweep.read(settings)).toEqual(usual);
-  expect(settingsNotTaken(sweep, settings)).toEqual([
-    '"seeds" is one of 3, 1, not "7": 3 is taken.',
-    '"sums" has no setting "constructor", only seeds.',
-  ]);
 });

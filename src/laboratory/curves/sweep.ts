@@ -65,17 +65,3 @@ export function sweepOf<C extends SweepChoices, Measured>(plan: SweepPlan<C, Mea
     },
   };
 }
-
-/** A sentence for each setting that is not taken as it was asked. */
-export const settingsNotTaken = (
-  { id, choices }: Sweep,
-  settings: ReadonlyMap<string, string>,
-): readonly string[] =>
-  [...settings].flatMap(([name, value]) => {
-    const values = Object.hasOwn(choices, name) ? choices[name] : undefined;
-    if (!values)
-      return `"${id}" has no setting "${name}", only ${Object.keys(choices).join(', ')}.`;
-    return values.includes(value)
-      ? []
-      : `"${name}" is one of ${values.join(', ')}, not "${value}": ${values[0]} is taken.`;
-  });

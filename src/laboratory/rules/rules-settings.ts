@@ -9,7 +9,7 @@ export const MOST_RULES = 4;
 export const MOST_RUNS = 100_000;
 
 /** The least, the usual and the most of each setting. */
-const NUMBERS = {
+export const NUMBERS = {
   runs: [20, 1_000, MOST_RUNS],
   /** Length of a run, in simulated milliseconds. */
   ms: [10, 2_000, 10_000],

@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import { readAsked } from '../../../laboratory/asked.ts';
+import { askedProblems } from '../../../laboratory/asked-problems.ts';
 import { turnTo } from '../../../store/laboratory/turn-to.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import { Tab, TabList } from '../../kit/tabs.tsx';
@@ -42,7 +43,9 @@ export const LabTable = () => <Asked as="table" />;
 
 function Asked({ as }: { readonly as: 'picture' | 'table' }) {
   const { store } = usePage();
-  const asked = readAsked(useApp((state) => state.lab)).question;
+  const text = useApp((state) => state.lab);
+  const asked = readAsked(text).question;
+  const [problem] = text === '' ? [] : askedProblems(text);
   const question = QUESTIONS.find(({ id }) => id === asked) ?? QUESTIONS[0];
   return (
     <>
@@ -70,6 +73,11 @@ function Asked({ as }: { readonly as: 'picture' | 'table' }) {
         className={styles['panel']}
         key={question.id}
       >
+        {problem ? (
+          <p role="alert" className={styles['not-taken']}>
+            {problem} What follows answers without that.
+          </p>
+        ) : null}
         {question[as]}
       </div>
     </>

@@ -58,6 +58,9 @@ export function runCommand(command: RunCommand): Result<Finished> {
   return good({ report, remarks });
 }
 
+/** A long run tells how far it is after so many: every few seconds. */
+const TOLD_EVENTS = 500_000;
+
 function carriedOut(
   run: Run,
   untilUs: number,
@@ -81,6 +84,10 @@ function carriedOut(
     usage.read(happening);
     trace?.add(happening);
     checker?.see(happening, timeline.world);
+    if (happening.count % TOLD_EVENTS === 0)
+      console.error(
+        `${Math.floor((100 * nextUs) / untilUs)} % of the time, ${happening.count} events`,
+      );
   }
   checker?.finish();
   const wallMs = performance.now() - begun;

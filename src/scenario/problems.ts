@@ -33,6 +33,8 @@ function sentenceOf(issue: v.BaseIssue<unknown>, where: string): string {
   const path = v.getDotPath(issue);
   const what = path === null ? where : `${where}, ${quoted(path)},`;
   if (issue.expected === 'never') return `${what} is not something this version knows.`;
+  // Of a field that is not there, its own name is what is expected.
+  if (issue.path?.at(-1)?.origin === 'key') return `${where} lacks ${quoted(path)}.`;
   const expected = issue.expected === null ? 'something else' : clipped(issue.expected);
   return `${what} should be ${expected} and is ${clipped(issue.received)}.`;
 }

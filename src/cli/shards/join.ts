@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { bad, good, type Result } from '../../engine/result.ts';
 import {
   ENGINE_VERSION,
@@ -108,8 +109,9 @@ function filesNamed(path: string): readonly string[] {
   return names.length > 0 ? names.map((name) => join(folder, name)) : [path];
 }
 
+/** Whatever the order of their fields. */
 const isSame = (a: ResultsHeader, b: ResultsHeader): boolean =>
-  JSON.stringify({ ...a, shard: '' }) === JSON.stringify({ ...b, shard: '' });
+  isDeepStrictEqual({ ...a, shard: '' }, { ...b, shard: '' });
 
 function differText(a: Source, b: Source): string {
   const [asked, other] = [a, b].map(({ header }) =>

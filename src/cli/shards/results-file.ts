@@ -64,8 +64,14 @@ export interface Results {
 export async function readResults(path: string): Promise<Result<Results>> {
   const headers: ResultsHeader[] = [];
   const lines: ResultsLine[] = [];
-  const read = (text: string): void => {
-    const line = parsed(text.replace(/^\uFEFF/, ''));
+  // As `jq` prints them, each stands on many lines, of which only its first and last are not indented.
+  let spread = '';
+  const read = (given: string): void => {
+    const text = given.replace(/^\uFEFF/, '').trimEnd();
+    spread = text.startsWith('{') ? text : spread + text;
+    if (text === '{' || /^\s/.test(text)) return;
+    const line = parsed(spread);
+    spread = '';
     if (isKnown(line)) 'format' in line ? headers.push(line) : lines.push(line);
   };
   let rest = '';

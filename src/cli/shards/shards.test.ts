@@ -126,6 +126,18 @@ describe('files of results', () => {
     });
   });
 
+  it('may have gone through jq -S, which sorts fields and spreads lines', async () => {
+    const path = write('plain', asked('fuzz --seeds 1..2 --faults network'), 1, 1);
+    const sorted = (_: string, value: unknown) =>
+      value?.constructor === Object ? Object.fromEntries(Object.entries(value).sort()) : value;
+    const lines = readFileSync(path, 'utf8').trim().split('\n');
+    const spread = lines.map((line) => JSON.stringify(JSON.parse(line), sorted, 2));
+    writeFileSync(join(folder, 'sorted'), spread.join('\r\n'));
+    const joined = await joinCommand([join(folder, 'sorted')], questionIn);
+    expect(joined).toMatchObject({ value: { isWhole: true } });
+    expect(joined).toEqual(await joinCommand([path], questionIn));
+  });
+
   it('are named as the shells of the system want it', () => {
     expect(inShell('results\\2.jsonl', 'win32')).toBe('results\\2.jsonl');
     expect(inShell('my results\\2.jsonl', 'win32')).toBe('"my results\\2.jsonl"');

@@ -70,6 +70,8 @@ export function tellMessage(happening: AuroraHappening, lookups: Lookups): Told 
     return told(flight, lookups, 'event', `${to} ignores the ${what} from ${from}`, why);
   }
   if (notes.length > 0) return null;
+  if (flight.type === 'INTERVENTION')
+    return told(flight, lookups, 'trace', 'Somebody acts on the cluster', 'What it does follows.');
   const own = flight.timer !== null;
   const sentence = own
     ? `${to} wakes up for its ${what}`

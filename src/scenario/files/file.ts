@@ -3,13 +3,16 @@ import { bad, good, type Result } from '../../engine/result.ts';
 import type { Micros, Position } from '../../engine/time.ts';
 import { ENGINE_VERSION } from '../../protocol/settings/engine-version.ts';
 import { checkRun, type RawIntervention } from '../check-run.ts';
+import { decodeLink } from '../links/link.ts';
 import { aboutOf, baseOf, changesOf, LONGEST_LOOK } from '../links/payload.ts';
 import { FILE, upgraded } from '../links/versions.ts';
 import { difference, isRecord } from '../plain.ts';
 import { parsePosition, printPosition } from '../position.ts';
 import { checked } from '../problems.ts';
 import type { Run } from '../run.ts';
+import { lenientJson } from './lenient-json.ts';
 import { fileInPage, pageWith } from './run-page.ts';
+import { tracedRun } from './traced-run.ts';
 
 /** What a scenario file calls itself. */
 export const FILE_FORMAT = 'redoscope-scenario';
@@ -87,11 +90,30 @@ export function printFile(
 const present = (name: string, value: unknown): object =>
   value === undefined ? {} : { [name]: value };
 
-/** Reads a scenario file, or the one in a page. Nothing in it is trusted; what is wrong is said in a sentence. */
+/** Reads a scenario file, the one in a page, or the run of an export. Nothing in it is trusted; what is wrong is said in a sentence. */
 export function parseFile(given: string): Result<OpenedFile> {
   const isPage = given.trimStart().startsWith('<');
   const text = isPage ? fileInPage(given) : given;
+  const exported = text.includes(FILE_FORMAT) ? null : fromExport(given);
+  if (exported) return exported;
   if (isPage && text === '') return bad(NO_RUN);
+  return fromScenario(text);
+}
+
+/** The run that a trace begins with, or that of the link in any other file; null where there is neither. */
+function fromExport(text: string): Result<OpenedFile> | null {
+  const traced = tracedRun(text);
+  if (traced) return traced.ok ? good({ ...traced.value, ...NO_SIGHT, lab: '' }) : traced;
+  const [link] = /#v\d+\.[a-z]\.(?:&amp;|[^\s"',;<>])+/.exec(text) ?? [];
+  if (link === undefined) return null;
+  const opened = decodeLink(link);
+  if (!opened.ok) return opened;
+  const { link: content, ...remarks } = opened.value;
+  const lab = String(content.ui['lab'] ?? '');
+  return good({ ...remarks, ...NO_SIGHT, run: content.run, at: content.at, lab });
+}
+
+function fromScenario(text: string): Result<OpenedFile> {
   if (text.length > MOST_CHARACTERS) return bad('This file is too large to be a scenario.');
   const current = presentVersion(text);
   if (!current.ok) return current;
@@ -130,17 +152,12 @@ export function printPage(empty: string, run: Run, sight: Sight): Result<string>
 
 /** The file's data as the present version has them. */
 function presentVersion(text: string): Result<unknown> {
-  const data = fromJson(text);
+  const read = lenientJson(text);
+  if (!read.ok && text.includes(FILE_FORMAT))
+    return bad(`This scenario file is no JSON at ${read.problem}. Check commas and quotes there.`);
+  const data = read.ok ? read.value : null;
   if (!isRecord(data) || data['format'] !== FILE_FORMAT) {
     return bad(`This is not a scenario file: it has to be JSON with "format": "${FILE_FORMAT}".`);
   }
   return upgraded(FILE, Number(data['version']), data);
-}
-
-function fromJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

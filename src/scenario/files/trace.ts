@@ -3,7 +3,7 @@ import { isRecord } from '../plain.ts';
 import type { Run } from '../run.ts';
 
 /** What a trace file calls itself, and its version: see docs/trace.md. */
-const TRACE_FORMAT = 'redoscope-trace';
+export const TRACE_FORMAT = 'redoscope-trace';
 const TRACE_VERSION = 1;
 
 /** The first line of a trace: everything that decides what follows. */

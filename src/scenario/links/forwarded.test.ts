@@ -197,3 +197,10 @@ it('a text of any length is read in no time that somebody would notice', () => {
   ])
     expect(typeof linkIn(part.repeat(MOST_TEXT / part.length))).toBe('string');
 }, 20_000);
+
+it.each([
+  'https://urldefense.proofpoint.com/v2/url?u=https-3A__example.org_redoscope_-23v1.d.a-2Db-5Fc-26t-3D12.850ms&d=DwMFaQ&c=x-y_z&e=',
+  'https://urldefense.com/v3/__https://example.org/redoscope/*v1.d.a-b_c&t=12.850ms__;Iw!!AbC!dE_f-g$',
+])('takes a link out of Proofpoint’s: %s', (guarded) => {
+  expect(linkIn(guarded)).toBe('#v1.d.a-b_c&t=12.850ms');
+});

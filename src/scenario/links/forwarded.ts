@@ -12,7 +12,7 @@ const MOST_PROGRAMS = 6;
 
 /** A text without the escapes of addresses, markup, JSON and Markdown; `lines` says what becomes of those. */
 function unescaped(text: string, lines: (text: string) => string): string {
-  let plain = text;
+  let plain = unguarded(text);
   for (let i = 0; i < MOST_PROGRAMS; i++) {
     const before = plain;
     plain = lines(plain.replace(UNSEEN, ''))
@@ -28,6 +28,17 @@ function unescaped(text: string, lines: (text: string) => string): string {
   }
   return plain.replace(/[‐‑−]/g, '-');
 }
+
+/** The addresses that Proofpoint has put its own around, each in a spelling of its own. */
+const unguarded = (text: string): string =>
+  text
+    .replace(/https:\/\/urldefense\.[\w.]+\/v2\/url\?u=([\w.-]+)\S*/, (_, address: string) =>
+      address.replaceAll('_', '/').replaceAll('-', '%'),
+    )
+    // A star stands for a sign that is listed at the end: in our links the first is the "#".
+    .replace(/https:\/\/urldefense\.[\w.]+\/v3\/__(\S{1,70000}?)__;\S*/, (_, address: string) =>
+      address.replace(/\*(?=v\d+\.|q=|ch=)/, '#'),
+    );
 
 function ofAddress(escapes: string): string {
   try {

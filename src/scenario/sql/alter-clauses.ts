@@ -1,4 +1,4 @@
-import { blanked, masked } from './pieces.ts';
+import { blanked, masked } from './text/pieces.ts';
 
 /** A stretch of a text. */
 type Span = readonly [from: number, to: number];

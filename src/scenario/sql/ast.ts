@@ -74,7 +74,6 @@ const FEATURES: Readonly<Record<string, readonly [feature: string, instead: stri
   generated: ['A generated column', 'store the value'],
   comment: ['COMMENT', 'leave it out'],
   collate: ['COLLATE', 'leave it out'],
-  character_set: ['CHARACTER SET', 'leave it out'],
   table_options: ['A table option', 'leave out what follows the closing bracket'],
   create_definitions: ['A database option', 'give just the name'],
   like: ['CREATE TABLE … LIKE', 'list the columns'],
@@ -83,7 +82,6 @@ const FEATURES: Readonly<Record<string, readonly [feature: string, instead: stri
   suffix: ['UNSIGNED', 'leave it out'],
   scale: ['A scale', 'use whole numbers'],
   array: ['An array', 'use one value'],
-  returning: ['RETURNING', 'select the row afterwards'],
 };
 
 /**

@@ -3,10 +3,13 @@ import { bad, good, type Result } from '../../engine/result.ts';
 import { alterClauses } from './alter-clauses.ts';
 import { isNode, Refusal } from './ast.ts';
 import { explained, withoutExplain } from './explain.ts';
-import { hasOpenQuote, sqlPieces } from './pieces.ts';
 import { isPlain } from './read-plain.ts';
 import { readStatement, SUPPORTED } from './read-statement.ts';
 import { rewritten } from './rewrite.ts';
+import { isNeedless, NOTHING_NEEDED } from './text/needless.ts';
+import { ofAnotherSystem } from './text/other-systems.ts';
+import { asTyped } from './text/pasted.ts';
+import { hasOpenQuote, type SqlPiece, sqlPieces } from './text/pieces.ts';
 
 const LONGEST_TEXT = 4_000;
 const MOST_STATEMENTS = 20;
@@ -33,8 +36,10 @@ export async function parseSql(text: string): Promise<Result<readonly Statement[
     return bad(`The text has ${text.length} characters and ${LONGEST_TEXT} fit: split it.`);
   }
   const parser = await loadParser();
-  const parsed = eachAlone(parser, text) ?? parse(parser, text);
-  return parsed.ok ? readAll(parsed.value) : parsed;
+  const typed = asTyped(text);
+  const parsed = eachAlone(parser, typed) ?? parse(parser, typed);
+  const read = parsed.ok ? readAll(parsed.value) : parsed;
+  return read.ok ? read : bad(ofAnotherSystem(typed) ?? read.problem);
 }
 
 function parse(parser: SqlParser, text: string): Result<readonly unknown[]> {
@@ -49,8 +54,11 @@ function parse(parser: SqlParser, text: string): Result<readonly unknown[]> {
 
 /** One statement at a time, where some are read without the parser; null when none is. */
 function eachAlone(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
-  const pieces = sqlPieces(text);
-  if (!pieces.some((piece) => isPlain(piece.words) || alterClauses(piece.text))) return null;
+  const all = sqlPieces(text);
+  const pieces = all.filter((piece) => !isNeedless(piece, all));
+  const isAlone = ({ words, text: own }: SqlPiece) => isPlain(words) || alterClauses(own);
+  if (pieces.length === all.length && !pieces.some(isAlone)) return null;
+  if (pieces.length === 0) return bad(NOTHING_NEEDED);
   const trees: unknown[] = [];
   for (const piece of pieces) {
     const parsed = isPlain(piece.words)
@@ -77,7 +85,8 @@ function clauseByClause(parser: SqlParser, text: string): Result<readonly unknow
 
 function treesOf(parser: SqlParser, text: string): readonly unknown[] {
   const tree = parser.astify(text, { database: 'mysql' });
-  return Array.isArray(tree) ? tree : [tree];
+  // Of a comment before a semicolon it makes an empty list.
+  return [tree].flat(2);
 }
 
 /** The trees of a text that begins with the EXPLAIN of a change; null for any other. */

@@ -34,8 +34,17 @@ export function readColumnDefinition(part: Node): ColumnDefinition {
     'unique',
     'comment',
     'reference_definition',
+    // Unicode has the letters of every character set.
+    'character_set',
+    'collate',
   ]);
   const name = columnName(part);
+  const collation = isNode(part['collate']) ? childIn(part['collate'], 'collate')['name'] : null;
+  if (typeof collation === 'string' && !/(?<!_as)_ci$/i.test(collation))
+    unsupported(
+      `Column ${name}: COLLATE ${collation}`,
+      'text is compared without case and accents',
+    );
   const type = readType(childIn(part, 'definition'), name);
   const nullable = part['nullable'];
   const notNull = isNode(nullable) && nullable['type'] === 'not null';

@@ -31,7 +31,7 @@ export function readCreate(node: Node): Statement {
 function readCreateDatabase(node: Node, field: 'database' | 'schema'): Statement {
   onlyFields(node, ['type', 'keyword', 'if_not_exists', field, 'create_definitions']);
   for (const option of childrenIn(node, 'create_definitions')) {
-    if (collationIn(option) !== null) return unsupported('COLLATE', 'leave it out');
+    if (collationIn(option)) return unsupported('That COLLATE', 'leave it out');
   }
   const [part, another] = childrenIn(childIn(node, field), 'schema');
   if (another !== undefined) return refuseSql('A database has one name, without a dot.');
@@ -136,14 +136,13 @@ function readOption(option: Node): Options {
 
 /**
  * The collation that an option of a table or database asks for; empty where text is compared so anyway,
- * null where the option is about something else. Throws for character sets that there are not.
+ * null where the option is about something else. Unicode has the letters of every character set.
  */
 function collationIn(option: Node): string | null {
   const keyword = textIn(option, 'keyword')?.toUpperCase() ?? '';
   const value = isNode(option['value']) ? (textIn(option['value'], 'value') ?? '') : '';
-  if (/\b(CHARSET|CHARACTER SET)$/.test(keyword)) {
-    return /^utf8/i.test(value) ? '' : unsupported(`${keyword} ${value}`, 'use utf8mb4');
-  }
+  if (/\b(CHARSET|CHARACTER SET)$/.test(keyword))
+    return /^binary$/i.test(value) ? unsupported(`${keyword} ${value}`, 'use utf8mb4') : '';
   if (!keyword.endsWith('COLLATE')) return null;
   return /^utf8mb[34]_(0900_ai|general|unicode|unicode_520)_ci$/i.test(value) ? '' : value;
 }

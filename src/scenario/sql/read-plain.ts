@@ -85,9 +85,8 @@ const INSTEAD: readonly (readonly [begins: string, instead: string])[] = [
   ['create (?:procedure|function|event)', 'run its statements themselves'],
   ['call', 'run the statements of the procedure themselves'],
   ['create (?:user|role)|grant|revoke', 'everybody may do everything here'],
-  ['lock tables|unlock tables', 'a row that is changed is locked until its transaction ends'],
+  ['lock tables?', 'a row that is changed is locked until its transaction ends'],
   ['commit and chain|rollback and chain', 'write BEGIN after it'],
-  ['set names|set character set', 'leave it out, text here is Unicode'],
   [
     'set (?:session |@@(?:session\\.)?)?autocommit ?= ?(?:0|off|false)',
     'write BEGIN before the statements that belong together',

@@ -26,6 +26,11 @@ const TAKEN_BACK = problem('Taken back: it is no longer part of this run.');
 const UNREADABLE = 'The SQL parser could not be loaded. Check the connection and run it again.';
 const NOTHING = 'There is no statement in this.';
 
+/** Longer than any text that is taken: all of a refused one goes back into the box. */
+const LONGEST_SHOWN = 4_000;
+const shortened = (text: string): string =>
+  text.length > LONGEST_SHOWN ? `${text.slice(0, 200)}…` : text;
+
 /** Runs what people type: text to statements, statements into the run, answers back out of it. */
 export class SqlRunner {
   readonly #parts: SqlRunnerParts;
@@ -48,7 +53,7 @@ export class SqlRunner {
     if (!session || text === '') return;
     const { endpoint } = session;
     const at = player.position();
-    const entry = state.addEntry(id, { text, endpoint, at, outcome: WAITING });
+    const entry = state.addEntry(id, { text: shortened(text), endpoint, at, outcome: WAITING });
     state.setDraft(id, '');
     const statements = await this.#statementsOf(text);
     if (!statements.ok) {

@@ -10,6 +10,7 @@ import type { Reply } from '../../protocol/messages/messages.ts';
 import type { AuroraNote } from '../../protocol/notes/notes.ts';
 import type { Heard, ResultTable, SqlOutcome } from '../slices/app-store.ts';
 import type { ReplicaWait } from '../slices/sql-sessions.ts';
+import { failureWords, type OpenTransaction, openAfter } from './failure-words.ts';
 
 type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
@@ -26,6 +27,8 @@ interface Connection {
   /** The instance that the last statement went to. */
   asks: ActorId | null;
   inTransaction: boolean;
+  /** Where its transaction is open. The client does not know of those that a deadlock or a definition has ended. */
+  open: OpenTransaction | null;
   /** Its last answer had to wait for a page. */
   fetched: boolean;
 }
@@ -61,7 +64,13 @@ export class ConnectionReader {
     if (act.op !== 'sql') return;
     const client = clientOf(act.session);
     const known = this.#connections.get(client);
-    const connection = known ?? { queue: [], asks: null, inTransaction: false, fetched: false };
+    const connection = known ?? {
+      queue: [],
+      asks: null,
+      inTransaction: false,
+      open: null,
+      fetched: false,
+    };
     connection.queue.push({ act, answers: [], askedUs, waits: [] });
     this.#connections.set(client, connection);
   }
@@ -85,6 +94,8 @@ export class ConnectionReader {
     const conversation = { current, inTransaction };
     if (isGone(conversation, reply) || isToRetry(conversation, reply)) return;
     connection.inTransaction = transactionAfter(conversation, reply);
+    const { open } = connection;
+    connection.open = openAfter(open, statement, reply, { endpoint: act.endpoint, instance: from });
     answers.push(reply);
     if (answers.length < act.statements.length && reply.problem === null) return;
     const txn = reply.commit?.txn ?? null;
@@ -95,14 +106,18 @@ export class ConnectionReader {
       txn,
       ...(waits.length > 0 && { waits }),
     };
-    this.#outcomes.set(act, outcomeOf(act, answers, heard));
+    const failure = { act, answers, from, before: open, after: connection.open };
+    this.#outcomes.set(
+      act,
+      reply.problem === null
+        ? outcomeOf(act, answers, heard)
+        : { kind: 'problem', sentence: failureWords(failure) },
+    );
     connection.queue.shift();
   }
 }
 
 function outcomeOf({ statements }: SqlAct, answers: readonly Reply[], heard: Heard): SqlOutcome {
-  const failed = answers.find(({ problem }) => problem !== null);
-  if (failed?.problem) return { kind: 'problem', sentence: failed.problem };
   const tables = answers.flatMap(({ result }, i) =>
     result ? [tableOf(result, statements[i]?.kind === 'explain')] : [],
   );

@@ -5,14 +5,19 @@ import type { AppParts } from '../../store/app.ts';
 import { tellAdjusted } from '../../store/page/link.ts';
 import { downloadText } from '../export/download.ts';
 
-type Around = Pick<AppParts, 'player' | 'store'>;
+type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner'>;
 
-/** Opens a scenario file, or says in a sentence why it cannot be opened. */
-export async function openGiven({ player, store }: Around, file: File): Promise<void> {
+const TABLES = /\.(?:sql|csv|tsv)$/i;
+
+/** Opens a scenario file, an export or tables, or says in a sentence why it cannot be opened. */
+export async function openGiven(page: Around, file: File): Promise<void> {
+  const { player, store } = page;
   const { toast, setLinkProblem } = store.getState();
   const bytes = new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer());
   const { text, adjusted } = fileText(bytes);
   const opened = parseFile(text);
+  // What Redoscope has saved as CSV carries its run.
+  if (!opened.ok && TABLES.test(file.name)) return openTables(page, file, { text, adjusted });
   if (!opened.ok) {
     toast(opened.problem, { tone: 'problem' });
     return;
@@ -33,8 +38,22 @@ export async function openGiven({ player, store }: Around, file: File): Promise<
   if (notice !== null) toast(notice, { tone: 'problem' });
 }
 
+async function openTables(
+  page: Around,
+  file: File,
+  read: ReturnType<typeof fileText>,
+): Promise<void> {
+  if (file.size >= MOST_BYTES) {
+    page.store.getState().toast('A file of tables may have 4 MB at most.', { tone: 'problem' });
+    return;
+  }
+  const { importTables } = await import('../sql-console/import-tables.ts');
+  await importTables(page, file.name, read.text);
+  tellAdjusted(page.store, read.adjusted);
+}
+
 /** Hands the run over as a download. */
-export function saveFile({ player, store }: Around): void {
+export function saveFile({ player, store }: Pick<Around, 'player' | 'store'>): void {
   const run = player.run();
   const name = `${run.scenario.id}-${run.seed}.json`;
   const { tab, lab, toast } = store.getState();
@@ -49,7 +68,8 @@ export function saveFile({ player, store }: Around): void {
 export function openFile(page: Around): void {
   const chooser = document.createElement('input');
   chooser.type = 'file';
-  chooser.accept = '.json,.html,application/json,text/html';
+  chooser.accept =
+    '.json,.html,.jsonl,.sql,.csv,.tsv,.mmd,.log,.url,.svg,.txt,application/json,text/html';
   chooser.addEventListener('change', () => {
     const [file] = chooser.files ?? [];
     if (file) void openGiven(page, file);

@@ -33,3 +33,8 @@ it('has an act first only where its words were typed', () => {
   expect(found('crash')).toEqual(['Crash B2', 'What a crash costs']);
   expect(found('node failure')).toEqual(['Crash B2']);
 });
+
+it('has nothing rather than an act of which only letters were typed', () => {
+  expect(found('hb2')).toEqual([]);
+  expect(found('nod')).toEqual([]);
+});

@@ -29,9 +29,11 @@ export function answersTo(typed: string, lines: readonly PaletteLine[]): readonl
       score: scoreOf(line, typed) * (line.why ? BLOCKED : 1) * (line.weight ?? 1),
       isMeant: !line.acts || isTyped(line, typed),
     }))
-    .filter(({ score }) => score > 0)
+    .filter(({ score, isMeant }) => score > (isMeant ? 0 : LOOSE))
     .toSorted((a, b) => Number(b.isMeant) - Number(a.isMeant) || b.score - a.score);
   // Where words are found, nobody means letters that happen to stand in the same order.
   const least = scored.some(({ score }) => score > LOOSE) ? LOOSE : 0;
-  return scored.filter(({ score }) => score > least).map(({ line }) => line);
+  const kept = scored.filter(({ score }) => score > least);
+  // Enter does what comes first.
+  return kept[0]?.isMeant ? kept.map(({ line }) => line) : [];
 }

@@ -112,6 +112,15 @@ it.each([
   ['html', 'page web'],
   ['video', 'page video'],
   ['rules', 'page rules'],
+  ['gif', 'page video'],
+  ['mp4', 'page video'],
+  ['breakpoint', 'do pause-on-failure'],
+  ['reboot', 'do crash'],
+  ['deadlock', 'page deadlock'],
+  ['isolation level', 'page isolation'],
+  ['reproduce', 'do copy-link'],
+  ['long running transaction', 'page open transaction'],
+  ['one-way partition', 'w cut-control'],
   // By the names that buttons and menus had.
   ['legend', 'do legend'],
   ['data table', 'do as-table'],
@@ -150,6 +159,13 @@ it.each([
 ])('“%s” finds %s first', (typed, item) => {
   expect(first(typed)).toBe(item);
 });
+
+it.each(['clone', 'czone', 'rplc', 'kz', 'giv', 'isol', 'corru'])(
+  '“%s” does nothing to the run',
+  (typed) => {
+    expect(answersTo(typed, offer(typed))[0]?.acts).toBeFalsy();
+  },
+);
 
 it('has other words only for what there is, and each thing once', () => {
   const items = offer('anything').map(({ item }) => item);

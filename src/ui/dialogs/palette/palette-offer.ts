@@ -14,7 +14,7 @@ import { answersTo, type PaletteLine } from './palette-lines.ts';
 import { pageLines } from './palette-page.ts';
 import { type PalettePlace, PLACES, QUESTION_PLACES, WORD_PLACES } from './palette-places.ts';
 
-type Around = Pick<PageParts, 'asking' | 'commands' | 'player' | 'store' | 'story'>;
+type Around = Pick<PageParts, 'asking' | 'commands' | 'player' | 'sqlRunner' | 'store' | 'story'>;
 
 /** A moment, record, transaction or page that was typed: there whatever else is found. */
 function useDestinations(text: string): readonly PaletteLine[] {

@@ -1,6 +1,8 @@
 import { START } from '../../../engine/time.ts';
+import { CLUSTER } from '../../../protocol/volume/topology.ts';
 import { openingOf } from '../../../scenario/openings.ts';
 import { turnTo } from '../../../store/laboratory/turn-to.ts';
+import { sessionNumber } from '../../../store/slices/sql-sessions.ts';
 import { isUp } from '../../../things/machines.ts';
 import { openFile, saveFile } from '../../header/scenario-files.ts';
 import type { PageParts } from '../../hooks/page.ts';
@@ -8,7 +10,9 @@ import { focusOnceThere } from '../../layout/regions.ts';
 import type { PaletteLine } from './palette-lines.ts';
 
 /** What can be done to the page and has no key: whoever wants it looks for it here. */
-export const pageLines = (page: Pick<PageParts, 'player' | 'store'>): readonly PaletteLine[] => [
+export const pageLines = (
+  page: Pick<PageParts, 'player' | 'store' | 'sqlRunner'>,
+): readonly PaletteLine[] => [
   fullScreenLine(page),
   {
     item: 'page anew',
@@ -85,7 +89,7 @@ export const pageLines = (page: Pick<PageParts, 'player' | 'store'>): readonly P
     item: 'page open',
     name: 'Open a scenario file',
     is: 'tool',
-    others: ['load', 'import', 'upload', 'open a file'],
+    others: ['load', 'import', 'upload', 'open a file', 'mysqldump'],
     choose: () => openFile(page),
   },
   {
@@ -134,7 +138,43 @@ const sqlLines = (page: Pick<PageParts, 'store'>): readonly PaletteLine[] => [
     inTools: true,
     choose: () => typeSql(page, 'ALTER TABLE orders ADD COLUMN quantity INT NOT NULL DEFAULT 1'),
   },
+  {
+    item: 'page isolation',
+    name: 'Choose an isolation level',
+    is: 'tool',
+    others: ['isolation level', 'read committed', 'repeatable read'],
+    inTools: true,
+    choose: () => typeSql(page, 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED'),
+  },
+  {
+    item: 'page open transaction',
+    name: 'Keep a transaction open',
+    is: 'tool',
+    others: ['long running transaction', 'long-running transaction', 'idle in transaction'],
+    inTools: true,
+    choose: () => typeSql(page, 'BEGIN; SELECT * FROM orders WHERE id = 1010'),
+  },
+  {
+    item: 'page deadlock',
+    name: 'Make a deadlock',
+    is: 'tool',
+    others: ['deadlock', 'lock wait'],
+    inTools: true,
+    choose: () => offerDeadlock(page),
+  },
 ];
+
+const lockRow = (id: number): string => `UPDATE orders SET item = 'mine' WHERE id = ${id}`;
+
+/** Two sessions of their own, which take two rows in opposite orders. */
+function offerDeadlock({ store }: Pick<PageParts, 'store'>): void {
+  const { openSession, setDraft, activateSession } = store.getState();
+  const [first, second] = [openSession(CLUSTER), openSession(CLUSTER)];
+  const then = `-- Run this, then session ${sessionNumber(second)}, then here: ${lockRow(1020)}`;
+  setDraft(second, `BEGIN; ${lockRow(1020)}; ${lockRow(1010)}`);
+  activateSession(first);
+  typeSql({ store }, `${then}\nBEGIN; ${lockRow(1010)}`);
+}
 
 /** Leads to the box for SQL, with something to run in it where that is empty. */
 function typeSql({ store }: Pick<PageParts, 'store'>, text = ''): void {

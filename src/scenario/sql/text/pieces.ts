@@ -28,26 +28,35 @@ export interface SqlPiece {
 /** The statements of a text, which semicolons separate. */
 export function sqlPieces(text: string): readonly SqlPiece[] {
   const pieces: SqlPiece[] = [];
-  let [start, at, words] = [0, 0, ''];
-  const end = (): void => {
-    const before = blanked(text.slice(0, start));
-    if (words.trim() !== '')
-      pieces.push({ text: before + text.slice(start, at), words: words.trim() });
-  };
-  for (const token of text.match(TOKEN) ?? []) {
+  let [start, at] = [0, 0];
+  let tokens: string[] = [];
+  for (const token of [...(text.match(TOKEN) ?? []), ';']) {
     if (token === ';') {
-      end();
-      [start, words] = [at + 1, ''];
-    } else if (/^['"`]/.test(token)) words += token;
-    else words = withSpace(words, isComment(token) ? ' ' : token);
+      pieces.push(pieceOf(text, start, at, wordsOf(tokens)));
+      [start, tokens] = [at + 1, []];
+    } else tokens.push(isComment(token) ? ' ' : token);
     at += token.length;
   }
-  end();
-  return pieces;
+  return pieces.filter(({ words }) => words !== '');
 }
 
-/** The words so far and some more, with one space where there are several. */
-const withSpace = (words: string, more: string): string => {
-  const spaced = more.replace(/\s+/g, ' ');
-  return words.endsWith(' ') ? words + spaced.trimStart() : words + spaced;
-};
+const pieceOf = (text: string, from: number, to: number, words: string): SqlPiece => ({
+  // Of a dump's thousands only the words are read.
+  get text() {
+    return blanked(text.slice(0, from)) + text.slice(from, to);
+  },
+  words,
+});
+
+const isQuoted = (token: string): boolean => /^['"`]/.test(token);
+
+/** With one space where there are several, but in quotes. */
+const wordsOf = (tokens: readonly string[]): string =>
+  tokens
+    .map((token, i) => {
+      if (isQuoted(token)) return token;
+      const spaced = token.replace(/\s+/g, ' ');
+      return /\s/.test(tokens[i - 1]?.at(-1) ?? '') ? spaced.trimStart() : spaced;
+    })
+    .join('')
+    .trim();

@@ -1,0 +1,77 @@
+import { parseSql } from '../parse-sql.ts';
+
+/** A table of somebody's file, in SQL. */
+export interface GivenTable {
+  readonly name: string;
+  readonly create: string;
+  /** Each row in its brackets, and what stands before it: `INSERT INTO t VALUES`. */
+  readonly rows: readonly (readonly [into: string, row: string])[];
+}
+
+/** What of a file goes into the volume. */
+export interface Imported {
+  /** Texts to be run one after another, as if they were typed. */
+  readonly scripts: readonly string[];
+  readonly taken: readonly { readonly name: string; readonly rows: number }[];
+  /** A sentence for each thing that does not. */
+  readonly leftOut: readonly string[];
+}
+
+/** What the usual volume has room for, at eight rows a page. */
+export const MOST_ROWS = 300;
+/** A transaction has to fit into the undo pages. */
+const ROWS_AT_ONCE = 8;
+const LONGEST_SCRIPT = 3_900;
+const MOST_STATEMENTS = 20;
+
+/** Parts joined as long as the whole stays short enough, and of so many at most. */
+function joined(parts: readonly string[], between: string, most: number, room: number): string[] {
+  const all: string[][] = [];
+  for (const part of parts) {
+    const last = all.at(-1);
+    if (last && last.length < most && [...last, part].join(between).length <= room) last.push(part);
+    else all.push([part]);
+  }
+  return all.map((each) => each.join(between));
+}
+
+function insertsOf({ rows }: GivenTable): readonly string[] {
+  const intos = [...new Set(rows.map(([into]) => into))];
+  return intos.flatMap((into) => {
+    const own = rows.flatMap(([each, row]) => (each === into ? row : []));
+    const lists = joined(own, ', ', ROWS_AT_ONCE, LONGEST_SCRIPT - into.length - 1);
+    return lists.map((list) => `${into} ${list}`);
+  });
+}
+
+async function problemOf(statements: readonly string[]): Promise<string | null> {
+  for (const statement of statements) {
+    const read = await parseSql(statement);
+    if (!read.ok) return read.problem;
+  }
+  return null;
+}
+
+/** Takes each table that fits, whole, in the order of the file. */
+export async function imported(
+  tables: readonly GivenTable[],
+  leftOut: readonly string[] = [],
+): Promise<Imported> {
+  const [scripts, taken, problems] = [[], [], []] as [string[], Imported['taken'][0][], string[]];
+  let room = MOST_ROWS;
+  for (const table of tables) {
+    const { name, create, rows } = table;
+    const statements = rows.length > room ? null : [create, ...insertsOf(table)];
+    const problem = statements
+      ? await problemOf(statements)
+      : `It has ${rows.length} rows, and ${room} of the ${MOST_ROWS} that a file may bring are left.`;
+    if (problem !== null || statements === null) {
+      problems.push(`${name}: ${problem}`);
+      continue;
+    }
+    room -= rows.length;
+    taken.push({ name, rows: rows.length });
+    scripts.push(...joined(statements, ';\n', MOST_STATEMENTS, LONGEST_SCRIPT));
+  }
+  return { scripts, taken, leftOut: [...problems, ...leftOut] };
+}

@@ -1,0 +1,57 @@
+import { masked } from './pieces.ts';
+
+const [SERVER, POSTGRES, ORACLE, SQLITE] = ['SQL Server', 'PostgreSQL', 'Oracle', 'SQLite'];
+
+/** Words that MySQL does not have either: how they are found, what they are called, whose they are, and what MySQL has. */
+const WORDS: readonly (readonly [RegExp, name: string, system: string, instead: string])[] = [
+  [/\bselect\s+(?:distinct\s+)?top\s*\(?\s*\d/i, 'TOP', SERVER, 'write LIMIT at the end'],
+  [
+    /\bidentity\s*\(|int\w*\s+(?:not null\s+)?identity\b/i,
+    'IDENTITY',
+    SERVER,
+    'write AUTO_INCREMENT',
+  ],
+  [
+    /\bgenerated\s+(?:always|by\s+default)\s+as\s+identity\b/i,
+    'AS IDENTITY',
+    POSTGRES,
+    'write AUTO_INCREMENT',
+  ],
+  [/\[[a-z_][\w ]*\]/i, 'A name in square brackets', SERVER, 'write it in backquotes'],
+  [/\bgetdate\s*\(/i, 'GETDATE()', SERVER, 'write NOW()'],
+  [/^\s*go\s*$/im, 'GO', SERVER, 'write a semicolon'],
+  [/\bbegin\s+tran(?:saction)?\b/i, 'BEGIN TRANSACTION', SERVER, 'write BEGIN alone'],
+  [
+    /\b(?:insert|update|delete)\b[^;]*\sreturning\s/i,
+    'RETURNING',
+    POSTGRES,
+    'select the row afterwards, or LAST_INSERT_ID()',
+  ],
+  [/::\s*[a-z]/i, 'A cast with ::', POSTGRES, 'leave it out, a column converts what it is given'],
+  [
+    /\bon\s+conflict\b/i,
+    'ON CONFLICT',
+    POSTGRES,
+    'write ON DUPLICATE KEY UPDATE, or INSERT IGNORE',
+  ],
+  [/\silike\s/i, 'ILIKE', POSTGRES, 'write LIKE, which disregards case'],
+  [/\b(?:big|small)serial\b/i, 'That SERIAL', POSTGRES, 'write BIGINT AUTO_INCREMENT'],
+  [/^\s*\\(?:d|l)\w*/m, 'A command with a backslash', POSTGRES, 'write SHOW TABLES, or DESCRIBE'],
+  [/\bfetch\s+(?:first|next)\b/i, 'FETCH FIRST', ORACLE, 'write LIMIT'],
+  [/\bvarchar2\b|\snumber\s*\(/i, 'That type', ORACLE, 'write VARCHAR(n) or DECIMAL(n)'],
+  [/\bautoincrement\b/i, 'AUTOINCREMENT', SQLITE, 'write AUTO_INCREMENT'],
+  [/\binsert\s+or\s+\w/i, 'INSERT OR …', SQLITE, 'write REPLACE, or INSERT IGNORE'],
+  [
+    /(?:^|;)\s*(?:pragma\s|\.(?:tables|schema)\b)/i,
+    'That command',
+    SQLITE,
+    'write SHOW TABLES, or DESCRIBE',
+  ],
+];
+
+/** What a text that could not be read has of another database's SQL, in a sentence; null for nothing. */
+export function ofAnotherSystem(text: string): string | null {
+  const words = masked(text);
+  const [, name, system, instead] = WORDS.find(([pattern]) => pattern.test(words)) ?? [];
+  return name ? `${name} is ${system}’s, not MySQL’s: ${instead}.` : null;
+}

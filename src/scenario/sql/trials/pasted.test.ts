@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+import { parseSql } from '../parse-sql.ts';
+
+const CLEAN = "SELECT * FROM orders WHERE item = 'a pen'";
+const TWO = `${CLEAN}; COMMIT`;
+
+describe('SQL from elsewhere reads as if it were typed', () => {
+  it.each([
+    ['curly quotes', 'SELECT * FROM orders WHERE item = ‘a pen’', CLEAN],
+    ['two closing ones', 'SELECT * FROM orders WHERE item = ’a pen’', CLEAN],
+    ['German ones', 'SELECT * FROM orders WHERE item = „a pen“', CLEAN],
+    ['double ones', 'SELECT * FROM orders WHERE item = “a pen”', CLEAN],
+    ['an apostrophe', 'SELECT ‘it’s’', "SELECT 'it’s'"],
+    ['other spaces', "\ufeffSELECT\u00a0*\u2003FROM orders\u200b WHERE item = 'a pen'", CLEAN],
+    ['a fence', `\`\`\`sql\r\n${CLEAN};\r\n\`\`\`\r\n`, CLEAN],
+    ['a fence in one line', `\`\`\`${CLEAN}\`\`\``, CLEAN],
+    ['\\G', `${CLEAN}\\G\nCOMMIT\\g`, TWO],
+    [
+      'a terminal',
+      "mysql> SELECT * FROM orders\n    -> WHERE item = 'a pen';\n+----+\n| it's |\n1 row in set (0.00 sec)\n\nmysql> COMMIT;\nQuery OK",
+      TWO,
+    ],
+    [
+      'one without arrows',
+      "MariaDB [shop]> SELECT * FROM orders\n  WHERE item = 'a pen';\nEmpty set",
+      CLEAN,
+    ],
+    ['texts in a row', "SELECT 'a' 'b'\n'c''d'", "SELECT 'abc''d'"],
+    [
+      'a dump',
+      `/*!40101 SET NAMES utf8 */;\nSET NAMES utf8mb4; SET @OLD=@@SQL_MODE, SQL_MODE=''; SET FOREIGN_KEY_CHECKS = 0;
+      SET autocommit=1; LOCK TABLES \`orders\` WRITE; ALTER TABLE orders DISABLE KEYS; ${TWO}; UNLOCK TABLES;`,
+      TWO,
+    ],
+    [
+      'only conditional comments around it',
+      `/*!40101 SET NAMES utf8 */;\n${CLEAN};\n/*!40101 SET x=1 */;`,
+      CLEAN,
+    ],
+    [
+      'character sets',
+      'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9) CHARACTER SET latin1 COLLATE latin1_swedish_ci NOT NULL) DEFAULT CHARSET=latin1',
+      'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9) NOT NULL)',
+    ],
+  ])('%s', async (_, pasted, typed) => {
+    const clean = await parseSql(typed);
+    expect(clean.ok).toBe(true);
+    expect(await parseSql(pasted)).toEqual(clean);
+  });
+
+  it('leaves what stands in straight quotes as it is', async () => {
+    const value = '‘a’\u00a0“b” mysql> ```';
+    expect(await parseSql(`SELECT '${value}'`)).toMatchObject({
+      value: [{ columns: [{ value }] }],
+    });
+  });
+});
+
+it.each([
+  ['SELECT TOP 3 * FROM orders', 'TOP is SQL Server’s, not MySQL’s: write LIMIT at the end.'],
+  ['SELECT * FROM [orders]', 'write it in backquotes'],
+  ['CREATE TABLE t (id INT IDENTITY(1,1) PRIMARY KEY)', 'IDENTITY is SQL Server’s'],
+  ["INSERT INTO orders VALUES (1, 'a') RETURNING id", 'RETURNING is PostgreSQL’s'],
+  ["SELECT * FROM orders WHERE id = '1'::int", 'A cast with :: is PostgreSQL’s'],
+  ['INSERT INTO orders VALUES (1) ON CONFLICT DO NOTHING', 'ON DUPLICATE KEY UPDATE'],
+  ['SELECT * FROM orders FETCH FIRST 3 ROWS ONLY', 'write LIMIT'],
+  ['CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT)', 'AUTOINCREMENT is SQLite’s'],
+  ["SELECT * FORM orders WHERE item = 'select top 3 [a]'", 'is not expected'],
+  ['SET NAMES utf8mb4', 'Nothing has to be done for this here'],
+  ['LOCK TABLES orders WRITE', 'LOCK TABLES is not supported'],
+  ['CREATE TABLE t (id INT PRIMARY KEY, a TEXT COLLATE utf8mb4_bin)', 'COLLATE utf8mb4_bin is not'],
+  ['mysql> SELECT *\n    -> FORM orders;', 'line 2, column'],
+])('%s is refused with its cause', async (text, part) => {
+  expect(await parseSql(text)).toEqual({ ok: false, problem: expect.stringContaining(part) });
+});

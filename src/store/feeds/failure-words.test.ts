@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { testApp } from '../app.testkit.ts';
+
+/** Runs texts one after another, each in a session by its tab's number; gives the last answer of each session. */
+async function typed(texts: readonly (readonly [session: number, text: string, at?: string])[]) {
+  const { app } = await testApp();
+  const { player, store, sqlRunner } = app;
+  store.getState().openSession('cluster');
+  for (const [number, text, endpoint = 'cluster'] of texts) {
+    store.getState().setEndpoint(100 + number, endpoint);
+    store.getState().setDraft(100 + number, text);
+    await sqlRunner.run(100 + number);
+    player.seek({ timeUs: player.position().timeUs + 20_000, n: 0 });
+    await player.settled();
+  }
+  return store.getState().sessions.map(({ history }) => {
+    const outcome = history.at(-1)?.outcome;
+    return outcome?.kind === 'problem' ? outcome.sentence : outcome?.kind;
+  });
+}
+
+const ADD = "INSERT INTO orders VALUES (901, 'pen')";
+const lock = (id: number) => `UPDATE orders SET item = 'mine' WHERE id = ${id}`;
+
+it('a script says where it failed, what was done, and that its transaction is open', async () => {
+  expect((await typed([[1, `BEGIN; ${ADD}; ${ADD}; COMMIT`]]))[0]).toBe(
+    'Statement 3 of 4: Table orders already has a row with id 901: choose another or UPDATE it. Before it: Transaction begun. 1 row inserted. What follows it was not run. The transaction stays open: COMMIT or ROLLBACK.',
+  );
+});
+
+it('no transaction is open after a definition', async () => {
+  const [said] = await typed([[1, `BEGIN; ${ADD}; CREATE DATABASE x; ${ADD}`]]);
+  expect(said).toMatch(/^Statement 4 of 4: /);
+  expect(said).not.toMatch(/stays open|not run/);
+});
+
+it('a deadlock names sessions as their tabs do, and leaves no transaction open', async () => {
+  const [first, second] = await typed([
+    [1, `BEGIN; ${lock(1010)}`],
+    [2, `BEGIN; ${lock(1020)}; ${lock(1010)}`],
+    [1, lock(1020)],
+  ]);
+  expect(first).toBe('result');
+  expect(second).toContain('session 1 waits for row 1020 of orders, session 2 waits for row 1010');
+  expect(second).toContain('Session 2 began');
+  expect(second).not.toContain('stays open');
+});
+
+it('a session that turns to another instance is told that, and not that the writer stopped', async () => {
+  const [said] = await typed([
+    [1, 'BEGIN', 'R1'],
+    [1, ADD],
+  ]);
+  expect(said).toBe(
+    'This session began its transaction at R1, and W knows nothing of it: begin again.',
+  );
+});

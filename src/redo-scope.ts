@@ -181,6 +181,11 @@ class RedoScope extends HTMLElement {
       for (const post of this.#early ?? []) post();
       this.#early = null;
     }
+    // As if it were pressed here, which is where slide decks listen.
+    if (type === ('key' satisfies keyof EmbedNews))
+      this.dispatchEvent(
+        new KeyboardEvent('keydown', { ...detail, bubbles: true, composed: true }),
+      );
     this.dispatchEvent(new CustomEvent(type, { detail }));
   };
 

@@ -249,3 +249,22 @@ test('a command that cannot be sent ends with the reason, and nothing new begins
   await scope.evaluate((run) => run.setAttribute('show', 'steps'));
   await expect(told(frame)).toHaveText('Five are left. Writes go on.');
 });
+
+test('keys that turn slides reach the deck after a click into the run', async ({
+  page,
+  baseURL,
+  host,
+}) => {
+  await open(page, host, `${scriptOf(baseURL)}<redo-scope></redo-scope>`);
+  await page.evaluate(() =>
+    document.addEventListener('keydown', ({ key, keyCode }) => {
+      document.title += ` ${key} ${keyCode}`;
+    }),
+  );
+  const frame = page.frameLocator('redo-scope iframe');
+  await told(frame).click();
+  for (const key of ['x', 'PageDown']) await page.keyboard.press(key);
+  await frame.getByRole('slider').focus();
+  for (const key of ['ArrowRight', 'Escape']) await page.keyboard.press(key);
+  await expect(page).toHaveTitle('Article PageDown 34 Escape 27');
+});

@@ -14,7 +14,7 @@ import styles from './embed.module.css';
 import { type Embedding, readEmbedding } from './embedding.ts';
 import { inSight, onceInSight } from './in-sight.ts';
 import { embeddedHeader, wordsRoom } from './surrounding.ts';
-import { EmbedTeller, listen, tell } from './talk.ts';
+import { EmbedTeller, listen, passKeysOn, tell } from './talk.ts';
 
 interface Read {
   readonly link: LinkContent;
@@ -136,6 +136,7 @@ export function embed(root: HTMLElement, reducedMotion: () => boolean): void {
   delete window.redoscope;
   const embedding = readEmbedding(location.hash);
   follow(embedding);
+  passKeysOn();
   const read = readLink(embedding);
   root.replaceChildren();
   if (!read.ok) {

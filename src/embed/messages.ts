@@ -36,6 +36,8 @@ export interface EmbedNews {
   readonly step: Step;
   readonly act: Done;
   readonly select: ThingRef;
+  /** A key that turns pages, and that the run has no use for. */
+  readonly key: Pick<KeyboardEvent, 'key' | 'code' | 'keyCode' | 'shiftKey'>;
 }
 
 /** What came of a command: a sentence, or why nothing was done. */

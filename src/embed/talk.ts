@@ -43,6 +43,20 @@ export function listen(player: RunPlayer | string): void {
   });
 }
 
+const TURNING = /^(?:Arrow\w+|Page(?:Up|Down)|Home|End|Escape| )$/;
+
+/** After one click a frame has all keys: a slide deck around it would stand still. */
+export function passKeysOn(): void {
+  addEventListener('keydown', (event) => {
+    const { key, code, keyCode, shiftKey, altKey, ctrlKey, metaKey, target } = event;
+    const isSlid = target instanceof HTMLInputElement && /^(?:Arrow|Home|End)/.test(key);
+    const isPressed = key === ' ' && target instanceof HTMLButtonElement;
+    const isUsed = event.defaultPrevented || isSlid || isPressed || altKey || ctrlKey || metaKey;
+    if (parent !== window && !isUsed && TURNING.test(key))
+      tell('key', { key, code, keyCode, shiftKey });
+  });
+}
+
 /** Tells what happens in a run; `says`: the sentence about the moment. */
 export class EmbedTeller {
   readonly #player: RunPlayer;

@@ -1,7 +1,7 @@
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
-import { usePage } from '../hooks/page.ts';
+import { useApp, useCommand, usePage } from '../hooks/page.ts';
 import { Button } from './button.tsx';
 import styles from './region-boundary.module.css';
 
@@ -13,29 +13,51 @@ interface RegionBoundaryProps {
 /** Keeps one region's failure to itself: the rest of the page goes on. */
 export function RegionBoundary({ name, children }: RegionBoundaryProps) {
   const { player } = usePage();
+  const newer = useApp((state) => state.newer);
   return (
     <ErrorBoundary
-      fallbackRender={({ error, resetErrorBoundary }) => (
-        <div className={styles['card']} role="alert">
-          <p className={styles['title']}>{name} could not be shown. This is our bug.</p>
-          <p className={styles['why']}>{error instanceof Error ? error.message : String(error)}</p>
-          <div className={styles['actions']}>
-            <Button icon={RotateCcw} onClick={resetErrorBoundary}>
-              Show it again
-            </Button>
-            <Button
-              onClick={() => {
-                player.step('event', -1);
-                resetErrorBoundary();
-              }}
-            >
-              Step back
-            </Button>
+      fallbackRender={({ error, resetErrorBoundary }) =>
+        newer ? (
+          <NeedsNewer name={name} />
+        ) : (
+          <div className={styles['card']} role="alert">
+            <p className={styles['title']}>{name} could not be shown. This is our bug.</p>
+            <p className={styles['why']}>
+              {error instanceof Error ? error.message : String(error)}
+            </p>
+            <div className={styles['actions']}>
+              <Button icon={RotateCcw} onClick={resetErrorBoundary}>
+                Show it again
+              </Button>
+              <Button
+                onClick={() => {
+                  player.step('event', -1);
+                  resetErrorBoundary();
+                }}
+              >
+                Step back
+              </Button>
+            </div>
           </div>
-        </div>
-      )}
+        )
+      }
     >
       {children}
     </ErrorBoundary>
+  );
+}
+
+/** Its code went with the version that is on the screen. */
+function NeedsNewer({ name }: Pick<RegionBoundaryProps, 'name'>) {
+  const reload = useCommand('reload');
+  return (
+    <div className={styles['card']} role="alert">
+      <p className={styles['title']}>{name} needs the newer version of this page.</p>
+      <div className={styles['actions']}>
+        <Button icon={RotateCcw} onClick={() => void reload.run()}>
+          Reload to this moment
+        </Button>
+      </div>
+    </div>
   );
 }

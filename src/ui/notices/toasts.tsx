@@ -1,9 +1,9 @@
 import { useApp } from '../hooks/page.ts';
 import { useDoneBelow } from '../hooks/use-done-below.ts';
 import { loadedLater } from '../kit/later.tsx';
+import { Newer } from './newer.tsx';
 import styles from './toasts.module.css';
 
-const Newer = loadedLater(async () => (await import('./newer.tsx')).Newer);
 const Toast = loadedLater(async () => (await import('../panels.tsx')).ToastNotice);
 
 /** What was just done, for six seconds, with the way back. */

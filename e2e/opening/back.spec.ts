@@ -1,0 +1,68 @@
+import type { Page } from '@playwright/test';
+import { encodeLink } from '../../src/scenario/links/link.ts';
+import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
+import { expect, test } from '../fixtures.ts';
+import { openPage, openRun } from '../in-page.ts';
+
+const linkOf = (seed: number): string =>
+  encodeLink({ run: { ...DEFAULT_RUN, seed }, at: null, play: false, title: '', ui: {} });
+
+const runOn = (page: Page) =>
+  page.evaluate(() => {
+    const { scenario, seed, interventions } = window.redoscope!.run();
+    return `${scenario.id} ${seed} ${interventions.length}`;
+  });
+
+test('Back returns to the run that was left, with its acts, and Forward to the next', async ({
+  page,
+}) => {
+  await openPage(page, linkOf(11));
+  await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B1' }));
+  await page.evaluate((link) => {
+    location.hash = link;
+  }, linkOf(22));
+  await expect.poll(() => runOn(page)).toBe('first-write 22 0');
+  const second = page.url();
+  await openRun(page, 'quiet');
+  await expect(page).not.toHaveURL(second);
+  await expect.poll(() => page.evaluate(() => history.length)).toBe(4);
+  await page.goBack();
+  await expect.poll(() => runOn(page)).toBe('first-write 22 0');
+  await page.goBack();
+  await expect.poll(() => runOn(page)).toBe('first-write 11 1');
+  await page.goForward();
+  await expect.poll(() => runOn(page)).toBe('first-write 22 0');
+});
+
+test('a link is opened though the page is about to write its own address', async ({ page }) => {
+  await openPage(page, linkOf(11));
+  await page.evaluate((link) => {
+    // As if the browser had not told of it yet.
+    history.pushState(null, '', link);
+    return window.redoscope!.intervene({ op: 'crash', target: 'B1' });
+  }, linkOf(22));
+  await expect.poll(() => runOn(page)).toBe('first-write 22 0');
+});
+
+test('a view whose code went with a new build says so, and a reload keeps the run', async ({
+  page,
+  complaints,
+}) => {
+  await openPage(page, linkOf(11));
+  await page.waitForFunction(() => document.querySelector('link[href*="idle-"]'));
+  await page.route(/assets\/log-view-/, (route) => route.fulfill({ status: 404 }));
+  await page.route(
+    ({ pathname }) => pathname === '/',
+    (route) => route.fulfill({ body: '<meta name="build" content="newer" />' }),
+  );
+  await page.getByRole('tab', { name: 'Log' }).click();
+  const reload = page.getByRole('button', { name: 'Reload to this moment' });
+  await expect(reload).toBeVisible();
+  await expect(page.getByText('This is our bug')).toBeHidden();
+  await page.unrouteAll();
+  await reload.click();
+  await expect(page.getByRole('group', { name: /^Log: / })).toBeVisible();
+  expect(await runOn(page)).toBe('first-write 11 0');
+  expect(complaints.every((each) => /Failed to|Unable to|log-view|404/.test(each))).toBe(true);
+  complaints.length = 0;
+});

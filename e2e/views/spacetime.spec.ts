@@ -30,6 +30,13 @@ test('arrows read mark by mark, Enter selects, and the reading tells it in words
   await expect(reading).toHaveText(/^Quorum write: /);
 });
 
+test('the focus does not fall on nothing when what has it goes', async ({ page }) => {
+  await page.waitForFunction(() => document.querySelector('link[href*="idle-"]'));
+  await page.getByRole('group', diagram).focus();
+  await page.keyboard.press('4');
+  await expect(page.locator('#stage')).toBeFocused();
+});
+
 test('patterns are jumped to, and the reading says where there is none', async ({ page }) => {
   const reading = page.locator('#view-reading');
   const timeUs = () => atRest(page, () => window.redoscope!.time());

@@ -5,7 +5,7 @@ import { thingConditions } from './condition.ts';
 /** A storage node or an instance. */
 export type Machine = HostView | InstanceView;
 
-const MACHINE = thingConditions({
+export const MACHINE = thingConditions({
   lost: ['ban', 'fail', 'lost for good', 'lost'],
   patching: ['wrench', 'warn', 'patching', 'updating'],
   down: ['cross', 'fail', 'down', 'dead'],

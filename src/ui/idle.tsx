@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { usePage } from './hooks/page.ts';
-import { keepOffline, watchConnection } from './offline/keep-offline.ts';
+import { keepFocusInRegion } from './layout/regions.ts';
+import { keepOffline, watchBuild, watchConnection } from './offline/keep-offline.ts';
 import { PrintSheet } from './print/print-sheet.tsx';
 import { fetchView } from './views/view.tsx';
 
@@ -12,8 +13,13 @@ export function Idle() {
     if (import.meta.env.PROD) void keepOffline(store);
     return watchConnection(store);
   }, [store]);
+  useEffect(() => watchBuild(store), [store]);
   useEffect(
-    () => store.subscribe(({ tab }, before) => tab === before.tab || fetchView(tab)),
+    () =>
+      store.subscribe(({ tab, selection }, before) => {
+        if (tab !== before.tab) fetchView(tab);
+        if (tab !== before.tab || selection !== before.selection) keepFocusInRegion();
+      }),
     [store],
   );
   return <PrintSheet />;

@@ -155,6 +155,11 @@ describe('what both cost', () => {
     const later = { aurora: both.aurora, mysql: trimmed(both.mysql) };
     expect(scoresAt(later, nowUs).mysql.ios! / mysql.ios!).toBeCloseTo(1, 0);
     expect([mysql.isPart, scoresAt(later, nowUs).mysql.isPart]).toEqual([false, true]);
+    // Both are counted over the stretch that is kept of the one that has less.
+    const since = later.mysql.all[0]!.queuedUs;
+    expect(scoresAt(later, nowUs).aurora.commits).toBe(
+      both.aurora.all.filter(({ queuedUs }) => queuedUs >= since).length,
+    );
     const early = scoresAt(both, millis(2));
     expect(early.mysql).toMatchObject({ commits: 0, ios: null, p50Us: null });
   });

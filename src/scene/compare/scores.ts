@@ -8,7 +8,7 @@ import type { Both } from './pairs.ts';
 /** What one system's commits cost up to a moment; null for what nothing is known of yet. */
 export interface Score {
   readonly commits: number;
-  /** Older ones are gone: there were more than these. */
+  /** Older ones of either system are gone: both are counted from the same moment on. */
   readonly isPart: boolean;
   /** Writes that leave the database instance: on Aurora one for each copy, as the paper counts them. */
   readonly ios: number | null;
@@ -68,10 +68,8 @@ interface Source {
   readonly recoveries: AuroraCommits['recoveries'];
 }
 
-function scoreOf(done: readonly Done[], { isWhole, recoveries }: Source, nowUs: Micros): Score {
+function scoreOf(done: readonly Done[], { isWhole, recoveries }: Source, nowUs: Micros) {
   return {
-    commits: done.length,
-    isPart: !isWhole,
     ios: each(done, isWhole, ({ ios }) => ios),
     storedIos: each(done, isWhole, ({ storedIos }) => storedIos),
     bytes: each(done, isWhole, ({ bytes }) => bytes),
@@ -84,10 +82,15 @@ function scoreOf(done: readonly Done[], { isWhole, recoveries }: Source, nowUs: 
 /** Both systems over the run so far, or over what is kept of it. */
 export function scoresAt(both: Both, nowUs: Micros): Readonly<Record<'aurora' | 'mysql', Score>> {
   const done = doneBy(both, nowUs);
-  return {
-    aurora: scoreOf(done.aurora, both.aurora, nowUs),
-    mysql: scoreOf(done.mysql, both.mysql, nowUs),
-  };
+  // The quicker system loses its older commits sooner: counted over all that is kept, it would seem the slower.
+  const partial = (['aurora', 'mysql'] as const).filter((side) => !both[side].isWhole);
+  const fromUs = Math.max(0, ...partial.map((side) => done[side][0]?.queuedUs ?? 0));
+  const score = (side: 'aurora' | 'mysql'): Score => ({
+    ...scoreOf(done[side], both[side], nowUs),
+    commits: done[side].filter(({ queuedUs }) => queuedUs >= fromUs).length,
+    isPart: partial.length > 0,
+  });
+  return { aurora: score('aurora'), mysql: score('mysql') };
 }
 
 /** The median commit before something was done and since; null where none began to wait. */

@@ -1,4 +1,5 @@
 import type { Fleet, FleetCopy } from '../../history/fleet/fleet.ts';
+import { MACHINE } from '../../things/machines.ts';
 import { capital, numbered } from '../../things/words.ts';
 import { ownersWords } from './owner-words.ts';
 
@@ -93,7 +94,7 @@ export function fleetWords(fleet: Fleet): string {
   return words;
 }
 
-function awayWords({ hosts }: Fleet): string {
+function awayWords({ hosts, extrapolated }: Fleet): string {
   const away = hosts.filter((host) => host.away !== null);
   const zones = [...new Set(away.map(({ az }) => az))].filter((az) =>
     hosts.every((host) => host.az !== az || host.away !== null),
@@ -108,7 +109,14 @@ function awayWords({ hosts }: Fleet): string {
   if (names.length === 0) return '';
   const all =
     names.length > 2 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names.join(' and ');
-  return `${capital(all)} ${zones.length + single.length > 1 ? 'are' : 'is'} out. `;
+  const starting = away.filter((host) => host.away === MACHINE.restarting.expert);
+  // Nodes that the run does not have go with their zone.
+  const isStarting = away.every(
+    (host) =>
+      starting.includes(host) ||
+      (extrapolated && zones.includes(host.az) && starting.some(({ az }) => az === host.az)),
+  );
+  return `${capital(all)} ${zones.length + single.length > 1 ? 'are' : 'is'} ${isStarting ? 'starting' : 'out'}. `;
 }
 
 function reachWords(fleet: Fleet): string {

@@ -39,16 +39,19 @@ const ROWS = [
 describe.each(['writes', 'reads', 'data'] as const)(
   'the picture of how often %s are lost',
   (loss) => {
-    it.each(SIZES)('can be read at $widthPx × $heightPx, the rarest last', (size) => {
-      const picture = quorumPicture(ROWS, { loss, cursor: null }, roomOf(size));
-      expect(illegibleIn(picture.scene)).toEqual([]);
-      for (const spot of picture.spots)
-        expect(spotAt(picture, 1, spot.y + spot.h / 2)?.id).toBe(spot.id);
-      const often = picture.spots.map(
-        ({ id }) => ROWS.find((each) => each.id === id)!.risks[loss].perYear,
-      );
-      expect(often).toEqual(ROWS.map(({ risks }) => risks[loss].perYear).sort((a, b) => b - a));
-    });
+    it.each([...SIZES, { widthPx: 390, heightPx: 200 }])(
+      'can be read at $widthPx × $heightPx, the rarest last',
+      (size) => {
+        const picture = quorumPicture(ROWS, { loss, cursor: null }, roomOf(size));
+        expect(illegibleIn(picture.scene)).toEqual([]);
+        for (const spot of picture.spots)
+          expect(spotAt(picture, 1, spot.y + spot.h / 2)?.id).toBe(spot.id);
+        const often = picture.spots.map(
+          ({ id }) => ROWS.find((each) => each.id === id)!.risks[loss].perYear,
+        );
+        expect(often).toEqual(ROWS.map(({ risks }) => risks[loss].perYear).sort((a, b) => b - a));
+      },
+    );
 
     it('has the figures of the answer', () => {
       const words = wordsIn(quorumPicture(ROWS, { loss, cursor: null }, roomOf()).scene).join('|');

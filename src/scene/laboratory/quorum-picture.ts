@@ -31,6 +31,8 @@ interface Stairs extends Room {
   readonly y: number;
   readonly r: number;
   readonly isNarrow: boolean;
+  /** A rule has room for one line of words only. */
+  readonly isLow: boolean;
   xOf(years: number): number;
 }
 
@@ -52,7 +54,7 @@ export function quorumPicture(
   const stepPx = (y - 24) / Math.max(1, rows.length);
   const r = clamp(stepPx * 0.47, 10, 44);
   const xOf = scaleLog([HOUR, LAST_YEARS], [r + 12, widthPx - r - 12]).clamp(true);
-  const stairs = { ...room, y, r, xOf, isNarrow: widthPx < NARROW_PX };
+  const stairs = { ...room, y, r, xOf, isNarrow: widthPx < NARROW_PX, isLow: stepPx < 30 };
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.ink.band });
   drawYears(ground, stairs);
   const rising = rows.toSorted((a, b) => b.risks[loss].perYear - a.risks[loss].perYear);
@@ -104,22 +106,32 @@ function drawStem(pen: Pen, row: RiskRow, loss: Loss, at: Point, { y, r, xOf }: 
 }
 
 /** Words stand left of it, where no stem passes, as long as there is room. */
-function drawRule(pen: Pen, row: RiskRow, loss: Loss, at: Point, { r }: Stairs): void {
+function drawRule(
+  pen: Pen,
+  row: RiskRow,
+  loss: Loss,
+  at: Point,
+  { r, isLow, widthPx }: Stairs,
+): void {
   const { text, muted, ackText, band } = pen.ink;
   pen.circle('behind', 'mark', at.x, at.y, r, { fill: band });
   drawRuleMark(pen, row.copies, at, r);
   const [large, small] = r < 30 ? [faces.name, faces.dense] : [faces.plate, faces.client];
-  const years = everyText(row.risks[loss]) || 'over 10 billion years';
+  const every = everyText(row.risks[loss]);
+  const years = isLow ? `${row.name}: ${every || 'hardly ever'}` : every || 'over 10 billion years';
   const w = Math.max(pen.measure(years, large.font), pen.measure(row.name, small.font));
   const isLeft = at.x - r - 10 - w > 4;
   const x = isLeft ? at.x - r - 10 : at.x + r + 10;
   const align = isLeft ? 'right' : 'left';
-  const paper = rect(x - 2, at.y - large.size - 2, w + 4, 2 * large.size + 6);
+  const y = isLow ? at.y + 5 : at.y - 2;
+  const paper = rect(x - 2, y - large.size, w + 4, isLow ? large.size + 4 : 2 * large.size + 6);
   if (!isLeft) pen.rect('paper', 'label', paper, 2, { fill: band });
-  pen.text('years', years, x, at.y - 2, {
+  pen.text('years', years, x, y, {
     face: large,
+    room: isLeft ? x : widthPx - x,
     fill: isAurora(row) ? ackText : text,
     align,
   });
-  pen.text('name', row.name, x, at.y + small.size + 2, { face: small, fill: muted, align });
+  if (!isLow)
+    pen.text('name', row.name, x, at.y + small.size + 2, { face: small, fill: muted, align });
 }

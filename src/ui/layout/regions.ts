@@ -28,6 +28,20 @@ export function focusOnceThere(id: string): void {
   setTimeout(() => coming.disconnect(), PATIENCE_MS);
 }
 
+/** What has the focus may be about to go: then its region takes it. */
+export function keepFocusInRegion(): void {
+  const was = document.activeElement;
+  const region = was?.closest<HTMLElement>(REGIONS.map((id) => `#${id}`).join());
+  if (!was || !region) return;
+  const going = new MutationObserver(() => {
+    if (was.isConnected) return;
+    going.disconnect();
+    if (document.activeElement === document.body) region.focus({ preventScroll: true });
+  });
+  going.observe(region, { childList: true, subtree: true });
+  setTimeout(() => going.disconnect(), PATIENCE_MS);
+}
+
 const KINDS: readonly ThingKind[] = [
   ...(['node', 'instance', 'zone', 'segment', 'client', 'service', 'group'] as const),
 ];

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { actDone, isFault } from '../../../scenario/acts/acts.ts';
 import type { Side } from '../../../scene/compare/moment.ts';
 import type { Both } from '../../../scene/compare/pairs.ts';
-import { type Score, type Shift, scoresAt, shiftsAt } from '../../../scene/compare/scores.ts';
+import { type Shift, scoresAt, shiftsAt } from '../../../scene/compare/scores.ts';
 import { numberText } from '../../../scene/drawing/amount-words.ts';
 import { bytesText, lengthText } from '../../../scene/metrics/axis-words.ts';
 import { usePage, useSummary } from '../../hooks/page.ts';
@@ -50,9 +50,6 @@ interface BoardProps extends Pick<SidesProps, 'children'> {
   readonly hops: Readonly<Record<Side, number | null>>;
 }
 
-const answered = ({ commits, isPart }: Score): string =>
-  `${isPart ? '≥ ' : ''}${numberText(commits)}`;
-
 /** Both systems over the run so far, what decides first. */
 export function Board({ both, hops, children }: BoardProps) {
   const scores = scoresAt(
@@ -67,7 +64,10 @@ export function Board({ both, hops, children }: BoardProps) {
         ['Half of commits', (side) => some(scores[side].p50Us, lengthText)],
         ['99 of 100', (side) => some(scores[side].p99Us, lengthText)],
         ['Bytes a commit', (side) => some(scores[side].bytes, bytesText)],
-        ['Answered', (side) => answered(scores[side])],
+        [
+          scores.aurora.isPart ? 'Answered lately' : 'Answered',
+          (side) => numberText(scores[side].commits),
+        ],
       ]}
     >
       {children}

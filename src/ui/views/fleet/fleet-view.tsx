@@ -23,7 +23,7 @@ import { hostTarget, soughtIn, targetWords } from './targets.ts';
 import { useFleet } from './use-fleet.ts';
 import { useTarget } from './use-target.ts';
 
-const HINT = 'Arrow keys go from group to group, with Shift to its copies; Enter selects.';
+const HINT = 'Arrow keys go from group to group, with Shift to its copies';
 
 const wordsFor = (fleet: Fleet, { group, place }: FleetCursor): string => {
   const copy = place === null ? null : fleet.copy(group, place);
@@ -83,7 +83,12 @@ export function FleetView() {
   return (
     <ViewPicture<FleetSketch>
       label={form === 'comb' ? 'Fleet: one hexagon a group' : 'Fleet: nodes and groups'}
-      {...{ hint: HINT, reading, onKey, camera }}
+      {...{
+        hint: scale === 'live' ? `${HINT}; Enter selects.` : `${HINT}.`,
+        reading,
+        onKey,
+        camera,
+      }}
       stamp={fleetNow}
       onPoint={(spot) => setUnder(spot ? cursorOf(spot.id) : null)}
       mostZoom={(room) => (form === 'matrix' ? 1 : mostZoom(size, room))}

@@ -1,7 +1,6 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { PictureHost } from '../../../picture/picture-host.ts';
 import type { Camera, Transform } from '../../../render/camera.ts';
-import { differences } from '../../../scene/drawing/differences.ts';
 import {
   type Picture,
   type PictureSize,
@@ -13,6 +12,7 @@ import { usePage } from '../../hooks/page.ts';
 import { useShowing } from '../../hooks/showing.ts';
 import { STILL, useCamera } from '../../hooks/use-camera.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
+import { differences } from './differences.ts';
 
 /** How a view is drawn. */
 export interface Drawing<P extends Picture> {

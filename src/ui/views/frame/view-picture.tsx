@@ -39,6 +39,12 @@ export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
   const frame = useRef<HTMLDivElement>(null);
   const hosted = useHost(frame, props);
   const [pointed, setPointed] = useState<Spot | null>(null);
+  // What a finger has touched stays to be read, but not over another picture.
+  const [label, setLabel] = useState(props.label);
+  if (label !== props.label) {
+    setLabel(props.label);
+    setPointed(null);
+  }
   const pan: Dragged = (dxPx) => hosted.picture && props.onPan?.(dxPx, hosted.picture);
   const drag = useDrag(props.onPan ? pan : null);
   useWheel(frame, props.onPan ? { pan, zoom: (direction) => props.onZoom?.(direction) } : null);

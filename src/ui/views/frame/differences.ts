@@ -1,4 +1,4 @@
-import type { Dirty, Rect, Scene } from './display.ts';
+import type { Dirty, Rect, Scene } from '../../../scene/drawing/display.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

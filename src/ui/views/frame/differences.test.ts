@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { roomOf } from '../texts.testkit.ts';
+import { rect } from '../../../scene/drawing/geometry.ts';
+import { sheetsFor } from '../../../scene/drawing/sheets.ts';
+import { roomOf } from '../../../scene/texts.testkit.ts';
 import { differences } from './differences.ts';
-import { rect } from './geometry.ts';
-import { sheetsFor } from './sheets.ts';
 
 function sceneOf({ groundX = 0, actorsX = 0, frontX = 0 }) {
   const { ground, actors, front, scene } = sheetsFor(roomOf());

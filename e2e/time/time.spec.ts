@@ -227,10 +227,12 @@ test('the address follows the run when it rests, and Back is not filled with it'
   page,
 }) => {
   await openPage(page);
-  const entries = await page.evaluate(() => history.length);
   await openRun(page, EVENTFUL);
+  const link = () => page.evaluate(() => window.redoscope!.url());
+  // The run that was left keeps its place.
+  await expect(page).toHaveURL(await link());
+  const entries = await page.evaluate(() => history.length);
   await letPass(page, 5_000);
-  const link = await page.evaluate(() => window.redoscope!.url());
-  await expect(page).toHaveURL(link);
+  await expect(page).toHaveURL(await link());
   expect(await page.evaluate(() => history.length)).toBe(entries);
 });

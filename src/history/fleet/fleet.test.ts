@@ -178,6 +178,18 @@ describe('healing at scale', () => {
     expect([...shares].at(-1)).toBe(0);
   });
 
+  it('has none that the run has not, where that has grown', () => {
+    const acts = [
+      [5, { op: 'grow' }],
+      [100, { op: 'grow' }],
+      [200, { op: 'grow' }],
+      [300, { op: 'crash', target: 'B1' }],
+    ] as const;
+    const [first] = fleetsOf(acts, 310);
+    expect(first?.live.size).toBe(7);
+    expect(copiesOf(first!.large, 'down')).toHaveLength(32);
+  });
+
   it('moves the copies of a dead node to others once the run has, and touches no other', () => {
     const fleets = [...fleetsOf([[5, { op: 'lose', target: 'B1' }]], 2_000)];
     const down = fleets.map(({ large }) => copiesOf(large, 'down').length);

@@ -36,12 +36,15 @@ function isMetAsWhole(az: Az, done: readonly Intervention[]): boolean {
 
 /** `done`: what was done to the run up to this view. */
 export function recoveriesIn(view: ClusterView, done: readonly Intervention[]): Recoveries {
-  const copies = view.groups.flatMap(({ segments }) => segments);
+  // What is still on its way to a place has none of its own.
+  const copies = view.groups.flatMap(({ segments, places }) =>
+    segments.filter(({ id }) => !places.some(({ replacement }) => replacement?.segment === id)),
+  );
   // Where the places began whose copies are on another node by now.
   const left = view.groups.flatMap(({ id, places, segments }) =>
-    places.flatMap(({ slot }) => {
+    places.flatMap(({ slot, member }) => {
       const first = hostOfSegment(view.hosts.length / AZS.length, `${id}/${slot}`);
-      return segments.some(({ host }) => host === first) ? [] : first;
+      return member === slot || segments.some(({ host }) => host === first) ? [] : first;
     }),
   );
   const fatesOn = (host: HostView): readonly Fate[] => [

@@ -57,6 +57,7 @@ export class AddressBar {
   #run: Run | null = null;
   /** What the address names is being opened. */
   #isOpening = false;
+  #isLeaving = false;
   #held = false;
   /** The address tells only a part of the run, and that has been said. */
   #isPart = false;
@@ -108,9 +109,11 @@ export class AddressBar {
 
   /** Whether the run of the address was left, rather than gone on with. */
   #isLeft(): boolean {
-    const { player } = this.#parts;
+    const { player, address } = this.#parts;
     const [told, now] = [this.#run, player.run()];
     if (told === null || told === now || this.#isOpening) return false;
+    // A page that has just opened has told no run yet, and nothing was done in it.
+    if (address.fragment() === '') return false;
     if (told.scenario !== now.scenario || told.seed !== now.seed) return true;
     const isFresh = !player.canUndo() && !player.canRedo();
     return isFresh && told.interventions.some((each) => !now.interventions.includes(each));
@@ -155,7 +158,11 @@ export class AddressBar {
     const { frames, player } = this.#parts;
     // Half of a long way is no moment to come back to.
     if (player.state() === 'seeking' || this.#held) return;
-    if (this.#parts.store.getState().tab !== this.view) this.#push();
+    if (this.#isLeft()) {
+      this.#leave();
+      return;
+    }
+    if (this.#parts.store.getState().tab !== this.view) this.#push(false);
     const sinceMs = frames.now() - this.#written.atMs;
     // Whoever reloads right after an act means the run with it.
     if (
@@ -175,15 +182,26 @@ export class AddressBar {
     });
   }
 
+  /** Not at once: whoever opens a run goes on to say how it is looked at. */
+  #leave(): void {
+    const { frames, player } = this.#parts;
+    if (this.#isLeaving) return;
+    this.#isLeaving = true;
+    frames.after(this.#spare >= 1 ? 0 : APART_MS, () => {
+      this.#isLeaving = false;
+      if (this.#isLeft() && !this.#held && player.state() !== 'seeking') this.#push(true);
+      else this.#changed();
+    });
+  }
+
   /** Another view or run is another place: Back leads from it to the one before. */
-  #push(): void {
+  #push(isAnotherRun: boolean): void {
     const { address, store } = this.#parts;
     if (store.getState().linkProblem) return;
     this.view = store.getState().tab;
-    const isLeft = this.#isLeft();
     this.#note();
     const fragment = this.#links.present();
-    address.push(fragment, this.view, this.#beside(fragment), isLeft);
+    address.push(fragment, this.view, this.#beside(fragment), isAnotherRun);
   }
 
   #write(): void {
@@ -192,7 +210,7 @@ export class AddressBar {
     // A link that could not be read stays in the address until the person decides what to do.
     if (store.getState().linkProblem) return;
     if (this.#isLeft()) {
-      this.#push();
+      this.#leave();
       return;
     }
     this.#note();

@@ -107,6 +107,28 @@ describe('a run that is left', () => {
     expect(address.left).toHaveLength(1);
   });
 
+  it('is followed by a place that has the next run with its own question', async () => {
+    const { app, address, frames } = await testApp();
+    app.store.getState().setSimple(true);
+    await app.asking.open('zone', true);
+    frames.pass(2_000);
+    await app.asking.open('repair', true);
+    await app.player.settled();
+    frames.pass(20);
+    expect(decodeLink(address.hash)).toMatchObject({ value: { link: { ui: { q: 'repair' } } } });
+  });
+
+  it('for the story is returned to without the story', async () => {
+    const { app, address, frames } = await testApp();
+    app.player.intervene({ op: 'crash', target: 'B2' });
+    const before = address.hash;
+    await app.story.open({ chapter: 's05', step: 'count' });
+    frames.pass(2_000);
+    expect(address.left).toEqual([before]);
+    address.type(before);
+    expect(app.store.getState().story).toBeNull();
+  });
+
   it('is none after an act, its undoing, or an address that names a question', async () => {
     const { app, address, frames } = await testApp();
     app.player.intervene({ op: 'crash', target: 'B2' });

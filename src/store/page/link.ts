@@ -189,6 +189,7 @@ export class LinkSync {
   #look(ui: LinkUi, run: Run): void {
     const place = readPlace(ui['ch']);
     if (place) void this.#adopt(place);
+    else this.#parts.story.close();
     void this.#parts.asking.adopt(stopNamed(ui['q']) ?? 'copies', linkedSliders(ui));
     this.#show(linkedView(ui));
     wearLook(ui, run, this.#parts);

@@ -69,6 +69,8 @@ export class Asking {
   #paceUs: Micros | null = null;
   /** How many times something was asked. */
   #turns = 0;
+  /** Another number whenever a link has brought its own run. */
+  adopted = 0;
   /** Where somebody looks from who has left the question's own picture, and the question that waits. */
   #look: { readonly height: Height; readonly waits: Question | null } | null = null;
   /** The question that is asked now; null while the first or none is, or while another one comes. */
@@ -135,6 +137,7 @@ export class Asking {
   /** Asks a question of the run that is there: a link has brought it. */
   async adopt(name: StopName, chosen: readonly number[] = []): Promise<void> {
     const turn = ++this.#turns;
+    this.adopted = turn;
     const question = name === 'copies' ? null : await this.#load(name);
     if (question === undefined || turn !== this.#turns) return;
     const { player } = this.#parts;

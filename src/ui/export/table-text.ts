@@ -25,7 +25,7 @@ const NOT_ASCII = /[\u0080-\uffff]/;
 const safe = (cell: Cell): string =>
   typeof cell === 'string' ? cell.replace(FORMULA, "'") : String(cell ?? '');
 
-const LINK = 'Link to this moment (first row)';
+export const LINK_HEAD = 'Link to this moment (first row)';
 /** More does not go into a cell of a spreadsheet. */
 const LONGEST_CELL = 32_767;
 
@@ -34,7 +34,7 @@ const LONGEST_CELL = 32_767;
  * from: once, as it may be longer than all the rest.
  */
 export function toCsv({ columns, rows, link }: ExportedTable): string {
-  const heads = [...columns.map(({ head }) => head), LINK];
+  const heads = [...columns.map(({ head }) => head), LINK_HEAD];
   const source = link.length > LONGEST_CELL ? null : link;
   const lines = rows.map((row, i) => [...row, i === 0 ? source : null]);
   const text = `${csvFormatRows([heads, ...lines].map((line) => line.map(safe)))}\n`;

@@ -4,6 +4,7 @@ import { engineNotice } from '../../scenario/links/link.ts';
 import type { AppParts } from '../../store/app.ts';
 import { tellAdjusted } from '../../store/page/link.ts';
 import { downloadText } from '../export/download.ts';
+import { LINK_HEAD } from '../export/table-text.ts';
 
 type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner'>;
 
@@ -15,9 +16,10 @@ export async function openGiven(page: Around, file: File): Promise<void> {
   const { toast, setLinkProblem } = store.getState();
   const bytes = new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer());
   const { text, adjusted } = fileText(bytes);
-  const opened = parseFile(text);
   // What Redoscope has saved as CSV carries its run.
-  if (!opened.ok && TABLES.test(file.name)) return openTables(page, file, { text, adjusted });
+  if (TABLES.test(file.name) && !text.includes(LINK_HEAD))
+    return openTables(page, file, { text, adjusted });
+  const opened = parseFile(text);
   if (!opened.ok) {
     toast(opened.problem, { tone: 'problem' });
     return;

@@ -32,8 +32,8 @@ export class Stages {
   /** A closer look at the first stage, and a lecturer's keys there, come a moment later. */
   #ways: Promise<void> | null = null;
   #shown: Stage | null | undefined;
-  /** The story is read in place of a question. */
-  #reads = false;
+  /** Since which link the story is read in place of a question: a later one has the run that is meant. */
+  #readsSince: number | null = null;
   /** What the first stage showed before another question was asked. */
   #left: readonly DisplayItem[] | undefined;
 
@@ -72,9 +72,9 @@ export class Stages {
     await asking.coming?.catch(() => {});
     const state = store.getState();
     // Whoever has read on in the story comes back to the run of the question.
-    if (state.story !== null || state.puzzle !== null) this.#reads = true;
-    else if (this.#reads && isSimple(state)) {
-      this.#reads = false;
+    if (state.story !== null || state.puzzle !== null) this.#readsSince = asking.adopted;
+    else if (this.#readsSince === asking.adopted && isSimple(state)) {
+      this.#readsSince = null;
       void this.#app.asking.open(state.question);
       return;
     }

@@ -90,3 +90,12 @@ it('has room for as many rows as it says, and names the limit beyond', async () 
     leftOut: [expect.stringContaining(`of the ${MOST_ROWS} that a file may bring`)],
   });
 });
+
+it('keeps rows in their order, and says when a table is made twice', async () => {
+  const create = 'CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, a TEXT, n INT);';
+  const dump = `${create} ${create} INSERT INTO t (a) VALUES ('x');
+    INSERT INTO t (a, n) VALUES ('y', 1); INSERT INTO t (a) VALUES ('z');`;
+  const { said, rows } = await dropped('t.sql', dump, 'SELECT a FROM t');
+  expect(rows).toEqual([['x'], ['y'], ['z']]);
+  expect(said?.details).toEqual([expect.stringContaining('only the last')]);
+});

@@ -104,11 +104,13 @@ function useZoom(
 ) {
   const camera = useRef<Camera | null>(null);
   const [sight, setSight] = useState(STILL);
+  const isClose = useRef(false);
   useCamera(element, {
     room: layout?.viewport ?? null,
     handle: camera,
     moved(transform) {
-      if (transform.k === 1 && sight.k === 1) return;
+      if (transform.k === 1 && !isClose.current) return;
+      isClose.current = transform.k > 1;
       picture?.host.look(transform);
       setSight(transform);
     },

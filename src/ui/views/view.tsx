@@ -6,12 +6,12 @@ import { RegionBoundary } from '../kit/region-boundary.tsx';
 import styles from './view.module.css';
 
 const CODE = {
-  log: () => import('./log/log-view.tsx'),
-  fleet: () => import('./fleet/fleet-view.tsx'),
-  spacetime: () => import('./spacetime/spacetime-view.tsx'),
-  metrics: () => import('./metrics/metrics-view.tsx'),
-  compare: () => import('./compare/compare-view.tsx'),
-  lab: () => import('./lab/lab-view.tsx'),
+  log: async () => (await import('./log/log-view.tsx')).LogView,
+  fleet: async () => (await import('./fleet/fleet-view.tsx')).FleetView,
+  spacetime: async () => (await import('./spacetime/spacetime-view.tsx')).SpacetimeView,
+  metrics: async () => (await import('./metrics/metrics-view.tsx')).MetricsView,
+  compare: async () => (await import('./compare/compare-view.tsx')).CompareView,
+  lab: async () => (await import('./lab/lab-view.tsx')).LabView,
 } as const;
 
 /** Asks for a view's code without waiting for React, which would only once the tab has lit up. */
@@ -21,53 +21,21 @@ export function fetchView(tab: ViewTab): void {
 }
 
 const Room = () => <div className={styles['room']} aria-busy />;
-const ClusterTable = loadedLater(
-  async () => (await import('./cluster-table.tsx')).ClusterTable,
-  Room,
-);
-const LogView = loadedLater(async () => (await CODE.log()).LogView, Room);
-const LogTable = loadedLater(async () => (await import('./log/log-table.tsx')).LogTable, Room);
-const FleetView = loadedLater(async () => (await CODE.fleet()).FleetView, Room);
-const FleetTable = loadedLater(
-  async () => (await import('./fleet/fleet-table.tsx')).FleetTable,
-  Room,
-);
-const SpacetimeView = loadedLater(async () => (await CODE.spacetime()).SpacetimeView, Room);
-const SpacetimeTable = loadedLater(
-  async () => (await import('./spacetime/spacetime-table.tsx')).SpacetimeTable,
-  Room,
-);
-const MetricsView = loadedLater(async () => (await CODE.metrics()).MetricsView, Room);
-const MetricsTable = loadedLater(
-  async () => (await import('./metrics/metrics-table.tsx')).MetricsTable,
-  Room,
-);
-const CompareView = loadedLater(async () => (await CODE.compare()).CompareView, Room);
-const CompareTable = loadedLater(
-  async () => (await import('./compare/compare-table.tsx')).CompareTable,
-  Room,
-);
-const LabView = loadedLater(async () => (await CODE.lab()).LabView, Room);
-const LabTable = loadedLater(async () => (await CODE.lab()).LabTable, Room);
 
 const PICTURES = {
   cluster: Room,
-  log: LogView,
-  fleet: FleetView,
-  spacetime: SpacetimeView,
-  metrics: MetricsView,
-  compare: CompareView,
-  lab: LabView,
+  log: loadedLater(CODE.log, Room),
+  fleet: loadedLater(CODE.fleet, Room),
+  spacetime: loadedLater(CODE.spacetime, Room),
+  metrics: loadedLater(CODE.metrics, Room),
+  compare: loadedLater(CODE.compare, Room),
+  lab: loadedLater(CODE.lab, Room),
 } as const;
-const TABLES = {
-  cluster: ClusterTable,
-  log: LogTable,
-  fleet: FleetTable,
-  spacetime: SpacetimeTable,
-  metrics: MetricsTable,
-  compare: CompareTable,
-  lab: LabTable,
-} as const;
+
+const ViewTable = loadedLater<{ readonly tab: ViewTab }>(
+  async () => (await import('./view-table.tsx')).ViewTable,
+  Room,
+);
 
 /** One way to look at the run: its picture, or the same as a table. What fails in it leaves the rest alone. */
 export function View({ tab }: { readonly tab: ViewTab }) {
@@ -75,12 +43,10 @@ export function View({ tab }: { readonly tab: ViewTab }) {
   const asTable = useApp((state) => state.asTable);
   // A link may lead here without ever showing the stage.
   useEffect(() => api.setReady(), [api]);
-  const Shown = (asTable ? TABLES : PICTURES)[tab];
+  const Picture = PICTURES[tab];
   return (
     <div className={styles['view']} key={`${tab} ${asTable}`}>
-      <RegionBoundary name="View">
-        <Shown />
-      </RegionBoundary>
+      <RegionBoundary name="View">{asTable ? <ViewTable tab={tab} /> : <Picture />}</RegionBoundary>
     </div>
   );
 }

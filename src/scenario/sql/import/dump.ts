@@ -50,6 +50,8 @@ function readCreate({ tables, leftOut }: Reading, { 0: head, 1: given, input }: 
   const name = plain(given);
   const definition = withoutForeignKeys(input.slice(head.length));
   if (/\bforeign key\b/i.test(masked(input))) leftOut.add('Foreign keys are left out.');
+  if (tables.has(name))
+    leftOut.add(`${name}: of several tables of that name only the last is taken.`);
   tables.set(name, { name, create: `CREATE TABLE \`${name}\` ${definition}`, rows: [] });
 }
 

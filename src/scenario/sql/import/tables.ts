@@ -35,13 +35,18 @@ function joined(parts: readonly string[], between: string, most: number, room: n
   return all.map((each) => each.join(between));
 }
 
+/** Rows keep their order, which AUTO_INCREMENT counts by. */
 function insertsOf({ rows }: GivenTable): readonly string[] {
-  const intos = [...new Set(rows.map(([into]) => into))];
-  return intos.flatMap((into) => {
-    const own = rows.flatMap(([each, row]) => (each === into ? row : []));
-    const lists = joined(own, ', ', ROWS_AT_ONCE, LONGEST_SCRIPT - into.length - 1);
-    return lists.map((list) => `${into} ${list}`);
-  });
+  const runs: { readonly into: string; readonly own: string[] }[] = [];
+  for (const [into, row] of rows) {
+    if (runs.at(-1)?.into !== into) runs.push({ into, own: [] });
+    runs.at(-1)?.own.push(row);
+  }
+  return runs.flatMap(({ into, own }) =>
+    joined(own, ', ', ROWS_AT_ONCE, LONGEST_SCRIPT - into.length - 1).map(
+      (list) => `${into} ${list}`,
+    ),
+  );
 }
 
 async function problemOf(statements: readonly string[]): Promise<string | null> {

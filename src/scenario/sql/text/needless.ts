@@ -1,26 +1,30 @@
-import type { SqlPiece } from './pieces.ts';
+import { masked, type SqlPiece } from './pieces.ts';
 
 const SETTING =
   'foreign_key_checks|unique_checks|sql_mode|sql_notes|sql_log_bin|time_zone|character_set_\\w+|collation_connection|gtid_purged';
 const SCOPE = '(?:session |global |@@(?:session\\.|global\\.)?)?';
 
-/** What dumps and drivers say around their data. Here it is so anyway, or there is nothing that it would be about. */
-const NEEDLESS = new RegExp(
-  `^(?:${[
-    'set (?:names|character set|charset) .+',
-    `set ${SCOPE}autocommit ?= ?(?:1|on|true)`,
-    `set ${SCOPE}(?:${SETTING}) ?=.+`,
+/** What dumps and drivers set around their data. Here it is so anyway, or there is nothing that it would be about. */
+const ASSIGNMENT = new RegExp(
+  `^ ?(?:${[
+    '(?:names|character set|charset) .+',
+    `${SCOPE}autocommit ?= ?(?:1|on|true) ?`,
+    `${SCOPE}(?:${SETTING}) ?=.+`,
     // What keeps such a setting, to put it back in the end.
-    'set @\\w+ ?= ?@@.+',
-    'alter table \\S+ (?:dis|en)able keys',
-    'unlock tables?',
+    '@\\w+ ?= ?@@.+',
   ].join('|')})$`,
   'i',
 );
 
+function setsNothing(words: string): boolean {
+  const assignments = masked(words).slice('set '.length).split(',');
+  return /^set /i.test(words) && assignments.every((each) => ASSIGNMENT.test(each));
+}
+
 /** Whether a statement among these asks for nothing. Tables that the same text locks and unlocks keep nobody out for long. */
 export const isNeedless = ({ words }: SqlPiece, all: readonly SqlPiece[]): boolean =>
-  NEEDLESS.test(words) ||
+  setsNothing(words) ||
+  /^(?:alter table \S+ (?:dis|en)able keys|unlock tables?)$/i.test(words) ||
   (/^lock tables? /i.test(words) && all.some((piece) => /^unlock tables?$/i.test(piece.words)));
 
 export const NOTHING_NEEDED =

@@ -2,7 +2,8 @@ import { blanked } from './pieces.ts';
 
 /** What word processors, chats, web pages and terminals do to SQL, taken back. Lines and columns stay where they can. */
 
-const FENCE = /^[ \t]*```[\w-]*[ \t]*\r?$|^[ \t]*```|```(?=[ \t]*\r?$)/gm;
+/** Only around the whole: within a text it is part of that. */
+const FENCE = /^\s*```(?:[\w-]*(?=[ \t]*\r?\n))?|```\s*$/g;
 const PROMPT = /^[ \t]*(?:mysql|(?:MariaDB|MySQL) \[[^\]\n]*\])>/;
 const GOES_ON = /^[ \t]*[-'"`]>/;
 

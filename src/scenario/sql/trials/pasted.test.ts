@@ -49,7 +49,7 @@ describe('SQL from elsewhere reads as if it were typed', () => {
   });
 
   it('leaves what stands in straight quotes as it is', async () => {
-    const value = '‘a’\u00a0“b” mysql> ```';
+    const value = '‘a’\u00a0“b” mysql>\n```js\nx\n```\n';
     expect(await parseSql(`SELECT '${value}'`)).toMatchObject({
       value: [{ columns: [{ value }] }],
     });
@@ -67,6 +67,7 @@ it.each([
   ['CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT)', 'AUTOINCREMENT is SQLite’s'],
   ["SELECT * FORM orders WHERE item = 'select top 3 [a]'", 'is not expected'],
   ['SET NAMES utf8mb4', 'Nothing has to be done for this here'],
+  ['SET FOREIGN_KEY_CHECKS=0, AUTOCOMMIT=0; COMMIT', 'SET is not supported'],
   ['LOCK TABLES orders WRITE', 'LOCK TABLES is not supported'],
   ['CREATE TABLE t (id INT PRIMARY KEY, a TEXT COLLATE utf8mb4_bin)', 'COLLATE utf8mb4_bin is not'],
   ['mysql> SELECT *\n    -> FORM orders;', 'line 2, column'],

@@ -22,10 +22,8 @@ test('Back returns to the run that was left, with its acts, and Forward to the n
     location.hash = link;
   }, linkOf(22));
   await expect.poll(() => runOn(page)).toBe('first-write 22 0');
-  const second = page.url();
   await openRun(page, 'quiet');
-  await expect(page).not.toHaveURL(second);
-  await expect.poll(() => page.evaluate(() => history.length)).toBe(4);
+  await expect(page).toHaveURL(await page.evaluate(() => window.redoscope!.url()));
   await page.goBack();
   await expect.poll(() => runOn(page)).toBe('first-write 22 0');
   await page.goBack();

@@ -51,34 +51,41 @@ export class Layers {
     this.#screen = screen;
   }
 
-  paint(scene: Scene, { ground, actors, front, patches, within }: Dirty): void {
+  paint(scene: Scene, { ground, actors, front, patches }: Dirty): void {
     if (!ground && !actors && !front) return;
     if (ground) {
-      this.#paintBelow(scene, within);
+      this.#paintBelow(scene, front);
     } else {
       if (actors && patches && this.#keepsStill) this.#patch(scene, patches);
       else if (actors || !this.#keepsStill) this.#keepStill(scene);
       copy(this.#still, this.#screen);
     }
-    if (!within) this.#put(this.#screen, scene.front);
+    if (front || !scene.scrolls) this.#put(this.#screen, scene.front);
   }
 
   /** Whoever moves the camera has all of it painted at every frame: nothing is worth keeping yet. */
-  #paintBelow(scene: Scene, within?: Rect): void {
+  #paintBelow(scene: Scene, isWhole: boolean): void {
     this.#keepsStill = false;
     this.#keepsGround = false;
-    if (within) this.#clip(this.#screen, within);
+    if (scene.scrolls) {
+      // The ground shows between the front and what scrolls.
+      if (isWhole) this.#putGround(this.#screen, scene);
+      // Also where all is painted: lines that are cut come out a shade different.
+      this.#clip(this.#screen, scene.scrolls);
+    }
     this.#putGround(this.#screen, scene);
     this.#put(this.#screen, scene.actors);
     this.#screen.context.restore();
   }
 
-  /** Until the sheet's context is restored. */
+  /** Until the sheet's context is restored. To whole pixels: an edge within one would let through what was there. */
   #clip({ context }: Sheet, { x, y, w, h }: Rect): void {
+    const { a: scale, e, f } = this.transform;
+    const [left, top] = [Math.round(e + x * scale), Math.round(f + y * scale)];
     context.save();
-    context.setTransform(this.transform);
+    context.resetTransform();
     context.beginPath();
-    context.rect(x, y, w, h);
+    context.rect(left, top, Math.round(w * scale), Math.round(h * scale));
     context.clip();
   }
 

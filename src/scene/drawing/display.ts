@@ -156,6 +156,8 @@ export interface Scene {
   readonly ground: readonly DisplayItem[];
   readonly actors: readonly DisplayItem[];
   readonly front: readonly DisplayItem[];
+  /** Where ground and actors move with every frame, if the front stands beside that. */
+  readonly scrolls?: Rect;
 }
 
 export type LayerName = 'ground' | 'actors' | 'front';
@@ -169,8 +171,6 @@ export interface PaintPatch {
 /** Which layers of a scene differ from what was painted last; `patches` when only parts of the actors do. */
 export interface Dirty extends Readonly<Record<LayerName, boolean>> {
   readonly patches?: readonly PaintPatch[] | null;
-  /** Ground and actors differ only here, where nothing of the front is. */
-  readonly within?: Rect;
 }
 
 /** Width in CSS pixels of a text in a CSS font. */

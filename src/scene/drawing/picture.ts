@@ -51,8 +51,6 @@ export interface Picture<S extends Spot = Spot> {
   readonly scene: Scene;
   /** The layers in which it differs from the picture before it; where it does not say, all do. */
   readonly dirty?: Dirty;
-  /** Where its ground and actors move with every frame, if its front stands beside that. */
-  readonly scrolls?: Rect;
   /** Later ones lie above earlier ones. */
   readonly spots: readonly S[];
   /** What those hear who do not see it. */

@@ -44,7 +44,14 @@ export function diagramOf(
   drawOpened(actors, plan, pills);
   drawLaneCursor(actors, plan);
   drawLaneNames(front, plan);
-  const scrolls = rect(plan.leftPx, 0, room.widthPx - plan.leftPx, room.heightPx);
+  const scrolls = rect(plan.leftPx - 1, 0, room.widthPx, room.heightPx + 1);
   const at = (px: number, py: number) => pillAt(plan, pills, px, py) ?? thingAt(plan, px, py);
-  return { scene, scrolls, plan, pills, says: diagramWords(plan), spots: laneSpots(plan), at };
+  return {
+    scene: { ...scene, scrolls },
+    plan,
+    pills,
+    says: diagramWords(plan),
+    spots: laneSpots(plan),
+    at,
+  };
 }

@@ -73,13 +73,15 @@ const foldsIn = ({ axis, scrollPx, widthPx, leftPx }: SpacetimePlan) =>
   stretchesIn(axis, scrollPx, scrollPx + widthPx - leftPx)
     .filter(({ folded }) => folded)
     .map((fold) => ({ ...fold, x: leftPx + (fold.fromPx + fold.toPx) / 2 - scrollPx }))
-    .filter(({ x }) => x > leftPx && x < widthPx);
+    .filter(({ x }) => x > leftPx + 3 && x < widthPx);
 
 /** Whose lanes these are, above whatever has scrolled away. */
 export function drawLaneNames(pen: Pen, plan: SpacetimePlan): void {
   const { lanes, leftPx, heightPx } = plan;
-  pen.rect('margin', 'frame', rect(0, 0, leftPx, heightPx), 0, { fill: pen.ink.stage });
-  drawBands(pen, plan, 'margin', leftPx);
+  // No pixel is shared with what scrolls.
+  const w = leftPx - 3;
+  pen.rect('margin', 'frame', rect(0, 0, w, heightPx), 0, { fill: pen.ink.stage });
+  drawBands(pen, plan, 'margin', w);
   if (lanes.stepPx >= faces.name.size) for (const lane of lanes.all) drawName(pen, plan, lane);
 }
 

@@ -32,7 +32,7 @@ export function spacetimePlan(
   { widthPx, heightPx }: PictureSize,
 ): SpacetimePlan {
   const narrow = widthPx < NARROW_PX;
-  const leftPx = narrow ? 52 : 92;
+  const leftPx = narrow ? 58 : 92;
   const bottomPx = heightPx - (narrow ? TIMES_PX * 0.65 : TIMES_PX);
   const insidePx = Math.max(2 * AHEAD_PX, widthPx - leftPx);
   const lanes = lanesFor(view, look.group, bottomPx);

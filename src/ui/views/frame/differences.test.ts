@@ -26,6 +26,7 @@ it('finds one number that differs, in any layer', () => {
 
 it('leaves alone what stands beside a scrolling part, until that changes', () => {
   const scrolls = rect(50, 0, 100, 100);
-  expect(differences(STILL, sceneOf({ actorsX: 1 }), scrolls).within).toBe(scrolls);
-  expect(differences(STILL, sceneOf({ actorsX: 1, frontX: 1 }), scrolls).within).toBeUndefined();
+  const frontOf = (now: Parameters<typeof sceneOf>[0]) =>
+    differences(STILL, { ...sceneOf(now), scrolls }).front;
+  expect([frontOf({ actorsX: 1 }), frontOf({ actorsX: 1, frontX: 1 })]).toEqual([false, true]);
 });

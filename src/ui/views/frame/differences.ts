@@ -1,4 +1,4 @@
-import type { Dirty, Rect, Scene } from '../../../scene/drawing/display.ts';
+import type { Dirty, Scene } from '../../../scene/drawing/display.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -13,13 +13,10 @@ function isSame(a: unknown, b: unknown): boolean {
   );
 }
 
-/**
- * What has to be painted of a scene that follows another. `scrolls`: where its ground and actors move, while its front
- * stands beside that.
- */
-export function differences(before: Scene, now: Scene, scrolls?: Rect): Dirty {
+/** What has to be painted of a scene that follows another. */
+export function differences(before: Scene, now: Scene): Dirty {
   const front = !isSame(before.front, now.front);
-  if (scrolls && !front) return { ground: true, actors: true, front, within: scrolls };
+  if (now.scrolls) return { ground: true, actors: true, front };
   // Actors alone would be painted behind the screen and copied, which pays only where they then stay.
   const below = !(isSame(before.actors, now.actors) && isSame(before.ground, now.ground));
   return { ground: below, actors: below, front };

@@ -112,8 +112,7 @@ export function useHost<P extends Picture>(
 function paint<P extends Picture>(hosted: Hosted<P>, { draw, label }: Drawing<P>): void {
   hosted.host?.show((room) => {
     const picture = draw(room, hosted.sight);
-    const dirty =
-      hosted.picture && differences(hosted.picture.scene, picture.scene, picture.scrolls);
+    const dirty = hosted.picture && differences(hosted.picture.scene, picture.scene);
     hosted.picture = picture;
     // Marks are too many for a button each: arrow keys read them. What acts on the run has one.
     const spots = picture.spots.filter(({ deed }) => deed);

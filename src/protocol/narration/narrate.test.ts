@@ -12,6 +12,11 @@ const sentences = (happening: AuroraHappening): readonly string[] =>
   narrate(happening, LOOKUPS).map(({ sentence }) => sentence);
 
 describe('narration', () => {
+  it('does not tell an intervention as a message from outside to outside', () => {
+    const flight = { type: 'INTERVENTION', from: 'outside', to: 'outside' } as const;
+    expect(sentences(happeningOf([], flight))).toEqual(['Somebody acts on the cluster']);
+  });
+
   it('tells an ordinary run in plain words', () => {
     const lines = Object.values(ORDINARY).flatMap((note) => sentences(happeningOf([note])));
     expect(lines).toMatchInlineSnapshot(`

@@ -8,7 +8,7 @@ const quotedText = (text: string): string =>
 const WHOLE = /^(?:0|-?[1-9]\d{0,14})$/;
 const DECIMAL = /^-?(?:0|[1-9]\d{0,8})(?:\.(\d{1,6}))?$/;
 
-/** The narrowest type that gives every cell back as it was written. */
+/** The narrowest type that loses no digit or letter of any cell. */
 function typeOf(cells: readonly string[]): string {
   const given = cells.filter((cell) => cell !== '');
   if (given.length > 0 && given.every((cell) => WHOLE.test(cell))) return 'BIGINT';

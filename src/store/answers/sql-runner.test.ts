@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { testApp } from '../app.testkit.ts';
+
+it('repeats only the beginning of a text that is too long, and leaves all of it in the box', async () => {
+  const { store, sqlRunner } = (await testApp()).app;
+  const text = `SELECT '${'a'.repeat(1_200_000)}'`;
+  const { activeSession, setDraft } = store.getState();
+  setDraft(activeSession, text);
+  await sqlRunner.run(activeSession);
+  const [session] = store.getState().sessions;
+  expect(session?.history).toMatchObject([
+    { text: `${text.slice(0, 200)}…`, outcome: { kind: 'problem' } },
+  ]);
+  expect(session?.draft).toHaveLength(text.length);
+});

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { createAppStore } from '../slices/app-store.ts';
+import { settingsStorage } from '../slices/storage.ts';
+import { tellNotKept } from './not-kept.ts';
+
+function toldAfterTwoThemes(setItem: () => void): readonly string[] {
+  const store = createAppStore(settingsStorage(() => ({ getItem: () => null, setItem })));
+  tellNotKept(store);
+  store.getState().change({ theme: 'dark' });
+  store.getState().change({ theme: 'light' });
+  return store.getState().toasts.map(({ text }) => text);
+}
+
+it('says once that a theme cannot be kept, and nothing where it can', () => {
+  const full = (): void => {
+    throw new DOMException('quota');
+  };
+  expect(toldAfterTwoThemes(full)).toEqual([expect.stringContaining('storage is full')]);
+  expect(toldAfterTwoThemes(() => {})).toEqual([]);
+});

@@ -1,6 +1,7 @@
 import { MUTATIONS } from '../protocol/settings/mutation-list.ts';
-import { clipped, shortList } from '../scenario/quoted.ts';
+import { quoted, shortList } from '../scenario/quoted.ts';
 import { readAsked } from './asked.ts';
+import { LOSSES } from './quorum/group.ts';
 import { STEPS } from './quorum/quorum-settings.ts';
 import { RECOVERY_EXPERIMENT } from './recovery/recovery-experiment.ts';
 import { COMPARED_RULES } from './rules/rule.ts';
@@ -46,10 +47,7 @@ const QUESTIONS = new Map<string, Readonly<Record<string, Check>>>([
     },
   ],
   ['broken', { rule: oneOf(MUTATIONS.map(({ id }) => id)) }],
-  [
-    'quorum',
-    { ...checksOf(STEPS, ([steps]) => oneOf(steps)), show: oneOf(['writes', 'reads', 'data']) },
-  ],
+  ['quorum', { ...checksOf(STEPS, ([steps]) => oneOf(steps)), show: oneOf(LOSSES) }],
   ...[RECOVERY_EXPERIMENT, THROUGHPUT_EXPERIMENT].map(
     ({ id, choices }) => [id, checksOf(choices, oneOf)] as const,
   ),
@@ -61,17 +59,17 @@ export function askedProblems(text: string): readonly string[] {
   const checks = QUESTIONS.get(question);
   if (!checks) {
     const names = [...QUESTIONS.keys()].join(', ');
-    return [`The laboratory has no question "${clipped(question)}": ask one of ${names}.`];
+    return [`The laboratory has no question ${quoted(question)}: ask one of ${names}.`];
   }
   const parts = text.slice(question.length + 1).split('&');
   const shapeless = parts.filter((part) => part !== '' && !/^[^=?]+=[^?]*$/.test(part));
   return [
-    ...shapeless.map((part) => `"${clipped(part)}" is no setting: write name=value.`),
+    ...shapeless.map((part) => `${quoted(part)} is no setting: write name=value.`),
     ...[...settings].flatMap(([name, value]) => {
       if (!Object.hasOwn(checks, name))
-        return `"${question}" has no setting "${clipped(name)}", only ${Object.keys(checks).join(', ')}.`;
+        return `"${question}" has no setting ${quoted(name)}, only ${Object.keys(checks).join(', ')}.`;
       const wanted = checks[name]?.(value);
-      return wanted ? `"${name}" is ${wanted}, not "${clipped(value)}".` : [];
+      return wanted ? `"${name}" is ${wanted}, not ${quoted(value)}.` : [];
     }),
   ];
 }

@@ -1,7 +1,4 @@
-import { blanked, masked } from './text/pieces.ts';
-
-/** A stretch of a text. */
-type Span = readonly [from: number, to: number];
+import { betweenCommas, blanked, masked, type Span } from './text/pieces.ts';
 
 /** An ALTER TABLE taken apart: the parser knows only some of its forms. */
 interface Clauses {
@@ -42,20 +39,6 @@ function listed(mask: string, [from, to]: Span): readonly Span[] {
   return /^\(.*\)$/s.test(text)
     ? betweenCommas(mask, [from + 1, from + text.length - 1])
     : [[from, to]];
-}
-
-/** Commas inside brackets separate nothing. */
-function betweenCommas(mask: string, [from, to]: Span): readonly Span[] {
-  const spans: Span[] = [];
-  let [start, depth] = [from, 0];
-  for (let at = from; at < to; at++) {
-    if (mask[at] === '(') depth++;
-    if (mask[at] === ')') depth--;
-    if (mask[at] !== ',' || depth > 0) continue;
-    spans.push([start, at]);
-    start = at + 1;
-  }
-  return [...spans, [start, to]];
 }
 
 const only = (text: string, spans: readonly Span[]): string =>

@@ -12,7 +12,7 @@ import { asTyped } from './text/pasted.ts';
 import { hasOpenQuote, type SqlPiece, sqlPieces } from './text/pieces.ts';
 
 const LONGEST_TEXT = 4_000;
-const MOST_STATEMENTS = 20;
+export const MOST_STATEMENTS = 20;
 
 interface SqlParser {
   astify(text: string, options: { readonly database: string }): unknown;

@@ -1,5 +1,6 @@
 import type { DisplayItem, PaintPatch, Rect } from '../drawing/display.ts';
 import { inset, overlaps } from '../drawing/geometry.ts';
+import { sameItems } from '../drawing/same-items.ts';
 
 /** What is drawn for one node of the stage, and the area it may touch. */
 export interface Parcel {
@@ -24,32 +25,6 @@ export function unchanged(
   if (known?.node !== node || known.inputs?.length !== inputs.length) return null;
   return known.inputs.every((input, k) => input === inputs[k]) ? known : null;
 }
-
-type Loose = Readonly<Record<string, unknown>>;
-
-function sameValue(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false;
-  return a.every((value, k) => value === b[k]);
-}
-
-function sameItem(a: DisplayItem, b: DisplayItem): boolean {
-  if (a === b) return true;
-  const keys = Object.keys(a);
-  const [one, other] = [a as unknown as Loose, b as unknown as Loose];
-  return (
-    keys.length === Object.keys(b).length && keys.every((key) => sameValue(one[key], other[key]))
-  );
-}
-
-/** Whether two lists would be painted alike. */
-const sameItems = (a: readonly DisplayItem[], b: readonly DisplayItem[]): boolean =>
-  a === b ||
-  (a.length === b.length &&
-    a.every((item, k) => {
-      const other = b[k];
-      return other !== undefined && sameItem(item, other);
-    }));
 
 /**
  * The patches that turn one picture into the next; null when the nodes are not the same ones. A patch

@@ -1,8 +1,7 @@
+import { literal } from '../../../database/statements/print-words.ts';
 import { type Imported, imported } from './tables.ts';
 
 const quotedName = (name: string): string => `\`${name.replaceAll('`', '')}\``;
-const quotedText = (text: string): string =>
-  `'${text.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`;
 
 /** A zero in front is part of a code, not of a number. */
 const WHOLE = /^(?:0|-?[1-9]\d{0,14})$/;
@@ -48,7 +47,7 @@ export function importedSheet(
   );
   const literalOf = (cell: string, k: number): string => {
     if (cell === '') return 'NULL';
-    return types[k] === 'BIGINT' ? cell : quotedText(cell);
+    return types[k] === 'BIGINT' ? cell : literal(cell);
   };
   const into = `INSERT INTO ${quotedName(name)} VALUES`;
   return imported([

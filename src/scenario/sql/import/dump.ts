@@ -1,5 +1,5 @@
 import { isNeedless } from '../text/needless.ts';
-import { masked, sqlPieces } from '../text/pieces.ts';
+import { betweenCommas, masked, sqlPieces } from '../text/pieces.ts';
 import { type GivenTable, type Imported, imported } from './tables.ts';
 
 /** Triggers and procedures, whose semicolons end nothing. */
@@ -14,19 +14,8 @@ const INSERT = new RegExp(
 const AROUND =
   /^(?:use |(?:create|drop) (?:database|schema) |drop |set |lock |commit$|begin$|start transaction)/i;
 
-/** The parts of a list, which commas outside of all brackets separate. */
-function partsOf(list: string): readonly string[] {
-  const parts: string[] = [];
-  let [depth, from] = [0, 0];
-  for (const { 0: sign, index } of masked(list).matchAll(/[(),]/g)) {
-    if (sign !== ',') depth += sign === '(' ? 1 : -1;
-    else if (depth === 0) {
-      parts.push(list.slice(from, index).trim());
-      from = index + 1;
-    }
-  }
-  return [...parts, list.slice(from).trim()];
-}
+const partsOf = (list: string): readonly string[] =>
+  betweenCommas(masked(list), [0, list.length]).map((span) => list.slice(...span).trim());
 
 const FOREIGN_KEY = /^(?:constraint (?:\S+ )?)?foreign key\b/i;
 

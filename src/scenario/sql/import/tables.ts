@@ -1,4 +1,4 @@
-import { parseSql } from '../parse-sql.ts';
+import { MOST_STATEMENTS, parseSql } from '../parse-sql.ts';
 
 /** A table of somebody's file, in SQL. */
 export interface GivenTable {
@@ -22,7 +22,6 @@ export const MOST_ROWS = 300;
 /** A transaction has to fit into the undo pages. */
 const ROWS_AT_ONCE = 8;
 const LONGEST_SCRIPT = 3_900;
-const MOST_STATEMENTS = 20;
 
 /** Parts joined as long as the whole stays short enough, and of so many at most. */
 function joined(parts: readonly string[], between: string, most: number, room: number): string[] {

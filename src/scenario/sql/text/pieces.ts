@@ -17,6 +17,23 @@ export const masked = (text: string): string =>
     return /^['"`]/.test(token) ? '`'.repeat(token.length) : token;
   });
 
+/** A stretch of a text. */
+export type Span = readonly [from: number, to: number];
+
+/** Commas inside brackets separate nothing. */
+export function betweenCommas(mask: string, [from, to]: Span): readonly Span[] {
+  const spans: Span[] = [];
+  let [start, depth] = [from, 0];
+  for (let at = from; at < to; at++) {
+    if (mask[at] === '(') depth++;
+    if (mask[at] === ')') depth--;
+    if (mask[at] !== ',' || depth > 0) continue;
+    spans.push([start, at]);
+    start = at + 1;
+  }
+  return [...spans, [start, to]];
+}
+
 /** One statement of a text. */
 export interface SqlPiece {
   /** With spaces for all that stands before it, so that problems are found at their places. */

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import type { Loss } from '../../../../laboratory/quorum/group.ts';
+import { LOSSES, type Loss } from '../../../../laboratory/quorum/group.ts';
 import { quorumCheck } from '../../../../laboratory/quorum/quorum-check.ts';
 import type { Picture } from '../../../../scene/drawing/picture.ts';
 import { quorumPicture } from '../../../../scene/laboratory/quorum-picture.ts';
@@ -15,15 +15,13 @@ import { askedText, QuorumForm } from './quorum-form.tsx';
 import { quorumRows } from './quorum-rows.ts';
 import { type UsedQuorum, useQuorum } from './use-quorum.ts';
 
-const LOSS_NAMES = ['writes', 'reads', 'data'] as const;
-
 /** How often each rule loses a quorum in a fleet, on one scale. */
 export function QuorumQuestion() {
   const used = useQuorum();
   const { rows } = used;
   const [cursor, setCursor] = useState<string | null>(null);
   const { settings, change } = useAsked('quorum');
-  const loss = LOSS_NAMES.find((each) => each === settings.get('show')) ?? 'reads';
+  const loss = LOSSES.find((each) => each === settings.get('show')) ?? 'reads';
   const setLoss = (next: Loss): void => change({ show: next === 'reads' ? null : next });
   const read = rows.find(({ id }) => id === cursor);
   const onKey = (key: string, { spots }: Picture): boolean => {
@@ -47,7 +45,7 @@ export function QuorumQuestion() {
 }
 
 const MONTHLY = '30d';
-const LOSSES = { writes: 'writes', reads: 'the read quorum', data: 'data' } as const;
+const LOSS_WORDS = { writes: 'writes', reads: 'the read quorum', data: 'data' } as const;
 
 interface QuorumFrameProps {
   readonly used: UsedQuorum;
@@ -80,8 +78,8 @@ export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumF
             <ChoiceField
               label="Lost"
               value={loss}
-              options={LOSS_NAMES}
-              says={(each) => LOSSES[each]}
+              options={LOSSES}
+              says={(each) => LOSS_WORDS[each]}
               onChoose={setLoss}
             />
           ) : null}

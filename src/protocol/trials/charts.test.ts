@@ -117,11 +117,11 @@ function active(value: StateValue | undefined, path = ''): readonly string[] {
   });
 }
 
-/** Collects the transitions that a run takes, and the events that its actors do not accept. */
+/** Collects the transitions that a run takes. */
 class Coverage {
   readonly taken = new Set<string>();
-  readonly ignored = new Set<string>();
   readonly #values = new WeakMap<Trial, Map<string, StateValue>>();
+  readonly #steps = new Set<string>();
 
   follow(trial: Trial): Trial {
     return trial.watch((happening) => this.#see(happening, trial));
@@ -137,10 +137,12 @@ class Coverage {
     const before = values.get(to) ?? firstValue(trial, to);
     const after = actor.snapshot.value as StateValue;
     values.set(to, after);
-    const paths = active(before);
-    if (!accepted) this.ignored.add(`${actor.machine.id}: ${paths.join(' ')} ${type}`);
-    else
-      for (const row of matching(actor.machine.id, paths, type, active(after))) this.taken.add(row);
+    // Nearly every event repeats an earlier step, and the table is long.
+    const step = JSON.stringify([actor.machine.id, before, type, after]);
+    if (!accepted || this.#steps.has(step)) return;
+    this.#steps.add(step);
+    for (const row of matching(actor.machine.id, active(before), type, active(after)))
+      this.taken.add(row);
   }
 }
 
@@ -228,7 +230,7 @@ describe('the charts', () => {
       coverage.follow(script()).to(ms);
     for (const row of [...refused(), ...handed(), ...handedOver()]) coverage.taken.add(row);
     expect(EXPECTED.filter((row) => !coverage.taken.has(row))).toEqual([]);
-  }, 600_000);
+  });
 
   it.each(BY_STATE)('%s in state %j takes nothing else', (id, value, machine) => {
     const mine = EXPECTED.filter((row) => row.startsWith(`${id}: `)).map(

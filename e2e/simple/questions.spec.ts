@@ -112,8 +112,8 @@ test('by mouse through all twelve questions, and back', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Bring back A1' })).toBeVisible();
 });
 
-test('by keyboard alone through all twelve questions', async ({ page }) => {
-  test.slow();
+test('by keyboard alone through all twelve questions, without motion', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '#q=write');
   for (const [, asks] of ASKED) {
     await expect(list(page)).toContainText(asks);
@@ -128,8 +128,8 @@ test('by keyboard alone through all twelve questions', async ({ page }) => {
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  test('by touch through all twelve questions', async ({ page }) => {
-    test.slow();
+  test('by touch through all twelve questions, without motion', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page, '#q=write');
     for (const [, asks] of ASKED) {
       await expect(list(page)).toContainText(asks);

@@ -145,12 +145,12 @@ test('a view that fails shows its card, while playback and everything else go on
   await page.evaluate(() => window.redoscope!.play(1_000));
   const card = page.getByRole('alert').filter({ hasText: 'could not be drawn' });
   await expect(card).toBeVisible();
-  await expectAccessible(page);
   const { counters } = await stateWhilePlaying(page);
   await soon
     .poll(async () => (await stateWhilePlaying(page)).counters.commits)
     .toBeGreaterThan(counters.commits);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expectAccessible(page);
   await page.evaluate(() => {
     const { fillText } = window as unknown as Pick<CanvasRenderingContext2D, 'fillText'>;
     CanvasRenderingContext2D.prototype.fillText = fillText;

@@ -1,12 +1,12 @@
 import { defineConfig } from '@playwright/test';
-import { findBrowser } from './e2e/browser.mjs';
+import { findTestBrowser } from './e2e/browser.mjs';
 import { otherBrowsers } from './e2e/other-browsers.mjs';
 
 const port = Number(process.env['E2E_PORT'] ?? 4174);
 const inCi = Boolean(process.env['CI']);
 const baseURL = `http://127.0.0.1:${port}`;
 // Not pinned, so that the browser that is there will do: tests assert behaviour, never pixels.
-const executablePath = findBrowser();
+const executablePath = findTestBrowser();
 
 export default defineConfig({
   testDir: 'e2e',

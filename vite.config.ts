@@ -108,5 +108,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     // Modules keep no state and are loaded once, not once a file; every core has files to run.
     isolate: false,
     maxWorkers: '100%',
+    // Most of what an event allocates dies at once: with more room for that, tests take a tenth less time.
+    execArgv: ['--max-semi-space-size=64'],
   },
 }));

@@ -1,11 +1,13 @@
 /**
  * Finds a Chromium for the browser tests, and installs one when there is none.
- * `node e2e/browser.mjs` prints what it settled on; playwright.config.ts imports `findBrowser`.
+ * `node e2e/browser.mjs` prints what it settled on; playwright.config.ts imports `findTestBrowser`.
  */
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
-import { aptInstall, isMain, onPath, run } from './programs.mjs';
+import { aptInstall, isMain, mayInstall, onPath, run } from './programs.mjs';
 
+/** Program and Debian package: Chromium without its window, in which the journeys take a fifth less time. */
+const SHELL = 'chromium-headless-shell';
 const names = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
 const usualPlaces = [
   '/usr/lib/chromium/chromium',
@@ -17,12 +19,17 @@ const usualPlaces = [
   'C:\\Program Files (x86)\\Google\\Chrome\\Application\\chrome.exe',
 ];
 
-/** @returns {string | undefined} */
+/**
+ * The whole browser, as people have it: for what is measured and pictured.
+ * @returns {string | undefined}
+ */
 export function findBrowser() {
   const chosen = process.env['CHROMIUM'];
   if (chosen) return chosen;
   return onPath(names) ?? [...usualPlaces, chromium.executablePath()].find(existsSync);
 }
+
+export const findTestBrowser = () => process.env['CHROMIUM'] || (onPath([SHELL]) ?? findBrowser());
 
 function installBrowser() {
   if (run(['npx', 'playwright', 'install', 'chromium'])) return;
@@ -30,11 +37,12 @@ function installBrowser() {
 }
 
 function main() {
-  if (!findBrowser()) {
+  if (mayInstall && !process.env['CHROMIUM'] && !onPath([SHELL])) aptInstall(['chromium', SHELL]);
+  if (!findTestBrowser()) {
     console.log('No Chromium found; installing one for the browser tests.');
     installBrowser();
   }
-  const found = findBrowser();
+  const found = findTestBrowser();
   if (!found || !existsSync(found)) {
     console.error(
       found

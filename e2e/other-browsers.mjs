@@ -2,8 +2,7 @@
  * Finds Firefox and WebKit for the journeys in e2e/browsers, and on Debian installs what is missing.
  * `node e2e/other-browsers.mjs` prints what it settled on; playwright.config.ts imports `otherBrowsers`.
  */
-import { existsSync, readFileSync } from 'node:fs';
-import { aptInstall, isMain, isRoot, onPath } from './programs.mjs';
+import { aptInstall, isMain, mayInstall, onPath } from './programs.mjs';
 
 /** The programs that each needs, and the packages in which Debian has them. */
 const NEEDS = {
@@ -19,12 +18,9 @@ export const otherBrowsers = () =>
   Object.keys(NEEDS).filter((name) => !missing().some(([each]) => each === name));
 
 function main() {
-  const release = '/etc/os-release';
-  const isDebian = existsSync(release) && /^ID=debian$/m.test(readFileSync(release, 'utf8'));
-  const mustHave = isDebian && Boolean(process.env['CI']);
+  const mustHave = mayInstall && Boolean(process.env['CI']);
   const packages = () => missing().flatMap(([, needs]) => needs.packages);
-  if (missing().length > 0 && (mustHave || (isDebian && isRoot)))
-    aptInstall(['--no-install-recommends', ...packages()]);
+  if (missing().length > 0 && mayInstall) aptInstall(['--no-install-recommends', ...packages()]);
   if (missing().length === 0) {
     console.log(`The main journeys also in: ${otherBrowsers().join(', ')}`);
     return;

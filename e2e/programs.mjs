@@ -1,10 +1,15 @@
 /** Finds, runs and installs programs, for the scripts that fetch browsers. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const isRoot = process.getuid?.() === 0;
+const isRoot = process.getuid?.() === 0;
+const RELEASE = '/etc/os-release';
+const isDebian = existsSync(RELEASE) && /^ID=debian$/m.test(readFileSync(RELEASE, 'utf8'));
+
+/** Whether Debian's packages are installed also for what the tests could do without. */
+export const mayInstall = isDebian && (isRoot || Boolean(process.env['CI']));
 
 /** @param {string[]} names */
 export const onPath = (names) =>

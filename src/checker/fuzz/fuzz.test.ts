@@ -63,6 +63,9 @@ describe('a failure', () => {
   });
 });
 
-it('no rule is broken while statements wait for a vCPU', () => {
-  expect(fuzzed({ faults: 'overload', mutations: [], from: 1, to: 15 }).failed).toEqual([]);
+it.each([
+  ['statements wait for a vCPU', 'overload'],
+  ['queries inject faults', 'injection'],
+])('no rule is broken while %s', (_, faults) => {
+  expect(fuzzed({ faults, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
 });

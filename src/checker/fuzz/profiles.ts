@@ -2,6 +2,7 @@ import * as f from './faults.ts';
 import type { Profile } from './profile.ts';
 import { AIMED_PROFILES } from './profiles-aimed.ts';
 import { FORWARDING } from './profiles-forwarding.ts';
+import { INJECTION } from './profiles-injection.ts';
 import { INSTANCE_PROFILES } from './profiles-instances.ts';
 import { WRITER_PATCH } from './profiles-patch.ts';
 import { RARE_PROFILES } from './profiles-rare.ts';
@@ -62,6 +63,7 @@ export const PROFILES: readonly Profile[] = [
   ...AIMED_PROFILES,
   FORWARDING,
   OVERLOAD,
+  INJECTION,
 ];
 
 export const profileOf = (id: string): Profile | undefined =>

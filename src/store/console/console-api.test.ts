@@ -42,6 +42,17 @@ describe('window.redoscope', () => {
     expect(ready).toBe(true);
   });
 
+  it('can be sent to the time that it tells while it plays', async () => {
+    const { api, frames } = await testApp();
+    await api.play(1_001);
+    frames.pass(100);
+    const shownUs = api.time();
+    await api.pause();
+    await api.seek(shownUs);
+    expect(shownUs).toBeGreaterThan(0);
+    expect(api.position().timeUs).toBe(shownUs);
+  });
+
   it('seeks, steps, intervenes and takes back, each current when its promise resolves', async () => {
     const { api } = await testApp();
     await api.seek(3_000);

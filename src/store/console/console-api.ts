@@ -133,7 +133,8 @@ function questionsOf(parts: ApiParts) {
   const { player, links, stats, verdict } = parts;
   return {
     run: () => plain(player.run()),
-    time: () => player.shownUs(),
+    // Whole, so that `seek` takes it.
+    time: () => Math.floor(player.shownUs()),
     position: () => player.position(),
     state: () => stateOf(parts),
     events: (query?: unknown): readonly EventRow[] => [...eventsOf(player, must(readQuery(query)))],

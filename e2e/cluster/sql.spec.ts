@@ -53,6 +53,15 @@ test('a missing trailing value takes its default', async ({ page }) => {
   await expect(answer(page, SELECT).getByRole('row', { name: '123 NULL' })).toBeVisible();
 });
 
+test('the newest answer stays in sight when the window gets narrow', async ({ page }) => {
+  await openPage(page);
+  await openRun(page, 'quiet');
+  for (const sql of ['SELECT * FROM orders LIMIT 8', INSERT]) await runSql(page, sql);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPanel(page, 'SQL');
+  await expect(answer(page, INSERT)).toBeInViewport();
+});
+
 test('a statement is part of the run: its link gives the same answer to others', async ({
   page,
   elsewhere,

@@ -4,6 +4,7 @@ import { CLUSTER, RESTORED } from '../../protocol/volume/topology.ts';
 import { seeksWriter } from '../../store/answers/hindrance.ts';
 import type { HistoryEntry, ResultTable, SqlSession } from '../../store/slices/app-store.ts';
 import { usePage, useSummary } from '../hooks/page.ts';
+import { useElementSize } from '../hooks/use-element-size.ts';
 import { loadedLater } from '../kit/later.tsx';
 import { type Answered, CameFrom } from './came-from.tsx';
 import styles from './sql-console.module.css';
@@ -26,10 +27,12 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
   const waits = useSummary(({ view }) =>
     view && seeksWriter(session, view) ? 'looking for the writer' : 'waiting for an answer',
   );
+  const width = useElementSize(box)?.width;
   useEffect(() => {
-    // An earlier answer may come later.
-    if (history.length > 0) box.current?.lastElementChild?.scrollIntoView({ block: 'end' });
-  }, [history]);
+    // An earlier answer may come later, and lines break anew at another width.
+    if (width && history.length > 0)
+      box.current?.lastElementChild?.scrollIntoView({ block: 'end' });
+  }, [history, width]);
   return (
     <div ref={box} className={styles['history']} tabIndex={0} role="log" aria-label="Answers">
       {history.length === 0 ? <Examples session={session} /> : null}

@@ -56,6 +56,17 @@ export async function expectViewBuilt(page: Page): Promise<void> {
   await rest(page);
 }
 
+/** Waits for what comes when the page is idle: printing is heard from then on, and so is a newer build. */
+export async function wasIdle(page: Page): Promise<void> {
+  const isPrintable = () => {
+    dispatchEvent(new Event('beforeprint'));
+    const isThere = document.querySelector('article[aria-label="Printed sheet"]') !== null;
+    dispatchEvent(new Event('afterprint'));
+    return isThere;
+  };
+  await expect.poll(() => page.evaluate(isPrintable)).toBe(true);
+}
+
 /** Opens what a view's panel has folded away. */
 export const unfold = (page: Page, name: string): Promise<void> =>
   page.locator('summary').getByText(name, { exact: true }).click();

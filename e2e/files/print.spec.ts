@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { begin, expectViewBuilt, find } from '../journey.ts';
+import { begin, expectViewBuilt, find, wasIdle } from '../journey.ts';
 
 /** Pages of a PDF: its page tree says how many there are. */
 const pagesOf = (pdf: Buffer): number =>
@@ -15,20 +15,6 @@ async function sheetOf(page: Page) {
   return sheet;
 }
 
-const printable = async (page: Page): Promise<void> => {
-  // It comes when the page is idle; printing is heard from then on.
-  await expect
-    .poll(() =>
-      page.evaluate(() => {
-        dispatchEvent(new Event('beforeprint'));
-        const isThere = document.querySelector('article[aria-label="Printed sheet"]') !== null;
-        dispatchEvent(new Event('afterprint'));
-        return isThere;
-      }),
-    )
-    .toBe(true);
-};
-
 for (const [name, groups] of [
   ['Cluster', 4],
   ['Log', 4],
@@ -40,7 +26,7 @@ for (const [name, groups] of [
     await begin(page);
     await page.getByRole('tab', { name, exact: true }).click();
     await expectViewBuilt(page);
-    await printable(page);
+    await wasIdle(page);
     // What is there when the browser begins to lay the paper out.
     await page.evaluate(() =>
       addEventListener('beforeprint', () => {
@@ -77,7 +63,7 @@ test('paper is white with dark letters of nine points or more, and without contr
   page,
 }) => {
   await begin(page);
-  await printable(page);
+  await wasIdle(page);
   const sheet = await sheetOf(page);
   await expect(page.getByRole('button')).toHaveCount(0);
   await expectAccessible(page, 'color-contrast');

@@ -3,6 +3,7 @@ import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun } from '../in-page.ts';
+import { wasIdle } from '../journey.ts';
 
 const linkOf = (seed: number): string =>
   encodeLink({ run: { ...DEFAULT_RUN, seed }, at: null, play: false, title: '', ui: {} });
@@ -47,7 +48,7 @@ test('a view whose code went with a new build says so, and a reload keeps the ru
   complaints,
 }) => {
   await openPage(page, linkOf(11));
-  await page.waitForFunction(() => document.querySelector('link[href*="idle-"]'));
+  await wasIdle(page);
   await page.route(/assets\/log-view-/, (route) => route.fulfill({ status: 404 }));
   await page.route(
     ({ pathname }) => pathname === '/',

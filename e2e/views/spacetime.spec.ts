@@ -30,8 +30,12 @@ test('arrows read mark by mark, Enter selects, and the reading tells it in words
   await expect(reading).toHaveText(/^Quorum write: /);
 });
 
-test('the focus does not fall on nothing when what has it goes', async ({ page }) => {
-  await page.waitForFunction(() => document.querySelector('link[href*="idle-"]'));
+test('the focus does not fall on nothing when what has it goes, also before the page was idle', async ({
+  page,
+}) => {
+  await page.addInitScript(() => Object.assign(window, { requestIdleCallback: () => 0 }));
+  await page.reload();
+  await page.getByRole('tab', { name: 'Space-time' }).click();
   await page.getByRole('group', diagram).focus();
   await page.keyboard.press('4');
   await expect(page.locator('#stage')).toBeFocused();

@@ -7,6 +7,7 @@ import { useApp, usePage } from './hooks/page.ts';
 import { useIdle } from './hooks/use-idle.ts';
 import { loadedLater } from './kit/later.tsx';
 import { PageFrame } from './layout/frame.tsx';
+import { keepFocusInRegion } from './layout/regions.ts';
 import { LiveRegions } from './notices/live-regions.tsx';
 import { Toasts } from './notices/toasts.tsx';
 import { sheetIsThere } from './print/sheet-ready.ts';
@@ -27,7 +28,7 @@ const Foresight = loadedLater(
 
 /** The whole page. */
 export function App() {
-  const { api } = usePage();
+  const { api, store } = usePage();
   const broken = useApp((state) => state.linkProblem !== null);
   const simple = useApp((state) => state.simple);
   const reads = useApp((state) => state.story !== null);
@@ -35,6 +36,13 @@ export function App() {
   useEffect(() => {
     if (broken) api.setReady();
   }, [broken, api]);
+  useEffect(
+    () =>
+      store.subscribe(({ tab, selection }, before) => {
+        if (tab !== before.tab || selection !== before.selection) keepFocusInRegion();
+      }),
+    [store],
+  );
   const idle = useIdle();
   return (
     <>

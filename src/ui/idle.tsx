@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
 import { usePage } from './hooks/page.ts';
-import { keepFocusInRegion } from './layout/regions.ts';
 import { keepOffline, watchBuild, watchConnection } from './offline/keep-offline.ts';
 import { PrintSheet } from './print/print-sheet.tsx';
 import { fetchView } from './views/view.tsx';
@@ -16,9 +15,8 @@ export function Idle() {
   useEffect(() => watchBuild(store), [store]);
   useEffect(
     () =>
-      store.subscribe(({ tab, selection }, before) => {
+      store.subscribe(({ tab }, before) => {
         if (tab !== before.tab) fetchView(tab);
-        if (tab !== before.tab || selection !== before.selection) keepFocusInRegion();
       }),
     [store],
   );

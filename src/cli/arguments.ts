@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { aimAt } from '../checker/fuzz/aims.ts';
 import type { Task } from '../checker/fuzz/batch.ts';
-import { PROFILES, profileOf } from '../checker/fuzz/profiles.ts';
+import { PROFILES, profileOf } from '../checker/fuzz/profiles/profiles.ts';
 import { bad, good, type Result } from '../engine/result.ts';
 import type { Micros, Position } from '../engine/time.ts';
 import { MUTATIONS, type MutationName } from '../protocol/settings/mutation-list.ts';

@@ -1,4 +1,4 @@
-import { PROFILES } from '../checker/fuzz/profiles.ts';
+import { PROFILES } from '../checker/fuzz/profiles/profiles.ts';
 import { INVARIANTS } from '../checker/invariants/catalogue.ts';
 import { LIVENESS } from '../checker/invariants/liveness.ts';
 import { MUTATIONS } from '../protocol/settings/mutation-list.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { PROFILES } from '../checker/fuzz/profiles.ts';
+import { PROFILES } from '../checker/fuzz/profiles/profiles.ts';
 import { INVARIANTS } from '../checker/invariants/catalogue.ts';
 import { LIVENESS } from '../checker/invariants/liveness.ts';
 import { millis, seconds } from '../engine/time.ts';

@@ -6,7 +6,7 @@ import { AZS, SLOTS, segmentId } from '../../protocol/volume/topology.ts';
 import { smallCluster } from './cluster.ts';
 import { Dice } from './dice.ts';
 import { type Fault, hostsOf, instancesOf, mendAll } from './faults.ts';
-import { OF_LOST_DATA, type Profile } from './profile.ts';
+import { OF_LOST_DATA, type Profile } from './profiles/profile.ts';
 import { request } from './requests.ts';
 import type { Schedule } from './schedule.ts';
 

@@ -3,7 +3,7 @@ import { INVARIANTS } from '../invariants/catalogue.ts';
 import { LIVENESS } from '../invariants/liveness.ts';
 import { fuzzed, minimal, scheduleFor } from './batch.ts';
 import { carryOutSchedule } from './carry-out.ts';
-import { PROFILES } from './profiles.ts';
+import { PROFILES } from './profiles/profiles.ts';
 
 const task = { faults: 'network', mutations: [] } as const;
 

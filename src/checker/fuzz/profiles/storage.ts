@@ -1,4 +1,4 @@
-import * as f from './faults.ts';
+import * as f from '../faults.ts';
 import { OF_LOST_DATA, type Profile } from './profile.ts';
 import { NONE, slotsDown, zoneAnd } from './profile-parts.ts';
 

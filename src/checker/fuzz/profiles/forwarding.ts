@@ -1,8 +1,8 @@
-import type { Statement } from '../../database/statements/statement.ts';
-import { seconds } from '../../engine/time.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { Dice } from './dice.ts';
-import * as f from './faults.ts';
+import type { Statement } from '../../../database/statements/statement.ts';
+import { seconds } from '../../../engine/time.ts';
+import type { Act } from '../../../protocol/intervention.ts';
+import type { Dice } from '../dice.ts';
+import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
 const table = { database: 'shop', table: 'orders' } as const;

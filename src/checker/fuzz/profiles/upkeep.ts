@@ -1,5 +1,5 @@
-import { millis } from '../../engine/time.ts';
-import * as f from './faults.ts';
+import { millis } from '../../../engine/time.ts';
+import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 import { allAt, NONE } from './profile-parts.ts';
 

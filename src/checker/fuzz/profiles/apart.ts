@@ -1,5 +1,5 @@
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
+import type { Act } from '../../../protocol/intervention.ts';
+import type { ClusterConfig } from '../../../protocol/settings/config.ts';
 import {
   AZS,
   hostOf,
@@ -8,9 +8,9 @@ import {
   segmentId,
   WRITER,
   zoneOfHost,
-} from '../../protocol/volume/topology.ts';
-import type { ClusterChanges } from './cluster.ts';
-import type { Dice } from './dice.ts';
+} from '../../../protocol/volume/topology.ts';
+import type { ClusterChanges } from '../cluster.ts';
+import type { Dice } from '../dice.ts';
 import type { Profile } from './profile.ts';
 import { allAt, crashes, type TimedActs } from './profile-parts.ts';
 

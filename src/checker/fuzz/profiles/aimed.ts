@@ -1,7 +1,7 @@
-import type { Statement } from '../../database/statements/statement.ts';
-import { millis } from '../../engine/time.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
+import type { Statement } from '../../../database/statements/statement.ts';
+import { millis } from '../../../engine/time.ts';
+import type { Act } from '../../../protocol/intervention.ts';
+import type { ClusterConfig } from '../../../protocol/settings/config.ts';
 import {
   AZS,
   CONTROL,
@@ -10,13 +10,13 @@ import {
   STORE,
   segmentId,
   WRITER,
-} from '../../protocol/volume/topology.ts';
-import type { Dice } from './dice.ts';
-import * as f from './faults.ts';
+} from '../../../protocol/volume/topology.ts';
+import type { Dice } from '../dice.ts';
+import * as f from '../faults.ts';
+import { request } from '../requests.ts';
+import { APART_PROFILES, calm, cutWriter, LENGTH_MS, ONLY } from './apart.ts';
 import type { Profile } from './profile.ts';
 import { allAt, type TimedActs } from './profile-parts.ts';
-import { APART_PROFILES, calm, cutWriter, LENGTH_MS, ONLY } from './profiles-apart.ts';
-import { request } from './requests.ts';
 
 /** Some copies miss the next message, whatever it is; nobody has to mend that. */
 function lostOnce(dice: Dice): TimedActs {

@@ -1,5 +1,5 @@
-import { WRITER } from '../../protocol/volume/topology.ts';
-import * as f from './faults.ts';
+import { WRITER } from '../../../protocol/volume/topology.ts';
+import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
 /** Whoever may be the writer by then. */

@@ -1,7 +1,7 @@
-import type { Statement } from '../../database/statements/statement.ts';
-import { WRITER } from '../../protocol/volume/topology.ts';
-import type { Dice } from './dice.ts';
-import * as f from './faults.ts';
+import type { Statement } from '../../../database/statements/statement.ts';
+import { WRITER } from '../../../protocol/volume/topology.ts';
+import type { Dice } from '../dice.ts';
+import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
 const NAMES = ['orders', 'left', 'right'] as const;

@@ -1,6 +1,6 @@
-import type { Act } from '../../protocol/intervention.ts';
-import { WRITER } from '../../protocol/volume/topology.ts';
-import * as f from './faults.ts';
+import type { Act } from '../../../protocol/intervention.ts';
+import { WRITER } from '../../../protocol/volume/topology.ts';
+import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 import { allAt, crashes, NONE, slotsDown, type TimedActs } from './profile-parts.ts';
 

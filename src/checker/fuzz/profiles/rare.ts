@@ -1,7 +1,7 @@
-import type { ActorId } from '../../engine/effect.ts';
-import { millis } from '../../engine/time.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
+import type { ActorId } from '../../../engine/effect.ts';
+import { millis } from '../../../engine/time.ts';
+import type { Act } from '../../../protocol/intervention.ts';
+import type { ClusterConfig } from '../../../protocol/settings/config.ts';
 import {
   CONTROL,
   hostIds,
@@ -11,9 +11,9 @@ import {
   segmentId,
   WRITER,
   zoneOfHost,
-} from '../../protocol/volume/topology.ts';
-import type { Dice } from './dice.ts';
-import * as f from './faults.ts';
+} from '../../../protocol/volume/topology.ts';
+import type { Dice } from '../dice.ts';
+import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 import { allAt, type TimedActs } from './profile-parts.ts';
 

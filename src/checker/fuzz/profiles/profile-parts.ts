@@ -1,9 +1,9 @@
-import type { ActorId } from '../../engine/effect.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
-import { AZS, hostOf, SLOTS, type Slot } from '../../protocol/volume/topology.ts';
-import type { Dice } from './dice.ts';
-import * as f from './faults.ts';
+import type { ActorId } from '../../../engine/effect.ts';
+import type { Act } from '../../../protocol/intervention.ts';
+import type { ClusterConfig } from '../../../protocol/settings/config.ts';
+import { AZS, hostOf, SLOTS, type Slot } from '../../../protocol/volume/topology.ts';
+import type { Dice } from '../dice.ts';
+import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
 export type TimedActs = readonly { readonly atPermille: number; readonly act: Act }[];

@@ -1,10 +1,10 @@
-import type { Statement } from '../../database/statements/statement.ts';
-import type { Disks, Simulated } from '../../database/statements/system.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
-import { WRITER } from '../../protocol/volume/topology.ts';
-import type { Dice } from './dice.ts';
-import * as f from './faults.ts';
+import type { Statement } from '../../../database/statements/statement.ts';
+import type { Disks, Simulated } from '../../../database/statements/system.ts';
+import type { Act } from '../../../protocol/intervention.ts';
+import type { ClusterConfig } from '../../../protocol/settings/config.ts';
+import { WRITER } from '../../../protocol/volume/topology.ts';
+import type { Dice } from '../dice.ts';
+import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
 /** Sessions of their own: others may be waiting for a row. */
@@ -41,12 +41,18 @@ const crash: f.Fault = (dice, cluster) => {
   return asked(dice, cluster, { kind: 'system', does: 'crash', what });
 };
 
+const status: f.Fault = (dice, cluster) => {
+  const table = { database: 'information_schema', table: 'replica_host_status' };
+  const select = { kind: 'select', table, columns: 'all', where: [], limit: null } as const;
+  return asked(dice, cluster, { kind: 'system', does: 'select-replicas', select });
+};
+
 export const INJECTION: Profile = {
   id: 'injection',
   title: 'Fault injection queries',
   says: 'ALTER SYSTEM crashes instances, and has disks and replicas fail for a second, while copies are replaced and writers change.',
   rows: [],
   changes: (dice) => ({ source: 'sql', detects: dice.permille(700) }),
-  faults: [simulate, simulate, simulate, crash, crash, f.crashHost, f.replace, f.promote],
+  faults: [simulate, simulate, simulate, crash, crash, status, f.crashHost, f.replace, f.promote],
   count: [1, 6],
 };

@@ -1,15 +1,15 @@
-import * as f from './faults.ts';
+import * as f from '../faults.ts';
+import { AIMED_PROFILES } from './aimed.ts';
+import { FORWARDING } from './forwarding.ts';
+import { INJECTION } from './injection.ts';
+import { INSTANCE_PROFILES } from './instances.ts';
+import { WRITER_PATCH } from './patch.ts';
 import type { Profile } from './profile.ts';
-import { AIMED_PROFILES } from './profiles-aimed.ts';
-import { FORWARDING } from './profiles-forwarding.ts';
-import { INJECTION } from './profiles-injection.ts';
-import { INSTANCE_PROFILES } from './profiles-instances.ts';
-import { WRITER_PATCH } from './profiles-patch.ts';
-import { RARE_PROFILES } from './profiles-rare.ts';
-import { SCHEMAS } from './profiles-schemas.ts';
-import { STORAGE_PROFILES } from './profiles-storage.ts';
-import { TABLES } from './profiles-tables.ts';
-import { UPKEEP_PROFILES } from './profiles-upkeep.ts';
+import { RARE_PROFILES } from './rare.ts';
+import { SCHEMAS } from './schemas.ts';
+import { STORAGE_PROFILES } from './storage.ts';
+import { TABLES } from './tables.ts';
+import { UPKEEP_PROFILES } from './upkeep.ts';
 
 /** Every kind of trouble by itself, in the order of the fault matrix. */
 const KINDS: readonly Profile[] = [...STORAGE_PROFILES, ...INSTANCE_PROFILES, ...UPKEEP_PROFILES];

@@ -1,9 +1,9 @@
-import type { Statement } from '../../database/statements/statement.ts';
-import type { ActorId } from '../../engine/effect.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import { CLUSTER } from '../../protocol/volume/topology.ts';
-import type { Dice } from './dice.ts';
-import * as f from './faults.ts';
+import type { Statement } from '../../../database/statements/statement.ts';
+import type { ActorId } from '../../../engine/effect.ts';
+import type { Act } from '../../../protocol/intervention.ts';
+import { CLUSTER } from '../../../protocol/volume/topology.ts';
+import type { Dice } from '../dice.ts';
+import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
 /** The table of the built-in workload. */

@@ -144,6 +144,8 @@ export interface Stream {
   readonly vdlAtUs: Micros;
   /** Groups that the volume has got by growing; null when nothing is new about that. */
   readonly geometry: GeometryIs | null;
+  /** Feedback is wanted at once. */
+  readonly asks?: true;
 }
 /** The oldest point that any read on the replica may still need, and how much of the stream it has. */
 export interface Feedback {

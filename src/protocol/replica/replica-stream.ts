@@ -53,6 +53,7 @@ export function receiveStream(
   if (next.early.length === 0 && replica.early.length > 0) effects.push(disarm('gap'));
   apply(next, atUs, effects);
   feedbackSoon(next, effects);
+  if (message.asks) effects.push(arm('feedback', 0, signal('FEEDBACK_DUE')));
   return [next, effects];
 }
 

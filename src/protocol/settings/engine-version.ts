@@ -47,6 +47,8 @@ const SINCE = {
   'statements by the manual': 6,
   /** A replica tells the writer how far it lags. */
   'lag is reported': 6,
+  /** Feedback that confirms no more of the stream than before does not end a replica's silence. */
+  'repeated feedback is silence': 6,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

@@ -7,11 +7,13 @@ import { clockText } from '../../database/statements/date-text.ts';
 import type { Select } from '../../database/statements/select.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import type { Table } from '../../database/statements/table.ts';
-import type { ActorId } from '../../engine/effect.ts';
+import { type ActorId, arm, type Delivery, type Outcome, send } from '../../engine/effect.ts';
 import { good, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
+import type { Query, Stream } from '../messages/messages.ts';
 import { hostIds } from '../volume/topology.ts';
-import type { ReplicaLink } from '../writer/writer.ts';
+import { copyOf, type ReplicaLink } from '../writer/writer.ts';
+import { streamToAll } from '../writer/writer-stream.ts';
 import type { Server } from './server.ts';
 
 const NAME: ColumnType = { kind: 'varchar', length: 100 };
@@ -65,6 +67,21 @@ function hostsKnownTo(server: Server, atUs: Micros): readonly (readonly Value[])
     .map((link) => rowOf(link.id, 'replica', link.told?.atUs ?? null, lagOf(link, atUs)))
     .toSorted(([a], [b]) => Number(String(a).slice(1)) - Number(String(b).slice(1)));
   return [rowOf(server.id, 'writer', atUs, 0), ...replicas];
+}
+
+/** A round trip to another zone, and some more. */
+const FEEDBACK_WITHIN_US = 2_000;
+
+/** A writer that has heard no lag of some replica yet asks for it, and takes the query up again; null otherwise. */
+export function askedFirst(server: Server, query: Delivery<Query>): Outcome<Server> | null {
+  if (server.role !== 'writer' || query.from === server.id) return null;
+  if (server.replicas.every(({ told }) => told)) return null;
+  const [next, effects] = streamToAll(copyOf(server), query.atUs, []);
+  const asking = effects.map((effect) =>
+    effect.kind === 'send' ? send(effect.to, { ...effect.message, asks: true } as Stream) : effect,
+  );
+  const { message } = query;
+  return [next, [...asking, arm(`status ${message.session}`, FEEDBACK_WITHIN_US, message)]];
 }
 
 export function replicaStatus(server: Server, select: Select, atUs: Micros): Result<QueryResult> {

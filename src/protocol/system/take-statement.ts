@@ -10,7 +10,7 @@ import { answered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { crashAsAsked, simulate } from './inject.ts';
 import type { Server } from './server.ts';
-import { replicaStatus, volumeStatus } from './status.ts';
+import { askedFirst, replicaStatus, volumeStatus } from './status.ts';
 import { selectVariables, showVariables } from './variables.ts';
 
 /** Answers at once; null where the connection is gone or busy, which is told as for any statement. */
@@ -18,6 +18,8 @@ export function takeStatement(before: Server, query: Delivery<Query>): Outcome<S
   const { session, statement, text } = query.message;
   const server = connected(before, query.message);
   if (server === null || statement.kind !== 'system') return null;
+  const asking = statement.does === 'select-replicas' ? askedFirst(server, query) : null;
+  if (asking) return asking;
   const begun = note({ type: 'statement', instance: server.id, session, text });
   const effects = done(server, statement, query);
   return [

@@ -86,7 +86,7 @@ export function probeSoon(writer: Mutable<Writer>, effects: Effect[]): void {
   writer.probing = true;
 }
 
-/** The first part of a new writer's stream, to everybody: who followed another attaches anew. */
+/** A part of the stream to everybody, as a new writer's first is: who followed another attaches anew. */
 export function streamToAll(
   writer: Mutable<Writer>,
   atUs: Micros,
@@ -136,12 +136,18 @@ export function probe(writer: Writer, { atUs }: Delivery<Signal<'PROBE'>>): Outc
 /** A replica says how old a version its reads may still need (SIGMOD'17 §4.2.3). */
 export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): Outcome<Writer> {
   const { replica, readPoint, sequence, lagUs } = message;
-  const silentSinceUs = sequence >= writer.sequence ? null : atUs;
+  // One with an old read view goes on telling of that, also when it has missed the end of the stream.
+  const isStuck = (link: ReplicaLink): boolean =>
+    sequence <= link.sequence && playsBy(writer.settings.engine, 'repeated feedback is silence');
+  const silentSince = (link: ReplicaLink): Micros | null => {
+    if (sequence >= writer.sequence) return null;
+    return isStuck(link) ? (link.silentSinceUs ?? atUs) : atUs;
+  };
   const next = copyOf(writer);
   next.replicas = writer.replicas.map((link) =>
     link.id === replica && link.attached
       ? {
-          ...heard(link, Math.max(link.readPoint, readPoint), silentSinceUs),
+          ...heard(link, Math.max(link.readPoint, readPoint), silentSince(link)),
           sequence: Math.max(link.sequence, sequence),
           told: { lagUs, atUs },
         }

@@ -98,6 +98,34 @@ it('the lag grows while a replica says nothing, and is gone when it has caught u
   expect(said.slice(2).map((rows) => Math.round(Number(rows) / 1_000))).toEqual([9, 0]);
 });
 
+it('the lag is there before a replica has told it by itself', async () => {
+  const ask = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
+  const { trial, said, saidMs } = await typedInto([
+    [1, ADD],
+    [20, ask],
+  ]);
+  const { lagUs } = trial.to(50).replica('R1');
+  expect(lagUs).toBeGreaterThan(0);
+  expect(said[1]).toEqual([[(lagUs / 1_000).toFixed(3)]]);
+  expect(saidMs[1]).toBeLessThan(25);
+});
+
+it('a replica with an old read view that has missed the end of the stream lags, and catches up', async () => {
+  const ask = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
+  const { trial, said } = await typedInto([
+    [1, `BEGIN; ${READ}`, 102, 'R1'],
+    [20, ADD],
+    [
+      40,
+      `${simulate('100 PERCENT READ REPLICA FAILURE TO R1', 2)}; DELETE FROM orders WHERE id = 7`,
+    ],
+    [1_500, ask],
+  ]);
+  trial.to(10_000);
+  expect(trial.replica('R1').vdl).toBe(trial.writer.volume.vdl);
+  expect(Number(said.at(-1))).toBeGreaterThan(1_000);
+});
+
 it('a restored volume says where to ask for variables', async () => {
   const { trial, said } = await typedInto(
     [

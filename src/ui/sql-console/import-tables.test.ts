@@ -134,6 +134,21 @@ it('takes schema and data from two files that use one database', async () => {
   });
 });
 
+it('takes another database where a table of the file is there already', async () => {
+  const dump = `DROP TABLE IF EXISTS orders; CREATE TABLE Orders (id INT PRIMARY KEY); INSERT INTO Orders VALUES (1);`;
+  const { said, rows } = await dropped('shop.sql', dump, 'SELECT * FROM orders');
+  expect([said?.text, rows]).toEqual(['shop.sql: 1 table with 1 row, in database shop_2.', [[1]]]);
+});
+
+it('takes a sheet again that was mended, and offers to look at it', async () => {
+  const { app } = await testApp();
+  for (const text of ['id\n1', 'id\n1\n2', 'id\n1\n2\n3'])
+    await importTables(app, 'my t.csv', text);
+  const { toasts, sessions } = app.store.getState();
+  expect(toasts.at(-1)?.text).toBe('my t.csv: 1 table with 3 rows, in database my t_3.');
+  expect(sessions.at(-1)?.draft).toBe('SELECT * FROM `my t` LIMIT 10');
+});
+
 const sheetOf = (rows: number): string =>
   ['id,word', ...Array.from({ length: rows }, (_, i) => `${i + 1},word ${i}`)].join('\n');
 

@@ -1,5 +1,6 @@
 import { dsvFormat, greatest, sum } from 'd3';
 import { name } from '../../database/statements/print-words.ts';
+import { sameName } from '../../database/statements/table.ts';
 import { CLUSTER } from '../../protocol/volume/topology.ts';
 import { importedSheet } from '../../scenario/sql/import/csv.ts';
 import { importedDump } from '../../scenario/sql/import/dump.ts';
@@ -35,21 +36,23 @@ const nameOf = (fileName: string): string =>
 export const tablesIn = (fileName: string, text: string): Promise<Imported> =>
   /\.sql$/i.test(fileName) ? importedDump(text) : importedSheet(nameOf(fileName), sheetOf(text));
 
+const lastOutcome = ({ store }: Around, id: number) =>
+  store
+    .getState()
+    .sessions.find((session) => session.id === id)
+    ?.history.at(-1)?.outcome;
+
 /** Runs a script in a session, and lets time pass until it is answered. Gives what went wrong, or null. */
-async function run({ player, store, sqlRunner }: Around, id: number, script: string) {
-  const outcome = () =>
-    store
-      .getState()
-      .sessions.find((session) => session.id === id)
-      ?.history.at(-1)?.outcome;
+async function run(page: Around, id: number, script: string) {
+  const { player, store, sqlRunner } = page;
   store.getState().setDraft(id, script);
   await sqlRunner.run(id);
-  for (let step = 0; step < MOST_STEPS && outcome()?.kind === 'waiting'; step++) {
+  for (let step = 0; step < MOST_STEPS && lastOutcome(page, id)?.kind === 'waiting'; step++) {
     player.seek({ timeUs: player.position().timeUs + STEP_US, n: 0 });
     if (!(await player.settled())) return INTERRUPTED;
     sqlRunner.refresh();
   }
-  const came = outcome();
+  const came = lastOutcome(page, id);
   if (came?.kind === 'result') return null;
   return came?.kind === 'problem' ? came.sentence : SILENT;
 }
@@ -62,11 +65,24 @@ async function runAll(page: Around, id: number, scripts: readonly string[]) {
   return null;
 }
 
+/** Uses the database of this name, or with a number behind it the first that has none of the tables to be made. */
+async function usedDatabase(page: Around, id: number, wanted: string, tables: Imported['taken']) {
+  for (let number = 1; ; number++) {
+    const database = number === 1 ? wanted : `${wanted}_${number}`;
+    const script = `CREATE DATABASE IF NOT EXISTS ${name(database)}; USE ${name(database)}; SHOW TABLES`;
+    const refused = await run(page, id, script);
+    const came = lastOutcome(page, id);
+    const there = (came?.kind === 'result' && came.tables.at(-1)?.rows.flat()) || [];
+    const isTaken = tables.some(
+      (table) => table.isMade && there.some((other) => sameName(`${other}`, table.name)),
+    );
+    if (refused !== null || !isTaken) return { database, refused };
+  }
+}
+
 /** A table that is refused keeps no other from going in. */
-async function runTables(page: Around, id: number, database: string, tables: Imported['taken']) {
+async function runTables(page: Around, id: number, tables: Imported['taken']) {
   const whole: Imported['taken'][0][] = [];
-  const refused = await run(page, id, `CREATE DATABASE IF NOT EXISTS ${database}; USE ${database}`);
-  if (refused !== null) return { whole, problems: [refused] };
   const problems: string[] = [];
   for (const table of tables) {
     const problem = await runAll(page, id, table.scripts);
@@ -79,7 +95,7 @@ async function runTables(page: Around, id: number, database: string, tables: Imp
 
 /** Makes tables of a file, in the database that it uses or one of its name, in a session of its own, and says what came of it. */
 export async function importTables(page: Around, fileName: string, text: string): Promise<void> {
-  const { toast, openSession, setSimple, showPanel } = page.store.getState();
+  const { toast, openSession, setDraft, setSimple, showPanel } = page.store.getState();
   const { database, taken, leftOut } = await tablesIn(fileName, text);
   if (taken.length === 0) {
     const why = leftOut[0] ?? 'It has no CREATE TABLE.';
@@ -90,10 +106,15 @@ export async function importTables(page: Around, fileName: string, text: string)
   showPanel('sql');
   page.player.pause();
   const id = openSession(CLUSTER);
-  const { whole, problems } = await runTables(page, id, name(database ?? nameOf(fileName)), taken);
+  const wanted = database ?? nameOf(fileName);
+  const { database: used, refused } = await usedDatabase(page, id, wanted, taken);
+  const { whole, problems } =
+    refused === null ? await runTables(page, id, taken) : { whole: [], problems: [refused] };
+  if (whole[0]) setDraft(id, `SELECT * FROM ${name(whole[0].name)} LIMIT 10`);
   const details = [...problems, ...leftOut];
   const rows = sum(whole, (table) => table.rows);
-  const done = `${fileName}: ${plural(whole.length, 'table')} with ${plural(rows, 'row')}.`;
+  const where = used === wanted ? '' : `, in database ${used}`;
+  const done = `${fileName}: ${plural(whole.length, 'table')} with ${plural(rows, 'row')}${where}.`;
   if (details.length === 0) toast(done);
   else toast(`${done} Some of it is changed or left out.`, { tone: 'problem', details });
 }

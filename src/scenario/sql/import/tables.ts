@@ -15,6 +15,8 @@ export interface Imported {
   readonly database?: string;
   readonly taken: readonly {
     readonly name: string;
+    /** False where another file has made it. */
+    readonly isMade: boolean;
     readonly rows: number;
     /** Texts to be run one after another, as if they were typed. */
     readonly scripts: readonly string[];
@@ -85,7 +87,7 @@ export async function imported(
     }
     room -= rows.length;
     const scripts = joined(statements, ';\n', MOST_STATEMENTS, LONGEST_SCRIPT);
-    taken.push({ name, rows: rows.length, scripts });
+    taken.push({ name, isMade: create !== null, rows: rows.length, scripts });
   }
   return { taken, leftOut: [...problems, ...leftOut] };
 }

@@ -31,7 +31,7 @@ export function checked<T>(
 
 function sentenceOf(issue: v.BaseIssue<unknown>, where: string): string {
   const path = v.getDotPath(issue);
-  const what = path === null ? where : `${where}, ${quoted(path)},`;
+  const what = path === null ? where : `${where}: ${quoted(path)}`;
   if (issue.expected === 'never') return `${what} is not something this version knows.`;
   // Of a field that is not there, its own name is what is expected.
   if (issue.path?.at(-1)?.origin === 'key') return `${where} lacks ${quoted(path)}.`;
@@ -44,10 +44,20 @@ function sentenceOf(issue: v.BaseIssue<unknown>, where: string): string {
   return `${what} should have ${wanted(issue)} ${unit} and has ${received}.`;
 }
 
+const KINDS: ReadonlyMap<string, string> = new Map([
+  ['number', 'a number'],
+  ['string', 'text'],
+  ['boolean', 'true or false'],
+  ['Array', 'a list'],
+  ['Object', 'an object'],
+]);
+
 function wanted({ type, expected }: v.BaseIssue<unknown>): string {
   if (type.endsWith('integer')) return 'a whole number';
   if (expected === null) return 'something else';
-  return clipped(expected).replace(/^<=/, 'at most ').replace(/^>=/, 'at least ');
+  return (
+    KINDS.get(expected) ?? clipped(expected).replace(/^<=/, 'at most ').replace(/^>=/, 'at least ')
+  );
 }
 
 /** One sentence for every number that is no longer what was given. */

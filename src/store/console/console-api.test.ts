@@ -84,6 +84,13 @@ describe('window.redoscope', () => {
     });
   });
 
+  it('says in words what is wrong with an act', async () => {
+    const { api } = await testApp();
+    await expect(api.intervene({ op: 'write', count: 'two' })).rejects.toThrow(
+      'The act: "count" should be a number and is "two".',
+    );
+  });
+
   it('intervenes at a place of its own', async () => {
     const { api } = await testApp();
     await api.intervene({ at: { timeUs: 2_000, n: 0 }, act: { op: 'crash', target: 'C1' } });

@@ -135,7 +135,7 @@ export function readIntervention(given: unknown, run: Run): Result<Intervening> 
   const raw = rawRun({ scenario, seed });
   if (!raw.ok) return raw;
   const whole = checkRun({ ...raw.value, interventions });
-  if (!whole.ok) return bad(whole.problem.replace(/^Intervention 1/, 'This'));
+  if (!whole.ok) return bad(whole.problem.replace(/^Intervention 1/, 'The act'));
   const [first] = whole.value.value.interventions;
   return first ? good({ act: first.act, at: position.value }) : bad('There is nothing to do.');
 }

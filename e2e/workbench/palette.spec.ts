@@ -13,6 +13,25 @@ async function type(page: Page, key: string, text: string): Promise<void> {
   await page.getByRole('combobox', { name: 'Commands and places' }).fill(text);
 }
 
+test('SQL that is offered stands in the box, with the focus, and takes nobody’s text away', async ({
+  page,
+}) => {
+  const box = page.getByRole('textbox', { name: 'SQL' });
+  await openPanel(page, 'SQL');
+  await box.fill('SELECT 1');
+  for (const [words, sql] of [
+    ['isolation level', /^SET SESSION/],
+    ['deadlock', /BEGIN; UPDATE/],
+  ] as const) {
+    await type(page, 'Control+k', words);
+    await page.keyboard.press('Enter');
+    await expect(box).toHaveValue(sql);
+    await expect(box).toBeFocused();
+  }
+  await page.getByRole('tablist', { name: 'Sessions' }).getByRole('tab').first().click();
+  await expect(box).toHaveValue('SELECT 1');
+});
+
 test('what is typed finds a command, which is done', async ({ page }) => {
   await page.keyboard.press('Control+k');
   const dialog = page.getByRole('dialog', { name: palette });

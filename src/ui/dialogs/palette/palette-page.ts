@@ -1,6 +1,7 @@
 import { START } from '../../../engine/time.ts';
 import { CLUSTER } from '../../../protocol/volume/topology.ts';
 import { openingOf } from '../../../scenario/openings.ts';
+import { nextTask } from '../../../store/clock/next-task.ts';
 import { turnTo } from '../../../store/laboratory/turn-to.ts';
 import { sessionNumber } from '../../../store/slices/sql-sessions.ts';
 import { isUp } from '../../../things/machines.ts';
@@ -185,13 +186,14 @@ function offerDeadlock({ store }: Pick<PageParts, 'store'>): void {
   typeSql({ store }, `${then}\nBEGIN; ${lockRow(1010)}`);
 }
 
-/** Leads to the box for SQL, with something to run in it where that is empty. */
+/** Leads to the box for SQL, with something to run in it: that of another session, where this one has other text. */
 function typeSql({ store }: Pick<PageParts, 'store'>, text = ''): void {
-  const { openPanel, sessions, activeSession, setDraft } = store.getState();
+  const { openPanel, sessions, activeSession, openSession, setDraft } = store.getState();
   openPanel('sql');
-  const session = sessions.find(({ id }) => id === activeSession);
-  if (session?.draft === '') setDraft(activeSession, text);
-  focusOnceThere('sql');
+  const draft = sessions.find(({ id }) => id === activeSession)?.draft;
+  if (text !== '' && text !== draft) setDraft(draft ? openSession(CLUSTER) : activeSession, text);
+  // Each session has a box of its own, which is drawn by then.
+  void nextTask().then(() => focusOnceThere('sql'));
 }
 
 /** Inside a transaction a write is answered before it is durable, so a read at once comes too early. */

@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { letPass, openPage, openRun } from '../in-page.ts';
-import { expectRulesHold, find } from '../journey.ts';
-import { answer, box, runSql } from '../sql.ts';
+import { letPass, openPage, openRun, rest } from '../in-page.ts';
+import { begin, expectRulesHold, find } from '../journey.ts';
+import { answer, box, runButton, runSql } from '../sql.ts';
 
 test('a fault injection query holds writes up for as long as it says', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -26,4 +26,30 @@ test('a fault injection query holds writes up for as long as it says', async ({ 
     /^R2\d/,
   ]);
   await expectRulesHold(page);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.beforeEach(({ page }) => begin(page, { id: 'one-group' }));
+
+  test('an answer that has to wait can be skipped to', async ({ page }) => {
+    await runSql(page, 'ALTER SYSTEM SIMULATE 100 PERCENT DISK FAILURE FOR INTERVAL 1 SECOND');
+    const insert = "INSERT INTO orders VALUES (7, 'tea')";
+    await box(page).fill(insert);
+    await runButton(page).tap();
+    const skip = answer(page, insert).getByRole('button', { name: 'Skip ahead' });
+    await expect(async () => {
+      await skip.tap({ timeout: 1_000 });
+      await rest(page);
+      expect(await answer(page, insert).textContent()).toContain('1 row inserted');
+    }).toPass({ timeout: 30_000 });
+  });
+
+  test('variables are shown with all their digits', async ({ page }) => {
+    const show = "SHOW VARIABLES LIKE 'innodb%'";
+    await runSql(page, show);
+    const table = answer(page, show).getByRole('table');
+    const [whole, room] = [await table.boundingBox(), await answer(page, show).boundingBox()];
+    expect(whole!.width).toBeLessThanOrEqual(room!.width);
+  });
 });

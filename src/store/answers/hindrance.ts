@@ -3,7 +3,13 @@ import type { ClientView, ClusterView, InstanceView } from '../../protocol/view/
 import { CLUSTER } from '../../protocol/volume/topology.ts';
 import { servesReads } from '../../things/behind.ts';
 import { worstGroup } from '../../things/groups.ts';
-import { instanceIn, isWriting, machineAnswers, writerOf } from '../../things/machines.ts';
+import {
+  instanceIn,
+  isComing,
+  isWriting,
+  machineAnswers,
+  writerOf,
+} from '../../things/machines.ts';
 import { copiesText } from '../reading/cluster-words.ts';
 import { waitsForSomebody } from '../reading/standstill.ts';
 import { type SqlSession, sessionNumber } from '../slices/sql-sessions.ts';
@@ -59,6 +65,8 @@ function unwritable(instance: InstanceView | undefined, view: ClusterView): stri
     return `${copiesText(worst)}, which is too few to write. Restore one, then play.`;
   // Who asks at an old address finds the new writer by itself.
   if (view.instances.some(isWriting)) return null;
+  const writer = writerOf(view);
+  if (writer && isComing(writer)) return null;
   if (!instance || !machineAnswers(instance))
     return 'No writer answers at the moment. Restore it, or play until there is another.';
   return null;

@@ -22,7 +22,7 @@ export interface SqlRunnerParts {
 
 const WAITING: SqlOutcome = { kind: 'waiting' };
 const problem = (sentence: string): SqlOutcome => ({ kind: 'problem', sentence });
-const TAKEN_BACK = problem('Taken back: it is no longer part of this run.');
+const TAKEN_BACK = problem('Taken back, or asked in another run.');
 const UNREADABLE = 'The SQL parser could not be loaded. Check the connection and run it again.';
 const NOTHING = 'There is no statement in this.';
 

@@ -179,6 +179,15 @@ it('closing a session gives back what its open transaction has locked', async ()
   expect(answers()).toEqual(['result']);
 });
 
+it('nobody is told to restore a writer that starts by itself', async () => {
+  const { run, toasts, pass } = await desk();
+  for (const sql of ['ALTER SYSTEM CRASH', 'SELECT * FROM orders WHERE id = 1010']) {
+    await run(sql);
+    pass();
+  }
+  expect(toasts().at(-1)).toMatch(/play to wait for it/);
+});
+
 it('a statement that finds no writer waits for one, and has the answer of that', async () => {
   const { player, act, run, answers, toasts, pass } = await desk();
   act({ op: 'crash', target: 'W' });

@@ -3,9 +3,10 @@ import { clockText } from '../../protocol/narration/clock-text.ts';
 import { CLUSTER, RESTORED } from '../../protocol/volume/topology.ts';
 import { seeksWriter } from '../../store/answers/hindrance.ts';
 import type { HistoryEntry, ResultTable, SqlSession } from '../../store/slices/app-store.ts';
-import { usePage, useSummary } from '../hooks/page.ts';
+import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
 import { loadedLater } from '../kit/later.tsx';
+import { keepFocusInRegion } from '../layout/regions.ts';
 import { type Answered, CameFrom } from './came-from.tsx';
 import styles from './sql-console.module.css';
 
@@ -98,7 +99,9 @@ function Entry({ entry, waits }: EntryProps) {
         {text}
       </code>
       {outcome.kind === 'waiting' ? (
-        <p className={styles['by']}>{waits}</p>
+        <p className={styles['by']}>
+          {waits} <Skip />
+        </p>
       ) : outcome.kind === 'problem' ? (
         <p className={styles['problem']}>{outcome.sentence}</p>
       ) : (
@@ -106,6 +109,22 @@ function Entry({ entry, waits }: EntryProps) {
       )}
       {isOfForwarding(entry) ? <Forwarding entry={entry} /> : null}
     </article>
+  );
+}
+
+/** Seconds take an hour at the pace of messages, and on a phone the console covers the line of time. */
+function Skip() {
+  const skip = useCommand('skip');
+  const isEnabled = useApp(() => skip.enabled() === true);
+  if (!isEnabled) return null;
+  const pressed = (): void => {
+    keepFocusInRegion();
+    void skip.run();
+  };
+  return (
+    <button type="button" className={styles['skip']} onClick={pressed}>
+      Skip ahead
+    </button>
   );
 }
 
@@ -140,11 +159,17 @@ interface ResultProps {
   readonly isLast: boolean;
 }
 
+/** So many letters of two columns have room in the large type. */
+const MOST_LARGE = 24;
+
+const isWide = (columns: ResultTable['columns'], rows: ResultTable['rows']): boolean =>
+  columns.length > 2 || rows.some((row) => row.join('').length > MOST_LARGE);
+
 function Result({ table: { columns, rows, sentence }, isLast }: ResultProps) {
   return (
     <>
       {columns.length > 0 ? (
-        <div className={styles['result']} data-wide={columns.length > 2 || undefined}>
+        <div className={styles['result']} data-wide={isWide(columns, rows) || undefined}>
           <table>
             <thead>
               <tr>

@@ -142,7 +142,7 @@ test('a view that fails shows its card, while playback and everything else go on
       fillText.apply(this, how);
     };
   });
-  await page.evaluate(() => window.redoscope!.play(1_000));
+  await page.evaluate(() => window.redoscope!.play(50_000));
   const card = page.getByRole('alert').filter({ hasText: 'could not be drawn' });
   await expect(card).toBeVisible();
   const { counters } = await stateWhilePlaying(page);

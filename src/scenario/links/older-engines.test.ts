@@ -48,7 +48,7 @@ it('engine 6 plays those of them in which nobody types as engine 5 does', () => 
     run.interventions.every(({ act }) => act.op !== 'sql'),
   );
   expect(silent.length).toBeGreaterThan(20);
-  for (const { run, untilMs, k } of silent.filter((_, i) => i % 3 === 0)) {
+  for (const { run, untilMs, k } of silent) {
     const config = { ...run.scenario.config, engine: 6 as const };
     const timeline = openTimeline({ ...run, scenario: { ...run.scenario, config } });
     timeline.seek(afterAll(millis(untilMs)));

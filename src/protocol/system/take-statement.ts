@@ -13,7 +13,7 @@ import type { Server } from './server.ts';
 import { askedFirst, replicaStatus, volumeStatus } from './status.ts';
 import { selectVariables, showVariables } from './variables.ts';
 
-/** Answers at once; null where the connection is gone or busy, which is told as for any statement. */
+/** Answers at once, unless replicas have to be asked first; null where the connection is gone or busy, which is told as for any statement. */
 export function takeStatement(before: Server, query: Delivery<Query>): Outcome<Server> | null {
   const { session, statement, text } = query.message;
   const server = connected(before, query.message);

@@ -133,21 +133,32 @@ export function probe(writer: Writer, { atUs }: Delivery<Signal<'PROBE'>>): Outc
   return [next, [arm('probe', PROBE_EVERY_US, signal('PROBE'))]];
 }
 
+/** Since when a replica has lacked part of the stream, after it has said that it has this much. */
+function silentSince(
+  writer: Writer,
+  link: ReplicaLink,
+  sequence: number,
+  atUs: Micros,
+): Micros | null {
+  if (sequence >= writer.sequence) return null;
+  // One with an old read view goes on telling of that, also when it has missed the end of the stream.
+  const isStuck =
+    sequence <= link.sequence && playsBy(writer.settings.engine, 'repeated feedback is silence');
+  return isStuck ? (link.silentSinceUs ?? atUs) : atUs;
+}
+
 /** A replica says how old a version its reads may still need (SIGMOD'17 §4.2.3). */
 export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): Outcome<Writer> {
   const { replica, readPoint, sequence, lagUs } = message;
-  // One with an old read view goes on telling of that, also when it has missed the end of the stream.
-  const isStuck = (link: ReplicaLink): boolean =>
-    sequence <= link.sequence && playsBy(writer.settings.engine, 'repeated feedback is silence');
-  const silentSince = (link: ReplicaLink): Micros | null => {
-    if (sequence >= writer.sequence) return null;
-    return isStuck(link) ? (link.silentSinceUs ?? atUs) : atUs;
-  };
   const next = copyOf(writer);
   next.replicas = writer.replicas.map((link) =>
     link.id === replica && link.attached
       ? {
-          ...heard(link, Math.max(link.readPoint, readPoint), silentSince(link)),
+          ...heard(
+            link,
+            Math.max(link.readPoint, readPoint),
+            silentSince(writer, link, sequence, atUs),
+          ),
           sequence: Math.max(link.sequence, sequence),
           told: { lagUs, atUs },
         }

@@ -15,6 +15,7 @@ import { typedInto } from './cluster.testkit.ts';
 
 const ADD = "INSERT INTO orders VALUES (7, 'tea')";
 const READ = 'SELECT item FROM orders WHERE id = 7';
+const LAG = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
 const simulate = (what: string, seconds = 1): string =>
   `ALTER SYSTEM SIMULATE ${what} FOR INTERVAL ${seconds} SECOND`;
 const viewAt = (trial: Trial, ms: number) => {
@@ -88,21 +89,19 @@ it('replica_host_status has the lag that each replica measured', async () => {
 });
 
 it('the lag grows while a replica says nothing, and is gone when it has caught up', async () => {
-  const ask = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
   const { trial, said } = await typedInto([
     [1, `${simulate('100 PERCENT READ REPLICA FAILURE TO R1', 10)}; ${ADD}`],
-    [9_000, ask],
-    [60_000, ask],
+    [9_000, LAG],
+    [60_000, LAG],
   ]);
   trial.to(60_100);
   expect(said.slice(2).map((rows) => Math.round(Number(rows) / 1_000))).toEqual([9, 0]);
 });
 
 it('the lag is there before a replica has told it by itself', async () => {
-  const ask = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
   const { trial, said, saidMs } = await typedInto([
     [1, ADD],
-    [20, ask],
+    [20, LAG],
   ]);
   const { lagUs } = trial.to(50).replica('R1');
   expect(lagUs).toBeGreaterThan(0);
@@ -111,7 +110,6 @@ it('the lag is there before a replica has told it by itself', async () => {
 });
 
 it('a replica with an old read view that has missed the end of the stream lags, and catches up', async () => {
-  const ask = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
   const { trial, said } = await typedInto([
     [1, `BEGIN; ${READ}`, 102, 'R1'],
     [20, ADD],
@@ -119,7 +117,7 @@ it('a replica with an old read view that has missed the end of the stream lags, 
       40,
       `${simulate('100 PERCENT READ REPLICA FAILURE TO R1', 2)}; DELETE FROM orders WHERE id = 7`,
     ],
-    [1_500, ask],
+    [1_500, LAG],
   ]);
   trial.to(10_000);
   expect(trial.replica('R1').vdl).toBe(trial.writer.volume.vdl);

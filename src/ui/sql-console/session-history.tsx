@@ -28,6 +28,7 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
   const waits = useSummary(({ view }) =>
     view && seeksWriter(session, view) ? 'looking for the writer' : 'waiting for an answer',
   );
+  const lastWaiting = history.findLast(isWaiting);
   const width = useElementSize(box)?.width;
   useEffect(() => {
     // An earlier answer may come later, and lines break anew at another width.
@@ -41,6 +42,7 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
         <Entry
           key={entry.id}
           entry={entry}
+          offersSkip={entry === lastWaiting}
           waits={isWaiting(history[i - 1]) ? 'waiting for what was asked before' : waits}
         />
       ))}
@@ -88,9 +90,10 @@ interface EntryProps {
   readonly entry: HistoryEntry;
   /** What it does while there is no answer. */
   readonly waits: string;
+  readonly offersSkip: boolean;
 }
 
-function Entry({ entry, waits }: EntryProps) {
+function Entry({ entry, waits, offersSkip }: EntryProps) {
   const { text, endpoint, at, outcome } = entry;
   const asked = endpoint === CLUSTER ? 'the writer' : endpoint;
   return (
@@ -100,7 +103,7 @@ function Entry({ entry, waits }: EntryProps) {
       </code>
       {outcome.kind === 'waiting' ? (
         <p className={styles['by']}>
-          {waits} <Skip />
+          <span className={styles['waits']}>{waits}</span> {offersSkip ? <Skip /> : null}
         </p>
       ) : outcome.kind === 'problem' ? (
         <p className={styles['problem']}>{outcome.sentence}</p>

@@ -25,11 +25,10 @@ async function askedAtRest(page: Page): Promise<number> {
 }
 const moving = (page: Page) => page.getByRole('button', { name: 'Pause', exact: true });
 
-/** Everything painted on the stage. */
+/** Not the line of time: that is painted ten times a second at most, and so may come after the moment. */
+const stageCanvas = (page: Page) => page.locator('canvas[data-surface]');
 const pixels = (page: Page) =>
-  page.evaluate(() =>
-    [...document.querySelectorAll('canvas')].map((canvas) => canvas.toDataURL()).join(' '),
-  );
+  stageCanvas(page).evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
 
 test.beforeEach(async ({ page }) => {
   await page.addInitScript(() => {
@@ -96,6 +95,8 @@ test('with motion reduced nothing travels: a beat is a still picture, and a step
   await openRun(page, 'quiet');
   // A key for it would let time run until the write is answered.
   await page.evaluate(() => window.redoscope!.intervene({ op: 'write', count: 1 }));
+  // The first two beats happen within the writer: only their sentences differ.
+  await pressInTurn(page, ']');
   const seen = new Set<string>();
   for (let beat = 0; beat < 4; beat++) {
     await pressInTurn(page, ']');
@@ -117,7 +118,7 @@ test('with motion reduced, playing goes from still to still', async ({ page }) =
   await seek(page, 5_000);
   await page.keyboard.press('k');
   // However long each still is held: one moment has one picture, from its first frame to its last.
-  const pictures = await page.evaluate(async () => {
+  const pictures = await stageCanvas(page).evaluate(async (canvas: HTMLCanvasElement) => {
     const nextFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
     const moment = () => `${window.redoscope!.hash()} ${window.redoscope!.time()}`;
     const seen = new Map<string, Set<string>>();
@@ -127,9 +128,7 @@ test('with motion reduced, playing goes from still to still', async ({ page }) =
       await nextFrame();
       // What was reached just now may not be painted yet.
       if (moment() !== before) continue;
-      const canvases = [...document.querySelectorAll('canvas')];
-      const picture = canvases.map((canvas) => canvas.toDataURL()).join(' ');
-      seen.set(before, (seen.get(before) ?? new Set()).add(picture));
+      seen.set(before, (seen.get(before) ?? new Set()).add(canvas.toDataURL()));
     }
     return [...seen.values()].map(({ size }) => size);
   });

@@ -10,6 +10,7 @@ import BY_ENGINE_3 from './engine-3.json' with { type: 'json' };
 import BY_ENGINE_4 from './engine-4.json' with { type: 'json' };
 import BY_ENGINE_5 from './engine-5.json' with { type: 'json' };
 import ANSWERED_BY_5 from './engine-5-answers.json' with { type: 'json' };
+import ANSWERED_BY_6 from './engine-6-answers.json' with { type: 'json' };
 import { decodeLink } from './link.ts';
 
 function runOf(link: string): Run {
@@ -34,6 +35,8 @@ it.each(
     { ...run, engine: 3 as const, hash: BY_ENGINE_3[k] },
     { ...run, engine: 4 as const, hash: BY_ENGINE_4[k] },
     { ...run, engine: 5 as const, hash: BY_ENGINE_5[k] },
+    // Its rules take effect in none of them.
+    { ...run, engine: 6 as const, hash: BY_ENGINE_5[k] },
   ]),
 )('engine $engine plays "$says" as it always did', ({ link, untilMs, engine, hash }) => {
   const run = runOf(link);
@@ -43,23 +46,11 @@ it.each(
   expect(timeline.hash()).toBe(hash);
 });
 
-it('engine 6 plays those of them in which nobody types as engine 5 does', () => {
-  const silent = RUNS.map((each, k) => ({ ...each, run: runOf(each.link), k })).filter(({ run }) =>
-    run.interventions.every(({ act }) => act.op !== 'sql'),
-  );
-  expect(silent.length).toBeGreaterThan(20);
-  for (const { run, untilMs, k } of silent) {
-    const config = { ...run.scenario.config, engine: 6 as const };
-    const timeline = openTimeline({ ...run, scenario: { ...run.scenario, config } });
-    timeline.seek(afterAll(millis(untilMs)));
-    expect(timeline.hash()).toBe(BY_ENGINE_5[k]);
-  }
-});
-
-/** Statements that are answered otherwise today, among others. */
+/** Statements that the engines answer differently, among others. */
 it.each([
   [2, ANSWERED_BY_2],
   [5, ANSWERED_BY_5],
+  [6, ANSWERED_BY_6],
 ])('engine %d answers statements as it always did', (_, answered) => {
   const timeline = openTimeline(runOf(answered.link));
   const untilUs = millis(answered.untilMs);

@@ -49,7 +49,7 @@ describe('what an event changed', () => {
       },
       { type: 'vdl', from: 0, to: 1 },
     ]);
-    expect([...names]).toEqual(['0/c', 'step:0/c:1', 'acked:0/c', 'meter', 'vdl']);
+    expect([...names]).toEqual(['0/c', 'acked:0/c']);
   });
   it('is lit when it happens and fades in simulated time', () => {
     expect(breath(view, view.timeUs, 400)).toBe(1);

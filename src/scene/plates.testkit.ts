@@ -298,7 +298,7 @@ export function plates(): readonly Plate[] {
       name: '2-zone-down',
       view: gone,
       shownUs: gone.timeUs,
-      look: { ...DEFAULT_LOOK, changed: new Set(['vdl', 'acked:0/d', 'commits']) },
+      look: { ...DEFAULT_LOOK, changed: new Set(['acked:0/d', 'commits']) },
     },
     {
       name: '3-page-rebuild',

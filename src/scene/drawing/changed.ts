@@ -1,16 +1,5 @@
 import type { AuroraNote } from '../../protocol/notes/notes.ts';
 
-/** The step of a storage node that a note reports, 0 for ①. */
-const STEPS: Partial<Record<AuroraNote['type'], number>> = {
-  received: 0,
-  persisted: 1,
-  'gap-found': 2,
-  'gossip-asked': 3,
-  'gossip-filled': 3,
-  coalesced: 4,
-  collected: 6,
-};
-
 /** The instance or host that a note is about, if it is about one. */
 function actorOf(note: AuroraNote): string | null {
   switch (note.type) {
@@ -32,26 +21,12 @@ function actorOf(note: AuroraNote): string | null {
   }
 }
 
-function changedByOne(note: AuroraNote): readonly string[] {
-  switch (note.type) {
-    case 'acked':
-      return [`acked:${note.segment}`, 'meter'];
-    case 'vdl':
-      return ['vdl'];
-    case 'mtr-closed':
-      return ['log'];
-    case 'commit-returned':
-      return ['commits'];
-    default: {
-      const actor = actorOf(note);
-      if (actor !== null) return [actor];
-      if (!('segment' in note)) return [];
-      const step = STEPS[note.type];
-      return step === undefined ? [note.segment] : [note.segment, `step:${note.segment}:${step}`];
-    }
-  }
+function changedByOne(note: AuroraNote): string | null {
+  if (note.type === 'acked') return `acked:${note.segment}`;
+  if (note.type === 'commit-returned') return 'commits';
+  return actorOf(note) ?? ('segment' in note ? note.segment : null);
 }
 
 /** What an event changed, in the words of `Look.changed`: what is lit for a breath. */
 export const changedBy = (notes: readonly AuroraNote[]): ReadonlySet<string> =>
-  new Set(notes.flatMap(changedByOne));
+  new Set(notes.flatMap((note) => changedByOne(note) ?? []));

@@ -11,6 +11,7 @@ const SIMPLIFIED: readonly string[] = [
   'A segment has few records and pages, but copying one takes as long as copying its nominal 10 GB.',
   'The metadata service and the backup store are single actors that can be out of reach but lose nothing.',
   'SQL is a small part of MySQL’s: one table at a time, no joins.',
+  'There is one cluster in one region. Clones, Backtrack, Global Database and Serverless are left out.',
 ];
 
 const WORDS: readonly GlossaryEntry[] = Object.values(GLOSSARY);

@@ -108,6 +108,13 @@ it.each([
   ['screenshot', 'page picture'],
   ['csv', 'page data'],
   ['import', 'page open'],
+  ['import csv', 'page open'],
+  ['sql file', 'page open'],
+  // What Aurora has and the model has not.
+  ['clone', 'do about'],
+  ['backtrack', 'do about'],
+  ['global database', 'do about'],
+  ['serverless', 'do about'],
   ['save', 'page save'],
   ['html', 'page web'],
   ['video', 'page video'],

@@ -90,7 +90,7 @@ export const pageLines = (
     item: 'page open',
     name: 'Open a scenario file',
     is: 'tool',
-    others: ['load', 'import', 'upload', 'open a file', 'mysqldump'],
+    others: ['load', 'import', 'upload', 'open a file', 'mysqldump', 'sql file', 'import csv'],
     choose: () => openFile(page),
   },
   {

@@ -81,7 +81,11 @@ export const COMMAND_WORDS: Readonly<Record<string, readonly string[]>> = {
   help: ['help', 'shortcuts', 'hotkeys', 'keys'],
   scenario: ['configuration', 'parameters', 'replicas', 'more replicas', 'seed'],
   settings: ['preferences', 'options', 'motion', 'keys'],
-  about: ['documentation', 'manual', 'version', 'licence', 'license'],
+  about: [
+    ...['documentation', 'manual', 'version', 'licence', 'license'],
+    // It says that these are left out.
+    ...['clone', 'backtrack', 'global database', 'serverless'],
+  ],
   reload: ['update'],
   simple: [
     'simple',

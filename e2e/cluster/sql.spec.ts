@@ -60,6 +60,10 @@ test('the newest answer stays in sight when the window gets narrow', async ({ pa
   await page.setViewportSize({ width: 390, height: 844 });
   await openPanel(page, 'SQL');
   await expect(answer(page, INSERT)).toBeInViewport();
+  // A phone has room for a row, with the question above it.
+  await runSql(page, SELECT);
+  await expect(answer(page, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();
+  await expect(answer(page, SELECT).getByText(SELECT)).toBeInViewport({ ratio: 1 });
 });
 
 test('a statement is part of the run: its link gives the same answer to others', async ({

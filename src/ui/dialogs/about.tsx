@@ -3,6 +3,7 @@ import { Dialog } from '../kit/dialog.tsx';
 import styles from './about.module.css';
 
 const SIMPLIFIED: readonly string[] = [
+  'There is one cluster in one region. Clones, Backtrack, Global Database and Serverless are left out.',
   'Pages hold about eight rows, and a few of them stand for the 10 GB of a protection group.',
   'Delays are drawn from tables of careful guesses: how long each hop takes on AWS is not published.',
   'Most demonstrations notice failures ten times as fast as the default setting, so that one can wait for it.',
@@ -11,7 +12,6 @@ const SIMPLIFIED: readonly string[] = [
   'A segment has few records and pages, but copying one takes as long as copying its nominal 10 GB.',
   'The metadata service and the backup store are single actors that can be out of reach but lose nothing.',
   'SQL is a small part of MySQL’s: one table at a time, no joins.',
-  'There is one cluster in one region. Clones, Backtrack, Global Database and Serverless are left out.',
 ];
 
 const WORDS: readonly GlossaryEntry[] = Object.values(GLOSSARY);

@@ -35,7 +35,7 @@ it.each(
     { ...run, engine: 3 as const, hash: BY_ENGINE_3[k] },
     { ...run, engine: 4 as const, hash: BY_ENGINE_4[k] },
     { ...run, engine: 5 as const, hash: BY_ENGINE_5[k] },
-    // Its rules take effect in none of them.
+    // Its rules change none of these hashes.
     { ...run, engine: 6 as const, hash: BY_ENGINE_5[k] },
   ]),
 )('engine $engine plays "$says" as it always did', ({ link, untilMs, engine, hash }) => {

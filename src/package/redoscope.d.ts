@@ -131,7 +131,7 @@ interface ClusterConfig {
  * By whose rules a run is played. Links and files say it: one of an earlier engine shows for ever what it showed
  * when it was made.
  */
-type EngineVersion = 2 | 3 | 4 | 5 | 6;
+type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7;
 
 /** How PGCL is decided: from SCLs (the definition) or by counting each record's acks (Figure 3 as printed). */
 type PgclRule = 'scl' | 'perRecord';

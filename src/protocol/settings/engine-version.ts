@@ -2,14 +2,14 @@
  * By whose rules a run is played. Links and files say it: one of an earlier engine shows for ever what it showed
  * when it was made.
  */
-export type EngineVersion = 2 | 3 | 4 | 5 | 6;
+export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7;
 
 /** The engine of today, which everything new is played by. */
-export const ENGINE_VERSION: EngineVersion = 6;
+export const ENGINE_VERSION: EngineVersion = 7;
 
 /** The engine that plays what some version made: the oldest one kept for those before it, ours for those to come. */
 export const engineFor = (madeWith: number): EngineVersion =>
-  ([2, 3, 4, 5] as const).find((engine) => madeWith < engine + 1) ?? ENGINE_VERSION;
+  ([2, 3, 4, 5, 6] as const).find((engine) => madeWith < engine + 1) ?? ENGINE_VERSION;
 
 /** Every rule that changed the events of a run, and the engine that brought it. */
 const SINCE = {

@@ -58,7 +58,7 @@ describe('a scenario file', () => {
       "{
         "format": "redoscope-scenario",
         "version": 1,
-        "engine": 6,
+        "engine": 7,
         "preset": "first-write",
         "about": {
           "title": "Mine"

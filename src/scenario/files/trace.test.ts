@@ -118,7 +118,7 @@ describe('a trace', () => {
     expect(JSON.parse(traceHeader(run))).toEqual({
       format: 'redoscope-trace',
       version: 1,
-      engine: 6,
+      engine: 7,
       ...run,
     });
   });

@@ -42,7 +42,7 @@ describe('a link', () => {
       const opened = decodeLink(byHand({ ...valid, ev }));
       return opened.ok && opened.value.link.run.scenario.config.engine;
     });
-    expect(engines).toEqual([2, 2, 3, 4, 5, 6, 6]);
+    expect(engines).toEqual([2, 2, 3, 4, 5, 6, 7]);
   });
 
   it('may name an instance that only a failover makes', () => {

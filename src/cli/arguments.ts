@@ -4,11 +4,12 @@ import type { Task } from '../checker/fuzz/batch.ts';
 import { PROFILES, profileOf } from '../checker/fuzz/profiles/profiles.ts';
 import { bad, good, type Result } from '../engine/result.ts';
 import type { Micros, Position } from '../engine/time.ts';
+import type { EngineVersion } from '../protocol/settings/engine-version.ts';
 import { MUTATIONS, type MutationName } from '../protocol/settings/mutation-list.ts';
 import { parsePosition } from '../scenario/position.ts';
 import type { SequenceSubject } from '../scenario/sequence/sequence.ts';
 import { TOOLS, type Tool } from '../scenario/tools/tools.ts';
-import { LARGEST_SEED, seedFrom, timeFrom } from './option-values.ts';
+import { engineFrom, LARGEST_SEED, seedFrom, timeFrom } from './option-values.ts';
 import { type Spread, spreadFrom } from './shards/spread.ts';
 import { WORKER } from './shards/workers.ts';
 
@@ -71,6 +72,8 @@ export type CliCommand =
       readonly faults: string;
       readonly mutations: readonly MutationName[];
       readonly shows?: readonly string[];
+      /** An earlier engine to run; absent for the current one. */
+      readonly engine?: EngineVersion;
       /** A file that remembers how far it came; null for none. */
       readonly log: string | null;
       /** Whether to print a table as well. */
@@ -90,6 +93,7 @@ const OPTIONS = {
   endless: { type: 'boolean' },
   faults: { type: 'string' },
   mutation: { type: 'string' },
+  engine: { type: 'string' },
   log: { type: 'string' },
   table: { type: 'boolean' },
   ask: { type: 'string' },
@@ -116,7 +120,7 @@ const TAKES: Readonly<Record<Exclude<CliCommand['name'], 'help'>, readonly (keyo
   export: ['as', 'from', 'to', 'seed', 'out'],
   html: ['at', 'out', 'seed'],
   lab: ['ask', ...SHARED],
-  fuzz: ['seeds', 'endless', 'faults', 'mutation', 'log', 'table', ...SHARED],
+  fuzz: ['seeds', 'endless', 'faults', 'mutation', 'engine', 'log', 'table', ...SHARED],
   join: [],
   list: [],
   [WORKER]: [],
@@ -309,10 +313,12 @@ function fuzzFrom(rest: readonly string[], values: Values): Result<CliCommand> {
     const names = MUTATIONS.map(({ id }) => id).join(', ');
     return bad(`There is no mutation "${values.mutation}": use one of ${names}.`);
   }
+  const engine = engineFrom(values.engine);
+  if (!engine.ok) return engine;
   const { log = null, table = false } = values;
   const spread = spreadFrom(values);
   if (!spread.ok) return spread;
-  const report = { log, table, ...spread.value };
+  const report = { log, table, ...spread.value, ...(engine.value && { engine: engine.value }) };
   return good({ name: 'fuzz', ...seeds.value, faults, mutations, ...shows, ...report });
 }
 

@@ -23,6 +23,7 @@ interface Asked {
   readonly faults: string;
   readonly mutations: readonly string[];
   readonly shows?: readonly string[];
+  readonly engine?: number;
   readonly from: number;
   readonly to: number;
 }

@@ -1,11 +1,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
-import { fuzzed, minimal } from '../checker/fuzz/batch.ts';
+import { describe, expect, it } from 'vitest';
+import { fuzzed, minimal, type Task } from '../checker/fuzz/batch.ts';
 import { linkOf } from '../laboratory/broken/broken-run.ts';
+import { ENGINE_VERSION } from '../protocol/settings/engine-version.ts';
 import { decodeLink } from '../scenario/links/link.ts';
 import { commandFrom } from './arguments.ts';
+import { fuzzQuestion } from './fuzz.ts';
 import { FuzzLog } from './fuzz-log.ts';
 import { medianThousands, NO_RUNS, neverTaken, tableOf, withBatch } from './fuzz-report.ts';
 import { runCommand } from './run.ts';
@@ -73,5 +75,42 @@ it.each([
   expect(commandFrom(line.split(' '))).toMatchObject({
     ok: true,
     value: { name: 'fuzz', ...meant },
+  });
+});
+
+describe('--engine', () => {
+  const parse = (line: string) => commandFrom(line.split(' '));
+
+  it('reaches the workers, the shard header and the link of a failure', () => {
+    const command = parse('fuzz --seeds 1 --faults network --mutation three-writes --engine 6');
+    if (!command.ok || command.value.name !== 'fuzz') throw new Error('not understood');
+    const question = fuzzQuestion(command.value);
+    expect(question.words.slice(-2)).toEqual(['--engine', '6']);
+    const task = question.order({ from: 1, to: 1 }).setup as Task;
+    expect(task.engine).toBe(6);
+    const { first } = question.answer([fuzzed(task)]) as { first: { url: string } };
+    expect(decodeLink(first.url)).toMatchObject({
+      value: { link: { run: { scenario: { config: { engine: 6 } } } } },
+    });
+  });
+
+  it('is the same as no flag when it names the current engine', () => {
+    expect(parse(`fuzz --engine ${ENGINE_VERSION}`)).toEqual(parse('fuzz'));
+  });
+
+  it.each(['1', '99', '6.5', 'six'])('rejects %s', (text) => {
+    expect(parse(`fuzz --engine ${text}`)).toMatchObject({
+      problem: expect.stringContaining('--engine takes a version from 2'),
+    });
+  });
+
+  it('does not continue the log of another engine', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
+    const asked = { from: 1, to: 40, faults: 'all', mutations: [] };
+    const log = (more = {}) => new FuzzLog(join(folder, 'log.json'), { ...asked, ...more }, 40);
+    expect(log({ engine: 6 }).write({ totals: NO_RUNS, done: [1] })).toBeNull();
+    expect(log({ engine: 6 }).read()).toMatchObject({ ok: true, value: { done: [1] } });
+    expect(log().read().ok).toBe(false);
+    rmSync(folder, { recursive: true });
   });
 });

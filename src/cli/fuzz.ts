@@ -94,7 +94,7 @@ export async function fuzzCommand(command: FuzzCommand): Promise<Result<FuzzRepo
 
 /** The same as something that many machines can share. */
 export function fuzzQuestion(command: FuzzCommand, engine = ENGINE_VERSION): ShardedQuestion {
-  const setup: Task = { ...taskOf(command), engine };
+  const setup: Task = { engine, ...taskOf(command) };
   const { from, to, faults, mutations, shows } = setup;
   const words = [
     'fuzz',
@@ -102,14 +102,16 @@ export function fuzzQuestion(command: FuzzCommand, engine = ENGINE_VERSION): Sha
     ...mutations.flatMap((id) => ['--mutation', id]),
     // A broken rule says by itself where it is looked for.
     ...(shows === undefined ? ['--faults', faults] : []),
+    ...(command.engine === undefined ? [] : ['--engine', String(command.engine)]),
   ];
   const report = (totals: Totals): Found => reportOf(setup, totals);
   return shardedQuestion(words, { experiment: FUZZ, setup, report, remarks: failedIn });
 }
 
-const taskOf = ({ from, to, faults, mutations, shows }: FuzzCommand): Task => ({
+const taskOf = ({ from, to, faults, mutations, shows, engine }: FuzzCommand): Task => ({
   ...{ from, to, faults, mutations },
   ...(shows && { shows }),
+  ...(engine && { engine }),
 });
 
 /** Whoever asks next is given the next stretch. */

@@ -1,5 +1,10 @@
 import { bad, good, type Result } from '../engine/result.ts';
 import { afterAll, type Micros } from '../engine/time.ts';
+import {
+  ENGINE_VERSION,
+  type EngineVersion,
+  engineFor,
+} from '../protocol/settings/engine-version.ts';
 import { parsePosition } from '../scenario/position.ts';
 
 export const LARGEST_SEED = 0xffff_ffff;
@@ -19,4 +24,12 @@ export function seedFrom(text: string | undefined): Result<number | null> {
   const seed = Number(text);
   if (/^\d{1,10}$/.test(text) && seed <= LARGEST_SEED) return good(seed);
   return bad(`--seed takes a whole number from 0 to ${LARGEST_SEED}, not "${text}".`);
+}
+
+/** The earlier engine that `--engine` names; null for the current one, whether named or not. */
+export function engineFrom(text: string | undefined): Result<EngineVersion | null> {
+  if (text === undefined) return good(null);
+  const engine = engineFor(Number(text));
+  if (text === String(engine)) return good(engine === ENGINE_VERSION ? null : engine);
+  return bad(`--engine takes a version from ${engineFor(0)} to ${ENGINE_VERSION}, not "${text}".`);
 }

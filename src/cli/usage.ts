@@ -9,7 +9,7 @@ export const USAGE = `Usage: redoscope <command>
   export <file.json | link | preset> --as perfetto | shiviz [--from 10ms] [--to 20ms] [--seed N] [--out FILE]
   html <file.json | link | preset> [--at 12ms] [--out run.html] [--seed N]
   lab <file.json | link | preset> [--ask "rules?of=4/6,2/3&runs=1000"]
-  fuzz [--seeds 1..1000 | --endless] [--faults NAME | all] [--mutation NAME] [--log FILE] [--table]
+  fuzz [--seeds 1..1000 | --endless] [--faults NAME | all] [--mutation NAME] [--engine N] [--log FILE] [--table]
   lab or fuzz … [--workers N] [--results FILE [--shard 3/100]]
   join <FILE> …
   list
@@ -20,6 +20,7 @@ What was asked for goes to standard output, as JSON unless it is said otherwise,
 "html" writes a web page that plays the run without a server or a network.
 "open" serves the page to this machine, prints its address, and goes on until it is stopped.
 Exit code: 0 good, 1 an invariant was violated, 2 it could not be done, or "join" lacks something.
+"fuzz --engine 6" runs an earlier engine against the current checks.
 "join" makes one report of what --results wrote, on any machines: --shard 3/100 does the third part of a hundred.
 With --results the exit code is 0 whatever was found: "join" tells.
 "lab" answers what the page's laboratory is asked in the link or file, with the same numbers.

@@ -10,7 +10,7 @@ const VERSION = 1;
 export interface ResultsHeader {
   readonly format: typeof FORMAT;
   readonly version: number;
-  /** The engine that played the runs. */
+  /** The engine that played the runs, unless `asked` names another with `--engine`. */
   readonly engine: number;
   readonly asked: readonly string[];
   readonly shard: string;

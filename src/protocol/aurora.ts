@@ -157,7 +157,7 @@ function loadInput({ config, replicas }: Cluster): Load {
   };
 }
 
-function clientInput({ config: { detection } }: Cluster, id: ActorId): ClientInput {
+function clientInput({ config: { detection, engine } }: Cluster, id: ActorId): ClientInput {
   const patienceUs = detection.endpointUs;
-  return { id, session: sessionOfClient(id), application: isApplication(id), patienceUs };
+  return { id, session: sessionOfClient(id), application: isApplication(id), engine, patienceUs };
 }

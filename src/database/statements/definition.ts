@@ -75,6 +75,10 @@ export type Removal = DropDatabase | DropTables | TruncateTable;
 /** What changes the catalogue. */
 export type Definition = CreateDatabase | CreateTable | AlterTable | Removal;
 
+/** True for DDL: CREATE, ALTER, DROP and TRUNCATE. */
+export const isDefinition = ({ kind }: { readonly kind: string }): boolean =>
+  /^(?:create|alter|drop|truncate)-/.test(kind);
+
 /** What only reads the catalogue. */
 export type Show =
   | { readonly kind: 'show-databases'; readonly like?: string }

@@ -4,6 +4,7 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Reply } from '../messages/messages.ts';
+import type { EngineVersion } from '../settings/engine-version.ts';
 import { WRITER } from '../volume/topology.ts';
 
 /** One statement to send, and to whom. */
@@ -17,6 +18,7 @@ export interface Client {
   readonly id: ActorId;
   readonly session: SessionId;
   readonly application: boolean;
+  readonly engine: EngineVersion;
   /** The instance that the present or the last statement went to. */
   readonly endpoint: ActorId;
   /** Where the cluster endpoint led when it was last looked up. */
@@ -40,14 +42,22 @@ export interface ClientInput {
   readonly id: ActorId;
   readonly session: SessionId;
   readonly application: boolean;
+  readonly engine: EngineVersion;
   readonly patienceUs: Micros;
 }
 
 /** A connection that has not been used yet: it takes the first writer for the writer. */
-export const newClient = ({ id, session, application, patienceUs }: ClientInput): Client => ({
+export const newClient = ({
   id,
   session,
   application,
+  engine,
+  patienceUs,
+}: ClientInput): Client => ({
+  id,
+  session,
+  application,
+  engine,
   endpoint: WRITER,
   writer: WRITER,
   connected: null,
@@ -66,6 +76,7 @@ export const copyOf = (client: Client): Mutable<Client> => ({
   id: client.id,
   session: client.session,
   application: client.application,
+  engine: client.engine,
   endpoint: client.endpoint,
   writer: client.writer,
   connected: client.connected,
@@ -89,7 +100,7 @@ export function transactionAfter(
   { current, inTransaction }: Conversation<'statement'>,
   reply: Reply,
 ): boolean {
-  if (reply.lost) return false;
+  if (reply.lost || reply.endsTransaction) return false;
   if (current === null || reply.problem !== null) return inTransaction;
   const { kind } = current.statement;
   return kind === 'begin' || (inTransaction && kind !== 'commit' && kind !== 'rollback');

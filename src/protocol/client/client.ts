@@ -15,6 +15,8 @@ import type { Micros } from '../../engine/time.ts';
 import type { Query, Reply, Submit } from '../messages/messages.ts';
 import type { Simulation } from '../messages/messages-faults.ts';
 import type { Endpoint } from '../messages/recovery-messages.ts';
+import { unanswered } from '../messages/reply.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import { CLUSTER } from '../volume/topology.ts';
 import {
   type Client,
@@ -68,8 +70,13 @@ function next(client: Client, atUs: Micros): Outcome<Client> {
 /** The present statement, to whoever its endpoint names; the first one there opens a connection. */
 function ask(client: Mutable<Client>, { endpoint, statement, text }: Waiting): Outcome<Client> {
   const address = endpoint === CLUSTER ? client.writer : endpoint;
-  const begins = client.connected !== address && !client.inTransaction;
-  const query: Query = { type: 'QUERY', session: client.session, begins, statement, text };
+  const { session, connected, inTransaction } = client;
+  const isStrict = playsBy(client.engine, 'transactions belong to connections');
+  if (isStrict && inTransaction && connected !== address) return [client, [openElsewhere(client)]];
+  const begins = connected !== address && !inTransaction;
+  const query: Query = isStrict
+    ? { type: 'QUERY', session, begins, needsWriter: endpoint === CLUSTER, statement, text }
+    : { type: 'QUERY', session, begins, statement, text };
   const effects: Effect[] = [send(address, query)];
   if (endpoint === CLUSTER && !client.patient) {
     effects.push(arm('patience', client.patienceUs, signal('PATIENCE_OVER')));
@@ -79,6 +86,13 @@ function ask(client: Mutable<Client>, { endpoint, statement, text }: Waiting): O
   client.connected = address;
   return [client, effects];
 }
+
+/** Another instance knows nothing of the open transaction, and would report its COMMIT as a success. */
+const openElsewhere = ({ session, connected }: Client): Effect =>
+  unanswered(
+    session,
+    `This session has a transaction open at ${connected}. End it there with COMMIT or ROLLBACK, or use another session.`,
+  );
 
 /** The answer is here: the next statement goes out, if there is one. */
 function answered(client: Client, delivery: Delivery<Reply>): Outcome<Client> {

@@ -81,6 +81,7 @@ import {
 import { answerMembership, followMembership } from './instance-membership.ts';
 import { mindingPatch, patching } from './patching.ts';
 import { claimAgain, recoverInPlace, takeOver, volumeOpened } from './recovery-claim.ts';
+import { onReplicaConnection, refuseAndClose } from './replica-connections.ts';
 import { fallBehind, resumed } from './replica-resume.ts';
 import { orSystem } from './system-statements.ts';
 
@@ -283,7 +284,7 @@ const FOLLOWING = {
       { guard: isNews, target: 'attaching', actions: step(asReplica(followStream)) },
       { actions: step(asReplica(receiveStream)) },
     ],
-    QUERY: { actions: step(orSystem(asReplica(reader.startRead))) },
+    QUERY: { actions: step(asReplica(onReplicaConnection(orSystem(asReplica(reader.startRead))))) },
     RUN: { actions: step(asReplica(reader.runRead)) },
     PAGE: { actions: step(asReplica(reader.pageArrived)) },
     READ_REFUSED: [
@@ -322,7 +323,7 @@ const ATTACHING = {
       actions: step(asReplica(fallBehind)),
     },
     STREAM: { actions: step(asReplica(keepEarly)) },
-    QUERY: { actions: step(refuse) },
+    QUERY: { actions: step(asReplica(refuseAndClose)) },
     MEMBERSHIP: { actions: step(asReplica(followMembership)) },
     ATTACH_AGAIN: { actions: step(asReplica(askToAttach)) },
     FORWARDED: { actions: step(hear) },

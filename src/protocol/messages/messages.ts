@@ -200,6 +200,8 @@ export interface Query {
   readonly session: SessionId;
   /** It opens the connection: nothing can be open on it yet. */
   readonly begins: boolean;
+  /** The client addressed the cluster endpoint, so a replica must not run the statement. */
+  readonly needsWriter?: boolean;
   readonly statement: Statement;
   readonly text: string;
 }
@@ -214,6 +216,8 @@ export interface Reply {
   /** The connection is gone, and whatever was open on it. */
   readonly lost: boolean;
   readonly commit: { readonly txn: TxnId; readonly lsn: Lsn } | null;
+  /** The statement ended the session's transaction implicitly: it was DDL, or its failure rolled everything back. */
+  readonly endsTransaction?: true;
   /** What the statement has asked for, and its client is to begin. */
   readonly fault?: SimulatedFault;
 }

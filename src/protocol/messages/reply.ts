@@ -14,10 +14,13 @@ export const NOTHING = {
   commit: null,
 } as const;
 
+/** Adds the transaction status, which MySQL also reports with each reply. */
+export const withStatus = (reply: Reply, endsTransaction = false): Reply =>
+  endsTransaction ? { ...reply, endsTransaction } : reply;
+
 /** A statement's result, to the client's end of the connection. */
-export function answered(session: SessionId, result: QueryResult): Effect {
-  const reply: Reply = { ...NOTHING, session, result };
-  return send(clientOf(session), reply);
+export function answered(session: SessionId, result: QueryResult, endsTransaction = false): Effect {
+  return send(clientOf(session), withStatus({ ...NOTHING, session, result }, endsTransaction));
 }
 
 /** A sentence that says why a statement was not run: this is not the instance to ask. */
@@ -37,7 +40,6 @@ export function disconnected(session: SessionId, problem: string): Effect {
 }
 
 /** A sentence that says why there is no result. */
-export function unanswered(session: SessionId, problem: string): Effect {
-  const reply: Reply = { ...NOTHING, session, problem };
-  return send(clientOf(session), reply);
+export function unanswered(session: SessionId, problem: string, endsTransaction = false): Effect {
+  return send(clientOf(session), withStatus({ ...NOTHING, session, problem }, endsTransaction));
 }

@@ -3,6 +3,7 @@ import { Later } from '../../engine/later.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Query } from '../messages/messages.ts';
 import type { ForwardDue, Forwarded } from '../messages/messages-forwarding.ts';
+import type { Forwarder } from './forwarder-state.ts';
 import type { Replica } from './replica.ts';
 
 /** A replica's part in write forwarding, from `protocol/forwarding`: nothing but a typed SET leads there. */
@@ -13,4 +14,5 @@ export const forwarding = new Later<{
   waitOn(replica: Replica, due: Delivery<ForwardDue>): Outcome<Replica>;
   readsDue(replica: Replica): readonly Effect[];
   abandon(replica: Mutable<Replica>): readonly Effect[];
+  letGo(replica: Mutable<Replica>, forwarder: Forwarder): readonly Effect[];
 }>();

@@ -20,7 +20,7 @@ import {
 import { bookVcpu } from '../access/processors.ts';
 import { askIfStale } from '../access/seats.ts';
 import type { PageAnswer, Query, ReadRefused } from '../messages/messages.ts';
-import { answered, refusedAt, unanswered } from '../messages/reply.ts';
+import { answered, disconnected, refusedAt, unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
@@ -66,7 +66,17 @@ export function readHere(
     replica.sessions.find((each) => each.id === id) ?? newSession(id, firstDatabase, replica.vdl);
   if (known.lost) {
     const told = withSession(replica, { ...known, lost: false });
-    return [failed(told, id, LOST_TRANSACTION, effects), effects];
+    const closes = playsBy(replica.settings.engine, 'transactions belong to connections');
+    effects.push(
+      note({
+        type: 'statement-failed',
+        instance: replica.id,
+        session: id,
+        problem: LOST_TRANSACTION,
+      }),
+      (closes ? disconnected : unanswered)(id, LOST_TRANSACTION),
+    );
+    return [told, effects];
   }
   const step = transactionStep(known, statement, replica.vdl);
   if (step !== null) {

@@ -49,6 +49,8 @@ const SINCE = {
   'lag is reported': 6,
   /** Feedback that confirms no more of the stream than before does not end a replica's silence. */
   'repeated feedback is silence': 6,
+  /** A transaction lives on one connection to one instance, and no other instance or connection can continue it. */
+  'transactions belong to connections': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

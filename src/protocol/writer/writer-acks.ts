@@ -6,6 +6,7 @@ import { type Delivery, type Effect, NO_EFFECTS, type Outcome, send } from '../.
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Ack, Reply } from '../messages/messages.ts';
+import { withStatus } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { type MutationName, mutated } from '../settings/mutations.ts';
 import { acknowledged, advanced, type VolumePoints } from '../volume/points.ts';
@@ -163,6 +164,6 @@ export function answer(commit: WaitingCommit, atUs: Micros): readonly Effect[] {
   };
   return [
     note({ type: 'commit-returned', txn, lsn, session, waitedUs: atUs - sinceUs }),
-    send(session === null ? LOAD : clientOf(session), reply),
+    send(session === null ? LOAD : clientOf(session), withStatus(reply, commit.endsTransaction)),
   ];
 }

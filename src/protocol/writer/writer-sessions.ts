@@ -14,7 +14,10 @@ import { purgeStep } from '../../database/purge.ts';
 import { outcomeOf } from '../../database/reads/commit-history.ts';
 import type { Wait } from '../../database/session.ts';
 import { get } from '../../database/sorted-map.ts';
+import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
+import { isDefinition } from '../../database/statements/definition.ts';
 import type { Progress } from '../../database/transactions/mini-transaction.ts';
+import { rollingBack } from '../../database/transactions/outcome.ts';
 import { type RunSession, runIn, runSoon } from '../../database/turn.ts';
 import { arm, type Delivery, type Effect, type Outcome } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -24,6 +27,7 @@ import { bookVcpu } from '../access/processors.ts';
 import type { Query, Raw } from '../messages/messages.ts';
 import { answered, refusedAt, unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { lowestReadPoint } from './read-floor.ts';
@@ -43,6 +47,9 @@ const NO_CONNECTION =
 /** Whoever took the instance for gone and comes back may find it at what they asked before. */
 const BUSY = 'This connection is still at an earlier statement: ask again.';
 
+const ABANDONED =
+  'The transaction of this session’s previous connection was rolled back. Run the statement again.';
+
 type Part<K extends Progress['kind']> = Extract<Progress, { readonly kind: K }>;
 
 /** A statement arrives from a client. */
@@ -52,9 +59,10 @@ export const startStatement = (writer: Writer, query: Delivery<Query>): Outcome<
 /** A statement begins on a connection; the connection is opened with the first one. */
 export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): Outcome<Writer> {
   const { session, statement, text, begins } = message;
-  const known = get(writer.db.sessions, session) !== undefined;
+  const known = get(writer.db.sessions, session);
   if (!known && !begins) return [writer, [refusedAt(session, NO_CONNECTION, 'no-connection')]];
   if (hasWork(writer.db, session)) return [writer, [refusedAt(session, BUSY, 'busy')]];
+  if (begins && known?.txn && ownsTransactions(writer)) return closeAbandoned(writer, session);
   const db = known ? writer.db : openSession(writer.db, session, writer.settings.firstDatabase);
   const effects: Effect[] = [note({ type: 'statement', instance: writer.id, session, text })];
   const next = copyOf(writer);
@@ -63,6 +71,16 @@ export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): O
   if (waitUs > 0) effects.push(runIn(session, waitUs));
   else progress(next, session, atUs, effects);
   return [next, effects];
+}
+
+const ownsTransactions = ({ settings }: Writer): boolean =>
+  playsBy(settings.engine, 'transactions belong to connections');
+
+/** The client gave up its previous connection inside a transaction. The new connection must not inherit that. */
+function closeAbandoned(writer: Writer, session: SessionId): Outcome<Writer> {
+  const next = copyOf(writer);
+  next.db = rollingBack(submit(writer.db, session, { kind: 'rollback' }), session, ABANDONED);
+  return [next, [runSoon(session)]];
 }
 
 /** Goes on with a statement after a wait for a vCPU, a mini-transaction, a page, a lock or LSNs. */
@@ -108,12 +126,23 @@ function progress(
       writer.db = minded(step.db, session, atUs, effects);
       break;
     case 'done':
-      done(writer, session, step, atUs, effects);
+      done(
+        writer,
+        session,
+        step,
+        runsDdl(before, session) && ownsTransactions(writer),
+        atUs,
+        effects,
+      );
       break;
     case 'failed':
       effects.push(
         note({ type: 'statement-failed', instance: writer.id, session, problem: step.problem }),
-        unanswered(session, step.problem),
+        unanswered(
+          session,
+          step.problem,
+          !get(step.db.sessions, session)?.txn && ownsTransactions(writer),
+        ),
       );
   }
   if (writer.forwarded.length > 0) forwarded.part.relay(writer, atUs, effects);
@@ -185,11 +214,18 @@ const deadlockNote = (db: Database, { victim, sentence }: Part<'deadlock'>): Eff
     sentence,
   });
 
+/** DDL commits the open transaction. Only console sessions run DDL. */
+function runsDdl(db: Database, session: SessionId): boolean {
+  const work = session >= FIRST_CONSOLE_SESSION && get(db.sessions, session)?.work;
+  return work ? isDefinition(work.statement) : false;
+}
+
 /** The reply goes at once, unless a commit has to wait for VDL (SIGMOD'17 §4.2.2). */
 function done(
   writer: Mutable<Writer>,
   session: SessionId,
   { result, commit }: Part<'done'>,
+  endsTransaction: boolean,
   atUs: Micros,
   effects: Effect[],
 ): void {
@@ -199,13 +235,13 @@ function done(
     const rows = result.kind === 'rows' ? result.rows.length : result.changed;
     effects.push(
       note({ type: 'replied', instance: writer.id, session, rows }),
-      answered(session, result),
+      answered(session, result, endsTransaction),
     );
     readViewEnded(writer, effects);
     return;
   }
   const { txn, lsn } = commit;
-  queue(writer, { lsn, txn, session, sinceUs: atUs, result }, atUs, effects);
+  queue(writer, { lsn, txn, session, sinceUs: atUs, result, endsTransaction }, atUs, effects);
 }
 
 function queue(

@@ -63,6 +63,8 @@ export interface WaitingCommit {
   readonly session: SessionId | null;
   readonly sinceUs: Micros;
   readonly result: QueryResult | null;
+  /** See `Reply.endsTransaction`. */
+  readonly endsTransaction?: boolean;
 }
 
 /** A replica that receives the stream. */

@@ -52,6 +52,6 @@ it('a session that turns to another instance is told that, and not that the writ
     [1, ADD],
   ]);
   expect(said).toBe(
-    'This session began its transaction at R1, and W knows nothing of it: begin again.',
+    'This session has a transaction open at R1. End it there with COMMIT or ROLLBACK, or use another session.',
   );
 });

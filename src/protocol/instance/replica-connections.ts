@@ -1,0 +1,75 @@
+import type { SessionId } from '../../database/ids.ts';
+import type { Delivery, Effect, Outcome, Rule } from '../../engine/effect.ts';
+import type { Query } from '../messages/messages.ts';
+import { refusedAt } from '../messages/reply.ts';
+import { copyOf, type Replica } from '../replica/replica.ts';
+import { forwarding } from '../replica/replica-forwarding.ts';
+import { newSession } from '../replica/replica-transactions.ts';
+import { playsBy } from '../settings/engine-version.ts';
+import type { Instance } from './instance.ts';
+import { refuse } from './instance-life.ts';
+
+const NOT_THE_WRITER =
+  'The connection was lost in a failover, and its open transaction was rolled back. Start it again.';
+const NO_CONNECTION =
+  'The connection was lost when the instance restarted, and its open transaction was rolled back. Start it again.';
+
+const tracksConnections = ({ settings }: Replica): boolean =>
+  playsBy(settings.engine, 'transactions belong to connections');
+
+/**
+ * Runs a statement only on a connection that this replica really has. Otherwise a demoted writer would accept the
+ * COMMIT of a transaction that it lost when it restarted.
+ */
+export const onReplicaConnection =
+  (run: Rule<Instance, Delivery<Query>>) =>
+  (replica: Replica, query: Delivery<Query>): Outcome<Instance> => {
+    if (!tracksConnections(replica)) return run(replica, query);
+    const { session: id, begins, needsWriter } = query.message;
+    // The client checks the role of the instance behind the cluster endpoint, as a failover-aware driver does.
+    if (needsWriter) {
+      const [closed, effects] = withoutTransaction(replica, id);
+      return [closed, [...effects, refusedAt(id, NOT_THE_WRITER, 'not-serving')]];
+    }
+    const isKnown = replica.sessions.some((each) => each.id === id);
+    if (!begins)
+      return isKnown
+        ? run(replica, query)
+        : [replica, [refusedAt(id, NO_CONNECTION, 'no-connection')]];
+    const [opened, closing] = isKnown
+      ? withoutTransaction(replica, id)
+      : [withNewSession(replica, id), []];
+    const [next, effects] = run(opened, query);
+    return [next, [...closing, ...effects]];
+  };
+
+/** A replica that is reattaching drops the connection, so the session's transaction has to end as well. */
+export function refuseAndClose(replica: Replica, query: Delivery<Query>): Outcome<Instance> {
+  if (!tracksConnections(replica)) return refuse(replica, query);
+  const [closed, closing] = withoutTransaction(replica, query.message.session);
+  return [closed, [...closing, ...refuse(closed, query)[1]]];
+}
+
+function withNewSession(replica: Replica, id: SessionId): Replica {
+  const next = copyOf(replica);
+  next.sessions = [
+    ...replica.sessions,
+    newSession(id, replica.settings.firstDatabase, replica.vdl),
+  ];
+  return next;
+}
+
+/** Ends the transaction of a connection that has closed, here and at the writer if it forwarded writes. */
+function withoutTransaction(
+  replica: Replica,
+  id: SessionId,
+): readonly [Replica, readonly Effect[]] {
+  const session = replica.sessions.find((each) => each.id === id);
+  if (session === undefined || (session.txn === null && !session.lost)) return [replica, []];
+  const next = copyOf(replica);
+  next.sessions = replica.sessions.map((each) =>
+    each === session ? { ...session, txn: null, lost: false } : each,
+  );
+  const forwarder = replica.forwarders.find((each) => each.id === id);
+  return [next, forwarder ? forwarding.part.letGo(next, forwarder) : []];
+}

@@ -4,6 +4,7 @@ import type { Birth } from '../engine/model.ts';
 import { type Cluster, firstSeats } from './cluster/cluster.ts';
 import { absentMachine, readerMachine, writerMachine } from './instance/instance-chart.ts';
 import type { ReplicaInput } from './replica/replica.ts';
+import { playsBy } from './settings/engine-version.ts';
 import { databaseOptions, type InstanceSettings } from './settings/instance-settings.ts';
 import { mutated } from './settings/mutations.ts';
 import { WRITER } from './volume/topology.ts';
@@ -56,7 +57,11 @@ function writerInput(cluster: Cluster): WriterInput {
 }
 
 function replicaInput(cluster: Cluster, id: ActorId): ReplicaInput {
-  const { config, firstLsn, warm } = cluster;
+  const { config, firstLsn } = cluster;
+  // Only the instances that a run starts with have read any pages.
+  const isCold =
+    !cluster.replicas.includes(id) && playsBy(config.engine, 'cache survives an engine restart');
+  const warm = isCold ? [] : cluster.warm;
   return {
     role: 'replica',
     id,

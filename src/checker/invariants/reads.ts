@@ -74,10 +74,15 @@ export const READ_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I19',
     title: 'Caches are current',
-    says: "A page in the writer's cache has every issued record of it, one in a replica's cache every record at or below the replica's VDL, and nothing else.",
+    says: "A page in the writer's cache has every issued record of it, one in a replica's cache every record at or below the replica's VDL, and nothing else. A cache that survives a restart has only durable changes.",
     checks: {
       notes: {
         'page-admitted': ({ instance, page }, books) => admitted(books, instance, page),
+        instance: ({ instance, cachedPages }, books) =>
+          cachedPages ? cacheIsCurrent(books, instance) : null,
+        // A restarted writer must have refreshed its surviving cache before the first statement.
+        'volume-opened': ({ instance }, books) =>
+          books.writerIn(instance)?.boot === 1 ? null : cacheIsCurrent(books, instance),
       },
       seldom: (books) => cachesAreCurrent(books),
     },
@@ -160,20 +165,32 @@ function wrongIn(
   const reads = books.replicaIn(instance) !== null;
   // What one that is not attached remembers is of the time before.
   if (reads && !books.isFollowing(instance)) return null;
-  const upTo = reads ? books.replica(instance).vdl : line.lastLsn;
+  const upTo = reads ? books.replica(instance).vdl : writerCacheLsn(books, instance);
   const wrong = books.wrongPage(line, page, upTo);
   if (wrong === null) return null;
   return breach(`${instance} has ${wrong}.`, { instances: [instance], pages: [page.no] });
 }
 
+/** A running writer caches every record that it issued; a stopped one only those up to its VDL. */
+function writerCacheLsn(books: Books, instance: string): number {
+  const writer = books.writerIn(instance);
+  const isStopped = writer?.recovery === null && !books.isOpen(instance);
+  return isStopped ? writer.volume.vdl : books.lineOf(instance).lastLsn;
+}
+
+function cacheIsCurrent(books: Books, instance: string): Breach | null {
+  const cache = books.cacheOf(instance);
+  for (const page of cache === null ? [] : pagesOf(cache)) {
+    const wrong = wrongIn(books, instance, page);
+    if (wrong !== null) return wrong;
+  }
+  return null;
+}
+
 function cachesAreCurrent(books: Books): Breach | null {
   for (const instance of books.instances) {
-    const cache = books.cacheOf(instance);
-    if (cache === null) continue;
-    for (const page of pagesOf(cache)) {
-      const wrong = wrongIn(books, instance, page);
-      if (wrong !== null) return wrong;
-    }
+    const wrong = cacheIsCurrent(books, instance);
+    if (wrong !== null) return wrong;
   }
   return null;
 }

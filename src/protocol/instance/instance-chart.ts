@@ -18,6 +18,7 @@ import type {
   Resumed,
   Stream,
 } from '../messages/messages.ts';
+import type { Crash } from '../messages/messages-faults.ts';
 import type { Forward, ForwardDue, Forwarded } from '../messages/messages-forwarding.ts';
 import type { GeometryIs } from '../messages/messages-growth.ts';
 import type { AskMembership, MembershipIs } from '../messages/messages-membership.ts';
@@ -119,7 +120,8 @@ type InstanceEvent =
   | Signals<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH'>
   | Signals<'RECOVERY_AGAIN' | 'GRACE_OVER' | 'TRUNCATION_DONE' | 'COMPLETED' | 'OPENED'>
   | Signals<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH'>
-  | Signals<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'CRASH' | 'RESTORE'>;
+  | Signals<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>
+  | Delivery<Crash>;
 
 /** Storage has collected what this reader still reads: its read point has not counted for a while. */
 const isBelowFloor = ({ event }: { readonly event: InstanceEvent }): boolean =>

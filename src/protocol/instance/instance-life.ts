@@ -12,6 +12,7 @@ import {
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Query } from '../messages/messages.ts';
+import type { Crash } from '../messages/messages-faults.ts';
 import type { Register, Role, TakeOver } from '../messages/recovery-messages.ts';
 import { disconnected, refusedAt } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
@@ -24,6 +25,7 @@ import type { Writer } from '../writer/writer.ts';
 import { forwarded } from '../writer/writer-forwarding.ts';
 import { heartbeatSoon } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
+import { cacheOf, cacheSurvives, withSurvivingCache } from './surviving-cache.ts';
 
 const LOST_WRITER =
   'The connection to the writer was lost. A commit that was waiting has an unknown outcome.';
@@ -48,12 +50,12 @@ export const refuse = (instance: Instance, { message }: Delivery<Query>): Outcom
  * Everything an instance knows is memory; the volume keeps what matters (SIGMOD'18 §2.4). Clients that
  * waited see their connections end.
  */
-export function crash(instance: Instance): Outcome<Instance> {
-  const [next, told] = emptied(instance);
-  return [
-    next,
-    [disarm('*'), note({ type: 'instance', instance: instance.id, state: 'down' }), ...told],
-  ];
+export function crash(instance: Instance, { message }: Delivery<Crash>): Outcome<Instance> {
+  const [stopped, told] = emptied(instance);
+  const next = message.engineOnly ? withSurvivingCache(stopped, instance) : stopped;
+  const kept = message.engineOnly && { cachedPages: cacheOf(next).size };
+  const down = note({ type: 'instance', instance: instance.id, state: 'down', ...kept });
+  return [next, [disarm('*'), down, ...told]];
 }
 
 /** The instance without its memory, and its clients without their connections. */
@@ -112,11 +114,13 @@ export function standBack(instance: Instance): Outcome<Instance> {
 }
 
 function booting(instance: Instance, inUs: Micros, effects: Effect[]): Outcome<Instance> {
+  const cachedPages = cacheOf(instance).size;
+  const kept = cacheSurvives(instance) && cachedPages > 0 && { cachedPages };
   return [
     { ...instance, boot: instance.boot + 1 },
     [
       ...effects,
-      note({ type: 'instance', instance: instance.id, state: 'restarting' }),
+      note({ type: 'instance', instance: instance.id, state: 'restarting', ...kept }),
       arm('boot', inUs, signal('REGISTER_DUE')),
       ...heartbeatSoon(instance),
     ],

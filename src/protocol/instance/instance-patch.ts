@@ -19,6 +19,7 @@ import type { Writer } from '../writer/writer.ts';
 import { beat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
 import { emptied, restart } from './instance-life.ts';
+import { withSurvivingCache } from './surviving-cache.ts';
 
 /** How often the instant is looked for, and for how long (protocol choice). */
 const LOOK_EVERY_US = 1_000;
@@ -67,12 +68,12 @@ export function lookAgain(writer: Writer, { atUs }: Delivery): Outcome<Writer> {
   ];
 }
 
-/** The instant has come: of all its memory, the sessions alone outlive the engine. */
+/** The instant has come: only the sessions and the buffer cache outlive the engine. */
 export function spool(writer: Writer, { atUs }: Delivery): Outcome<Instance> {
   const sessions = sessionsOf(writer);
   const patch: Spooled = { phase: 'restarting', sinceUs: atUs, sessions, held: [] };
   const [stopped] = emptied({ ...writer, patch });
-  const [next, started] = restart(stopped);
+  const [next, started] = restart(withSurvivingCache(stopped, writer));
   // The heartbeat that was due goes with the timers, and must not be missed.
   const lives = writer.settings.detection.on ? beat(writer)[1] : [];
   const begun = told(writer, 'restarting', sessions.length, waitedUs(writer, atUs));

@@ -23,6 +23,7 @@ import type { Warm } from '../writer/recovery-state.ts';
 import { copyOf, newGroup, newWriter, type Writer } from '../writer/writer.ts';
 import { heartbeatSoon } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
+import { cacheOf, cacheSurvives, snapshotPoint } from './surviving-cache.ts';
 
 const PROMOTED = 'The replica is about to become the writer: run the statement again.';
 
@@ -31,20 +32,20 @@ export function takeOver(
   replica: Replica,
   { message, atUs }: Delivery<TakeOver>,
 ): Outcome<Instance> {
-  const warm: Warm = {
-    vdl: replica.vdl,
-    tails: [...replica.groups].map(({ tail }) => tail),
-  };
+  const warm = snapshotPoint(replica);
   const [, told] = abandonReads(replica, PROMOTED);
   const [writer, effects] = claim(candidateOf(replica, replica.cache), message.epoch, warm, atUs);
   return [writer, [...told, ...effects]];
 }
 
-/** An instance that has started is still the writer: crash recovery, in place, with an empty cache. */
+/** An instance that has started is still the writer: crash recovery, in place, with any cache that survived. */
 export function recoverInPlace(
   instance: Instance,
   { message, atUs }: Delivery<Role>,
 ): Outcome<Instance> {
+  const cache = cacheOf(instance);
+  if (cacheSurvives(instance) && cache.size > 0)
+    return claim(candidateOf(instance, cache), message.epoch, snapshotPoint(instance), atUs);
   const writer = candidateOf(instance, emptyCache(instance.settings.cachePages));
   return claim(writer, message.epoch, null, atUs);
 }

@@ -9,6 +9,7 @@ import { takeUp } from '../replica/replica-stream.ts';
 import { cutOff } from '../replica/replica-transactions.ts';
 import type { Instance } from './instance.ts';
 import { restart } from './instance-life.ts';
+import { withSurvivingCache } from './surviving-cache.ts';
 
 const BEHIND =
   'The replica has fallen behind the writer too much and is restarting: run the statement again.';
@@ -34,7 +35,7 @@ export function resumed(replica: Replica, { message, atUs }: Delivery<Resumed>):
   return [next, effects];
 }
 
-/** Too far behind to catch up: the replica restarts, and its cache is emptied. */
+/** Too far behind to catch up: the replica's engine restarts. */
 export function fallBehind(
   replica: Replica,
   { message }: Delivery<FallenBehind>,
@@ -48,7 +49,7 @@ export function fallBehind(
   next.feedbackDue = false;
   const { lagUs } = message;
   const limitUs = replica.settings.replicaBehindUs;
-  const [restarted, boot] = restart(next);
+  const [restarted, boot] = restart(withSurvivingCache(next, replica));
   return [
     restarted,
     [

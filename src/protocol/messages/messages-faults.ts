@@ -21,3 +21,10 @@ export interface Simulation {
   readonly untilUs: Micros;
   readonly on: boolean;
 }
+
+/** An instance crashes. */
+export interface Crash {
+  readonly type: 'CRASH';
+  /** Only the database engine crashes; the host and the buffer cache stay up. */
+  readonly engineOnly?: true;
+}

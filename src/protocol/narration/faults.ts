@@ -121,10 +121,31 @@ const INSTANCE: Readonly<Record<NoteOf<'instance'>['state'], Omit<NodeTale, 'rul
   },
 };
 
-function instance({ instance: id, state }: NoteOf<'instance'>, { nameOf }: Setting): Tale {
-  const { glyph, says, why } = INSTANCE[state];
-  const sentence = `${nameOf(id)} ${says}`;
-  return { glyph, sentence, why, rule: RULES.instanceFails, refs: { instances: [id] } };
+/** What differs when only the engine restarts, so that `pages` stay in the buffer cache. */
+const withSurvivingCache = (pages: string) => ({
+  down: {
+    says: 'crashed: its sessions are gone, but its buffer cache survives',
+    why: `The cache runs in its own process. It keeps ${pages}: those with only durable changes.`,
+  },
+  restarting: {
+    says: `restarts its engine, with ${pages} still in its buffer cache`,
+    why: 'It asks the control plane for its role: another instance may be the writer by now.',
+  },
+  up: {
+    says: `is up again, with ${pages} still in its buffer cache`,
+    why: 'It applied the redo that it missed, and dropped any pages that it could not update.',
+  },
+});
+
+function instance(note: NoteOf<'instance'>, { nameOf }: Setting): Tale {
+  const { instance: id, state, cachedPages } = note;
+  const survives = cachedPages !== undefined;
+  const { glyph } = INSTANCE[state];
+  const { says, why } = (survives ? withSurvivingCache(count(cachedPages, 'page')) : INSTANCE)[
+    state
+  ];
+  const rule = survives ? RULES.survivableCache : RULES.instanceFails;
+  return { glyph, sentence: `${nameOf(id)} ${says}`, why, rule, refs: { instances: [id] } };
 }
 
 type NodeState = NoteOf<'node'>['state'];

@@ -52,7 +52,7 @@ export const REPLICAS: Tellers<ReplicaNote['type']> = {
   'fallen-behind': ({ replica, lagUs, limitUs }, { nameOf }) => ({
     glyph: 'fail',
     sentence: `${nameOf(replica)} has fallen behind the writer by ${span(lagUs)}: restarting`,
-    why: `More than ${span(limitUs)} behind it is quicker to begin with an empty cache; the volume has all data.`,
+    why: `The writer keeps only ${span(limitUs)} of the redo stream. The replica will read changed pages from the volume.`,
     rule: RULES.fallsBehind,
     refs: { instances: [replica] },
   }),

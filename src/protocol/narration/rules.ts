@@ -90,6 +90,10 @@ export const RULES = {
     documented('Zero-downtime restart'),
     'A replica that falls too far behind the writer is restarted. No data are copied for it.',
   ),
+  survivableCache: rule(
+    documented('Survivable page cache'),
+    'The buffer cache runs in a process separate from the database engine, so it survives a restart of the engine.',
+  ),
   readAvailability: rule(
     documented('Read availability'),
     'Replicas stay up while the writer restarts.',

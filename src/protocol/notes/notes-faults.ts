@@ -23,6 +23,8 @@ export type FaultNote =
       readonly type: 'instance';
       readonly instance: ActorId;
       readonly state: 'down' | 'restarting' | 'up';
+      /** Pages in a buffer cache that survived a restart of the engine; absent if the cache was lost. */
+      readonly cachedPages?: number;
     }
   | {
       readonly type: 'writer-patch';

@@ -24,7 +24,7 @@ import { playsBy } from '../settings/engine-version.ts';
 import { type MutationName, mutated } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { CONTROL } from '../volume/topology.ts';
-import { copyOf, groupAt, type Replica, type ReplicaGroup } from './replica.ts';
+import { copyOf, groupAt, NO_STREAM_EPOCH, type Replica, type ReplicaGroup } from './replica.ts';
 import { forwarding } from './replica-forwarding.ts';
 import { learnGeometry } from './replica-growth.ts';
 import { cutOff, viewsOf } from './replica-transactions.ts';
@@ -302,17 +302,7 @@ export function attached(
     ({ sequence, epoch }) => epoch === message.epoch && sequence > message.sequence,
   );
   next.feedbackDue = false;
-  const { size: pages } = next.cache;
-  effects.push(
-    pages === 0
-      ? note({ type: 'instance', instance: replica.id, state: 'up' })
-      : note({
-          type: 'cache-kept',
-          replica: replica.id,
-          pages,
-          dropped: replica.cache.size - pages,
-        }),
-  );
+  effects.push(attachedNote(replica, next.cache.size));
   feedbackSoon(next, effects);
   const first = following(next);
   if (first !== undefined) {
@@ -321,4 +311,12 @@ export function attached(
   }
   if (next.early.length > 0) effects.push(gapTimer());
   return [next, effects];
+}
+
+/** Reports how many of the replica's cached pages are left after it has attached. */
+function attachedNote({ id, cache, streamEpoch }: Replica, pages: number): Effect {
+  if (pages === 0) return note({ type: 'instance', instance: id, state: 'up' });
+  return streamEpoch === NO_STREAM_EPOCH
+    ? note({ type: 'instance', instance: id, state: 'up', cachedPages: pages })
+    : note({ type: 'cache-kept', replica: id, pages, dropped: cache.size - pages });
 }

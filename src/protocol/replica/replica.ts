@@ -57,6 +57,9 @@ export interface ReplicaGroup extends Seats {
   readonly tail: Lsn;
 }
 
+/** The `streamEpoch` of a replica that lost its position in the stream when its engine restarted. */
+export const NO_STREAM_EPOCH = 0;
+
 /**
  * A read replica: a private page cache kept current from the writer's stream, on the same volume
  * (SIGMOD'17 §4.2.4). All of it is memory.

@@ -51,6 +51,8 @@ const SINCE = {
   'repeated feedback is silence': 6,
   /** A transaction lives on one connection to one instance, and no other instance or connection can continue it. */
   'transactions belong to connections': 7,
+  /** The buffer cache survives a restart of the database engine, but not of the host. */
+  'cache survives an engine restart': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

@@ -11,28 +11,28 @@ import { signal } from '../../engine/signal.ts';
 import { millis, seconds } from '../../engine/time.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import type { Reply } from '../messages/messages.ts';
-import type { SimulatedFault } from '../messages/messages-faults.ts';
+import type { Crash, SimulatedFault } from '../messages/messages-faults.ts';
 import { disconnected, NOTHING } from '../messages/reply.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import { hostIds, hostOfSegment, type SegmentId } from '../volume/topology.ts';
 import type { Doing, Server } from './server.ts';
 
 const MILLION = 1_000_000;
 const MOST_NAMED = 6;
 
-/** Database, dispatcher and cache are one process here. It is back before anybody would fail over. */
+/** Only `CRASH NODE` also crashes the buffer cache. The instance is back before a failover would start. */
 export function crashAsAsked(
-  { id, role }: Server,
+  { id, role, settings }: Server,
   session: SessionId,
   { what }: Doing<'crash'>,
 ): Result<readonly Effect[]> {
   if (what === 'dispatcher' && role === 'replica')
     return bad('Only the writer has a dispatcher, which writes to the volume: send this there.');
   const says = `The connection is lost: ${id} crashes as asked, and starts again by itself.`;
-  return good([
-    disconnected(session, says),
-    send(id, signal('CRASH')),
-    send(id, signal('RESTORE')),
-  ]);
+  const engineOnly =
+    what !== 'node' && playsBy(settings.engine, 'cache survives an engine restart');
+  const crash: Crash = { type: 'CRASH', ...(engineOnly && { engineOnly }) };
+  return good([disconnected(session, says), send(id, crash), send(id, signal('RESTORE'))]);
 }
 
 /** The instance chooses whom a fault meets; its client has the network do it. */

@@ -48,16 +48,18 @@ describe('a replica that missed part of the stream', () => {
     expect(cachedIn(trial)).toBeGreaterThanOrEqual(pages);
   });
 
-  it('for longer than the limit restarts with an empty cache, and says so', () => {
+  it('for longer than the limit restarts, drops its outdated pages, and says so', () => {
     const trial = cutOff(200, 3_000, [], { replicaBehindUs: seconds(2) });
     checked(trial);
     expect(trial.until(() => trial.told('fallen-behind').length > 0)).toBe(true);
     expect(trial.stateOf('R1')).toBe('restarting');
-    expect(cachedIn(trial)).toBe(0);
+    const survived = cachedIn(trial);
     const { lagUs, limitUs, atUs } = trial.told('fallen-behind')[0]!;
     expect(limitUs).toBe(seconds(2));
     expect(lagUs).toBeGreaterThan(limitUs);
     expect(atUs).toBeGreaterThan(millis(3_000));
+    expect(trial.until(() => trial.stateOf('R1') === 'following')).toBe(true);
+    expect(cachedIn(trial)).toBeLessThan(survived);
     trial.to(6_000);
     expect(trial.stateOf('R1')).toBe('following');
     expect(isCurrent(trial)).toBe(true);

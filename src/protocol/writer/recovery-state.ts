@@ -18,7 +18,7 @@ export interface GroupPoll {
   readonly truncated: readonly SegmentId[];
 }
 
-/** Up to where the cache of an instance that was promoted is current. */
+/** Up to where the cache of an instance that was promoted or restarted is current. */
 export interface Warm {
   readonly vdl: Lsn;
   /** By group, its last record at or below that. */

@@ -158,7 +158,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       },
       claims: [{ rank: 0.5, of: RETURNED, field: 'waitedUs', atMostUs: 1_150 }],
       notes:
-        'A replica that is too far behind starts over with an empty cache. Nothing has to be copied for that either.',
+        'A replica that is too far behind restarts and drops the cached pages that may have changed. Nothing has to be copied for that either.',
     },
   ],
 };

@@ -6,6 +6,7 @@ import { INSTANCE_PROFILES } from './instances.ts';
 import { WRITER_PATCH } from './patch.ts';
 import type { Profile } from './profile.ts';
 import { RARE_PROFILES } from './rare.ts';
+import { ENGINE_RESTARTS } from './restarts.ts';
 import { SCHEMAS } from './schemas.ts';
 import { STORAGE_PROFILES } from './storage.ts';
 import { TABLES } from './tables.ts';
@@ -64,6 +65,7 @@ export const PROFILES: readonly Profile[] = [
   FORWARDING,
   OVERLOAD,
   INJECTION,
+  ENGINE_RESTARTS,
 ];
 
 export const profileOf = (id: string): Profile | undefined =>

@@ -1,4 +1,5 @@
 import type { ActorId } from '../engine/effect.ts';
+import type { StallError } from '../engine/stall.ts';
 import type { AuroraFlight, AuroraHappening } from '../protocol/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../protocol/notes/notes.ts';
 import type { World } from '../protocol/view/view-actors.ts';
@@ -9,6 +10,7 @@ import type { Issue, Truncation } from './books/entries.ts';
 import { INVARIANTS } from './invariants/catalogue.ts';
 import type { Breach, Checks, Invariant, Violation } from './invariants/invariant.ts';
 import { LIVENESS } from './invariants/liveness.ts';
+import { STALL, stallViolation } from './stall-violation.ts';
 
 const NONE: readonly Violation[] = [];
 
@@ -88,6 +90,11 @@ export class Checker {
     const evidence = {};
     const title = 'The simulation contradicts itself';
     this.#found.set('engine', this.#violation({ id: 'engine', title }, { says, evidence }));
+  }
+
+  /** The kernel cannot get past the next event. */
+  stalled(error: StallError): void {
+    this.#found.set(STALL, stallViolation(error, this.#books.world.count));
   }
 
   /** Says so of every promise that is not kept. */

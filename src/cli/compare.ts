@@ -1,6 +1,7 @@
 import { good, type Result } from '../engine/result.ts';
 import { compare, PUBLISHED, type SystemComparison } from '../scenario/comparison/compare.ts';
 import { type AboutIos, aboutIos, DECIDES } from '../scenario/comparison/explained.ts';
+import { reportingStall } from '../scenario/links/stall-link.ts';
 import type { Run } from '../scenario/run.ts';
 import type { CliCommand } from './arguments.ts';
 import { inputFrom } from './input.ts';
@@ -39,7 +40,7 @@ export function compareCommand(command: CompareCommand): Result<Finished> {
     scenario,
     seed,
     untilUs,
-    ...compare(run, untilUs, passed),
+    ...reportingStall(run, () => compare(run, untilUs, passed)),
     published: PUBLISHED,
     aboutIos: aboutIos(run.scenario.config.engine),
   };

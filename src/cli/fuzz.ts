@@ -1,4 +1,5 @@
-import { type Batch, type Failed, minimal, type Task } from '../checker/fuzz/batch.ts';
+import { type Batch, type Failed, minimal, scheduleFor, type Task } from '../checker/fuzz/batch.ts';
+import { STALL } from '../checker/stall-violation.ts';
 import { bad, good, type Result } from '../engine/result.ts';
 import { linkOf } from '../laboratory/broken/broken-run.ts';
 import type { PartsOrder } from '../laboratory/experiment.ts';
@@ -63,10 +64,7 @@ export async function fuzzCommand(command: FuzzCommand): Promise<Result<FuzzRepo
   const written = (): string | null => log?.write({ totals, done: [...done] }) ?? null;
   let problem = written();
   if (problem !== null) return bad(problem);
-  let stopped = false;
-  const isOver = onStop(() => {
-    stopped = true;
-  });
+  const stop = onStop();
   const died = await carriedOut(
     stretchesOf(task, new Set(done)),
     nodeThreads(command.workers),
@@ -74,13 +72,14 @@ export async function fuzzCommand(command: FuzzCommand): Promise<Result<FuzzRepo
       const batch = data as Batch;
       totals = withBatch(totals, batch);
       done.add(task.from + from - 1);
-      for (const remark of failedIn(batch)) console.error(remark);
+      for (const remark of failedIn(task, batch)) console.error(remark);
       console.error(lineOf(totals, performance.now() - begun));
       problem ??= written();
-      return !stopped && problem === null;
+      return problem === null;
     },
+    stop.signal,
   );
-  isOver();
+  await stop.release();
   if (died !== null) {
     const [from, to] = [died.from, died.to].map((part) => task.from + part - 1);
     problem = `A process died between seeds ${from} and ${to}.`;
@@ -105,7 +104,8 @@ export function fuzzQuestion(command: FuzzCommand, engine = ENGINE_VERSION): Sha
     ...(command.engine === undefined ? [] : ['--engine', String(command.engine)]),
   ];
   const report = (totals: Totals): Found => reportOf(setup, totals);
-  return shardedQuestion(words, { experiment: FUZZ, setup, report, remarks: failedIn });
+  const remarks = (batch: Batch): readonly string[] => failedIn(setup, batch);
+  return shardedQuestion(words, { experiment: FUZZ, setup, report, remarks });
 }
 
 const taskOf = ({ from, to, faults, mutations, shows, engine }: FuzzCommand): Task => ({
@@ -122,11 +122,12 @@ function* stretchesOf(task: Task, before: ReadonlySet<number>): Generator<PartsO
       yield { experiment: FUZZ.id, setup: task, from, to: Math.min(size, from + STRETCH - 1) };
 }
 
-const failedIn = ({ failed }: Batch): readonly string[] =>
-  failed.map(
-    ({ profile, seed, violation }) =>
-      `${profile} ${seed}: ${violation.invariant}, ${violation.says}`,
-  );
+const failedIn = (task: Task, { failed }: Batch): readonly string[] =>
+  failed.map(({ profile, seed, violation }) => {
+    const line = `${profile} ${seed}: ${violation.invariant}, ${violation.says}`;
+    if (violation.invariant !== STALL) return line;
+    return `${line}\n${linkOf({ schedule: scheduleFor(task, seed), violation })}`;
+  });
 
 const reportOf = (task: Task, totals: Totals): Found => ({
   runs: totals.runs,

@@ -6,6 +6,7 @@ import { BROKEN_CHECK, brokenReport } from '../laboratory/broken/broken-report.t
 import { FIND_BROKEN } from '../laboratory/broken/find-broken.ts';
 import { SHORTEN_BROKEN } from '../laboratory/broken/shorten-broken.ts';
 import type { Sweep, SweepRuns } from '../laboratory/curves/sweep.ts';
+import type { Experiment } from '../laboratory/experiment.ts';
 import { quorumCheck } from '../laboratory/quorum/quorum-check.ts';
 import { QUORUM_EXPERIMENT, type Samples } from '../laboratory/quorum/quorum-experiment.ts';
 import { quorumReport } from '../laboratory/quorum/quorum-report.ts';
@@ -19,6 +20,7 @@ import { type StudyState, studyAnswer } from '../laboratory/study.ts';
 import { THROUGHPUT_EXPERIMENT } from '../laboratory/throughput/throughput-experiment.ts';
 import type { EngineVersion } from '../protocol/settings/engine-version.ts';
 import { encodeLink, isPart } from '../scenario/links/link.ts';
+import { StalledRunError } from '../scenario/links/stall-link.ts';
 import { openingOf } from '../scenario/openings.ts';
 import type { Run } from '../scenario/run.ts';
 import type { CliCommand } from './arguments.ts';
@@ -69,11 +71,21 @@ function sweepAsked(sweep: Sweep, { settings }: Asked) {
   return { experiment: sweep, setup, report };
 }
 
+async function resultOf<Setup, Batch, Result>(
+  experiment: Experiment<Setup, Batch, Result>,
+  setup: Setup,
+  workers: number | null,
+): Promise<Result | null> {
+  const { result, stall } = await studyAnswer(experiment, setup, nodeThreads(workers), tell);
+  if (stall) throw new StalledRunError(stall);
+  return result;
+}
+
 async function answerTo<Setup, Batch, Result>(
   { experiment, setup, report }: Asking<Setup, Batch, Result>,
   workers: number | null,
 ): Promise<unknown> {
-  const { result } = await studyAnswer(experiment, setup, nodeThreads(workers), tell);
+  const result = await resultOf(experiment, setup, workers);
   return result && report(result);
 }
 
@@ -82,14 +94,13 @@ const QUESTIONS: Readonly<Record<string, Answer>> = {
   broken: async ({ run, settings, workers }) => {
     const { engine } = run.scenario.config;
     const { id: rule } = askedRule(settings);
-    const search = (await studyAnswer(FIND_BROKEN, { rule, engine }, nodeThreads(workers), tell))
-      .result;
+    const search = await resultOf(FIND_BROKEN, { rule, engine }, workers);
     if (search === null) return null;
     const { seeds, events, failed } = search;
     const tried = { rule, seeds, events, failed };
     if (failed.length === 0) return tried;
     const setup = { rule, engine, seeds: failed };
-    const { result: story } = await studyAnswer(SHORTEN_BROKEN, setup, nodeThreads(workers), tell);
+    const story = await resultOf(SHORTEN_BROKEN, setup, workers);
     return story && { ...tried, ...brokenReport(story), check: BROKEN_CHECK };
   },
   quorum: (asked) => answerTo(quorumAsked(asked), asked.workers),

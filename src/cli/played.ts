@@ -1,5 +1,6 @@
 import type { Micros } from '../engine/time.ts';
 import type { AuroraHappening } from '../protocol/aurora-happening.ts';
+import { reportingStall } from '../scenario/links/stall-link.ts';
 import { openWorld } from '../scenario/open.ts';
 import type { Run } from '../scenario/run.ts';
 import { progressTo } from './long/progress.ts';
@@ -8,9 +9,10 @@ import { progressTo } from './long/progress.ts';
 export function* playedUntil(run: Run, untilUs: () => Micros): Generator<AuroraHappening> {
   const world = openWorld(run);
   const passed = progressTo(untilUs);
+  const step = () => world.step();
   for (;;) {
     const nextUs = world.nextUs();
-    const happening = nextUs === null || nextUs > untilUs() ? null : world.step();
+    const happening = nextUs === null || nextUs > untilUs() ? null : reportingStall(run, step);
     if (happening === null) return;
     passed(happening);
     yield happening;

@@ -1,11 +1,14 @@
 import { Checker } from '../checker/checker.ts';
 import type { Violation } from '../checker/invariants/invariant.ts';
+import { stallViolation } from '../checker/stall-violation.ts';
 import { good, type Result } from '../engine/result.ts';
+import { StallError } from '../engine/stall.ts';
 import type { AuroraNote } from '../protocol/notes/notes.ts';
 import { viewOf } from '../protocol/view/cluster-view.ts';
 import { billOf, type Cost } from '../scenario/cost/bill.ts';
 import { pricesWith } from '../scenario/cost/prices.ts';
 import { Usage, volumeBytesOf } from '../scenario/cost/usage.ts';
+import { stallReport } from '../scenario/links/stall-link.ts';
 import { openTimeline } from '../scenario/open.ts';
 import type { Run } from '../scenario/run.ts';
 import type { CliCommand } from './arguments.ts';
@@ -54,9 +57,11 @@ export function runCommand(command: RunCommand): Result<Finished> {
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
   const trace = command.trace === null ? good(null) : openTrace(command.trace, run);
   if (!trace.ok) return trace;
-  const report = carriedOut(run, untilUs, trace.value, command.engineOnly);
+  const { report, stall } = carriedOut(run, untilUs, trace.value, command.engineOnly);
   trace.value?.close();
-  return good({ report, remarks });
+  if (stall === null) return good({ report, remarks });
+  const { message, link } = stallReport(stall, run);
+  return good({ report, remarks: [...remarks, message, link] });
 }
 
 function carriedOut(
@@ -64,7 +69,7 @@ function carriedOut(
   untilUs: number,
   trace: TraceFile | null,
   engineOnly: boolean,
-): RunReport {
+): { readonly report: RunReport; readonly stall: StallError | null } {
   const begun = performance.now();
   const timeline = openTimeline(run);
   const checker = engineOnly ? null : new Checker(timeline.world);
@@ -72,10 +77,15 @@ function carriedOut(
   const passed = progressTo(() => untilUs);
   let messages = 0;
   let commits = 0;
+  let stall: StallError | null = null;
   for (;;) {
     const nextUs = timeline.nextUs();
     if (nextUs === null || nextUs > untilUs) break;
-    const happening = timeline.stepForward();
+    const happening = stepOrStall(timeline);
+    if (happening instanceof StallError) {
+      stall = happening;
+      break;
+    }
     if (happening === null) break;
     // What stays within one host takes no time, and is no message to anybody who watches a network.
     messages += happening.sent.filter(({ atUs, sentUs }) => atUs > sentUs).length;
@@ -91,7 +101,8 @@ function carriedOut(
   const volumeBytes = volumeBytesOf(usage, groups.length, run.scenario.config);
   const cluster = { usage, untilUs, volumeBytes, instances: instances.length };
   const { standard, optimized } = billOf(cluster, pricesWith({})).total;
-  return {
+  const stalls = stall === null ? [] : [stallViolation(stall, timeline.count)];
+  const report = {
     scenario: run.scenario.id,
     seed: run.seed,
     untilUs,
@@ -107,10 +118,20 @@ function carriedOut(
       readIos: usage.readIos,
       monthInDollars: { standard: cents(standard), optimized: cents(optimized) },
     },
-    violations: checker?.violations ?? [],
+    violations: [...(checker?.violations ?? []), ...stalls],
     wallMs: Math.round(wallMs * 10) / 10,
     eventsPerSecond: Math.round((timeline.count * 1_000) / Math.max(wallMs, 1)),
   };
+  return { report, stall };
+}
+
+function stepOrStall(timeline: ReturnType<typeof openTimeline>) {
+  try {
+    return timeline.stepForward();
+  } catch (error) {
+    if (error instanceof StallError) return error;
+    throw error;
+  }
 }
 
 const commitsIn = (notes: readonly AuroraNote[]): number =>

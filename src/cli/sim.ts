@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** The command line: the engine of the page, without the page. */
 import '../scenario/whole.ts';
+import { StalledRunError } from '../scenario/links/stall-link.ts';
 import { type CliCommand, commandFrom } from './arguments.ts';
 import { compareCommand } from './compare.ts';
 import { exportCommand } from './export.ts';
@@ -31,6 +32,10 @@ async function main(words: readonly string[]): Promise<number> {
   try {
     return command.ok ? await carriedOut(command.value) : refuse(command.problem);
   } catch (error) {
+    if (error instanceof StalledRunError) {
+      console.error(`${error.message}\n${error.link}`);
+      return VIOLATED;
+    }
     // A full disk has a sentence of its own. Anything else is a fault of this program, and is told whole.
     if (error instanceof Error && 'syscall' in error) return refuse(`${error.message}.`);
     console.error(error);

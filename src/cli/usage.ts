@@ -19,7 +19,7 @@ What was asked for goes to standard output, as JSON unless it is said otherwise,
 "export" writes what each machine did, and of whom it had heard, as that tool reads it.
 "html" writes a web page that plays the run without a server or a network.
 "open" serves the page to this machine, prints its address, and goes on until it is stopped.
-Exit code: 0 good, 1 an invariant was violated, 2 it could not be done, or "join" lacks something.
+Exit code: 0 good, 1 an invariant was violated or a run stalled, 2 it could not be done, or "join" lacks something.
 "fuzz --engine 6" runs an earlier engine against the current checks.
 "join" makes one report of what --results wrote, on any machines: --shard 3/100 does the third part of a hundred.
 With --results the exit code is 0 whatever was found: "join" tells.

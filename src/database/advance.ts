@@ -1,5 +1,6 @@
 import { InvariantError } from '../engine/assert.ts';
 import type { Effect } from '../engine/effect.ts';
+import { guardLoop } from '../engine/stall.ts';
 import type { Micros } from '../engine/time.ts';
 import {
   copyOf,
@@ -54,7 +55,8 @@ export function advance(start: Database, id: SessionId, view: ReadPoint): Progre
     needed.push(no);
     return page;
   };
-  for (;;) {
+  for (let steps = 0; ; steps++) {
+    guardLoop(steps, 'a statement');
     needed = [];
     const session = sessionOf(db, id);
     if (session.work === null) throw new InvariantError(`session ${id} is idle`);

@@ -39,6 +39,8 @@ export interface Database {
   readonly readsFreePages: boolean;
   /** See `goesByManual`. */
   readonly byManual: boolean;
+  /** Whether a rollback ends at an undo entry that is not older than the one before: such a chain may be a cycle. */
+  readonly checksUndoOrder: boolean;
   readonly cache: PageCache;
   /** The highest durable point the instance has heard of. */
   readonly vdl: Lsn;
@@ -70,6 +72,7 @@ export interface DatabaseOptions extends Layout {
   readonly cacheCapacityPages: number;
   /** See `PageCache`. */
   readonly evictsAsPrinted?: boolean;
+  readonly checksUndoOrder?: boolean;
   /** How many groups the volume may grow to; without it, it stays as it is. */
   readonly maxGroups?: number;
   readonly undoEntries?: number;
@@ -102,6 +105,7 @@ export function openDatabase(options: DatabaseOptions, boot: Boot): Database {
     readsFreePages: options.readsFreePages ?? false,
     byManual: options.byManual ?? false,
     cache: warm.reduce(held, emptyCache(cacheCapacityPages, evictsAsPrinted)),
+    checksUndoOrder: options.checksUndoOrder ?? false,
     vdl: boot.vdl,
     readable: boot.vdl,
     sessions: null,
@@ -145,6 +149,7 @@ export const copyOf = (db: Database): Mutable<Database> => ({
   undoEntries: db.undoEntries,
   readsFreePages: db.readsFreePages,
   byManual: db.byManual,
+  checksUndoOrder: db.checksUndoOrder,
   cache: db.cache,
   vdl: db.vdl,
   readable: db.readable,

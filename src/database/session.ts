@@ -102,6 +102,8 @@ export type Phase =
   | { readonly kind: 'commit'; readonly onward: Phase }
   | {
       readonly kind: 'undo';
+      /** The `nth` of the undo entry that was handled last. */
+      readonly lastNth?: number;
       /** Undo entries after this one are taken back. */
       readonly to: UndoPointer | null;
       /** The transaction ends with it; otherwise only the statement is undone. */

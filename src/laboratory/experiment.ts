@@ -1,3 +1,5 @@
+import type { StallReport } from '../scenario/links/stall-link.ts';
+
 /**
  * A question that many runs answer together. It is divided into parts, which are numbered from 1 and can be carried out
  * anywhere, in any order. What came of them is put together in the order of their numbers: the answer is the same for
@@ -44,3 +46,11 @@ export interface Threads {
   /** The wall clock, in milliseconds. */
   now(): number;
 }
+
+/** What a thread returns in place of a batch when one of its runs stopped making progress. */
+export interface StalledBatch {
+  readonly stall: StallReport;
+}
+
+export const isStalled = (batch: unknown): batch is StalledBatch =>
+  typeof batch === 'object' && batch !== null && 'stall' in batch;

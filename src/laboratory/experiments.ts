@@ -1,6 +1,7 @@
+import { StalledRunError } from '../scenario/links/stall-link.ts';
 import { FIND_BROKEN } from './broken/find-broken.ts';
 import { SHORTEN_BROKEN } from './broken/shorten-broken.ts';
-import type { Experiment, PartsOrder } from './experiment.ts';
+import type { Experiment, PartsOrder, StalledBatch } from './experiment.ts';
 import { QUORUM_EXPERIMENT } from './quorum/quorum-experiment.ts';
 import { RECOVERY_EXPERIMENT } from './recovery/recovery-experiment.ts';
 import { COUNT_RULES } from './rules/rules-check.ts';
@@ -24,5 +25,10 @@ const EXPERIMENTS: readonly Pick<Experiment<never, unknown, unknown>, 'id' | 'ca
 export function carryOutParts({ experiment: id, setup, from, to }: PartsOrder): unknown {
   const experiment = EXPERIMENTS.find((each) => each.id === id);
   if (experiment === undefined) throw new Error(`there is no experiment "${id}"`);
-  return experiment.carryOut(setup as never, from, to);
+  try {
+    return experiment.carryOut(setup as never, from, to);
+  } catch (error) {
+    if (!(error instanceof StalledRunError)) throw error;
+    return { stall: { message: error.message, link: error.link } } satisfies StalledBatch;
+  }
 }

@@ -1,4 +1,11 @@
-import type { Experiment, PartsOrder, Thread, Threads } from './experiment.ts';
+import type { StallReport } from '../scenario/links/stall-link.ts';
+import {
+  type Experiment,
+  isStalled,
+  type PartsOrder,
+  type Thread,
+  type Threads,
+} from './experiment.ts';
 
 /** What has come is told after so much work of one thread, more or less. */
 const BATCH_MS = 250;
@@ -21,6 +28,8 @@ export interface StudyState<Setup, Result> {
   readonly leftMs: number | null;
   /** Why it could not be done; null when it could. */
   readonly problem: string | null;
+  /** Set when the problem is a run that stopped making progress. */
+  readonly stall?: StallReport;
 }
 
 const NOTHING: StudyState<never, never> = {
@@ -118,6 +127,10 @@ export class Study<Setup, Batch, Result> {
       next = to + 1;
       const askedMs = now();
       thread.onmessage = ({ data }) => {
+        if (isStalled(data)) {
+          this.#fail(data.stall);
+          return;
+        }
         const perPartMs = Math.max((now() - askedMs) / (to - from + 1), 0.001);
         order(thread, Math.max(1, Math.round(BATCH_MS / perPartMs)));
         heard(from, to, data as Batch);
@@ -165,9 +178,14 @@ export class Study<Setup, Batch, Result> {
   }
 
   /** What was asked stays, so that whoever looks for an answer does not ask the same again at once. */
-  #fail(): void {
+  #fail(stall?: StallReport): void {
     this.#end();
-    this.#become({ ...NOTHING, setup: this.#state.setup, problem: FAILED });
+    this.#become({
+      ...NOTHING,
+      setup: this.#state.setup,
+      problem: stall?.message ?? FAILED,
+      ...(stall && { stall }),
+    });
   }
 
   #end(): void {

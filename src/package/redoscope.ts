@@ -1,4 +1,5 @@
 /** What programs import: the page's console API in Node, without a page. Documented in docs/package.md. */
+
 import type { Violation } from '../checker/invariants/invariant.ts';
 import type { Position } from '../engine/time.ts';
 import type { Act, Intervention } from '../protocol/intervention.ts';
@@ -6,6 +7,7 @@ import { narrate } from '../protocol/narration/narrate.ts';
 import type { ClusterView } from '../protocol/view/view.ts';
 import { fileText } from '../scenario/files/file-text.ts';
 import { encodeLink } from '../scenario/links/link.ts';
+import { withStallLink } from '../scenario/links/stall-link.ts';
 import { isRecord } from '../scenario/plain.ts';
 import { quoted } from '../scenario/quoted.ts';
 import type { Run } from '../scenario/run.ts';
@@ -76,7 +78,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
   const doing = <T>(act: () => T): T => {
     const result = act();
     const fault = player.fault();
-    if (fault !== null) throw fault;
+    if (fault !== null) throw withStallLink(fault, player.run());
     return result;
   };
   const teller = new EventTeller(narrate, player);

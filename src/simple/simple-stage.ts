@@ -6,6 +6,7 @@ import type { DisplayItem, Scene } from '../scene/drawing/display.ts';
 import { layoutSimple, type SimpleLayout } from '../scene/simple/layout.ts';
 import type { Theme } from '../scene/theme/palettes.ts';
 import type { Playing } from '../store/player/begin-playing.ts';
+import { faultSentence } from '../store/player/fault-sentence.ts';
 import { TaleReader } from '../store/reading/tales.ts';
 import type { ThingRef } from '../store/slices/app-store.ts';
 import { Dial } from './dial.ts';
@@ -73,6 +74,7 @@ export class SimpleStage {
   #origins: typeof import('./origins.ts') | null = null;
   #asked: (OriginQuestion & { readonly count: number }) | null = null;
   #read: Read | null = null;
+  #fault: Error | null = null;
   #group: GroupId | null = null;
   readonly #wayOn: Surrounding['wayOn'];
   /** Somebody has seen how many copies may die. */
@@ -181,7 +183,9 @@ export class SimpleStage {
     const view = player.view();
     const tales = this.#reader.now();
     const known = this.#read;
-    if (known?.view === view && known.tales === tales) return known;
+    if (known?.view === view && known.tales === tales && this.#fault === player.fault())
+      return known;
+    this.#fault = player.fault();
     // What was asked about one moment is no answer in the next.
     if (this.#asked?.count !== player.count()) this.#asked = null;
     this.#read = readMoment(view, tales, this.#group, {
@@ -198,7 +202,13 @@ export class SimpleStage {
     const { needed, waits } = standing;
     const { mode } = this.#walk;
     const asked = this.#asked;
-    if (asked) {
+    if (this.#fault) {
+      this.#words.show(
+        { says: 'The simulation has stopped.', act: faultSentence(this.#fault) },
+        false,
+        false,
+      );
+    } else if (asked) {
       this.#words.show({ says: asked.says, act: asked.statement }, false, false);
     } else if (mode === 'write' && write && !waits) {
       this.#words.showStations(writeSays(write, standing), writeRail(write, needed));

@@ -1,6 +1,7 @@
 import { InvariantError } from '../../engine/assert.ts';
 import { compiled } from '../../engine/charts/driver.ts';
 import { Kernel } from '../../engine/kernel/kernel.ts';
+import { StallError } from '../../engine/stall.ts';
 import { auroraModel } from '../../protocol/aurora.ts';
 import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
 import type { World } from '../../protocol/view/view-actors.ts';
@@ -62,7 +63,8 @@ function stepped(world: World, checker: Checker): AuroraHappening | null {
     return world.step();
   } catch (error) {
     if (!(error instanceof InvariantError)) throw error;
-    checker.contradicted(error.message);
+    if (error instanceof StallError) checker.stalled(error);
+    else checker.contradicted(error.message);
     return null;
   }
 }

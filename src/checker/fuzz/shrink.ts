@@ -2,6 +2,7 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { Intervention } from '../../protocol/intervention.ts';
 import type { ClusterConfig } from '../../protocol/settings/config.ts';
 import type { Violation } from '../invariants/invariant.ts';
+import { STALL } from '../stall-violation.ts';
 import { carryOutSchedule } from './carry-out.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -19,6 +20,8 @@ const MOST_RUNS = 160;
  * cluster and less load, then everything earlier. What it returns has been run, and failed.
  */
 export function shrunk(failure: Failure, mostRuns: number = MOST_RUNS): Failure {
+  // Every attempt that reproduces a stall would use up the guard's whole budget.
+  if (failure.violation.invariant === STALL) return failure;
   const shrinking = new Shrinking(failure, mostRuns);
   shrinking.cutEnd();
   shrinking.dropInterventions();

@@ -91,10 +91,21 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
     expect(ended.stderr).toMatch(/^(\d+ of \d+\n)+$/);
   }, 120_000);
 
+  it('ends fuzzing while its worker does not respond', async () => {
+    // Loaded into every process: a worker loops forever on its first order.
+    const hang = `process.send && process.on('message', () => { console.error('stuck'); for (;;); })`;
+    const preload = `--import=data:text/javascript,${encodeURIComponent(hang)}`;
+    vi.stubEnv('NODE_OPTIONS', preload);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const ended = await stopped('fuzz --endless --workers 1', /^stuck$/m);
+    expect(ended.status).toBe(0);
+    expect(JSON.parse(ended.stdout).runs).toBe(0);
+  }, 120_000);
+
   it('ends fuzzing with a report of the seeds that are done', async () => {
     const ended = await stopped('fuzz --endless --faults network --workers 1', /^\d+ runs, /m);
     expect(ended.status).toBe(0);
-    expect(ended.stderr).toContain('Ends with the seeds under way.');
+    expect(ended.stderr).toContain('Reporting the finished seeds');
     expect(JSON.parse(ended.stdout).runs).toBeGreaterThanOrEqual(40);
   }, 120_000);
 });

@@ -1,26 +1,36 @@
-/** By then one press of Ctrl+C has come as often as it does: npm passes on what the terminal has told everybody. */
+import { setMaxListeners } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
+
+/** One press of Ctrl+C can arrive twice within this time: from the terminal, and forwarded by npm. */
 const ONE_PRESS_MS = 200;
 
-/** Calls back when somebody wants no more of this, and ends at once when they say so again. Returns what ends that. */
-export function onStop(stop: () => void): () => void {
-  let pressedMs: number | null = null;
+interface StopListener {
+  /** Aborted on Ctrl+C, or when the reader of stderr goes away. */
+  readonly signal: AbortSignal;
+  /** Restores the default handling, so that another Ctrl+C ends the process at once. */
+  release(): Promise<void>;
+}
+
+/** Turns Ctrl+C into a request to stop, so that the command can still report what it has done. */
+export function onStop(): StopListener {
+  const controller = new AbortController();
+  const { signal } = controller;
+  // Each worker adds a listener.
+  setMaxListeners(0, signal);
+  const stop = (): void => controller.abort();
   const pressed = (): void => {
-    if (pressedMs !== null) {
-      if (performance.now() - pressedMs > ONE_PRESS_MS) process.exit(STOPPED);
-      return;
-    }
-    pressedMs = performance.now();
-    console.error('Ends with the seeds under way. Ctrl+C again stops at once, without a report.');
+    if (!signal.aborted)
+      console.error('Stopped. Reporting the finished seeds; Ctrl+C again skips the report.');
     stop();
   };
   process.on('SIGINT', pressed);
-  // Whoever reads what is told may have seen enough.
   process.stderr.on('error', stop);
-  return () => {
-    process.off('SIGINT', pressed);
-    process.stderr.off('error', stop);
+  return {
+    signal,
+    async release() {
+      if (signal.aborted) await setTimeout(ONE_PRESS_MS);
+      process.off('SIGINT', pressed);
+      process.stderr.off('error', stop);
+    },
   };
 }
-
-/** What shells say of a program that Ctrl+C has stopped. */
-const STOPPED = 130;

@@ -1,6 +1,7 @@
 import { appendFileSync, readFileSync } from 'node:fs';
 import { bad, good, type Result } from '../../engine/result.ts';
-import type { PartsOrder } from '../../laboratory/experiment.ts';
+import { isStalled, type PartsOrder } from '../../laboratory/experiment.ts';
+import { StalledRunError, type StallReport } from '../../scenario/links/stall-link.ts';
 import type { ShardedQuestion } from './question.ts';
 import { headerOf, printLine, readResults } from './results-file.ts';
 import { partsIn, type Shard, type ShardPiece, shardPieces } from './shard.ts';
@@ -23,11 +24,16 @@ export async function shareCommand(
   const size = partsIn(shardPieces(question.size, shard));
   let done = partsIn(known.value.values());
   let problem: string | null = null;
+  const stalls: StallReport[] = [];
   console.error(`${done} of ${size}`);
   const died = await carriedOut(
     missingIn(question, shard, known.value),
     nodeThreads(workers),
     ({ data, cpuMs }, { from, to }) => {
+      if (isStalled(data)) {
+        stalls.push(data.stall);
+        return false;
+      }
       const line = { from, to, cpuMs, batch: data };
       problem ??= written(results, printLine(line));
       for (const remark of question.remarks(data)) console.error(remark);
@@ -37,6 +43,7 @@ export async function shareCommand(
       return problem === null;
     },
   );
+  if (stalls[0]) throw new StalledRunError(stalls[0]);
   if (died !== null) problem = `A process died of parts ${died.from} to ${died.to}.`;
   return problem === null ? good(null) : bad(problem);
 }

@@ -16,8 +16,7 @@ export interface Done {
 
 /** Carries out orders for whoever sends them. */
 export function work(): void {
-  // Who presses Ctrl+C means the process that sends orders: it may want an end of its own.
-  process.on('SIGINT', () => undefined);
+  // No signal handlers: a busy worker could not run them, and Ctrl+C has to end it at once.
   process.on('message', (order: PartsOrder) => {
     // Whoever asked may have been killed meanwhile: then nobody wants to know.
     process.send?.(doneHere(order), () => undefined);
@@ -61,35 +60,43 @@ export const nodeThreads = (count: number | null = null): Threads => ({
 /**
  * Has orders carried out by as many processes as there may be. `take` is given what came of each as soon as it has come,
  * and no more is begun once it answers false. Answers with the order that a process died of, or null.
+ * When `stop` is aborted, the processes are terminated and their unfinished orders are dropped.
  */
 export async function carriedOut(
   orders: Iterable<PartsOrder>,
   threads: Threads,
   take: (done: Done, order: PartsOrder) => boolean,
+  stop?: AbortSignal,
 ): Promise<PartsOrder | null> {
   const left = orders[Symbol.iterator]();
   let goesOn = true;
   let fatal: PartsOrder | null = null;
   const one = async (): Promise<void> => {
     let thread: Thread | null = null;
-    while (goesOn) {
+    while (goesOn && !stop?.aborted) {
       const { value: order, done: isOver } = left.next();
       if (isOver) break;
       thread ??= threads.thread();
-      const done = await answerOf(thread, order);
+      const done = await answerOf(thread, order, stop);
       if (done === null) fatal = order;
       goesOn = done !== null && take(done, order) && goesOn;
     }
     thread?.terminate();
   };
   await Promise.all(Array.from({ length: threads.count }, one));
-  return fatal;
+  return stop?.aborted ? null : fatal;
 }
 
-/** A thread's answer; null when it dies instead. */
-const answerOf = (thread: Thread, order: PartsOrder): Promise<Done | null> =>
+/** A thread's answer; null when it dies or `stop` is aborted first. */
+const answerOf = (thread: Thread, order: PartsOrder, stop?: AbortSignal): Promise<Done | null> =>
   new Promise((resolve) => {
-    thread.onerror = () => resolve(null);
-    thread.onmessage = (event) => resolve(event as Done);
+    const finish = (done: Done | null): void => {
+      stop?.removeEventListener('abort', abandon);
+      resolve(done);
+    };
+    const abandon = (): void => finish(null);
+    stop?.addEventListener('abort', abandon);
+    thread.onerror = abandon;
+    thread.onmessage = (event) => finish(event as Done);
     thread.postMessage(order);
   });

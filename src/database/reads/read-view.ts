@@ -50,6 +50,7 @@ export function visibleVersion(
   getPage: GetPage,
 ): Row | null | Miss | Damage {
   let version: Row | null = row;
+  let followed: Set<UndoEntry> | undefined;
   while (version !== null && !sees(view, version.txn)) {
     if (version.undo === null) return null;
     const pointer: UndoPointer = version.undo;
@@ -61,7 +62,12 @@ export function visibleVersion(
         `The old version of row ${row.key} has been purged: run the statement again for a newer read view.`,
       );
     }
+    followed ??= new Set();
+    if (followed.has(entry)) return damage(`The undo records of row ${row.key} form a cycle.`);
+    followed.add(entry);
     version = entry.before;
   }
-  return version === null || version.deleted ? null : version;
+  return unlessDeleted(version);
 }
+
+const unlessDeleted = (row: Row | null): Row | null => (row?.deleted ? null : row);

@@ -1,5 +1,6 @@
 import { Later } from '../../engine/later.ts';
 import { bad, good, type Result } from '../../engine/result.ts';
+import { guardLoop } from '../../engine/stall.ts';
 import type { Row, Value } from '../ids.ts';
 import { CATALOGUE } from '../pages/layout.ts';
 import { type CatalogueBody, catalogueOf } from '../pages/page.ts';
@@ -121,7 +122,8 @@ export const startRead = (
  */
 export function advanceSelect(start: ReadWork, getPage: GetPage, view: ReadView): ReadProgress {
   let work = start;
-  for (;;) {
+  for (let steps = 0; ; steps++) {
+    guardLoop(steps, 'a read');
     const step = stepSelect(work, getPage, view);
     if (step.kind !== 'on') return step;
     work = step.work;

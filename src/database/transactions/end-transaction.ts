@@ -38,20 +38,22 @@ export function runUndo(db: Database, session: Session, phase: Undo, getPage: Ge
       ? endMark(db, session, phase.onward, 'rolled-back', getPage)
       : on(withSession(db, inPhase(session, phase.onward)));
   }
-  return undoOne(db, session, txn, txn.last, getPage);
+  return undoOne(db, session, phase, txn, txn.last, getPage);
 }
 
 function undoOne(
   db: Database,
   session: Session,
+  phase: Undo,
   txn: Transaction,
   pointer: UndoPointer,
   getPage: GetPage,
 ): Step {
   const page = getPage(pointer.page);
   if (page === undefined) return missed(db, miss(pointer.page));
-  const entry = undoOf(page).entries[pointer.slot];
-  const undone = sessionWith(session, {
+  const found = undoOf(page).entries[pointer.slot];
+  const entry = found && db.checksUndoOrder && !isOlder(found, phase) ? undefined : found;
+  const undone = sessionWith(entry ? inPhase(session, { ...phase, lastNth: entry.nth }) : session, {
     txn: transactionWith(txn, { last: entry?.previous ?? null }),
   });
   const next = withSession(db, undone);
@@ -70,6 +72,13 @@ function undoOne(
   };
   return miniTransaction(db, next, session, [draft]);
 }
+
+/**
+ * An intact chain leads to ever older entries. A writer that evicts an undo page before it is durable reads a stale
+ * copy back and assigns the same slots again, so an entry can end up pointing to itself or to a newer one.
+ */
+const isOlder = ({ nth }: UndoEntry, { lastNth }: Undo): boolean =>
+  lastNth === undefined || nth < lastNth;
 
 /**
  * What takes a change back. A version before that was a deletion nobody needs to see is not put back:

@@ -6,6 +6,7 @@ import { CowArray } from '../containers/cow-array.ts';
 import type { ActorId, Delay, Effect, Message, Note } from '../effect.ts';
 import type { Flight, Happening } from '../happening.ts';
 import type { Model, Reaction, System } from '../model.ts';
+import { LoopLimitError, MAX_EVENTS_PER_INSTANT, StallError } from '../stall.ts';
 import type { Micros, Position } from '../time.ts';
 import { type Armed, NO_TIMERS, without, withTimer } from './armed.ts';
 import { Gathered } from './gathered.ts';
@@ -125,15 +126,32 @@ export class Kernel<S extends System> {
     this.#n = 0;
   }
 
-  /** Carries out the next event; null when nothing is under way. */
+  /** Carries out the next event; null when nothing is under way. Throws a `StallError` if the run cannot go on. */
   step(): Happening<S> | null {
     const flight = this.#peek();
     const intervention = this.#interventions[this.#applied];
     if (intervention !== undefined && this.#isDue(intervention, flight))
       return this.#intervene(intervention);
     if (flight === null) return null;
+    const nowUs = this.#nowUs;
+    const n = this.#n;
+    if (n >= MAX_EVENTS_PER_INSTANT && flight.atUs === nowUs) {
+      const reason = `${MAX_EVENTS_PER_INSTANT} events ran without any simulated time passing`;
+      throw new StallError(reason, this.#seed, { timeUs: nowUs, n: n + 1 });
+    }
     this.#queue.pop();
-    return this.#deliver(flight);
+    try {
+      return this.#deliver(flight);
+    } catch (error) {
+      if (!(error instanceof LoopLimitError)) throw error;
+      const at = this.position;
+      // Rules are pure, so putting the event back leaves a valid state to inspect, change or rewind.
+      this.#queue.push(flight);
+      this.#nowUs = nowUs;
+      this.#n = n;
+      this.#count--;
+      throw new StallError(`${error.message} on ${flight.flight.to}`, this.#seed, at);
+    }
   }
 
   #isDue({ at }: S['intervention'], flight: Queued | null): boolean {

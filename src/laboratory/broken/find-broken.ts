@@ -2,13 +2,16 @@ import { aimAt } from '../../checker/fuzz/aims.ts';
 import { scheduleFor } from '../../checker/fuzz/batch.ts';
 import { carryOutSchedule } from '../../checker/fuzz/carry-out.ts';
 import type { Schedule } from '../../checker/fuzz/schedule.ts';
+import { STALL } from '../../checker/stall-violation.ts';
 import {
   ENGINE_VERSION,
   type EngineVersion,
   engineFor,
 } from '../../protocol/settings/engine-version.ts';
 import type { MutationName } from '../../protocol/settings/mutations.ts';
+import { StalledRunError } from '../../scenario/links/stall-link.ts';
 import type { Experiment } from '../experiment.ts';
+import { linkOf } from './broken-run.ts';
 
 /** A rule that is looked at while it is broken. */
 export interface BrokenSetup {
@@ -65,7 +68,15 @@ export const FIND_BROKEN: Experiment<BrokenSetup, readonly Tried[], Search> = {
     const tried: Tried[] = [];
     let failed = 0;
     for (let seed = from; seed <= to && failed < WANTED; seed++) {
-      const { events, violations } = carryOutSchedule(brokenSchedule(rule, seed, engine));
+      const schedule = brokenSchedule(rule, seed, engine);
+      const { events, violations } = carryOutSchedule(schedule);
+      // A stall is a bug in the simulator, not a lesson about the rule.
+      const stall = violations.find(({ invariant }) => invariant === STALL);
+      if (stall)
+        throw new StalledRunError({
+          message: stall.says,
+          link: linkOf({ schedule, violation: stall }),
+        });
       const isFailed = violations.length > 0;
       tried.push({ seed, events, isFailed });
       if (isFailed) failed++;

@@ -1,6 +1,7 @@
 import type { Micros } from '../../engine/time.ts';
 import { addCounts, bucketOf, type Counts, countValue } from '../../history/metrics/histogram.ts';
 import type { Intervention } from '../../protocol/intervention.ts';
+import { reportingStall } from '../../scenario/links/stall-link.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Experiment } from '../experiment.ts';
 import { SAMPLES } from '../samples.ts';
@@ -96,7 +97,8 @@ const hasVolume = ({ act }: Intervention): boolean =>
 
 function outcomeOf(conditions: Conditions, rule: RuleId, seed: number): RuleOutcome {
   const run = runUnder(conditions, rule, seed);
-  return (rule === 'mysql' ? mysqlOutcome : auroraOutcome)(run, conditions.untilUs);
+  const play = rule === 'mysql' ? mysqlOutcome : auroraOutcome;
+  return reportingStall(run, () => play(run, conditions.untilUs));
 }
 
 const longer = (a: Example | null, b: Example | null): Example | null => {

@@ -1,4 +1,5 @@
 import { Kernel } from '../../engine/kernel/kernel.ts';
+import { StallError } from '../../engine/stall.ts';
 import type { Micros } from '../../engine/time.ts';
 import {
   addSpread,
@@ -10,6 +11,8 @@ import {
 } from '../../history/metrics/seed-spread.ts';
 import { auroraModel } from '../../protocol/aurora.ts';
 import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
+import type { World } from '../../protocol/view/view-actors.ts';
+import { withStallLink } from '../../scenario/links/stall-link.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Experiment } from '../experiment.ts';
 
@@ -70,20 +73,27 @@ function runSeeds({ run, slices }: SeedSetup, from: number, to: number): SeedBat
     const reader = new SpreadReader(slices, spread);
     const replies = new Replies();
     try {
-      const world = new Kernel(model, seed, acts);
-      for (let next = world.nextUs(); next !== null && next <= untilUs; next = world.nextUs()) {
-        const happening = world.step();
-        if (happening === null) break;
-        reader.read(happening);
-        replies.read(happening);
-      }
-    } catch {
+      playUntil(new Kernel(model, seed, acts), untilUs, [reader, replies]);
+    } catch (error) {
+      if (error instanceof StallError) throw withStallLink(error, { ...run, seed });
       broken++;
     }
     waiting += reader.finish();
     for (const timeUs of replies.refused()) refused.set(timeUs, (refused.get(timeUs) ?? 0) + 1);
   }
   return { spread, waiting, refused, broken };
+}
+
+function playUntil(
+  world: World,
+  untilUs: Micros,
+  readers: readonly { read(happening: AuroraHappening): void }[],
+): void {
+  for (let next = world.nextUs(); next !== null && next <= untilUs; next = world.nextUs()) {
+    const happening = world.step();
+    if (happening === null) break;
+    for (const reader of readers) reader.read(happening);
+  }
 }
 
 /** Whether those to whom acts are addressed had something to do. */

@@ -53,6 +53,8 @@ const SINCE = {
   'transactions belong to connections': 7,
   /** The buffer cache survives a restart of the database engine, but not of the host. */
   'cache survives an engine restart': 7,
+  /** A rollback ends where a damaged undo chain stops leading to older entries, instead of following a cycle. */
+  'rollback checks undo order': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

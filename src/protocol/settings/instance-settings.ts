@@ -39,6 +39,7 @@ export const databaseOptions = (settings: InstanceSettings, groups: number): Dat
   maxGroups: settings.maxGroups,
   undoEntries: settings.undoEntries,
   cacheCapacityPages: settings.cachePages,
+  checksUndoOrder: playsBy(settings.engine, 'rollback checks undo order'),
   evictsAsPrinted: mutated(settings.mutations, '2017-eviction-as-printed'),
   readsFreePages: playsBy(settings.engine, 'free pages are read'),
   byManual: playsBy(settings.engine, 'statements by the manual'),

@@ -1,5 +1,6 @@
 import type { Told } from '../../protocol/narration/told.ts';
 import type { Frames } from '../clock/frames.ts';
+import { faultSentence } from '../player/fault-sentence.ts';
 import type { CheckerVerdict } from '../reading/verdict.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EngineFault, Summary } from '../slices/app-store.ts';
@@ -157,7 +158,7 @@ function faultOf(player: RunPlayer): EngineFault | null {
   if (!fault) return null;
   const { scenario, seed } = player.run();
   return {
-    sentence: `The simulation contradicted itself: ${fault.message}. This is our bug.`,
+    sentence: faultSentence(fault),
     details: `${scenario.id}, seed ${seed}, event ${player.count()}\n${fault.stack ?? fault.message}`,
   };
 }

@@ -350,6 +350,7 @@ export class TimelinePlayer implements RunPlayer {
   #become(history: RunHistory | null, from: Position = START, to?: Position): boolean {
     if (history === null) return false;
     this.#do(() => {
+      this.#fault = null;
       if (!sameWorld(this.#history.run, history.run)) {
         const plays = this.#goesOn();
         this.#chart.send({ type: 'JUMP' });

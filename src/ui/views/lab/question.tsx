@@ -1,10 +1,12 @@
 import type { ReactNode } from 'react';
 import type { CrossCheck } from '../../../laboratory/checks/cross-check.ts';
 import type { StudyState } from '../../../laboratory/study.ts';
+import type { StallReport } from '../../../scenario/links/stall-link.ts';
 import type { ViewDeed } from '../../../store/slices/look.ts';
 import { StudyProgress } from '../../kit/progress.tsx';
 import { Fold, Note, ViewPanel } from '../frame/panel.tsx';
 import { Says } from '../frame/says.ts';
+import { StallLink } from '../frame/stall-link.tsx';
 import styles from './lab.module.css';
 import { useVerdict } from './use-answer.ts';
 
@@ -20,6 +22,7 @@ interface QuestionSheetProps {
   /** How far that search is, or what kept it from going on. */
   readonly progress?: ReactNode;
   readonly problem: string | null;
+  readonly stall?: StallReport | undefined;
   /** How much was tried, and what is assumed. */
   readonly tried: string;
   readonly assumes?: string;
@@ -55,7 +58,11 @@ export function QuestionSheet(props: QuestionSheetProps) {
       <header>
         <h2>{asks}</h2>
         {progress ?? <p>{tried}</p>}
-        {problem === null ? null : <p role="alert">{problem}</p>}
+        {problem === null ? null : (
+          <p role="alert">
+            {problem} <StallLink stall={props.stall} />
+          </p>
+        )}
       </header>
       {props.children}
       <Says says={answer} deed={deed} />
@@ -82,8 +89,8 @@ interface Studied {
 
 /** What begins and stops a study, and how far it is. */
 export function studied({ state, words, begin, stop }: Studied) {
-  const { isRunning, problem } = state;
-  if (!isRunning) return { deed: words === null ? null : { words, run: begin }, problem };
+  const { isRunning, problem, stall } = state;
+  if (!isRunning) return { deed: words === null ? null : { words, run: begin }, problem, stall };
   const progress = (
     <p>
       <StudyProgress part="run" state={state} />

@@ -4,13 +4,19 @@ import { numberText, plural } from '../../../scene/drawing/amount-words.ts';
 import { usePage } from '../../hooks/page.ts';
 import { StudyProgress } from '../../kit/progress.tsx';
 import { Note } from '../frame/panel.tsx';
+import { StallLink } from '../frame/stall-link.tsx';
 import { useSeeds } from './use-seeds.ts';
 
 /** How far the other seeds are, and what they are; nothing before anybody asked for them. */
 export function SeedsTold() {
   const { state } = useSeeds();
   const { isRunning, result, problem } = state;
-  if (problem !== null) return <Note>{problem}</Note>;
+  if (problem !== null)
+    return (
+      <Note>
+        {problem} <StallLink stall={state.stall} />
+      </Note>
+    );
   if (!isRunning && !result) return null;
   return (
     <section aria-label="Other seeds">

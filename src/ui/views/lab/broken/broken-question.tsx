@@ -74,6 +74,7 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
         ) : null
       }
       problem={search.problem ?? shortening.problem}
+      stall={search.stall ?? shortening.stall}
       tried={isOfThis ? triedText(search) : ''}
       check={story && BROKEN_CHECK}
       settings={

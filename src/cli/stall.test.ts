@@ -1,0 +1,96 @@
+import { spawnSync } from 'node:child_process';
+import { describe, expect, it } from 'vitest';
+import { aimAt } from '../checker/fuzz/aims.ts';
+import { fuzzed, scheduleFor } from '../checker/fuzz/batch.ts';
+import { FIND_BROKEN } from '../laboratory/broken/find-broken.ts';
+import type { Thread } from '../laboratory/experiment.ts';
+import { carryOutParts } from '../laboratory/experiments.ts';
+import { studyAnswer } from '../laboratory/study.ts';
+import { decodeLink, encodeLink } from '../scenario/links/link.ts';
+import { DEFAULT_RUN } from '../scenario/presets.ts';
+
+const RULE = '2017-eviction-as-printed';
+const TASK = { ...aimAt(RULE), mutations: [RULE] } as const;
+const MESSAGE =
+  'The run with seed 207 stopped making progress at 45.052 ms: a statement is in an endless loop on W.';
+const AT = { timeUs: 45_052, n: 1 };
+
+const failuresOf = (seed: number, engine: 6 | 7) =>
+  fuzzed({ ...TASK, engine, from: seed, to: seed }).failed.map(({ violation }) => violation);
+
+function stallingLink(): string {
+  const { config, seed, interventions, endUs } = scheduleFor({ ...TASK, engine: 6 }, 207);
+  const scenario = { ...DEFAULT_RUN.scenario, config, lengthUs: endUs };
+  return encodeLink({
+    run: { scenario, seed, interventions },
+    at: null,
+    play: false,
+    title: '',
+    ui: {},
+  });
+}
+
+function sim(...words: readonly string[]) {
+  const args = ['--import', 'tsx', 'src/cli/sim.ts', ...words];
+  return spawnSync(process.execPath, args, { encoding: 'utf8' });
+}
+
+function expectLinkIn(text: string): void {
+  const link = text.split('\n').find((line) => line.startsWith('#'));
+  expect(decodeLink(link ?? '')).toMatchObject({ value: { link: { run: { seed: 207 }, at: AT } } });
+}
+
+describe('a rollback along a circular undo chain', () => {
+  it.each([76, 207])('stalls engine 6 and ends in engine 7: seed %i', (seed) => {
+    expect(failuresOf(seed, 6).map(({ invariant }) => invariant)).toEqual(['stall']);
+    expect(failuresOf(seed, 7).map(({ invariant }) => invariant)).not.toContain('stall');
+  });
+});
+
+describe('a stalled run is reported with its seed and link', () => {
+  it('by fuzz, which continues with the next seed', () => {
+    const line = `fuzz --mutation ${RULE} --seeds 207..208 --engine 6 --workers 1`;
+    const { status, stdout, stderr } = sim(...line.split(' '));
+    expect(status).toBe(1);
+    expect(JSON.parse(stdout)).toMatchObject({
+      runs: 2,
+      first: { seed: 207, invariant: 'stall', says: MESSAGE },
+    });
+    expectLinkIn(stderr);
+  }, 120_000);
+
+  it.each([
+    ['run', '--engine-only'],
+    ['compare'],
+    ['sequence', '--from', '45ms', '--to', '46ms'],
+    ['export', '--as', 'shiviz'],
+  ])(
+    'by %s',
+    (command, ...options) => {
+      const { status, stderr } = sim(command, stallingLink(), ...options);
+      expect(status).toBe(1);
+      expect(stderr).toContain(MESSAGE);
+      expectLinkIn(stderr);
+    },
+    120_000,
+  );
+
+  it('by an experiment', async () => {
+    const thread = () => {
+      const worker: Thread = {
+        onmessage: null,
+        onerror: null,
+        postMessage: (order) =>
+          queueMicrotask(() =>
+            worker.onmessage?.({ data: carryOutParts({ ...order, from: 207, to: 207 }) }),
+          ),
+        terminate: () => undefined,
+      };
+      return worker;
+    };
+    const threads = { thread, count: 1, now: () => 0 };
+    const state = await studyAnswer(FIND_BROKEN, { rule: RULE, engine: 6 }, threads);
+    expect(state).toMatchObject({ isRunning: false, problem: MESSAGE });
+    expectLinkIn(state.stall?.link ?? '');
+  });
+});

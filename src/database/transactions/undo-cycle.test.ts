@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import type { Row } from '../ids.ts';
+import { emptyUndo, type Page, type UndoEntry } from '../pages/page.ts';
+import { emptyHistory, withActive } from '../reads/commit-history.ts';
+import { visibleVersion } from '../reads/read-view.ts';
+
+it('reports a circular undo chain as damage', () => {
+  const row: Row = { key: 7, values: [7], txn: 5, undo: { page: 2, slot: 0 }, deleted: false };
+  const entry: UndoEntry = {
+    ...{ txn: 5, root: 9, key: 7, deletes: false, nth: 0, previous: null, home: 2 },
+    before: row,
+  };
+  const page: Page = { no: 2, lsn: 1, body: { ...emptyUndo, entries: [entry] } };
+  const view = { lsn: 1, own: null, history: withActive(emptyHistory, 5) };
+  expect(visibleVersion(view, row, () => page)).toEqual({
+    kind: 'damage',
+    problem: 'The undo records of row 7 form a cycle.',
+  });
+});

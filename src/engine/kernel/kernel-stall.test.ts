@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { guardLoop, MAX_EVENTS_PER_INSTANT, StallError } from '../stall.ts';
+import { act, armA, played, type Scripted, scripted } from './kernel.testkit.ts';
+import type { Kernel } from './kernel.ts';
+
+function stallOf(kernel: Kernel<Scripted>): StallError {
+  try {
+    while (kernel.step() !== null);
+  } catch (error) {
+    if (error instanceof StallError) return error;
+    throw error;
+  }
+  throw new Error('the run ended without a stall');
+}
+
+/** Arms a timer of 5 µs, and loops forever when it fires. */
+function loopsOnTimer(type: string) {
+  if (type === 'A') for (let steps = 0; ; steps++) guardLoop(steps, 'the rule');
+  return type === 'GO' ? [armA(5)] : [];
+}
+
+describe('a loop inside one event', () => {
+  it('is reported with the seed, the position and the actor', () => {
+    expect(stallOf(scripted(loopsOnTimer))).toMatchObject({
+      seed: 1,
+      at: { timeUs: 5, n: 1 },
+      message:
+        'The run with seed 1 stopped making progress at 0.005 ms: the rule is in an endless loop on it.',
+    });
+  });
+
+  it('leaves the kernel before that event, where it stalls again', () => {
+    const kernel = scripted(loopsOnTimer);
+    played(kernel, 1);
+    const before = kernel.save();
+    const first = stallOf(kernel);
+    expect(kernel.save()).toEqual(before);
+    expect(stallOf(kernel).at).toEqual(first.at);
+  });
+
+  it('still lets an earlier intervention run', () => {
+    const kernel = scripted(loopsOnTimer);
+    stallOf(kernel);
+    kernel.reschedule([act(2, 0, 'KILL', 'it')]);
+    expect(played(kernel, 2).map(({ flight }) => flight.type)).toEqual(['INTERVENTION', 'KILL']);
+  });
+});
+
+describe('endless events at one instant', () => {
+  /** A kernel with a timer pending, as if `n` events had already run in this microsecond. */
+  function busyKernel(n: number, delayUs: number): Kernel<Scripted> {
+    const kernel = scripted(() => [armA(delayUs)]);
+    played(kernel, 1);
+    kernel.restore({ ...kernel.save(), position: { timeUs: 0, n } });
+    return kernel;
+  }
+
+  it('are stopped at the limit', () => {
+    const kernel = busyKernel(MAX_EVENTS_PER_INSTANT - 10, 0);
+    expect(stallOf(kernel)).toMatchObject({
+      at: { timeUs: 0, n: MAX_EVENTS_PER_INSTANT + 1 },
+      message: expect.stringContaining('without any simulated time passing'),
+    });
+    expect(kernel.count).toBe(11);
+  });
+
+  it('are not suspected once time advances', () => {
+    expect(played(busyKernel(MAX_EVENTS_PER_INSTANT, 1), 3)).toHaveLength(3);
+  });
+});

@@ -1,4 +1,5 @@
 import { UNDO_ENTRIES } from '../database/pages/page.ts';
+import { UNDO_LIMIT } from '../database/transactions/undo-space.ts';
 import { DEFAULT_LAYOUT, DEFAULT_VOLUME } from '../database/volume.ts';
 import { seconds } from '../engine/time.ts';
 import { Timeline } from '../engine/timeline.ts';
@@ -16,6 +17,7 @@ export const CONFIG: BaselineConfig = {
   ...DEFAULT_LAYOUT,
   ...BASELINE_DEFAULTS,
   undoEntries: UNDO_ENTRIES,
+  undoLimit: UNDO_LIMIT,
   connections: 8,
   cachePages: 64,
   tailPpm: 0,

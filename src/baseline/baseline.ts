@@ -81,11 +81,18 @@ function volumeInput(
 }
 
 function instanceInput(config: BaselineConfig, boot: Bootstrap, zone: Zone): Mysql {
-  const { groups, pagesPerGroup, cachePages, undoEntries, byManual } = config;
+  const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, byManual } = config;
   const { logRecords, flushEveryUs, flushPages, takeOverUs, giveUpUs } = config;
   const id = INSTANCES[zone];
   const lsn = boot.nextLsn - 1;
-  const options = { groups, pagesPerGroup, cacheCapacityPages: cachePages, undoEntries, byManual };
+  const options = {
+    groups,
+    pagesPerGroup,
+    cacheCapacityPages: cachePages,
+    undoEntries,
+    undoLimit,
+    byManual,
+  };
   const pages = warmPages(config, boot.pages);
   const db = openDatabase(options, { nextTxn: boot.nextTxn, vdl: lsn, pages });
   return {
@@ -98,6 +105,7 @@ function instanceInput(config: BaselineConfig, boot: Bootstrap, zone: Zone): Mys
       pagesPerGroup,
       cachePages,
       undoEntries,
+      undoLimit,
       byManual,
       logRecords,
       flushEveryUs,

@@ -13,6 +13,8 @@ export interface BaselineConfig {
   readonly connections: number;
   readonly cachePages: number;
   readonly undoEntries: number;
+  /** How far undo may grow, in entries: as far as the cluster's. */
+  readonly undoLimit: number;
   /** Chance that one block write or read takes `tailUs` longer, in parts per million. */
   readonly tailPpm: number;
   readonly tailUs: Micros;

@@ -18,7 +18,7 @@ export interface Lock {
   readonly queue: readonly SessionId[];
 }
 
-/** An undo page without room, and whose changes it holds. */
+/** An undo chain whose oldest page is full, and the transactions with entries on that page. */
 export interface FullUndo {
   readonly page: PageNo;
   readonly txns: readonly TxnId[];
@@ -35,6 +35,8 @@ export interface Database {
   readonly maxGroups: number;
   /** So many fill an undo page. */
   readonly undoEntries: number;
+  /** The most entries that overflow pages may hold, in all groups together; 0 if undo does not grow. */
+  readonly undoLimit: number;
   /** Whether a page that may have been used before is read before it is taken: its log has to go on from its LSN. */
   readonly readsFreePages: boolean;
   /** See `goesByManual`. */
@@ -59,6 +61,8 @@ export interface Database {
   readonly undoPages: SortedMap<number, PageNo>;
   /** Undo pages that purge has to empty, the oldest first. */
   readonly fullUndo: readonly FullUndo[];
+  /** Entries in overflow pages, in all groups together. */
+  readonly undoOverflow: number;
   /** How far purge has come in the first of them it could empty. */
   readonly purging: { readonly page: PageNo; readonly slot: number } | null;
   /** Trees of dropped tables, whose pages purge has to give back. */
@@ -76,6 +80,7 @@ export interface DatabaseOptions extends Layout {
   /** How many groups the volume may grow to; without it, it stays as it is. */
   readonly maxGroups?: number;
   readonly undoEntries?: number;
+  readonly undoLimit?: number;
   readonly readsFreePages?: boolean;
   readonly byManual?: boolean;
 }
@@ -102,6 +107,7 @@ export function openDatabase(options: DatabaseOptions, boot: Boot): Database {
     layout: { groups, pagesPerGroup },
     maxGroups: Math.max(groups, options.maxGroups ?? groups),
     undoEntries: options.undoEntries ?? UNDO_ENTRIES,
+    undoLimit: options.undoLimit ?? 0,
     readsFreePages: options.readsFreePages ?? false,
     byManual: options.byManual ?? false,
     cache: warm.reduce(held, emptyCache(cacheCapacityPages, evictsAsPrinted)),
@@ -117,6 +123,7 @@ export function openDatabase(options: DatabaseOptions, boot: Boot): Database {
     free: [],
     undoPages: null,
     fullUndo: [],
+    undoOverflow: 0,
     purging: null,
     dropped: [],
     issuing: null,
@@ -147,6 +154,7 @@ export const copyOf = (db: Database): Mutable<Database> => ({
   layout: db.layout,
   maxGroups: db.maxGroups,
   undoEntries: db.undoEntries,
+  undoLimit: db.undoLimit,
   readsFreePages: db.readsFreePages,
   byManual: db.byManual,
   checksUndoOrder: db.checksUndoOrder,
@@ -162,6 +170,7 @@ export const copyOf = (db: Database): Mutable<Database> => ({
   free: db.free,
   undoPages: db.undoPages,
   fullUndo: db.fullUndo,
+  undoOverflow: db.undoOverflow,
   purging: db.purging,
   dropped: db.dropped,
   issuing: db.issuing,

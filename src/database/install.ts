@@ -1,15 +1,17 @@
 import { InvariantError } from '../engine/assert.ts';
 import { Later } from '../engine/later.ts';
+import type { Mutable } from '../engine/mutable.ts';
 import { copyOf, type Database, databaseWith, sessionOf, withSession } from './database.ts';
 import type { Lsn, SessionId } from './ids.ts';
 import { applyDelta, type Stamped } from './pages/delta.ts';
 import { CATALOGUE, groupOf } from './pages/layout.ts';
-import type { Page } from './pages/page.ts';
+import { type Page, undoOf } from './pages/page.ts';
 import { cached, held, withRoom } from './pages/page-cache.ts';
+import { overflowEntries } from './pages/undo-chain.ts';
 import { observe } from './reads/commit-history.ts';
 import { sessionWith } from './session.ts';
 import { released } from './transactions/locks.ts';
-import { isFullUndo, txnsOn } from './transactions/undo-space.ts';
+import { isFullUndo, purgeWork } from './transactions/undo-space.ts';
 
 /** What follows from changes of the catalogue and of free space: the built-in workload makes none. */
 export const following = new Later<
@@ -39,15 +41,20 @@ function installOne(db: Database, record: Stamped, issuing: SessionId | null): D
   installed.history = observe(db.history, record);
   installed.cache = held(db.cache, page);
   let next: Database = installed;
-  if (delta.kind === 'append-undo' && isFullUndo(db, page)) {
-    next = databaseWith(next, { fullUndo: [...next.fullUndo, { page: no, txns: txnsOn(page) }] });
-  }
-  if (delta.kind === 'reset-undo') next = emptied(next, no);
+  if (delta.kind === 'append-undo') trackAppend(installed, page, delta.newPage === true);
+  else if (delta.kind === 'reset-undo') next = emptied(next, before ?? page, page);
   else if (delta.kind === 'free-pages') next = following.part.regained(next, page);
   else if (no === CATALOGUE) next = following.part.afterRemoval(next, delta);
   if (kind === 'commit' && issuing !== null) next = committed(next, issuing, { txn, lsn });
   if (delta.kind === 'end' && issuing !== null) next = released(next, issuing);
   return next;
+}
+
+/** Counts a new overflow page, and puts a chain on purge's list when its only page has filled up. */
+function trackAppend(db: Mutable<Database>, undo: Page, hasGrown: boolean): void {
+  if (hasGrown) db.undoOverflow += db.undoEntries;
+  if (isFullUndo(db, undo) && overflowEntries(undoOf(undo)) === 0)
+    db.fullUndo = [...db.fullUndo, ...purgeWork(db, undo)];
 }
 
 function committed(
@@ -62,10 +69,13 @@ function committed(
 }
 
 /** Forgets a full undo page that has been emptied, and wakes those who wait for room in its group. */
-function emptied(db: Database, no: number): Database {
+function emptied(db: Database, before: Page, undo: Page): Database {
+  const freed = overflowEntries(undoOf(before)) - overflowEntries(undoOf(undo));
+  const { no } = undo;
   const group = groupOf(db.layout, no);
   let next: Database = databaseWith(db, {
-    fullUndo: db.fullUndo.filter(({ page }) => page !== no),
+    fullUndo: [...db.fullUndo.filter(({ page }) => page !== no), ...purgeWork(db, undo)],
+    undoOverflow: db.undoOverflow - freed,
   });
   for (const id of db.waiting) {
     const session = sessionOf(next, id);

@@ -4,6 +4,7 @@ import { type Lsn, type PageNo, SYSTEM_TXN, samePointer, type TxnId } from './id
 import type { Draft } from './pages/delta.ts';
 import { type UndoEntry, undoOf } from './pages/page.ts';
 import { cached } from './pages/page-cache.ts';
+import { oldestPage } from './pages/undo-chain.ts';
 import { forget, outcomeOf } from './reads/commit-history.ts';
 import { descend, rowIn } from './reads/tree.ts';
 import { each } from './sorted-map.ts';
@@ -45,10 +46,10 @@ const isSettled = (db: Database, txn: TxnId): boolean => outcomeOf(db.history, t
 function emptying(db: Database, { page: no }: FullUndo): PurgeProgress {
   const page = cached(db.cache, no);
   if (page === undefined) return { kind: 'miss', db, page: no };
-  const { entries } = undoOf(page);
-  const from = db.purging?.page === no ? db.purging.slot : 0;
-  for (let slot = from; slot < entries.length; slot++) {
-    const entry = entries[slot];
+  const { entries, firstSlot } = oldestPage(undoOf(page));
+  const from = db.purging?.page === no ? db.purging.slot : firstSlot;
+  for (let slot = from; slot < firstSlot + entries.length; slot++) {
+    const entry = entries[slot - firstSlot];
     const purging = { page: no, slot };
     if (entry?.deletes !== true) continue;
     const found = deletedRow(db, entry, purging);

@@ -9,11 +9,12 @@ import {
 import type { PageNo, SessionId, TxnId } from './ids.ts';
 import { type Layout, UNDO_PAGES, undoPageOf } from './pages/layout.ts';
 import { catalogueOf, type Page, type UndoEntry, undoOf } from './pages/page.ts';
+import { chainPages, overflowEntries } from './pages/undo-chain.ts';
 import { type CommitHistory, emptyHistory, withActive } from './reads/commit-history.ts';
 import { type Phase, sessionWith, type Transaction, type Work } from './session.ts';
 import type { Table } from './statements/table.ts';
 import { locked } from './transactions/locks.ts';
-import { isFullUndo, txnsOn } from './transactions/undo-space.ts';
+import { purgeWork } from './transactions/undo-space.ts';
 
 /** Every undo page that may hold something, given the catalogue page: the undo segments to read. */
 export function undoPagesIn(layout: Layout, catalogue: Page): readonly PageNo[] {
@@ -36,11 +37,10 @@ export function recovered(
   catalogue: Page,
   undoPages: readonly Page[],
 ): { readonly db: Database; readonly sessions: readonly SessionId[] } {
-  const full = undoPages
-    .filter((page) => isFullUndo(start, page))
-    .map((page) => ({ page: page.no, txns: txnsOn(page) }));
+  const full = undoPages.flatMap((page) => purgeWork(start, page));
   let db = databaseWith(start, {
     fullUndo: [...start.fullUndo, ...full],
+    undoOverflow: undoPages.reduce((sum, page) => sum + overflowEntries(undoOf(page)), 0),
     dropped: catalogueOf(catalogue).dropped ?? [],
   });
   const tables = catalogueOf(catalogue).databases.flatMap((database) => database.tables);
@@ -64,11 +64,13 @@ function cutOff(undoPages: readonly Page[]): readonly (readonly [TxnId, readonly
   const open = new Set(undoPages.flatMap(openOn));
   const found = new Map<TxnId, Placed[]>();
   for (const page of undoPages) {
-    for (const [slot, entry] of undoOf(page).entries.entries()) {
-      if (!open.has(entry.txn)) continue;
-      const placed = found.get(entry.txn) ?? [];
-      placed.push({ page: page.no, slot, entry });
-      found.set(entry.txn, placed);
+    for (const { entries, firstSlot } of chainPages(undoOf(page))) {
+      for (const [index, entry] of entries.entries()) {
+        if (!open.has(entry.txn)) continue;
+        const placed = found.get(entry.txn) ?? [];
+        placed.push({ page: page.no, slot: firstSlot + index, entry });
+        found.set(entry.txn, placed);
+      }
     }
   }
   return [...found].sort(([a], [b]) => a - b);
@@ -79,9 +81,10 @@ function cutOff(undoPages: readonly Page[]): readonly (readonly [TxnId, readonly
  * has been emptied by purge, so the transaction had ended.
  */
 function openOn(page: Page): readonly TxnId[] {
-  const { entries, ends } = undoOf(page);
-  const ended = new Set(ends.map(({ txn }) => txn));
-  return entries
+  const chain = chainPages(undoOf(page));
+  const ended = new Set(chain.flatMap(({ ends }) => ends.map(({ txn }) => txn)));
+  return chain
+    .flatMap(({ entries }) => entries)
     .filter(({ txn, home }) => home === page.no && !ended.has(txn))
     .map(({ txn }) => txn);
 }

@@ -38,6 +38,8 @@ export interface WorldOptions {
   /** Off for long runs only. */
   readonly frozen?: boolean;
   readonly byManual?: boolean;
+  /** How far undo may grow; not at all when left out. */
+  readonly undoLimit?: number;
 }
 
 /**
@@ -54,6 +56,7 @@ export class World {
     readonly cacheCapacityPages: number;
     readonly maxGroups: number;
     readonly byManual: boolean;
+    readonly undoLimit: number;
   };
   lsn: Lsn;
   vdl: Lsn;
@@ -73,10 +76,18 @@ export class World {
     volume = DEFAULT_VOLUME,
     frozen = true,
     byManual = false,
+    undoLimit = 0,
   }: WorldOptions = {}) {
     this.#frozen = frozen;
     const built = bootstrapVolume(volume, { groups, pagesPerGroup: 16 }, { collated: true });
-    this.#options = { groups, pagesPerGroup: 16, cacheCapacityPages: cache, maxGroups, byManual };
+    this.#options = {
+      groups,
+      pagesPerGroup: 16,
+      cacheCapacityPages: cache,
+      maxGroups,
+      byManual,
+      undoLimit,
+    };
     this.#base = new Map(built.pages.map((page) => [page.no, page]));
     this.vdl = this.lsn = built.nextLsn - 1;
     this.db = freeze(openDatabase(this.#options, { nextTxn: built.nextTxn, vdl: this.vdl }));

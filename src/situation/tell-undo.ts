@@ -1,8 +1,17 @@
 import { machineAnswers } from '../things/machines.ts';
 import type { Situation, Standing } from './contract.ts';
 
-/** Undo is full, and purge waits for a replica that says nothing; null otherwise. */
+const AT_LIMIT: Situation = {
+  says: 'Writes fail: undo has reached its size limit.',
+  why: 'An open transaction holds back purge. End it with COMMIT or ROLLBACK.',
+  deed: null,
+  isHalted: true,
+  awaits: false,
+};
+
+/** Undo is at its limit or, before engine 7, full while purge waits for a silent replica; null otherwise. */
 export function tellUndo({ view, asker, lack }: Standing): Situation | null {
+  if (lack === 0 && asker?.undoOverflow?.isAtLimit) return AT_LIMIT;
   const silent = asker?.undoHeldBy?.find((id) =>
     view.instances.some((each) => each.id === id && (!machineAnswers(each) || each.simulated)),
   );

@@ -53,8 +53,15 @@ export function crash(mysql: Mysql): Outcome<Mysql> {
 const sessionOf = ({ session }: WaitingCommit): WaitingCommit['session'] => session;
 
 const emptyDatabase = ({ setup }: Mysql, lsn: number, pages: readonly Page[] = []) => {
-  const { groups, pagesPerGroup, cachePages, undoEntries, byManual } = setup;
-  const options = { groups, pagesPerGroup, cacheCapacityPages: cachePages, undoEntries, byManual };
+  const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, byManual } = setup;
+  const options = {
+    groups,
+    pagesPerGroup,
+    cacheCapacityPages: cachePages,
+    undoEntries,
+    undoLimit,
+    byManual,
+  };
   return openDatabase(options, { nextTxn: lsn + 1, vdl: lsn, pages });
 };
 

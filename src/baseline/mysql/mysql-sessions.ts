@@ -118,6 +118,8 @@ function done(
 ): void {
   if (commit === null) {
     effects.push(answered(session, result));
+    // A read view may have ended.
+    if (mysql.db.undoOverflow > 0) purgeSoon(mysql, effects);
     return;
   }
   const { txn, lsn } = commit;

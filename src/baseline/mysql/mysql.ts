@@ -89,6 +89,7 @@ interface MysqlSetup {
   readonly pagesPerGroup: number;
   readonly cachePages: number;
   readonly undoEntries: number;
+  readonly undoLimit: number;
   readonly byManual: boolean;
   readonly logRecords: number;
   readonly flushEveryUs: Micros;

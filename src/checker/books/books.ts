@@ -22,7 +22,7 @@ import {
   WRITER,
 } from '../../protocol/volume/topology.ts';
 import type { Writer } from '../../protocol/writer/writer.ts';
-import { isSame } from '../oracle/fold.ts';
+import { isSameBody } from '../oracle/fold.ts';
 import { VolumeLine } from '../oracle/line.ts';
 import { MembershipBook } from './changes.ts';
 import { SegmentDisk } from './copies.ts';
@@ -280,7 +280,7 @@ export class Books {
     const wanted = line.pageLsn(page.no, lsn);
     if (page.lsn !== wanted) return `page ${page.no} at ${page.lsn}, not ${wanted}`;
     if (this.#verified.has(page)) return null;
-    if (!isSame(page.body, line.page(page.no, lsn).body))
+    if (!isSameBody(page.body, line.page(page.no, lsn).body))
       return `page ${page.no} at ${page.lsn} with other content`;
     this.#verified.add(page);
     return null;

@@ -1,8 +1,9 @@
 import type { Key, Lsn, PageNo, Row, Value } from '../../database/ids.ts';
 import type { Delta } from '../../database/pages/delta.ts';
-import type { CatalogueBody, Child, Page, PageBody, UndoBody } from '../../database/pages/page.ts';
+import type { CatalogueBody, Child, Page, PageBody } from '../../database/pages/page.ts';
 import type { Schema } from '../../database/statements/schema.ts';
 import type { Table } from '../../database/statements/table.ts';
+import { undoPage } from './undo.ts';
 
 /**
  * A page after one redo record, written a second time from the meaning of the records alone, so that a
@@ -102,24 +103,6 @@ function rank(a: Child, b: Child): number {
   return a.from !== null && precedes(b.from, a.from) ? 1 : 0;
 }
 
-function undoPage(
-  body: PageBody,
-  lsn: Lsn,
-  delta: Of<'append-undo' | 'end' | 'reset-undo'>,
-): UndoBody {
-  const { entries, ends } = body.kind === 'undo' ? body : { entries: [], ends: [] };
-  switch (delta.kind) {
-    case 'reset-undo':
-      return { kind: 'undo', entries: [], ends: [] };
-    case 'append-undo':
-      return { kind: 'undo', entries: [...entries, delta.entry], ends };
-    case 'end': {
-      const mark = { txn: delta.txn, lsn, outcome: delta.outcome };
-      return { kind: 'undo', entries, ends: [...ends, mark] };
-    }
-  }
-}
-
 /** Changes of one table that is there. */
 type TableDelta = Of<'add-columns' | 'count-to' | 'drop-table' | 'truncate-table'>;
 
@@ -185,4 +168,29 @@ export function isSame(a: unknown, b: unknown): boolean {
     names.length === Object.keys(b).length &&
     names.every((name) => name in right && isSame(left[name], right[name]))
   );
+}
+
+/** Whether two pages have the same content. The cost does not grow with the length of an undo chain. */
+export function isSameBody(a: PageBody, b: PageBody): boolean {
+  if (a.kind !== 'undo' || b.kind !== 'undo' || !a.overflow || !b.overflow) return isSame(a, b);
+  return (
+    isSameShared(a.overflow.chunks, b.overflow.chunks) &&
+    isSame(
+      { ...a, overflow: { ...a.overflow, chunks: null } },
+      { ...b, overflow: { ...b.overflow, chunks: null } },
+    )
+  );
+}
+
+/** Parts of undo chains that were found equal: successive images share nearly all of them. */
+const equalParts = new WeakMap<object, object>();
+
+function isSameShared(a: object, b: object): boolean {
+  if (equalParts.get(a) === b) return true;
+  const isEqual =
+    Array.isArray(a) && Array.isArray(b)
+      ? a.length === b.length && a.every((part, i) => isSameShared(part, b[i]))
+      : isSame(a, b);
+  if (isEqual) equalParts.set(a, b);
+  return isEqual;
 }

@@ -13,6 +13,7 @@ import {
   type UndoBody,
   type UndoEntry,
 } from './page.ts';
+import { extended, withoutOldest } from './undo-chain.ts';
 
 /** The built-in workload leaves the catalogue as it is. */
 export const cataloguing = new Later<typeof import('./catalogue-delta.ts')>();
@@ -36,8 +37,10 @@ export type Delta =
   | { readonly kind: 'use-page'; readonly index: number }
   /** Pages of the group are free again: bit i stands for its page i. */
   | { readonly kind: 'free-pages'; readonly freed: number }
-  | { readonly kind: 'append-undo'; readonly entry: UndoEntry }
+  /** With `newPage`, the undo chain first grows by one page. */
+  | { readonly kind: 'append-undo'; readonly entry: UndoEntry; readonly newPage?: true }
   | { readonly kind: 'end'; readonly txn: TxnId; readonly outcome: EndMark['outcome'] }
+  /** Empties the oldest page of an undo chain. */
   | { readonly kind: 'reset-undo' }
   /** Leaves the page as it is but for its LSN, so that it can be made for ever, of any page. */
   | { readonly kind: 'touch' }
@@ -101,7 +104,7 @@ function bodyAfter(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
     case 'put-row':
       return leafOf(withRow(rowsOf(body), delta.row), schemaOf(body));
     case 'append-undo':
-      return appended(undoIn(body), delta.entry);
+      return appended(delta.newPage ? extended(undoIn(body)) : undoIn(body), delta.entry);
     case 'end':
       return ended(undoIn(body), { txn: delta.txn, lsn, outcome: delta.outcome });
     case 'format-leaf':
@@ -126,7 +129,7 @@ function bodyAfter(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
     case 'free-pages':
       return { kind: 'space', used: (body.kind === 'space' ? body.used : 0) & ~delta.freed };
     case 'reset-undo':
-      return emptyUndo;
+      return withoutOldest(undoIn(body));
     case 'touch':
       return body;
     default:
@@ -157,13 +160,20 @@ function withRow(rows: readonly Row[], row: Row): readonly Row[] {
 }
 
 // `toSpliced` makes a list of just the right length; one that is pushed to keeps room for half as many again.
-function appended({ entries, ends }: UndoBody, entry: UndoEntry): UndoBody {
-  return { kind: 'undo', entries: entries.toSpliced(entries.length, 0, entry), ends };
+function appended({ entries, ends, overflow }: UndoBody, entry: UndoEntry): UndoBody {
+  return undoBody(entries.toSpliced(entries.length, 0, entry), ends, overflow);
 }
 
-function ended({ entries, ends }: UndoBody, mark: EndMark): UndoBody {
-  return { kind: 'undo', entries, ends: ends.toSpliced(ends.length, 0, mark) };
+function ended({ entries, ends, overflow }: UndoBody, mark: EndMark): UndoBody {
+  return undoBody(entries, ends.toSpliced(ends.length, 0, mark), overflow);
 }
+
+const undoBody = (
+  entries: UndoBody['entries'],
+  ends: UndoBody['ends'],
+  overflow: UndoBody['overflow'],
+): UndoBody =>
+  overflow ? { kind: 'undo', entries, ends, overflow } : { kind: 'undo', entries, ends };
 
 function cut(body: PageBody, from: Key): PageBody {
   if (body.kind === 'branch') {

@@ -32,7 +32,7 @@ function wordsOf(delta: Delta): string {
     case 'use-page':
       return `page ${delta.index} of the group taken`;
     case 'append-undo':
-      return undoWords(delta.entry);
+      return `${undoWords(delta.entry)}${delta.newPage ? ', on a new undo page' : ''}`;
     case 'end':
       return `transaction ${delta.txn} ${delta.outcome === 'committed' ? 'committed' : 'rolled back'}`;
     case 'reset-undo':

@@ -53,10 +53,21 @@ export interface BranchBody {
   readonly children: readonly Child[];
 }
 
-export interface UndoBody {
-  readonly kind: 'undo';
+export interface UndoRecords {
   readonly entries: readonly UndoEntry[];
   readonly ends: readonly EndMark[];
+}
+
+/** The newest page of an undo chain, and the older ones if it has grown: see `undo-chain.ts`. */
+export interface UndoBody extends UndoRecords {
+  readonly kind: 'undo';
+  readonly overflow?: {
+    /** Full pages, oldest first. */
+    readonly chunks: readonly (readonly UndoRecords[])[];
+    /** The slot of their first entry, and the one after their last: that of `entries[0]`. */
+    readonly firstSlot: number;
+    readonly endSlot: number;
+  };
 }
 
 /** Which pages of a group are taken: bit i stands for the group's page i. */

@@ -1,5 +1,6 @@
 import type { Lsn, PageNo, Row, TxnId, UndoPointer } from '../ids.ts';
 import { type Page, type UndoEntry, undoOf } from '../pages/page.ts';
+import { entryAt } from '../pages/undo-chain.ts';
 import { type CommitHistory, outcomeOf } from './commit-history.ts';
 
 /** Finds a page in an instance's cache. */
@@ -56,7 +57,7 @@ export function visibleVersion(
     const pointer: UndoPointer = version.undo;
     const page = getPage(pointer.page);
     if (page === undefined) return miss(pointer.page);
-    const entry: UndoEntry | undefined = undoOf(page).entries[pointer.slot];
+    const entry: UndoEntry | undefined = entryAt(undoOf(page), pointer.slot);
     if (entry === undefined || entry.key !== row.key) {
       return damage(
         `The old version of row ${row.key} has been purged: run the statement again for a newer read view.`,

@@ -2,6 +2,7 @@ import { type Database, inPhase, sessionOf, withSession } from '../database.ts';
 import { samePointer, type UndoPointer } from '../ids.ts';
 import type { Delta, Draft, RecordKind } from '../pages/delta.ts';
 import { type EndMark, type UndoEntry, undoOf } from '../pages/page.ts';
+import { entryAt } from '../pages/undo-chain.ts';
 import { outcomeOf } from '../reads/commit-history.ts';
 import { type GetPage, miss } from '../reads/read-view.ts';
 import { descend, rowIn } from '../reads/tree.ts';
@@ -51,7 +52,7 @@ function undoOne(
 ): Step {
   const page = getPage(pointer.page);
   if (page === undefined) return missed(db, miss(pointer.page));
-  const found = undoOf(page).entries[pointer.slot];
+  const found = entryAt(undoOf(page), pointer.slot);
   const entry = found && db.checksUndoOrder && !isOlder(found, phase) ? undefined : found;
   const undone = sessionWith(entry ? inPhase(session, { ...phase, lastNth: entry.nth }) : session, {
     txn: transactionWith(txn, { last: entry?.previous ?? null }),

@@ -1,8 +1,9 @@
 import { copyOf, type Database, inPhase } from '../database.ts';
 import type { Row, TxnId, UndoPointer, Value } from '../ids.ts';
-import type { Draft } from '../pages/delta.ts';
+import type { Delta, Draft } from '../pages/delta.ts';
 import { groupOf } from '../pages/layout.ts';
-import { type Page, type UndoEntry, undoOf } from '../pages/page.ts';
+import { type UndoEntry, undoOf } from '../pages/page.ts';
+import { nextSlot } from '../pages/undo-chain.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import type { LeafPage } from '../reads/tree.ts';
 import {
@@ -17,7 +18,13 @@ import { versionOf } from '../statements/schema.ts';
 import { keyOf, type Table } from '../statements/table.ts';
 import { miniTransaction, missed, type Step, sleeps } from '../transactions/mini-transaction.ts';
 import { failed } from '../transactions/outcome.ts';
-import { pinnedBy, UNDO_EXHAUSTED, undoRoom } from '../transactions/undo-space.ts';
+import {
+  pinnedBy,
+  UNDO_EXHAUSTED,
+  UNDO_LIMIT_REACHED,
+  type UndoRoom,
+  undoRoom,
+} from '../transactions/undo-space.ts';
 
 /** One row to write, where, and where the statement goes on afterwards. */
 export interface Change {
@@ -45,12 +52,13 @@ export function changeRow(
   const room = undoRoom(db, getPage, group);
   if (room.kind === 'miss') return missed(db, room);
   if (room.kind === 'full') {
+    if (db.undoLimit > 0) return failed(db, session, UNDO_LIMIT_REACHED);
     return pinnedBy(db, group, [session.id, ...db.waiting])
       ? failed(db, session, UNDO_EXHAUSTED)
       : sleeps(db, session.id, { reason: 'undo-full', group });
   }
   const id = txn.id ?? db.nextTxn;
-  const last: UndoPointer = { page: room.page.no, slot: undoOf(room.page).entries.length };
+  const last: UndoPointer = { page: room.page.no, slot: nextSlot(undoOf(room.page)) };
   const home = txn.home ?? last.page;
   const moved = inPhase(session, change.onward);
   const written = sessionWith(moved, {
@@ -60,27 +68,25 @@ export function changeRow(
   next.sessions = put(db.sessions, session.id, written);
   if (txn.id === null) next.nextTxn++;
   next.undoPages = put(db.undoPages, group, last.page);
-  const drafts = records(
-    change,
-    { id, home, nth: txn.changes, previous: txn.last },
-    room.page,
-    last,
-  );
+  const drafts = records(change, { id, home, nth: txn.changes, previous: txn.last }, room, last);
   return miniTransaction(db, next, session, drafts);
 }
 
 function records(
   { table, leaf, before, values, deleted }: Change,
   entered: Pick<UndoEntry, 'home' | 'nth' | 'previous'> & { readonly id: TxnId },
-  undo: Page,
+  room: UndoRoom,
   pointer: UndoPointer,
 ): readonly Draft[] {
   const key = keyOf(table, values);
   const { id, home, nth, previous } = entered;
   const entry = { txn: id, root: table.root, key, before, deletes: deleted, nth, previous, home };
   const row: Row = { key, values, txn: id, undo: pointer, deleted };
+  const append: Delta = room.grows
+    ? { kind: 'append-undo', entry, newPage: true }
+    : { kind: 'append-undo', entry };
   const drafts: Draft[] = [
-    { page: undo.no, kind: 'undo', txn: id, delta: { kind: 'append-undo', entry } },
+    { page: room.page.no, kind: 'undo', txn: id, delta: append },
     { page: leaf.no, kind: 'data', txn: id, delta: { kind: 'put-row', row } },
   ];
   const { schema } = table;

@@ -55,6 +55,10 @@ const SINCE = {
   'cache survives an engine restart': 7,
   /** A rollback ends where a damaged undo chain stops leading to older entries, instead of following a cycle. */
   'rollback checks undo order': 7,
+  /** Undo grows while purge is held back, instead of making writes wait. */
+  'undo grows': 7,
+  /** A segment thins out the versions of a page that pile up while garbage collection is held back. */
+  'page versions are thinned out': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

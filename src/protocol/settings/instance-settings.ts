@@ -1,6 +1,7 @@
 import type { DatabaseOptions } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
 import type { Comparing } from '../../database/statements/table.ts';
+import { UNDO_LIMIT } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { ClusterConfig } from './config.ts';
 import { type EngineVersion, playsBy } from './engine-version.ts';
@@ -32,12 +33,17 @@ export interface InstanceSettings
   readonly instances: readonly ActorId[];
 }
 
+/** How far undo may grow, in entries. */
+export const undoLimitIn = (engine: EngineVersion): number =>
+  playsBy(engine, 'undo grows') ? UNDO_LIMIT : 0;
+
 /** What a writer opens a volume of so many groups with, at first and after a recovery. */
 export const databaseOptions = (settings: InstanceSettings, groups: number): DatabaseOptions => ({
   groups,
   pagesPerGroup: settings.pagesPerGroup,
   maxGroups: settings.maxGroups,
   undoEntries: settings.undoEntries,
+  undoLimit: undoLimitIn(settings.engine),
   cacheCapacityPages: settings.cachePages,
   checksUndoOrder: playsBy(settings.engine, 'rollback checks undo order'),
   evictsAsPrinted: mutated(settings.mutations, '2017-eviction-as-printed'),

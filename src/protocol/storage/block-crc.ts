@@ -1,5 +1,6 @@
 import type { Key, Row, UndoPointer, Value } from '../../database/ids.ts';
-import type { Child, EndMark, Page, UndoEntry } from '../../database/pages/page.ts';
+import type { Child, EndMark, Page, UndoEntry, UndoRecords } from '../../database/pages/page.ts';
+import { chainPages } from '../../database/pages/undo-chain.ts';
 import type { DatabaseEntry, Dropped } from '../../database/statements/table.ts';
 import { hashText, mix, scatter } from '../../engine/chance/chance.ts';
 
@@ -22,7 +23,7 @@ function overBody(hash: number, { body }: Page): number {
     case 'branch':
       return body.children.reduce(overChild, overNumber(mix(hash, 3), body.level));
     case 'undo':
-      return body.ends.reduce(overEnd, body.entries.reduce(overEntry, mix(hash, 4)));
+      return chainPages(body).reduce(overUndo, mix(hash, 4));
     case 'space':
       return overNumber(mix(hash, 5), body.used);
     case 'catalogue':
@@ -64,6 +65,9 @@ function overRow(hash: number, row: Row): number {
 const overChild = (hash: number, { from, page }: Child): number =>
   overNumber(overKey(hash, from), page);
 
+const overUndo = (hash: number, { entries, ends }: UndoRecords): number =>
+  ends.reduce(overEnd, entries.reduce(overEntry, hash));
+
 function overEntry(hash: number, entry: UndoEntry): number {
   let next = overNumber(overNumber(hash, entry.txn), entry.root);
   next = overNumber(mix(overKey(next, entry.key), entry.nth), entry.home);
@@ -99,7 +103,7 @@ export function damaged(page: Page): Page {
       const [first, ...rest] = body.entries;
       if (first === undefined) return { no, lsn, body: { kind: 'space', used: 1 } };
       const entries = [{ ...first, nth: first.nth ^ 1 }, ...rest];
-      return { no, lsn, body: { kind: 'undo', entries, ends: body.ends } };
+      return { no, lsn, body: { ...body, entries } };
     }
     case 'branch':
       return { no, lsn, body: { ...body, level: body.level ^ 4 } };

@@ -6,6 +6,7 @@ import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { DiskDone } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
 import { isFull } from '../volume/membership.ts';
 import { countAbove, isOnlyNewer, soundImage, withVersion } from './rebuild-page.ts';
@@ -21,6 +22,8 @@ const KEEP_FOR_LAGGARDS_US = 60_000_000;
 const WHICH_FULL = 8;
 /** Between two pages, so that reads and writes get the disk in turn. */
 const COALESCE_PAUSE = { fromUs: 200, toUs: 600 };
+/** The most versions that a segment keeps of one page (protocol choice). */
+const MAX_VERSIONS = 256;
 
 /**
  * Step 5: a page with a long chain gets a new version, out of place (SIGMOD'17 §3.2). Old versions
@@ -50,9 +53,21 @@ export function coalesce(segment: Segment, { atUs }: Delivery<DiskDone>): Outcom
       records: stored.chain,
     }),
   );
-  next.pages = segment.pages.with(index, withVersion(stored, image));
+  next.pages = segment.pages.with(index, withVersion(thinnedOut(segment, stored), image));
   next.steps = counted(segment.steps, STEP.coalesce);
   return [next, effects];
+}
+
+/**
+ * Versions pile up while an old read view holds back collection. At the maximum every other one is dropped, but
+ * never the base: the log is still there, so the page can be rebuilt as of any read point.
+ */
+function thinnedOut({ upkeep }: Segment, stored: StoredPage): StoredPage {
+  const { versions, written, head, chain } = stored;
+  if (versions.length < MAX_VERSIONS || !playsBy(upkeep.engine, 'page versions are thinned out'))
+    return stored;
+  const isKept = (_: unknown, index: number): boolean => index % 2 === 0;
+  return { versions: versions.filter(isKept), written: written.filter(isKept), head, chain };
 }
 
 /**

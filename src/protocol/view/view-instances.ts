@@ -4,6 +4,7 @@ import { oldestReadPoint } from '../../database/purge.ts';
 import { outcomeOf } from '../../database/reads/commit-history.ts';
 import type { Session } from '../../database/session.ts';
 import { each as eachEntry, get } from '../../database/sorted-map.ts';
+import { isAtUndoLimit } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { PendingRead } from '../access/page-fetch.ts';
 import { isSegment } from '../cluster/cluster.ts';
@@ -100,6 +101,7 @@ function writerView(world: World, writer: Writer, how: How): InstanceView {
     recovery: recoveryView(world, writer, how.chart),
     ...(writer.patch && patching.part.patchView(writer, world.position.timeUs)),
     ...undoHeldBy(writer),
+    ...undoOverflow(writer),
     undoLeft: undoLeft(writer),
     oldestReadView: oldestReadPoint(db) ?? volume.vdl,
     cacheCapacity: db.cache.capacity,
@@ -164,6 +166,11 @@ function undoHeldBy({ db, replicas, volume }: Writer): Pick<InstanceView, 'undoH
     return {};
   const holding = replicas.filter(({ attached, readPoint }) => attached && readPoint < volume.vdl);
   return { undoHeldBy: holding.map(({ id }) => id) };
+}
+
+function undoOverflow({ db }: Writer): Pick<InstanceView, 'undoOverflow'> {
+  const { undoOverflow: entries, undoLimit: limit } = db;
+  return entries === 0 ? {} : { undoOverflow: { entries, limit, isAtLimit: isAtUndoLimit(db) } };
 }
 
 function stallSentence(writer: Writer): string | null {

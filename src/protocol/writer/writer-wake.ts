@@ -33,10 +33,11 @@ export function wake({ db, volume }: Writer, effects: Effect[]): void {
   for (const session of woken(db, volume.vdl)) effects.push(runSoon(session));
 }
 
-/** A read view has ended: sessions that wait for undo pages to be emptied may have waited for that, and a dropped table's pages. */
+/** A read view has ended: purge may now be able to free undo pages, and the pages of a dropped table. */
 export function readViewEnded(writer: Mutable<Writer>, effects: Effect[]): void {
-  const { waiting, dropped, byManual } = writer.db;
-  if (waiting.length > 0 || (byManual && dropped.length > 0)) purgeSoon(writer, effects);
+  const { waiting, dropped, byManual, undoOverflow } = writer.db;
+  if (waiting.length > 0 || undoOverflow > 0 || (byManual && dropped.length > 0))
+    purgeSoon(writer, effects);
   floorMoved(writer, effects);
 }
 

@@ -4,7 +4,7 @@ import { INSTANCES, MIRRORS, VOLUMES } from '../../baseline/places.ts';
 import type { Act } from '../../protocol/intervention.ts';
 import type { ClusterConfig } from '../../protocol/settings/config.ts';
 import { playsBy } from '../../protocol/settings/engine-version.ts';
-import { comparingIn } from '../../protocol/settings/instance-settings.ts';
+import { comparingIn, undoLimitIn } from '../../protocol/settings/instance-settings.ts';
 
 /** Bare records have no data that a log could be in proportion to. */
 const hasScaledLog = ({ engine, source }: ClusterConfig): boolean =>
@@ -20,6 +20,7 @@ export const baselineConfigOf = (config: ClusterConfig): BaselineConfig => ({
   connections: config.connections,
   cachePages: config.cachePages,
   undoEntries: config.undoEntries,
+  undoLimit: undoLimitIn(config.engine),
   logRecords: hasScaledLog(config)
     ? logRecordsFor(config.pagesPerGroup)
     : BASELINE_DEFAULTS.logRecords,

@@ -126,7 +126,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
       }),
       number(own('undoEntries'), [32, 1_024], {
         label: 'Entries an undo page',
-        says: 'A group has three such pages; when they are full, writers wait.',
+        says: 'A group starts with three undo pages and adds more while purge is held back. Before engine 7, writes wait instead.',
       }),
       number(own('maxGroups'), [1, 26_215], {
         label: 'Growth limit, in groups',

@@ -163,6 +163,14 @@ function writerFacts(view: ClusterView, instance: InstanceView): readonly Fact[]
         ]
       : []),
     { label: 'Oldest read view', acronym: 'PGMRPL', value: lsnText(volume.pgmrpl) },
+    ...(instance.undoOverflow
+      ? [
+          {
+            label: 'Undo overflow entries',
+            value: `${numberText(instance.undoOverflow.entries)} of ${numberText(instance.undoOverflow.limit)}`,
+          },
+        ]
+      : []),
     ...volume.ranges.map(({ epoch, above, upTo }) => ({
       label: `Cancelled in epoch ${epoch}`,
       term: 'truncated' as const,

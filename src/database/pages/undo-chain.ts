@@ -1,0 +1,77 @@
+import { emptyUndo, type UndoBody, type UndoEntry, type UndoRecords } from './page.ts';
+
+/*
+ * An undo page that cannot be purged in time grows into a chain: its full content becomes an overflow page, and
+ * new entries go on in an empty one. Purge drops the oldest page of a chain first. Slots are numbered through the
+ * whole chain, so undo pointers stay valid.
+ */
+
+/** Overflow pages are kept in chunks, so that a new image of a long chain shares nearly all of the old one. */
+const CHUNK_PAGES = 128;
+
+/** One page of a chain, and the slot of its first entry. */
+export interface ChainPage extends UndoRecords {
+  readonly firstSlot: number;
+}
+
+/** The slot that the next entry gets. */
+export const nextSlot = ({ entries, overflow }: UndoBody): number =>
+  (overflow?.endSlot ?? 0) + entries.length;
+
+/** How many entries are in overflow pages. */
+export const overflowEntries = ({ overflow }: UndoBody): number =>
+  overflow === undefined ? 0 : overflow.endSlot - overflow.firstSlot;
+
+/** The entry in a slot; undefined once it is purged. */
+export function entryAt({ entries, overflow }: UndoBody, slot: number): UndoEntry | undefined {
+  if (overflow === undefined) return entries[slot];
+  const { chunks, firstSlot, endSlot } = overflow;
+  if (slot >= endSlot) return entries[slot - endSlot];
+  const oldest = chunks[0];
+  if (slot < firstSlot || oldest?.[0] === undefined) return undefined;
+  // All overflow pages are full, and so are all chunks but the first and the last.
+  const pageSize = oldest[0].entries.length;
+  const index = Math.floor((slot - firstSlot) / pageSize);
+  const later = index - oldest.length;
+  const page =
+    later < 0 ? oldest[index] : chunks[1 + Math.floor(later / CHUNK_PAGES)]?.[later % CHUNK_PAGES];
+  return page?.entries[(slot - firstSlot) % pageSize];
+}
+
+/** The page that purge drops next. */
+export function oldestPage(body: UndoBody): ChainPage {
+  const { entries, ends } = body.overflow?.chunks[0]?.[0] ?? body;
+  return { entries, ends, firstSlot: body.overflow?.firstSlot ?? 0 };
+}
+
+/** Every page of the chain, oldest first. Linear in its length: for recovery, restores and checksums. */
+export function chainPages(body: UndoBody): readonly ChainPage[] {
+  const { firstSlot, entries: oldest } = oldestPage(body);
+  return [...(body.overflow?.chunks.flat() ?? []), body].map(({ entries, ends }, index) => ({
+    entries,
+    ends,
+    firstSlot: firstSlot + index * oldest.length,
+  }));
+}
+
+/** The chain with a new, empty page at its end. */
+export function extended(body: UndoBody): UndoBody {
+  const { chunks = [], firstSlot = 0 } = body.overflow ?? {};
+  const page = { entries: body.entries, ends: body.ends };
+  const last = chunks.at(-1);
+  const longer =
+    last === undefined || last.length === CHUNK_PAGES
+      ? [...chunks, [page]]
+      : chunks.with(-1, [...last, page]);
+  const overflow = { chunks: longer, firstSlot, endSlot: nextSlot(body) };
+  return { kind: 'undo', entries: [], ends: [], overflow };
+}
+
+/** The chain without its oldest page. */
+export function withoutOldest({ entries, ends, overflow }: UndoBody): UndoBody {
+  const [oldest, ...rest] = overflow?.chunks[0] ?? [];
+  if (overflow === undefined || oldest === undefined) return emptyUndo;
+  const chunks = rest.length > 0 ? overflow.chunks.with(0, rest) : overflow.chunks.slice(1);
+  const firstSlot = overflow.firstSlot + oldest.entries.length;
+  return { kind: 'undo', entries, ends, overflow: { chunks, firstSlot, endSlot: overflow.endSlot } };
+}

@@ -1,0 +1,16 @@
+import { get } from '../../database/sorted-map.ts';
+import type { AuroraHappening } from '../aurora-happening.ts';
+import { isInstance } from '../volume/topology.ts';
+import { instanceIn, type World } from './view-actors.ts';
+
+/**
+ * True if this event happened at a writer where a write now waits for undo space; `world` is the state after it.
+ * Only engines 2 to 6 have this wait. They report it in no note, and a new note would change their hashes.
+ */
+export function waitsForUndoSpace({ flight }: AuroraHappening, world: World): boolean {
+  if (!isInstance(flight.to)) return false;
+  const { context } = instanceIn(world, flight.to);
+  if (context.role !== 'writer') return false;
+  const { waiting, sessions } = context.db;
+  return waiting.some((id) => get(sessions, id)?.waiting?.wait.reason === 'undo-full');
+}

@@ -686,6 +686,13 @@ interface InstanceView {
   readonly stalled: string | null;
   /** Only while sessions wait for room in the undo: the replicas whose read points keep purge from making it. */
   readonly undoHeldBy?: readonly ActorId[];
+  /** Only while undo has grown beyond its fixed pages: the entries in overflow pages, and their limit. */
+  readonly undoOverflow?: {
+    readonly entries: number;
+    readonly limit: number;
+    /** No further page fits, so a write that needs one fails. */
+    readonly isAtLimit: boolean;
+  };
 }
 
 /** A fault that `ALTER SYSTEM SIMULATE` has asked for. */

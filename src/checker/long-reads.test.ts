@@ -76,7 +76,9 @@ describe('undo that has grown', () => {
     trial.to(2_600);
     const { pages } = trial.segment('0/a');
     const coalesced = trial.told('coalesced').filter(({ segment }) => segment === '0/a');
-    const busiest = Math.max(...pages.map((_, no) => coalesced.filter((c) => c.page === no).length));
+    const busiest = Math.max(
+      ...pages.map((_, no) => coalesced.filter((c) => c.page === no).length),
+    );
     expect(busiest).toBeGreaterThan(256);
     expect(Math.max(...pages.map(({ versions }) => versions.length))).toBeLessThanOrEqual(256);
     expect(results).toEqual([results[0], results[0]]);

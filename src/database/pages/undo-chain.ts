@@ -73,5 +73,10 @@ export function withoutOldest({ entries, ends, overflow }: UndoBody): UndoBody {
   if (overflow === undefined || oldest === undefined) return emptyUndo;
   const chunks = rest.length > 0 ? overflow.chunks.with(0, rest) : overflow.chunks.slice(1);
   const firstSlot = overflow.firstSlot + oldest.entries.length;
-  return { kind: 'undo', entries, ends, overflow: { chunks, firstSlot, endSlot: overflow.endSlot } };
+  return {
+    kind: 'undo',
+    entries,
+    ends,
+    overflow: { chunks, firstSlot, endSlot: overflow.endSlot },
+  };
 }

@@ -216,7 +216,7 @@ describe('a session that forwards', () => {
     expect(trial.told('commit-returned')).toHaveLength(1);
   });
 
-  it('does not wait for ever for undo space that its own read view holds', async () => {
+  it('does not wait for ever for undo space that its own read view holds in engine 6', async () => {
     const change = "UPDATE orders SET item = 'tea' WHERE id = 1010";
     const others = Array.from(
       { length: 50 },
@@ -226,7 +226,7 @@ describe('a session that forwards', () => {
       'session',
       [[20, `BEGIN; ${READ}`], ...others, [500, change]],
       52_000,
-      { undoEntries: 8 },
+      { undoEntries: 8, engine: 6 },
     );
     expect(said).toContainEqual(expect.stringContaining('50 s'));
     expect(trial.told('commit-returned')).toHaveLength(others.length);

@@ -20,19 +20,34 @@ import type {
   Submit,
 } from './messages/messages.ts';
 import type { HostLost } from './messages/messages-membership.ts';
+import type { AddInstance } from './messages/recovery-messages.ts';
 import type { AuroraNote } from './notes/notes.ts';
+import { playsBy } from './settings/engine-version.ts';
 import {
   CONTROL,
   isInstance,
   LOAD,
   nextWriterId,
+  REPLICA_IDS,
   STORE,
   WRITER,
   zoneOfInstance,
 } from './volume/topology.ts';
+import { withZoneOutages } from './zone-outages.ts';
 
 /** What an act does at once: posts to actors, and changes to the network. */
 export function reactTo(
+  network: Network,
+  act: Act,
+  isThere: (actor: ActorId) => boolean,
+): Reaction<Aurora> {
+  const reaction = directReaction(network, act, isThere);
+  return playsBy(network.cluster.config.engine, 'no instance in a failed zone')
+    ? withZoneOutages(network, act, reaction)
+    : reaction;
+}
+
+function directReaction(
   network: Network,
   act: Act,
   isThere: (actor: ActorId) => boolean,
@@ -93,6 +108,7 @@ type Order = Extract<
       | 'lose'
       | 'corrupt'
       | 'promote'
+      | 'add-instance'
       | 'replace'
       | 'patch'
       | 'extended-loss'
@@ -116,6 +132,10 @@ function order({ cluster }: Network, act: Order): Post {
     case 'promote': {
       const promote: Promote = { type: 'PROMOTE', target: act.target };
       return { to: CONTROL, message: promote };
+    }
+    case 'add-instance': {
+      const add: AddInstance = { type: 'ADD_INSTANCE', az: act.az };
+      return { to: CONTROL, message: add };
     }
     case 'replace': {
       const replace: Replace = { type: 'REPLACE', target: act.target, reason: act.reason };
@@ -227,7 +247,8 @@ function machinesIn(
   az: string,
   isThere: (actor: ActorId) => boolean,
 ): readonly ActorId[] {
-  const known = [WRITER, ...replicas, ...laterWriters(isThere)];
+  const added = REPLICA_IDS.slice(replicas.length).filter(isThere);
+  const known = [WRITER, ...replicas, ...added, ...laterWriters(isThere)];
   const instances = known.filter((id) => zoneOfInstance(id) === az);
   return [...hosts.filter((host) => host.startsWith(az)), ...instances];
 }

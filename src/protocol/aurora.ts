@@ -47,6 +47,7 @@ export function auroraModel(config: ClusterConfig): Model<Aurora> {
   const network: Network = {
     cluster,
     isolated: [],
+    outages: [],
     slow: [],
     dropNext: [],
     lossPpm: config.lossPpm,

@@ -53,8 +53,10 @@ export type Act =
   | { readonly op: 'lose'; readonly target: ActorId }
   /** One stored page of a segment is damaged on its disk. */
   | { readonly op: 'corrupt'; readonly target: ActorId; readonly page: number }
-  /** A replica becomes the writer; with no target, whoever comes first by tier. */
+  /** A replica becomes the writer; with no target, the lowest-numbered one that is alive. */
   | { readonly op: 'promote'; readonly target: ActorId | null }
+  /** Creates an instance in a zone. It starts as a replica, or as the writer if the cluster has none. */
+  | { readonly op: 'add-instance'; readonly az: Az }
   /** A segment, or all of a host, is to be replaced: because it is suspected, or because its disk is hot. */
   | {
       readonly op: 'replace';

@@ -1,7 +1,8 @@
 import { millis } from '../engine/time.ts';
 import type { Act } from '../protocol/intervention.ts';
 import type { ClusterView } from '../protocol/view/view.ts';
-import { machineAnswers, openReplicas, writerOf } from '../things/machines.ts';
+import { heirIn } from '../situation/heir.ts';
+import { machineAnswers, writerOf } from '../things/machines.ts';
 import type { Until } from './question.ts';
 import { CLAIMED, commits, isOpened } from './until.ts';
 
@@ -30,7 +31,7 @@ function passesOn(view: ClusterView, act: Act): boolean {
   if (!writer || !machineAnswers(writer)) return false;
   const az = act.op === 'crash-zone' ? act.az : null;
   const isHit = az === writer.az || (act.op === 'crash' && act.target === writer.id);
-  const heir = openReplicas(view).find((each) => each.az !== az);
+  const heir = heirIn(view, az);
   if (!isHit || !heir) return false;
   const answers = view.hosts.filter(
     (host) => host.az !== az && machineAnswers(host) && !host.cutFrom.includes(heir.id),

@@ -6,7 +6,7 @@ import { comparePositions, type Position } from '../engine/time.ts';
 import type { Act, Intervention } from '../protocol/intervention.ts';
 import { type ClusterConfig, settingsOf } from '../protocol/settings/config.ts';
 import { engineFor } from '../protocol/settings/engine-version.ts';
-import { AZS, CLUSTER, hostIds, RESTORED } from '../protocol/volume/topology.ts';
+import { AZS, CLUSTER, hostIds, MAX_REPLICAS, RESTORED } from '../protocol/volume/topology.ts';
 import { actSchema } from './act-schema.ts';
 import type { Aim } from './acts/act-kind.ts';
 import { isOp, OPS, takesOf } from './acts/acts.ts';
@@ -121,9 +121,12 @@ function checkInterventions(
   }
   const interventions: Intervention[] = [];
   const adjusted: string[] = [];
+  // Only the run can tell which replicas these interventions create.
+  const addsInstances = raw.some(({ act }) => isRecord(act) && act['op'] === 'add-instance');
+  const grown = addsInstances ? { ...config, replicas: MAX_REPLICAS } : config;
   for (const [index, { at, act }] of raw.entries()) {
     const where = `Intervention ${index + 1}`;
-    const one = checkAct(act, config, where);
+    const one = checkAct(act, grown, where);
     if (!one.ok) return one;
     if (at.timeUs > LONGEST_US) return bad(`${where} comes after more than a day.`);
     interventions.push({ at, act: one.value.value });

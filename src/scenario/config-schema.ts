@@ -9,6 +9,7 @@ import {
   HARDINESS,
 } from '../protocol/settings/config.ts';
 import { MUTATIONS } from '../protocol/settings/mutation-list.ts';
+import { MAX_REPLICAS } from '../protocol/volume/topology.ts';
 import { createTableSchema } from './statements/definition-schema.ts';
 import { nameSchema, rowSchema } from './statements/value-schema.ts';
 
@@ -88,7 +89,7 @@ export const configSchema = v.strictObject({
   groups: within(1, 13_108),
   pagesPerGroup: within(8, 31),
   hostsPerZone: within(2, 100),
-  replicas: within(0, 15),
+  replicas: within(0, MAX_REPLICAS),
   connections: within(1, 64),
   cachePages: within(LEAST_CACHE_PAGES, 4_096),
   builtPages: within(1, 1_024),

@@ -141,6 +141,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   }),
   fc.record({ op: op('patch'), target: fc.oneof(node, az) }),
   fc.record({ op: op('extended-loss'), az, on }),
+  fc.record({ op: op('add-instance'), az }),
   fc.record({ op: op('grow') }),
   fc.record({ op: op('restore-volume'), toUs: fc.nat(60_000_000) }),
 ) as fc.Arbitrary<Act>;

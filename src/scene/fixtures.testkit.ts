@@ -214,6 +214,7 @@ export function restingView(shape: Shape = SHAPE): ClusterView {
       state: 'available',
       chart: 'available',
       failover: null,
+      failoverOrder: [],
       suspects: [],
       patching: [],
       withoutZone: null,

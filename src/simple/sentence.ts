@@ -2,17 +2,17 @@ import type { Lsn } from '../database/ids.ts';
 import type { GroupStanding } from '../history/group-standing.ts';
 import type { Intervention } from '../protocol/intervention.ts';
 import type { ClusterView, GroupView, InstanceView } from '../protocol/view/view.ts';
+import { heirIn } from '../situation/heir.ts';
 import { behindIn } from '../things/behind.ts';
 import {
   conditionOf,
   isStarting,
   isUp,
   machineAnswers,
-  openReplicas,
   recoveringIn,
   writerOf,
 } from '../things/machines.ts';
-import { zoneCondition, zonesDown } from '../things/zones.ts';
+import { outageOf, zoneCondition, zonesDown } from '../things/zones.ts';
 import { silences } from './marks.ts';
 
 /** One sentence about the moment, and one thing to do. */
@@ -67,12 +67,18 @@ function aboutRule(standing: GroupStanding): StageSentence {
 }
 
 /** Nobody writes, and nobody is on the way to. */
-function aboutSilence(writer: InstanceView, heir: InstanceView | undefined): StageSentence {
+function aboutSilence(
+  view: ClusterView,
+  writer: InstanceView,
+  heir: InstanceView | undefined,
+): StageSentence {
   const name = writer.id === 'W' ? 'the writer' : writer.id;
+  const outage = outageOf(view, writer.id);
+  const toClick = outage ? `zone ${outage}` : name;
   const how = isUp(writer) ? 'lives, but is cut off.' : 'is dead. The data is not.';
   const then = heir
     ? 'A replica takes over once it has been silent too long.'
-    : `Nobody is left to take over. Click ${name} to bring it back.`;
+    : `Nobody is left to take over. Click ${toClick} to bring it back.`;
   return sentence(`${capital(name)} ${how}`, then);
 }
 
@@ -81,7 +87,7 @@ function aboutWriter({ view, standing }: SentenceFacts): StageSentence | null {
   const writer = writerOf(view);
   if (!writer || machineAnswers(writer)) return null;
   const next = recoveringIn(view);
-  const heir = openReplicas(view).find(machineAnswers);
+  const heir = heirIn(view);
   if ((next ?? heir) && !standing.writesOk) {
     const { left: count, toOpen, needed } = standing;
     const takes = `A new writer asks ${numbered(toOpen)} what is safe. It needs ${numbered(needed)}.`;
@@ -93,7 +99,7 @@ function aboutWriter({ view, standing }: SentenceFacts): StageSentence | null {
   }
   return next || isStarting(writer)
     ? sentence('The database starts again.', 'The copies kept everything.')
-    : aboutSilence(writer, heir);
+    : aboutSilence(view, writer, heir);
 }
 
 /** What a client was told is safe is not there any more. */

@@ -1,10 +1,23 @@
 import type { ClusterView, InstanceView } from '../protocol/view/view.ts';
-import { isComing, machineAnswers, openReplicas, writerOf } from '../things/machines.ts';
+import { instanceIn, isOff, machineAnswers, writerOf } from '../things/machines.ts';
 
-/** Whoever could take over from the writer: also one that is still finding its way after the last change. */
-export const heirIn = (view: ClusterView): InstanceView | undefined =>
-  openReplicas(view).find(machineAnswers) ??
-  view.instances.find((each) => each.role === 'replica' && isComing(each) && !each.isolated);
+/** The instance that a failover would promote now. `lostZone`: if that zone went down as well. */
+export function heirIn(
+  view: ClusterView,
+  lostZone: string | null = null,
+): InstanceView | undefined {
+  const { failover, failoverOrder } = view.control;
+  return [failover?.target ?? null, ...failoverOrder]
+    .map((id) => instanceIn(view, id))
+    .find(
+      (each) =>
+        each &&
+        each.id !== view.endpoint.writer &&
+        each.az !== lostZone &&
+        !isOff(each) &&
+        !each.isolated,
+    );
+}
 
 /** Why nobody takes over at once. */
 export const AWAITS_HEIR =

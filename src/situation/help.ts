@@ -1,5 +1,6 @@
 import type { Act } from '../protocol/intervention.ts';
 import type { ClusterView, GroupView, InstanceView } from '../protocol/view/view.ts';
+import type { Az } from '../protocol/volume/topology.ts';
 import { isStarting } from '../things/machines.ts';
 import { hostsOfZone, zoneCondition } from '../things/zones.ts';
 import { awayIn, cutFrom, lackIn } from './reach.ts';
@@ -32,19 +33,19 @@ export const reconnect = (target: string): Help => ({
   target,
 });
 
+export const restoreZone = (az: Az): Help => ({
+  words: `Bring zone ${az} back`,
+  act: { op: 'restore-zone', az },
+  target: az,
+});
+
 /** Whole zones that are dead or cut off: their machines come back together. */
 function zoneWays(view: ClusterView): readonly Way[] {
   return view.zones.flatMap((zone): readonly Way[] => {
     const { az } = zone;
     const { name } = zoneCondition(view, zone);
     const back = hostsOfZone(view, az).map(({ id }) => id);
-    if (name === 'down')
-      return [
-        {
-          help: { words: `Bring zone ${az} back`, act: { op: 'restore-zone', az }, target: az },
-          back,
-        },
-      ];
+    if (name === 'down') return [{ help: restoreZone(az), back }];
     if (name !== 'isolated') return [];
     const act: Act = { op: 'isolate-zone', az, on: false };
     return [{ help: { words: `Reconnect zone ${az}`, act, target: az }, back }];

@@ -2,9 +2,18 @@ import type { ClusterView, InstanceView } from '../protocol/view/view.ts';
 import { instanceIn, isOff, isStarting, isWriting } from '../things/machines.ts';
 import { isControlUp } from '../things/services.ts';
 import { capital, nth } from '../things/words.ts';
+import { outageOf, zoneIn } from '../things/zones.ts';
 import type { Situation, Standing } from './contract.ts';
 import { heirIn } from './heir.ts';
-import { bringBack, CONTROL_BACK, called, type Help, mendLinks, reconnect } from './help.ts';
+import {
+  bringBack,
+  CONTROL_BACK,
+  called,
+  type Help,
+  mendLinks,
+  reconnect,
+  restoreZone,
+} from './help.ts';
 import { rescue } from './mending.ts';
 import { canRead, reached } from './reach.ts';
 import { inGroup, more, startingIn, startWords } from './tell-copies.ts';
@@ -16,12 +25,6 @@ const halted = (
   awaits: boolean,
   deed: Help | null = null,
 ): Situation => ({ says, why, awaits, deed, isHalted: true });
-
-const kill = (target: string): Help => ({
-  words: `Kill ${called(target)}`,
-  act: { op: 'crash', target },
-  target,
-});
 
 const FAIL_OVER: Help = {
   words: 'Fail over',
@@ -54,13 +57,6 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
       detection.on,
       reconnect(opens.id),
     );
-  if (opens.recovery?.hangs)
-    return halted(
-      `${who} hangs: the copies changed while it asked them.`,
-      'Somebody else can take over.',
-      false,
-      kill(opens.id),
-    );
   if (lack === 0) {
     // Copies that lack something have it from each other.
     const mends = view.hosts.some(({ cutFrom }) => cutFrom.length > 0) ? mendLinks(view) : null;
@@ -88,14 +84,35 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
 }
 
 /** What makes an instance serve that is to write, or whoever else is dead; null where another has to be asked. */
-function revival({ instances }: ClusterView, next: InstanceView | undefined): Help | null {
+function revival(view: ClusterView, next: InstanceView | undefined): Help | null {
   if (next?.isolated) return reconnect(next.id);
-  const dead = next && isOff(next) ? next : instances.find(isOff);
-  return dead ? bringBack(dead.id) : null;
+  const dead = next && isOff(next) ? next : view.instances.find(isOff);
+  if (!dead) return null;
+  const az = outageOf(view, dead.id);
+  return az ? restoreZone(az) : bringBack(dead.id);
 }
 
-/** Whether the control plane has an instance made, since nobody else is left: W2 or a later one, in its first epoch. */
-const isMade = ({ id, epoch }: InstanceView): boolean => /^W\d/.test(id) && epoch === 1;
+/** No instance is alive, and the control plane cannot create one, because the zone for that is unavailable. */
+function blockedFailover(view: ClusterView, next: InstanceView | undefined): Situation | null {
+  const home = zoneIn(view, instanceIn(view, 'W')?.az ?? null);
+  if (!home?.unavailable || heirIn(view)) return null;
+  const az = view.zones.find((zone) => !zone.unavailable && !zone.isFull)?.az;
+  const create: Help | undefined = az && {
+    words: `Create an instance in AZ ${az}`,
+    act: { op: 'add-instance', az },
+    target: az,
+  };
+  return halted(
+    `No writer: Availability Zone ${home.az} is ${home.unavailable === 'outage' ? 'down' : 'partitioned'}.`,
+    'There is no replica to promote. Restore the AZ, or create an instance in another one.',
+    false,
+    create ?? revival(view, next),
+  );
+}
+
+/** True for an instance that is being created: one that the user added, or W2 or a later one in its first epoch. */
+const isMade = ({ control }: ClusterView, { id, epoch }: InstanceView): boolean =>
+  (/^W\d/.test(id) && epoch === 1) || (control.launching?.includes(id) ?? false);
 
 /** Nobody writes, and nobody opens the volume yet. */
 function tellSilence(standing: Standing): Situation {
@@ -104,11 +121,13 @@ function tellSilence(standing: Standing): Situation {
   const next = instanceIn(view, control.failover?.target ?? endpoint.writer);
   const missing = lack > 0 ? rescue(standing).deed : null;
   if (next && isStarting(next)) {
-    const why = isMade(next)
+    const why = isMade(view, next)
       ? 'Nobody else is left, and a new machine takes much longer than a replica.'
       : 'Then it asks the copies where the log ends.';
     return halted(`${nameOf(next.id)} starts.`, why, true, missing);
   }
+  const blocked = blockedFailover(view, next);
+  if (blocked) return blocked;
   const heir = heirIn(view);
   const seconds = detection.instanceUs / 1_000_000;
   if (detection.on && heir)
@@ -124,8 +143,8 @@ function tellSilence(standing: Standing): Situation {
 }
 
 /** Whether an instance that restarts has all it needs to open the volume again. */
-const isUnhindered = ({ view, lack }: Standing, { isolated, recovery }: InstanceView): boolean =>
-  lack === 0 && !isolated && !recovery?.hangs && !view.control.failover;
+const isUnhindered = ({ view, lack }: Standing, { isolated }: InstanceView): boolean =>
+  lack === 0 && !isolated && !view.control.failover;
 
 /** Somebody opens the volume, or will; null while there is a writer. */
 export function tellWriter(standing: Standing): Situation | null {

@@ -34,3 +34,9 @@ export const isZoneDown = (view: ClusterView, az: string): boolean =>
 /** The zones of which that is true. */
 export const zonesDown = ({ zones }: ClusterView): readonly ZoneView['az'][] =>
   zones.filter(({ state }) => state === 'down').map(({ az }) => az);
+
+/** The zone of an instance, if an outage there keeps the instance from starting. */
+export function outageOf({ instances, zones }: ClusterView, id: string): ZoneView['az'] | null {
+  const az = instances.find((instance) => instance.id === id)?.az;
+  return zones.find((zone) => zone.az === az && zone.unavailable === 'outage')?.az ?? null;
+}

@@ -14,6 +14,8 @@ export interface Network {
   readonly cluster: Cluster;
   /** Machines that are cut off, and zones whose machines were cut off together and hear each other. */
   readonly isolated: readonly HostId[];
+  /** Zones that were taken down as a whole, until one of their storage nodes is restored. Empty before engine 7. */
+  readonly outages: readonly string[];
   readonly slow: readonly HostId[];
   /** Segments or hosts whose next message is to be lost. */
   readonly dropNext: readonly ActorId[];

@@ -1,6 +1,6 @@
 import { type ActorId, type Delivery, type Outcome, send } from '../../engine/effect.ts';
 import type { Endpoint, Register, Resolve, Role } from '../messages/recovery-messages.ts';
-import type { Control } from './control-state.ts';
+import { type Control, isZoneAvailableFor } from './control-state.ts';
 
 /** Who is the writer, or is to become it. */
 export const designated = ({ failover, writer }: Control): ActorId => failover?.target ?? writer;
@@ -23,11 +23,14 @@ export function register(
   control: Control,
   { message, from }: Delivery<Register>,
 ): Outcome<Control> {
+  // Its launch order was in flight when the zone failed. It retries until the zone returns.
+  if (!isZoneAvailableFor(control, from)) return [control, []];
+  const launches = control.launches.filter(({ instance }) => instance !== from);
   const role: Role = {
     type: 'ROLE',
     boot: message.boot,
     writer: designated(control),
     epoch: control.volumeEpoch,
   };
-  return [control, [send(from, role)]];
+  return [{ ...control, launches }, [send(from, role)]];
 }

@@ -13,9 +13,10 @@ import type { Promote } from '../messages/messages.ts';
 import type { Heartbeat, TakeOver } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import type { FailoverStep } from '../notes/notes-recovery.ts';
-import { isReplica, nextWriterId } from '../volume/topology.ts';
+import { nextWriterId } from '../volume/topology.ts';
 import { endpointOf } from './control-endpoint.ts';
-import type { Control, Failover } from './control-state.ts';
+import { type Control, type Failover, isZoneAvailableFor } from './control-state.ts';
+import { failoverOrder } from './failover-order.ts';
 
 /** An order to take over that is not followed is given again after this long (protocol choice). */
 const ASK_AGAIN_US = 500_000;
@@ -26,6 +27,8 @@ const ASKED_ENOUGH = 10;
  * where the service's documents say "typically less than ten" (protocol choice).
  */
 const LAUNCH_FACTOR = 24;
+
+export const launchUsOf = ({ detection }: Control): Micros => LAUNCH_FACTOR * detection.instanceUs;
 
 const heardOf = ({ heardUs, instances }: Control, id: ActorId): Micros =>
   heardUs[instances.indexOf(id)] ?? 0;
@@ -86,6 +89,7 @@ const beginning = (from: ActorId, phase: Failover['phase'], atUs: Micros): Failo
   asked: 0,
   startsUntilUs: 0,
   claimed: false,
+  isBlocked: false,
   sinceUs: atUs,
   phaseSinceUs: atUs,
 });
@@ -121,26 +125,50 @@ function electAnother(
   return elect(control, again, atUs, effects);
 }
 
-/**
- * The replica that comes first by tier, of those that live; then any other instance but the one that is
- * given up; without any, a new one.
- */
-function elect(
+/** Promotes a live instance, or else waits for one that is being created, or else creates one. */
+export function elect(
   control: Control,
   failover: Failover,
   atUs: Micros,
   effects: Effect[],
 ): Outcome<Control> {
-  const { detection, instances } = control;
+  const { detection, instances, launches } = control;
   const lives = (id: ActorId): boolean =>
     !detection.on || atUs - heardOf(control, id) < detection.instanceUs;
   const able = instances.filter(
-    (id) => id !== failover.from && !failover.tried.includes(id) && lives(id),
+    (id) =>
+      id !== failover.from &&
+      !failover.tried.includes(id) &&
+      lives(id) &&
+      isZoneAvailableFor(control, id),
   );
-  const target = able.find(isReplica) ?? able[0];
+  const [target] = failoverOrder(
+    able.filter((id) => !launches.some(({ instance }) => instance === id)),
+  );
   if (target !== undefined)
     return appoint(control, { ...failover, target }, 'promoting', atUs, effects);
-  return launch(control, failover, atUs, effects);
+  const coming = launches.find(({ instance }) => able.includes(instance));
+  if (coming === undefined) return launch(control, failover, atUs, effects);
+  const startsUntilUs = coming.readyUs + detection.instanceUs;
+  return appoint(
+    control,
+    { ...failover, target: coming.instance, startsUntilUs },
+    'launching',
+    atUs,
+    effects,
+  );
+}
+
+/** As on AWS, the control plane does not pick another zone by itself. Every instance gets a new chance meanwhile. */
+function block(
+  control: Control,
+  failover: Failover,
+  atUs: Micros,
+  effects: Effect[],
+): Outcome<Control> {
+  if (failover.isBlocked) return [control, effects];
+  const blocked = { ...inPhase(failover, 'electing', atUs), tried: [], isBlocked: true };
+  return [{ ...control, failover: blocked }, [...effects, tell('blocked', blocked)]];
 }
 
 function launch(
@@ -150,7 +178,8 @@ function launch(
   effects: Effect[],
 ): Outcome<Control> {
   const target = nextWriterId(control.instances);
-  const launchUs = LAUNCH_FACTOR * control.detection.instanceUs;
+  if (!isZoneAvailableFor(control, target)) return block(control, failover, atUs, effects);
+  const launchUs = launchUsOf(control);
   const next: Control = {
     ...control,
     instances: [...control.instances, target],
@@ -168,7 +197,12 @@ function appoint(
   atUs: Micros,
   effects: Effect[],
 ): Outcome<Control> {
-  const chosen = { ...inPhase(failover, 'recovering', atUs), asked: 0, claimed: false };
+  const chosen = {
+    ...inPhase(failover, 'recovering', atUs),
+    asked: 0,
+    claimed: false,
+    isBlocked: false,
+  };
   effects.push(tell(step, chosen));
   return askToTakeOver({ ...control, failover: chosen }, chosen, effects);
 }
@@ -179,7 +213,7 @@ function askToTakeOver(control: Control, failover: Failover, effects: Effect[]):
   const order: TakeOver = {
     type: 'TAKE_OVER',
     epoch: control.volumeEpoch,
-    launchUs: LAUNCH_FACTOR * control.detection.instanceUs,
+    launchUs: launchUsOf(control),
   };
   effects.push(send(target, order), arm('take over', ASK_AGAIN_US, signal('ASK_AGAIN')));
   return [{ ...control, failover: { ...failover, asked: failover.asked + 1 } }, effects];
@@ -193,7 +227,8 @@ export function askAgain(
   const { failover } = control;
   if (failover === null || failover.target === null || failover.claimed) return [control, []];
   const isPatient = failover.asked < ASKED_ENOUGH || atUs < failover.startsUntilUs;
-  if (isPatient) return askToTakeOver(control, failover, []);
+  if (isPatient && isZoneAvailableFor(control, failover.target))
+    return askToTakeOver(control, failover, []);
   return electAnother(control, failover, atUs, []);
 }
 
@@ -203,7 +238,7 @@ export function claimed(control: Control, instance: ActorId, atUs: Micros): Cont
   if (failover === null) return control;
   if (failover.target === null && instance === writer) return { ...control, failover: null };
   const next = failover.phase === 'recovering' ? failover : inPhase(failover, 'recovering', atUs);
-  return { ...control, failover: { ...next, target: instance, claimed: true } };
+  return { ...control, failover: { ...next, target: instance, claimed: true, isBlocked: false } };
 }
 
 /** The volume is open again: a failover ends when clients have looked the endpoint up. */
@@ -216,7 +251,7 @@ export function settledOn(
   const { failover, detection } = control;
   if (failover === null) return [control, effects];
   // Somebody passed over may have had the volume open before the one that was chosen then.
-  const next = { ...inPhase(failover, 'reconnecting', atUs), target: instance };
+  const next = { ...inPhase(failover, 'reconnecting', atUs), target: instance, isBlocked: false };
   effects.push(
     tell('reconnecting', next),
     arm('reconnected', detection.endpointUs, signal('RECONNECTED')),

@@ -5,7 +5,7 @@ import type { ClusterConfig, DetectionConfig } from '../settings/config.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
 import type { Membership } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
-import type { HostId, SegmentId } from '../volume/topology.ts';
+import { type Az, type HostId, type SegmentId, zoneOfInstance } from '../volume/topology.ts';
 import type { Repair } from './control-work.ts';
 
 /** What the control plane has to know to let the volume grow. */
@@ -40,6 +40,8 @@ export interface Failover {
   readonly startsUntilUs: Micros;
   /** Whether the target has claimed the volume. */
   readonly claimed: boolean;
+  /** No instance is alive, and none can be created until a zone returns or the user adds one. */
+  readonly isBlocked: boolean;
   readonly sinceUs: Micros;
   readonly phaseSinceUs: Micros;
 }
@@ -71,6 +73,12 @@ export interface Control {
   readonly instances: readonly ActorId[];
   readonly heardUs: readonly Micros[];
   readonly failover: Failover | null;
+  /** Instances that the user added and that have not registered yet. */
+  readonly launches: readonly { readonly instance: ActorId; readonly readyUs: Micros }[];
+  /** Zones that are down or partitioned. Engines before 7 never report any. */
+  readonly unavailableZones: readonly Az[];
+  /** The running health check: storage nodes that have not replied, and how often they were asked. */
+  readonly healthCheck: { readonly silent: readonly HostId[]; readonly attempt: number } | null;
   readonly settings: GrowthSettings;
   /** The group that is being founded. */
   readonly growth: Growth | null;
@@ -78,3 +86,7 @@ export interface Control {
   /** Who keeps what, and what is being changed about that. */
   readonly repair: Repair;
 }
+
+/** True unless the instance's Availability Zone is down or partitioned. */
+export const isZoneAvailableFor = ({ unavailableZones }: Control, instance: ActorId): boolean =>
+  !unavailableZones.includes(zoneOfInstance(instance));

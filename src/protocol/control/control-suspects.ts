@@ -73,7 +73,7 @@ export const missedAgain = (control: Control): readonly Effect[] =>
   control.repair.lostHosts.map((host) => missedLater(control, host));
 
 /** Members to be replaced, but for those of which that is under way or that take no part. */
-function want(
+export function want(
   control: Control,
   segments: readonly SegmentId[],
   reason: ReplaceReason,

@@ -23,12 +23,14 @@ import type {
   Suspect,
 } from '../messages/messages-membership.ts';
 import type {
+  AddInstance,
   Heartbeat,
   OpenVolume,
   RecordRange,
   Register,
   Resolve,
   VolumeReady,
+  ZoneStatus,
 } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import type { DetectionConfig } from '../settings/config.ts';
@@ -43,6 +45,8 @@ import {
   watchAgain,
 } from './control-failover.ts';
 import { askGeometry, grow, growAgain, growthResumed, hosted } from './control-growth.ts';
+import { healthCheckDue, healthy, withHealthChecks } from './control-health.ts';
+import { addInstance, zoneStatus } from './control-instances.ts';
 import { answers, joined, recorded, resumed, retiring, round } from './control-membership.ts';
 import { extendedLoss } from './control-reform.ts';
 import type { Control, GrowthSettings } from './control-state.ts';
@@ -74,6 +78,9 @@ const newControl = ({ instances, detection, repair, groups, settings }: ControlI
   instances,
   heardUs: instances.map(() => 0),
   failover: null,
+  launches: [],
+  unavailableZones: [],
+  healthCheck: null,
   settings,
   growth: null,
   detection,
@@ -81,7 +88,7 @@ const newControl = ({ instances, detection, repair, groups, settings }: ControlI
 });
 
 const goDown = (control: Control): Outcome<Control> => [
-  control,
+  { ...control, healthCheck: null },
   [disarm('*'), note({ type: 'control', state: 'down' })],
 ];
 
@@ -101,7 +108,16 @@ function comeUp(control: Control, { atUs }: Delivery): Outcome<Control> {
   ];
 }
 
+const watchAll = (control: Control, tick: Signals<'WATCH'>): Outcome<Control> =>
+  withHealthChecks(watch(control, tick));
+
+const checkZones = (control: Control, status: Delivery<ZoneStatus>): Outcome<Control> =>
+  withHealthChecks(zoneStatus(control, status));
+
 export type ControlEvent =
+  | Delivery<AddInstance>
+  | Delivery<ZoneStatus>
+  | Signals<'HEALTH_CHECK_DUE' | 'HEALTHY'>
   | Delivery<Register>
   | Delivery<OpenVolume>
   | Delivery<RecordRange>
@@ -143,7 +159,11 @@ export const controlMachine = setup({
         VOLUME_READY: { actions: step(volumeReady) },
         RESOLVE: { actions: step(resolve) },
         HEARTBEAT: { actions: step(heartbeat) },
-        WATCH: { actions: step(watch) },
+        WATCH: { actions: step(watchAll) },
+        HEALTH_CHECK_DUE: { actions: step(healthCheckDue) },
+        HEALTHY: { actions: step(healthy) },
+        ZONE_STATUS: { actions: step(checkZones) },
+        ADD_INSTANCE: { actions: step(addInstance) },
         PROMOTE: { actions: step(promote) },
         ASK_AGAIN: { actions: step(askAgain) },
         ASK_GEOMETRY: { actions: step(askGeometry) },
@@ -180,6 +200,7 @@ export const controlMachine = setup({
     unavailable: {
       on: {
         HOST_LOST: { actions: step(rememberLost) },
+        ZONE_STATUS: { actions: step(zoneStatus) },
         CONTROL_UP: { target: 'available', actions: step(comeUp) },
       },
     },

@@ -24,6 +24,7 @@ import type { GeometryIs } from '../messages/messages-growth.ts';
 import type { AskMembership, MembershipIs } from '../messages/messages-membership.ts';
 import type {
   Endpoint,
+  Launch,
   RangeRecorded,
   RecoveryState,
   Role,
@@ -107,6 +108,7 @@ type InstanceEvent =
   | Delivery<Refused>
   | Delivery<Role>
   | Delivery<TakeOver>
+  | Delivery<Launch>
   | Delivery<Endpoint>
   | Delivery<VolumeOpened>
   | Delivery<VolumeRefused>
@@ -389,6 +391,7 @@ const machineFrom = (initial: 'open' | 'following' | 'absent') =>
         on: {
           QUERY: { actions: step(refuse) },
           TAKE_OVER: { target: 'restarting', actions: step(launch) },
+          LAUNCH: { target: 'restarting', actions: step(launch) },
         },
       },
     },

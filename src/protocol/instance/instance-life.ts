@@ -13,7 +13,7 @@ import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Query } from '../messages/messages.ts';
 import type { Crash } from '../messages/messages-faults.ts';
-import type { Register, Role, TakeOver } from '../messages/recovery-messages.ts';
+import type { Launch, Register, Role, TakeOver } from '../messages/recovery-messages.ts';
 import { disconnected, refusedAt } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { newReplica, type Replica, type ReplicaSession } from '../replica/replica.ts';
@@ -103,9 +103,11 @@ const reconnected = ({ id, database, view }: ReplicaSession): ReplicaSession => 
 /** Power is back: the process starts. */
 export const restart = (instance: Instance): Outcome<Instance> => booting(instance, BOOT_US, []);
 
-/** A new instance is ordered in the place of one that is lost: that takes its time. */
-export const launch = (instance: Instance, { message }: Delivery<TakeOver>): Outcome<Instance> =>
-  booting(instance, message.launchUs, []);
+/** Creating a new instance takes much longer than restarting one. */
+export const launch = (
+  instance: Instance,
+  { message }: Delivery<TakeOver | Launch>,
+): Outcome<Instance> => booting(instance, message.launchUs, []);
 
 /** Its claim to the volume was refused: it asks anew which part it plays. */
 export function standBack(instance: Instance): Outcome<Instance> {

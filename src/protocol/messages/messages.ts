@@ -251,7 +251,7 @@ export interface ReadOnce {
 /** What a person, or an operator, asks of the control plane. */
 export interface Promote {
   readonly type: 'PROMOTE';
-  /** Null: whoever comes first by tier. */
+  /** Null: the control plane chooses. */
   readonly target: ActorId | null;
 }
 export interface Replace {

@@ -4,7 +4,7 @@ import type { Micros } from '../../engine/time.ts';
 import type { Epochs, TruncationRange } from '../volume/epochs.ts';
 import type { Membership } from '../volume/membership.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
-import type { SegmentId } from '../volume/topology.ts';
+import type { Az, SegmentId } from '../volume/topology.ts';
 
 /** "Which part do I play?", of an instance that has just started. `boot` counts its starts. */
 export interface Register {
@@ -123,4 +123,22 @@ export interface TakeOver {
   readonly epoch: number;
   /** For an instance that does not exist yet: how long it takes to start one. */
   readonly launchUs: Micros;
+}
+
+/** The user asks the control plane for another instance. */
+export interface AddInstance {
+  readonly type: 'ADD_INSTANCE';
+  readonly az: Az;
+}
+
+/** The control plane starts an instance that does not exist yet. */
+export interface Launch {
+  readonly type: 'LAUNCH';
+  readonly launchUs: Micros;
+}
+
+/** The region's monitoring reports which Availability Zones are down or partitioned. */
+export interface ZoneStatus {
+  readonly type: 'ZONE_STATUS';
+  readonly unavailable: readonly Az[];
 }

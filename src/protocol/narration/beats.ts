@@ -105,6 +105,7 @@ const WEIGHT = {
   node: 'node',
   instance: 'instance',
   zone: 'zone',
+  'instance-not-started': null,
   'drop-armed': null,
   'loss-rate': null,
   'duplicate-rate': null,

@@ -23,6 +23,16 @@ export const FAULTS: Tellers<FaultNote['type']> = {
     rule: RULES.zoneFails,
     refs: {},
   }),
+  'instance-not-started': ({ az, reason }) => ({
+    glyph: 'fail',
+    sentence: `No instance starts in Availability Zone ${az}`,
+    why:
+      reason === 'limit'
+        ? 'A cluster has at most 15 replicas, here five in each Availability Zone.'
+        : 'The Availability Zone is unavailable. Restore it first, or use another one.',
+    rule: RULES.ownFault,
+    refs: {},
+  }),
   'drop-armed': ({ target }, { nameOf }) => ({
     glyph: 'setting',
     sentence: `Next message to ${nameOf(target)} will be lost`,

@@ -246,6 +246,7 @@ const faults = ({ count }: Size) => ({
   node: note('node', { host: 'B2', state: 'down' }),
   instance: note('instance', { instance: 'R1', state: 'down' }),
   zone: note('zone', { az: 'C', state: 'down' }),
+  'instance-not-started': note('instance-not-started', { az: 'A', reason: 'zone-down' }),
   'drop-armed': note('drop-armed', { target: 'B2' }),
   'loss-rate': note('loss-rate', { ppm: count * 10_000 }),
   'simulated-fault': note('simulated-fault', {

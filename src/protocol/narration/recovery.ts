@@ -192,7 +192,7 @@ const STEPS: Readonly<Record<FailoverStep, StepTale>> = {
   promoting: {
     glyph: 'setting',
     says: (from, to) => `Control plane makes ${to} the writer in place of ${from}`,
-    why: 'The first by tier of those that it hears of.',
+    why: 'It promotes the lowest-numbered replica that is alive, unless the user names one.',
     rule: RULES.promote,
   },
   launching: {
@@ -200,6 +200,12 @@ const STEPS: Readonly<Record<FailoverStep, StepTale>> = {
     says: (from, to) =>
       `Control plane starts ${to} in place of ${from}: it has heard of no replica lately`,
     why: 'A new machine takes longer than a replica; it needs no copy of the data either.',
+    rule: RULES.failover,
+  },
+  blocked: {
+    glyph: 'wait',
+    says: (from) => `Control plane cannot replace ${from}: no other instance is alive`,
+    why: 'It creates writers only in Availability Zone A, which is unavailable. Restore it, or add an instance elsewhere.',
     rule: RULES.failover,
   },
   reconnecting: {

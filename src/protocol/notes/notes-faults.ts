@@ -38,6 +38,11 @@ export type FaultNote =
       readonly tookUs: Micros;
     }
   | { readonly type: 'zone'; readonly az: string; readonly state: 'down' | 'restored' }
+  | {
+      readonly type: 'instance-not-started';
+      readonly az: string;
+      readonly reason: 'zone-down' | 'limit';
+    }
   | { readonly type: 'drop-armed'; readonly target: ActorId }
   | { readonly type: 'loss-rate'; readonly ppm: number }
   | { readonly type: 'duplicate-rate'; readonly ppm: number }

@@ -118,6 +118,7 @@ export type FailoverStep =
   | 'electing'
   | 'promoting'
   | 'launching'
+  | 'blocked'
   | 'reconnecting'
   | 'done'
   | 'cancelled';

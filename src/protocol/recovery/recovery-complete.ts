@@ -4,7 +4,7 @@ import type { Ack, Write } from '../messages/messages.ts';
 import type { Truncated } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { mutated } from '../settings/mutations.ts';
-import { foundBy, isWriteQuorum, RECOVERY_AGAIN_US } from '../writer/recovery.ts';
+import { foundBy, isWriteQuorum, RECOVERY_AGAIN_US, recountsQuorums } from '../writer/recovery.ts';
 import { copyOf, type Writer } from '../writer/writer.ts';
 import { completeTo, recorded } from './recovery-truncate.ts';
 
@@ -57,6 +57,7 @@ export function completeAgain(
   writer: Writer,
   _: Delivery<Signal<'RECOVERY_AGAIN'>>,
 ): Outcome<Writer> {
+  if (recountsQuorums(writer) && isComplete(writer)) return [writer, [done()]];
   const effects: Effect[] = [];
   replicate(writer, effects);
   return [writer, effects];

@@ -12,11 +12,13 @@ import type { RecoveryRead, RecoveryState } from '../messages/recovery-messages.
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
+import { placeOf } from '../volume/membership.ts';
 import { rangeAfter, recoverPoints } from '../volume/recovery-points.ts';
 import {
   countedAnswers,
   hasReadQuorum,
   RECOVERY_AGAIN_US,
+  recountsQuorums,
   recoveryOf,
 } from '../writer/recovery.ts';
 import type { GroupPoll, Heard } from '../writer/recovery-state.ts';
@@ -53,11 +55,20 @@ export function poll(writer: Writer, effects: Effect[]): void {
   effects.push(arm('recovery', RECOVERY_AGAIN_US, signal('RECOVERY_AGAIN')));
 }
 
-/** Who has not answered is asked again. */
+/** Retries the members that have not replied. The others may have become a read quorum by a membership change. */
 export function pollAgain(writer: Writer, _: Delivery<Signal<'RECOVERY_AGAIN'>>): Outcome<Writer> {
   const effects: Effect[] = [];
   poll(writer, effects);
-  return [writer, effects];
+  const recovery = recoveryOf(writer);
+  if (
+    !recountsQuorums(writer) ||
+    recovery.isEnough ||
+    !everyGroup(writer, recovery.polls, hasReadQuorum)
+  )
+    return [writer, effects];
+  const next = copyOf(writer);
+  next.recovery = { ...recovery, isEnough: true };
+  return [next, [...effects, arm('grace', GRACE_US, signal('GRACE_OVER'))]];
 }
 
 /** A member's answer. With a read quorum of every group the volume's points can be computed. */
@@ -68,6 +79,7 @@ export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>
   const isMine =
     message.epochs.volume === writer.epoch || message.epochs.volume === writer.epoch - 1;
   if (group === undefined || before === undefined || !isMine) return [writer, []];
+  if (recountsQuorums(writer) && !isCurrent(group, message)) return [writer, []];
   const after = withAnswer(before, message);
   const polls = recovery.polls.with(message.group, after);
   const next = copyOf(writer);
@@ -105,11 +117,27 @@ export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>
  */
 export function membersChanged(writer: Writer, delivery: Delivery<MembershipIs>): Outcome<Writer> {
   const [adopted] = adoptInRecovery(writer, delivery);
+  const [next, effects] = pollIfQuorumLost(adopted);
+  const isNews = adopted !== writer && recountsQuorums(writer);
+  return [next, isNews ? [...effects, arm('recovery', 0, signal('RECOVERY_AGAIN'))] : effects];
+}
+
+/**
+ * A replacement that is still being filled may lack durable records. Its reply must not be kept, because it would
+ * count toward the read quorum once the member is full.
+ */
+function isCurrent({ membership, epochs }: WriterGroup, reply: RecoveryState): boolean {
+  const replacement = placeOf(membership, reply.segment)?.replacement;
+  if (replacement?.segment !== reply.segment) return reply.epochs.membership === epochs.membership;
+  return replacement.hydrated && reply.scl >= (replacement.joinedAt ?? 0);
+}
+
+function pollIfQuorumLost(adopted: Writer): Outcome<Writer> {
   const { recovery } = adopted;
   const isLost =
     recovery?.isEnough &&
     recovery.found === null &&
-    playsBy(writer.settings.engine, 'the read quorum is of now') &&
+    playsBy(adopted.settings.engine, 'the read quorum is of now') &&
     !everyGroup(adopted, recovery.polls, hasReadQuorum);
   if (!isLost) return [adopted, []];
   const next = copyOf(adopted);

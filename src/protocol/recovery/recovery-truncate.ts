@@ -9,7 +9,13 @@ import type {
 } from '../messages/recovery-messages.ts';
 import { mutated } from '../settings/mutations.ts';
 import { CONTROL, type SegmentId } from '../volume/topology.ts';
-import { foundBy, isWriteQuorum, RECOVERY_AGAIN_US, recoveryOf } from '../writer/recovery.ts';
+import {
+  foundBy,
+  isWriteQuorum,
+  RECOVERY_AGAIN_US,
+  recountsQuorums,
+  recoveryOf,
+} from '../writer/recovery.ts';
 import type { GroupPoll } from '../writer/recovery-state.ts';
 import { copyOf, copyOfGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
 
@@ -68,11 +74,12 @@ function truncate(writer: Writer, effects: Effect[]): void {
   effects.push(arm('recovery', RECOVERY_AGAIN_US, signal('RECOVERY_AGAIN')));
 }
 
-/** Who has not confirmed is asked again. */
+/** Retries the members that have not confirmed, unless a membership change has made the others a write quorum. */
 export function truncateAgain(
   writer: Writer,
   _: Delivery<Signal<'RECOVERY_AGAIN'>>,
 ): Outcome<Writer> {
+  if (recountsQuorums(writer) && isTruncated(writer)) return [writer, [truncationDone()]];
   const effects: Effect[] = [];
   const next = copyOf(writer);
   if (recoveryOf(writer).isRecorded) truncate(next, effects);
@@ -87,16 +94,19 @@ export function truncateAgain(
 export function truncated(writer: Writer, delivery: Delivery<Truncated>): Outcome<Writer> {
   const next = recorded(writer, delivery.message);
   if (next === null) return [writer, []];
-  const { polls } = recoveryOf(next);
-  const isDone = polls.every(({ truncated: members }, id) => {
-    const group = next.groups.at(id);
+  return [next, isTruncated(next) ? [truncationDone()] : []];
+}
+
+const truncationDone = (): Effect => arm('phase', 0, signal('TRUNCATION_DONE'));
+
+const isTruncated = (writer: Writer): boolean =>
+  recoveryOf(writer).polls.every(({ truncated: members }, id) => {
+    const group = writer.groups.at(id);
     return (
       group === undefined ||
       isWriteQuorum(group, (at) => members.some((member) => member === group.members[at]))
     );
   });
-  return [next, isDone ? [arm('phase', 0, signal('TRUNCATION_DONE'))] : []];
-}
 
 /** What a segment's word adds to what is known; null when it is of another epoch. */
 export function recorded(

@@ -59,6 +59,12 @@ const SINCE = {
   'undo grows': 7,
   /** A segment thins out the versions of a page that pile up while garbage collection is held back. */
   'page versions are thinned out': 7,
+  /** Recovery counts its quorums again when a protection group's membership changes. */
+  'recovery recounts quorums': 7,
+  /** While no writer is open, the control plane checks the storage nodes and repairs their segments. */
+  'repair needs no writer': 7,
+  /** No instance starts in an Availability Zone that is down or partitioned. */
+  'no instance in a failed zone': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

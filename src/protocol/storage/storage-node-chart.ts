@@ -95,6 +95,11 @@ function patchedIfAll(node: StorageNode): Outcome<StorageNode> {
   return [{ ...node, patching: null }, [send(CONTROL, patched)]];
 }
 
+const reportHealthy = (node: StorageNode): Outcome<StorageNode> => [
+  node,
+  [send(CONTROL, signal('HEALTHY'))],
+];
+
 /** Serving again, with the segments as the disk has them. */
 function started(node: StorageNode): Outcome<StorageNode> {
   const told = node.segments.map((segment) => send(segment, signal('HOST_UP')));
@@ -148,6 +153,7 @@ export type StorageNodeEvent =
       | 'CONNECT'
       | 'LOSE'
       | 'TAKE_DOWN'
+      | 'HEALTH_CHECK'
     >;
 
 /** Power × speed × link of one storage host. Only a node that is up takes work for its disk. */
@@ -169,6 +175,7 @@ export const storageNodeMachine = setup({
         CARRY: { actions: step(carry) },
         GONE: { actions: step(gone) },
         READY: { actions: step(ready) },
+        HEALTH_CHECK: { actions: step(reportHealthy) },
         CRASH: { target: 'down', actions: step(crash) },
         LOSE: { target: 'lost', actions: step(lose) },
         TAKE_DOWN: { target: 'restarting', actions: step(takeDown) },

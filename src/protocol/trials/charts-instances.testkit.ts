@@ -27,7 +27,7 @@ export const INSTANCE: Readonly<Record<string, string>> = {
   attaching: `${RUNNING} ATTACHED→following RESUMED→following FALLEN_BEHIND→restarting STREAM QUERY MEMBERSHIP ATTACH_AGAIN FORWARDED FORWARD_DUE ENDPOINT TAKE_OVER→recovering`,
   down: 'QUERY RESTORE→restarting',
   restarting: `${RUNNING} QUERY REGISTER_DUE ROLE→recovering ROLE→attaching`,
-  absent: 'QUERY TAKE_OVER→restarting',
+  absent: 'QUERY TAKE_OVER→restarting LAUNCH→restarting',
 };
 
 /** The control plane as far as writers are concerned. */
@@ -58,6 +58,17 @@ const hosts = ['A1', 'A2', 'A3', 'A4', 'B1', 'B2', 'B3', 'B4'];
 
 /** Runs in which writers crash, are replaced, cut off, and come back. */
 export const LIVES: readonly Script[] = [
+  // The only instance goes down with its zone, and the user adds another.
+  [
+    1_000,
+    () =>
+      new Trial(quiet({ ...small, detection: FAST }), [
+        at(1, { op: 'crash-zone', az: 'A' }),
+        at(2, { op: 'add-instance', az: 'B' }),
+        at(500, { op: 'control', on: false }),
+        at(600, { op: 'restore-zone', az: 'A' }),
+      ]),
+  ],
   // A patch that waits for a transaction, and a statement that waits for the patch.
   [
     200,

@@ -48,7 +48,7 @@ const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, strin
   [
     storageNodeMachine,
     {
-      up: 'DISK DISK_READY BACKGROUND_READY HOST CARRY GONE READY CRASH→down LOSE→lost TAKE_DOWN→restarting',
+      up: 'DISK DISK_READY BACKGROUND_READY HOST CARRY GONE READY HEALTH_CHECK CRASH→down LOSE→lost TAKE_DOWN→restarting',
       'up.speed.normal': 'SLOW→slow',
       'up.speed.slow': 'NORMAL→normal RESTORE→normal',
       'up.link.connected': 'ISOLATE→isolated',
@@ -63,8 +63,9 @@ const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, strin
     controlMachine,
     {
       available: `${CONTROL_ROWS} SUSPECT ANSWERS REPLACE JOINED RECORDED RETIRING ROUND EXTENDED_LOSS
-        PATCH PATCHED PATCH_NEXT HOST_LOST HOST_MISSED CONTROL_DOWN→unavailable`,
-      unavailable: 'HOST_LOST CONTROL_UP→available',
+        PATCH PATCHED PATCH_NEXT HOST_LOST HOST_MISSED ADD_INSTANCE ZONE_STATUS HEALTH_CHECK_DUE HEALTHY
+        CONTROL_DOWN→unavailable`,
+      unavailable: 'HOST_LOST ZONE_STATUS CONTROL_UP→available',
     },
   ],
   [objectStoreMachine, { available: 'STAGE RESTORE_VOLUME' }],

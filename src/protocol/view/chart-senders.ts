@@ -22,7 +22,7 @@ const SENT: Readonly<Record<string, Senders>> = {
     // What was asked of it while it restarted.
     self: 'SLOW NORMAL ISOLATE CONNECT',
     segment: 'DISK GONE READY',
-    control: 'HOST CARRY TAKE_DOWN',
+    control: 'HOST CARRY TAKE_DOWN HEALTH_CHECK',
   },
   segment: {
     person: 'CORRUPT',
@@ -47,7 +47,7 @@ const SENT: Readonly<Record<string, Senders>> = {
     // What waited for its patch, and a crash that a query has asked for.
     self: 'QUERY CRASH RESTORE',
     control:
-      'ROLE TAKE_OVER ENDPOINT VOLUME_OPENED VOLUME_REFUSED RANGE_RECORDED GEOMETRY MEMBERSHIP',
+      'ROLE TAKE_OVER LAUNCH ENDPOINT VOLUME_OPENED VOLUME_REFUSED RANGE_RECORDED GEOMETRY MEMBERSHIP',
     application: 'RAW',
   },
   client: {
@@ -60,10 +60,11 @@ const SENT: Readonly<Record<string, Senders>> = {
     control: 'ENDPOINT',
   },
   'control plane': {
-    clock: 'WATCH ASK_AGAIN GROW_AGAIN ROUND RECONNECTED PATCH_NEXT HOST_MISSED',
-    person: 'PROMOTE GROW REPLACE PATCH EXTENDED_LOSS CONTROL_DOWN CONTROL_UP HOST_LOST WATCH',
+    clock: 'WATCH ASK_AGAIN GROW_AGAIN ROUND RECONNECTED PATCH_NEXT HOST_MISSED HEALTH_CHECK_DUE',
+    person:
+      'PROMOTE GROW REPLACE PATCH EXTENDED_LOSS CONTROL_DOWN CONTROL_UP HOST_LOST WATCH ADD_INSTANCE ZONE_STATUS',
     segment: 'HOSTED JOINED RECORDED RETIRING',
-    node: 'PATCHED',
+    node: 'PATCHED HEALTHY',
     instance:
       'REGISTER OPEN_VOLUME RECORD_RANGE VOLUME_READY RESOLVE HEARTBEAT ASK_GEOMETRY SUSPECT ANSWERS',
     client: 'RESOLVE',

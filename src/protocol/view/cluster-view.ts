@@ -1,4 +1,5 @@
-import { AZS, type Az } from '../volume/topology.ts';
+import { unavailableZones } from '../cluster/zones.ts';
+import { AZS, type Az, nextReplicaId } from '../volume/topology.ts';
 import { lowestReadPoint } from '../writer/read-floor.ts';
 import { allocationCeiling } from '../writer/writer.ts';
 import type { ClusterView, HostView, ZoneView } from './view.ts';
@@ -31,7 +32,7 @@ export function viewOf(world: World): ClusterView {
       ranges: controlIn(world).context.ranges,
       pgmrpl: lowestReadPoint(writer),
     },
-    zones: AZS.map((az) => zoneView(az, hosts)),
+    zones: AZS.map((az) => zoneView(world, az, hosts)),
     instances,
     hosts,
     groups: [...writer.groups].map((group) => groupView(world, group)),
@@ -60,8 +61,15 @@ const commitsReturned = (world: World): number =>
     return sum + (context.role === 'writer' ? context.counters.commits : context.commits);
   }, 0);
 
-function zoneView(az: Az, hosts: readonly HostView[]): ZoneView {
+function zoneView(world: World, az: Az, hosts: readonly HostView[]): ZoneView {
   const here = hosts.filter((host) => host.az === az);
   const down = here.filter(({ state }) => state !== 'up').length;
-  return { az, state: down === 0 ? 'up' : down === here.length ? 'down' : 'partly down' };
+  const state = down === 0 ? 'up' : down === here.length ? 'down' : 'partly down';
+  const cause = world.network.outages.includes(az) ? 'outage' : 'partition';
+  return {
+    az,
+    state,
+    ...(unavailableZones(world.network).includes(az) && { unavailable: cause }),
+    ...(nextReplicaId(instanceIds(world), az) === null && { isFull: true }),
+  };
 }

@@ -84,6 +84,7 @@ const SERVES: Readonly<Record<string, InstanceView['state']>> = {
   recovering: 'recovering',
   attaching: 'attaching',
   fenced: 'fenced',
+  absent: 'restarting',
   restarting: 'restarting',
   down: 'down',
 };

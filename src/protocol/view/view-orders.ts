@@ -58,6 +58,10 @@ function wordOf(message: AuroraMessage): string | null {
       return 'registers';
     case 'RESOLVE':
       return 'who writes?';
+    case 'LAUNCH':
+      return 'start';
+    case 'HEALTH_CHECK':
+    case 'HEALTHY':
     case 'HEARTBEAT':
     case 'POINTS':
       return '';

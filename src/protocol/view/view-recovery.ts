@@ -1,5 +1,6 @@
 import { each } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
+import { failoverOrder } from '../control/failover-order.ts';
 import { readSet, writeSet } from '../volume/membership.ts';
 import { leastMembers, type Quorum, satisfies } from '../volume/quorum.ts';
 import type { SegmentId } from '../volume/topology.ts';
@@ -9,6 +10,7 @@ import type {
   RecoveryPhase,
   RecoveryView,
 } from '../volume/view-change.ts';
+import { recountsQuorums } from '../writer/recovery.ts';
 import type { GroupPoll } from '../writer/recovery-state.ts';
 import type { Writer, WriterGroup } from '../writer/writer.ts';
 import type { InstanceView } from './view.ts';
@@ -44,6 +46,7 @@ export function recoveryView(world: World, writer: Writer, chart: string): Recov
     epoch: phase === 'claiming' ? recovery.expected + 1 : epoch,
     groups,
     hangs:
+      !recountsQuorums(writer) &&
       ASKING.includes(phase) &&
       groups.every(({ complete }) => complete) &&
       !goesOn(world, writer.id),
@@ -96,11 +99,11 @@ export function undoLeft({ db }: Writer): number {
   return left;
 }
 
-type Watching = Pick<ControlView, 'failover' | 'suspects'>;
+type Watching = Pick<ControlView, 'failover' | 'failoverOrder' | 'suspects' | 'launching'>;
 
 /** Whom the control plane misses, and how far it has come with replacing the writer. */
 export function watchView(world: World): Watching {
-  const { failover, detection, instances, heardUs } = controlIn(world).context;
+  const { failover, detection, instances, heardUs, launches } = controlIn(world).context;
   const nowUs = world.position.timeUs;
   const isMissed = (_: ActorId, i: number): boolean =>
     nowUs - (heardUs[i] ?? 0) > 2 * detection.heartbeatUs;
@@ -112,7 +115,9 @@ export function watchView(world: World): Watching {
       sinceUs: failover.sinceUs,
       phaseSinceUs: failover.phaseSinceUs,
     },
+    failoverOrder: failoverOrder(instances),
     suspects: detection.on ? instances.filter(isMissed) : [],
+    ...(launches.length > 0 && { launching: launches.map(({ instance }) => instance) }),
   };
 }
 

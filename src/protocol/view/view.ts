@@ -73,6 +73,10 @@ interface VolumeView {
 export interface ZoneView {
   readonly az: Az;
   readonly state: 'up' | 'down' | 'partly down';
+  /** Present while the whole zone is down or partitioned, so that no instance can be created in it. */
+  readonly unavailable?: 'outage' | 'partition';
+  /** Present when the zone has as many replicas as it may have. */
+  readonly isFull?: true;
 }
 
 export interface CachedPageView {

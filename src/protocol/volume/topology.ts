@@ -52,6 +52,18 @@ export const isInstance = (id: string): boolean => /^[WR]\d*$/.test(id);
 /** The replica of an index from 0: R1, R2, … */
 export const replicaId = (index: number): string => `R${index + 1}`;
 
+/** A cluster has at most this many replicas (AWS documentation: Replication). */
+export const MAX_REPLICAS = 15;
+
+/** Every name that a replica can have. */
+export const REPLICA_IDS: readonly string[] = Array.from({ length: MAX_REPLICAS }, (_, i) =>
+  replicaId(i),
+);
+
+/** The name of a new replica in a zone, which the name determines; null when the zone has its five. */
+export const nextReplicaId = (instances: readonly string[], az: Az): string | null =>
+  REPLICA_IDS.find((id) => zoneOfInstance(id) === az && !instances.includes(id)) ?? null;
+
 /** Whether an actor began as a replica, by its name alone. */
 export const isReplica = (id: string): boolean => id.startsWith('R');
 

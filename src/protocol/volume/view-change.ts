@@ -33,7 +33,7 @@ export interface RecoveryView {
     readonly needed: number;
     readonly complete: boolean;
   }[];
-  /** Everybody who counts has answered, and it has not noticed: who that is changed meanwhile. */
+  /** Engines before 7 only: a membership change completed the quorum, and recovery will never notice. */
   readonly hangs: boolean;
   /** Known once the log has been read. */
   readonly vcl: Lsn | null;
@@ -86,6 +86,10 @@ export interface ControlView {
   readonly failover: FailoverView | null;
   /** Hosts and instances that it has not heard of for too long. */
   readonly suspects: readonly ActorId[];
+  /** All instances, in the order in which a failover considers them. */
+  readonly failoverOrder: readonly ActorId[];
+  /** Instances that the user added and that are still being created; absent if there are none. */
+  readonly launching?: readonly ActorId[];
   /** A patch in progress: the hosts still to come, the first one under way. */
   readonly patching: readonly HostId[];
   /** A zone given up for long: 3 of 4 instead of 4 of 6. */

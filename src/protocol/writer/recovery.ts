@@ -1,5 +1,6 @@
 import { InvariantError } from '../../engine/assert.ts';
 import type { Micros } from '../../engine/time.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import { type Membership, placeOf, readSet } from '../volume/membership.ts';
 import { satisfies } from '../volume/quorum.ts';
 import type { Recovered } from '../volume/recovery-points.ts';
@@ -9,6 +10,10 @@ import type { Writer, WriterGroup } from './writer.ts';
 
 /** What was not heard is asked again after this long (protocol choice). */
 export const RECOVERY_AGAIN_US = 200_000;
+
+/** A membership change can complete a quorum without any new reply, so each retry counts again. */
+export const recountsQuorums = ({ settings }: Writer): boolean =>
+  playsBy(settings.engine, 'recovery recounts quorums');
 
 /** A recovery that wants to follow upon the epoch `expected`, and has heard nobody yet. */
 export const newRecovery = (expected: number, sinceUs: Micros, warm: Warm | null): Recovery => ({

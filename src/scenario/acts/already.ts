@@ -1,7 +1,11 @@
 import type { Act } from '../../protocol/intervention.ts';
 import type { ClusterView } from '../../protocol/view/view.ts';
+import type { Az } from '../../protocol/volume/topology.ts';
 import { hostIn, instanceIn, isOff, isUp, machineIn } from '../../things/machines.ts';
+import { zoneIn } from '../../things/zones.ts';
+import { controlAway } from './act-kind.ts';
 import { nameNow } from './name-now.ts';
+import { whyNoRestart } from './press.ts';
 
 /** Only one group is added at a time. */
 export const growsAlready = ({ control }: ClusterView): string | null =>
@@ -13,6 +17,14 @@ export function unpatchable(view: ClusterView, id: string): string | null {
   if (!instance) return null;
   if (instance.patching || instance.patch?.phase === 'waiting') return 'A patch is under way.';
   return instance.role === 'writer' && isUp(instance) ? null : `${id} is not a writer that serves.`;
+}
+
+/** Why no instance can be created in a zone; null if one can. */
+export function whyNoNewInstance(view: ClusterView, az: Az): string | null {
+  if (zoneIn(view, az)?.unavailable) return `Availability Zone ${az} is unavailable.`;
+  if (zoneIn(view, az)?.isFull)
+    return `Availability Zone ${az} has five replicas, which is the limit.`;
+  return controlAway(view);
 }
 
 /** Why an act would change nothing, since things stand so already; null for all else, which need no `look`. */
@@ -28,6 +40,10 @@ export function alreadySo(look: () => ClusterView, act: Act): string | null {
       const here = [...hosts, ...instances].filter(({ az }) => az === act.az);
       return here.every(isOff) ? `Availability Zone ${act.az} is down already.` : null;
     }
+    case 'restore':
+      return whyNoRestart(look(), act.target);
+    case 'add-instance':
+      return whyNoNewInstance(look(), act.az);
     case 'lose':
       return hostIn(look(), act.target)?.state === 'lost' ? `${act.target} is lost already.` : null;
     case 'isolate': {

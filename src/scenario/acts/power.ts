@@ -15,6 +15,7 @@ import {
   notUp,
   unless,
 } from './act-kind.ts';
+import { whyNoNewInstance } from './already.ts';
 import { nameNow } from './name-now.ts';
 import { pressPower, pressZonePower } from './press.ts';
 
@@ -81,9 +82,23 @@ const failover = (view: ClusterView): Deed => ({
   short: 'Fail over',
   says:
     openReplicas(view).length > 0
-      ? 'The replica of the best tier opens the volume in a new epoch; the old writer is shut out.'
+      ? 'The lowest-numbered replica opens the volume in a new epoch, which fences the old writer.'
       : 'No replica is left: a new instance has to be made, which takes longer.',
 });
+
+function addition(view: ClusterView, id: string): Deed | null {
+  const zone = zoneIn(view, id);
+  if (!zone) return null;
+  const { az } = zone;
+  return {
+    ...unless(
+      whyNoNewInstance(view, az),
+      can(`Create an instance in Availability Zone ${az}`, { op: 'add-instance', az }),
+    ),
+    short: 'Create instance',
+    says: 'It takes much longer than a failover. It starts as a replica, or as the writer if the cluster has none.',
+  };
+}
 
 const noTwin = ({ target }: { readonly target: ActorId }): string =>
   /^[WR]/.test(target) ? 'it has no such instance' : 'it has nothing in zone C';
@@ -174,5 +189,12 @@ export const POWER_ACTS = {
       { id: 'promote', group: 'Change', to: ['replica'], deed: promotion },
       { id: 'fail-over', group: 'Change', to: ['writer', 'zombie', 'control'], deed: failover },
     ],
+  },
+  'add-instance': {
+    takes: { az: 'zone' },
+    done: ({ az }) => `New instance requested in Availability Zone ${az}`,
+    flag: ({ az }) => `instance in ${az}`,
+    alone: noControl,
+    offers: [{ id: 'add-instance', group: 'Change', to: ['zone'], deed: addition }],
   },
 } satisfies Partial<ActKinds>;

@@ -1,7 +1,7 @@
 import type { Act } from '../../protocol/intervention.ts';
 import type { ClusterView, ZoneView } from '../../protocol/view/view.ts';
 import { conditionOf, isOff, isStarting, type Machine, machineIn } from '../../things/machines.ts';
-import { zoneCondition, zoneIn } from '../../things/zones.ts';
+import { outageOf, zoneCondition, zoneIn } from '../../things/zones.ts';
 import type { Deed } from './act-kind.ts';
 import { nameNow } from './name-now.ts';
 
@@ -16,10 +16,18 @@ const waits = (name: string): Press => ({
   on: true,
 });
 
+/** Why an instance cannot restart; null if it can. */
+export function whyNoRestart(view: ClusterView, id: string): string | null {
+  const az = outageOf(view, id);
+  return az && `${id} cannot start while Availability Zone ${az} is down. Restore the zone first.`;
+}
+
 /** Crash what is up, restore what is down. */
 export function pressPower(view: ClusterView, machine: Machine): Press {
   const { id: target } = machine;
   if (isStarting(machine)) return waits(nameNow(view, target));
+  const reason = whyNoRestart(view, target);
+  if (reason) return { act: null, reason, on: true };
   return isOff(machine) ? mends({ op: 'restore', target }) : breaks({ op: 'crash', target });
 }
 

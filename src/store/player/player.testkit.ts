@@ -145,6 +145,7 @@ export const toyView = (timeUs: number, events: number): ClusterView => ({
     state: 'available',
     chart: 'available',
     failover: null,
+    failoverOrder: [],
     suspects: [],
     patching: [],
     withoutZone: null,

@@ -38,7 +38,7 @@ export const FAILOVER: Chapter = {
     {
       id: 'crash',
       title: 'The writer goes silent',
-      say: 'Crash the writer. Nobody sees the crash itself. The control plane misses its heartbeat, here a message each second, and waits a while to be sure. Then it elects a replica, by a rank given in advance, its [[promotion tier|tier]], and has it take over. This is [[failover]].',
+      say: 'Crash the writer. Nobody sees the crash itself. The control plane misses its heartbeat, here a message each second, and waits a while to be sure. Then it promotes a replica: here the lowest-numbered one, on AWS the one with the best [[promotion tier|tier]]. This is [[failover]].',
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
       predict: {

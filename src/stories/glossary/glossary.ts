@@ -170,7 +170,7 @@ export const GLOSSARY = {
   },
   tier: {
     term: 'Promotion tier',
-    says: 'Who is promoted first: 0 before 15.',
+    says: 'On AWS, the replica with the lowest tier (0 to 15) is promoted first. Redoscope has no tiers and promotes the lowest-numbered replica.',
   },
   recovery: {
     term: 'Crash recovery',

@@ -184,7 +184,6 @@ function replicaFacts(instance: InstanceView): readonly Fact[] {
   return [
     { label: 'Read view', acronym: 'read point', value: lsnText(instance.readPoint) },
     { label: 'Oldest read view here', value: lsnText(instance.oldestReadView) },
-    { label: 'Promotion tier', term: 'tier', value: String(instance.tier) },
     { label: 'Newest record received', value: lsnText(instance.highestReceived) },
     { label: 'Behind the writer by', value: durationText(instance.lagUs) },
     ...statusFacts(instance.status),

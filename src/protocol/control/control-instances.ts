@@ -1,0 +1,48 @@
+import { type Delivery, type Effect, NO_EFFECTS, type Outcome, send } from '../../engine/effect.ts';
+import type { AddInstance, Launch, ZoneStatus } from '../messages/recovery-messages.ts';
+import { note } from '../notes/note.ts';
+import { nextReplicaId, WRITER } from '../volume/topology.ts';
+import { elect, launchUsOf } from './control-failover.ts';
+import { type Control, isZoneAvailableFor } from './control-state.ts';
+
+/** Creates a replica. If a failover is waiting for an instance, the new one becomes its target. */
+export function addInstance(
+  control: Control,
+  { message, atUs }: Delivery<AddInstance>,
+): Outcome<Control> {
+  const { az } = message;
+  const instance = nextReplicaId(control.instances, az);
+  if (instance === null || control.unavailableZones.includes(az)) {
+    const reason = instance === null ? 'limit' : 'zone-down';
+    return [control, [note({ type: 'instance-not-started', az, reason })]];
+  }
+  const order: Launch = { type: 'LAUNCH', launchUs: launchUsOf(control) };
+  const next: Control = {
+    ...control,
+    instances: [...control.instances, instance],
+    heardUs: [...control.heardUs, atUs],
+    launches: [...control.launches, { instance, readyUs: atUs + order.launchUs }],
+  };
+  const effects: Effect[] = [send(instance, order)];
+  return next.failover?.isBlocked ? elect(next, next.failover, atUs, effects) : [next, effects];
+}
+
+/** An Availability Zone has failed or returned. */
+export function zoneStatus(
+  control: Control,
+  { message, atUs }: Delivery<ZoneStatus>,
+): Outcome<Control> {
+  const next: Control = { ...control, unavailableZones: message.unavailable };
+  const { failover, detection, instances, heardUs } = next;
+  if (!failover?.isBlocked || !detection.on || !isZoneAvailableFor(next, WRITER))
+    return [next, NO_EFFECTS];
+  // The old writer probably returns with its zone, and is ready long before a new instance would be.
+  return [
+    {
+      ...next,
+      failover: { ...failover, phase: 'detecting', phaseSinceUs: atUs, isBlocked: false },
+      heardUs: heardUs.with(instances.indexOf(failover.from), atUs),
+    },
+    NO_EFFECTS,
+  ];
+}

@@ -66,7 +66,9 @@ export function emptied(instance: Instance): Outcome<Instance> {
 /** Its numbers stay as they were last known: nobody asks it any more, but they can be looked at. */
 function emptiedWriter(writer: Writer): Outcome<Instance> {
   const effects: Effect[] = [];
-  const waiting = new Set([...writer.commits].map(({ session }) => session));
+  const waiting = new Set(
+    [...writer.commits, ...writer.statusQueries].map(({ session }) => session),
+  );
   each(writer.db.sessions, (id, { work }) => {
     if (id > 0 && (work !== null || waiting.has(id))) effects.push(disconnected(id, LOST_WRITER));
   });
@@ -80,6 +82,7 @@ function emptiedWriter(writer: Writer): Outcome<Instance> {
       db: { ...writer.db, cache, sessions: null, locks: null, waiting: [] },
       reads: [],
       stalled: [],
+      statusQueries: [],
       outbox: [],
     },
     effects,

@@ -38,8 +38,8 @@ function sessionsOf({ db }: Writer): readonly Session[] {
 /** Sessions in a transaction or a statement, or whose commit is not answered yet; null stands for bare records. */
 function inTheWay(writer: Writer): readonly (SessionId | null)[] {
   const busy = sessionsOf(writer).filter(({ txn, work }) => txn !== null || work !== null);
-  const committing = [...writer.commits].map(({ session }) => session);
-  return [...new Set([...busy.map(({ id }) => id), ...committing])];
+  const waiting = [...writer.commits, ...writer.statusQueries].map(({ session }) => session);
+  return [...new Set([...busy.map(({ id }) => id), ...waiting])];
 }
 
 export const isQuiet = (writer: Writer): boolean => inTheWay(writer).length === 0;

@@ -154,6 +154,8 @@ export interface Feedback {
   readonly sequence: number;
   readonly readPoint: Lsn;
   readonly lagUs?: Micros;
+  /** Requests a part of the stream at once, to check that the writer is reachable. */
+  readonly asks?: true;
 }
 export interface Attach {
   readonly type: 'ATTACH';

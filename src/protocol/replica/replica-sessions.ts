@@ -19,6 +19,7 @@ import {
 } from '../access/page-fetch.ts';
 import { bookVcpu } from '../access/processors.ts';
 import { askIfStale } from '../access/seats.ts';
+import { statusTimer } from '../access/status-query.ts';
 import type { PageAnswer, Query, ReadRefused } from '../messages/messages.ts';
 import { answered, disconnected, refusedAt, unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
@@ -329,7 +330,12 @@ export function interruptReads(replica: Replica, problem: string): Outcome<Repli
   const effects: Effect[] = [];
   for (const { id, work } of replica.sessions)
     if (work !== null) failed(replica, id, problem, effects);
+  for (const { session } of replica.statusQueries) {
+    effects.push(disarm(statusTimer(session)));
+    failed(replica, session, problem, effects);
+  }
   const next = copyOf(replica);
+  next.statusQueries = [];
   next.sessions = replica.sessions.map((session) =>
     session.work === null ? session : { ...session, work: null },
   );

@@ -91,6 +91,7 @@ function take(replica: Mutable<Replica>, stream: Stream, atUs: Micros, effects: 
     }),
   );
   replica.sequence = sequence;
+  replica.contactUs = atUs;
   if (replica.early.length > 0)
     replica.early = replica.early.filter((each) => each.sequence > sequence);
   replica.highest = Math.max(replica.highest, last ?? 0);
@@ -295,6 +296,7 @@ export function attached(
   next.knownVdl = message.vdl;
   next.knownAtUs = message.vdlAtUs;
   next.sequence = message.sequence;
+  next.contactUs = atUs;
   next.queue = AppendLog.of(message.records.filter(({ lsn }) => lsn > message.vdl));
   next.arrivals = AppendLog.empty();
   next.highest = message.records[message.records.length - 1]?.lsn ?? message.vdl;

@@ -11,6 +11,7 @@ import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { PendingRead } from '../access/page-fetch.ts';
 import type { Seats } from '../access/seats.ts';
+import type { StatusQuery } from '../access/status-query.ts';
 import type { Stream } from '../messages/messages.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
@@ -97,6 +98,9 @@ export interface Replica {
   readonly nextRequest: number;
   /** Sessions whose writes go to the writer. */
   readonly forwarders: readonly Forwarder[];
+  readonly statusQueries: readonly StatusQuery[];
+  /** When it last received the writer's stream in order. */
+  readonly contactUs: Micros;
   readonly feedbackDue: boolean;
   readonly lagUs: Micros;
   /** When parts arrived whose last record is not applied yet, by that record. */
@@ -152,6 +156,8 @@ export function newReplica(input: ReplicaInput): Replica {
     reads: [],
     nextRequest: 1,
     forwarders: [],
+    statusQueries: [],
+    contactUs: 0,
     feedbackDue: false,
     lagUs: 0,
     arrivals: AppendLog.empty(),
@@ -197,6 +203,8 @@ export function copyOf(replica: Replica): Mutable<Replica> {
     reads: replica.reads,
     nextRequest: replica.nextRequest,
     forwarders: replica.forwarders,
+    statusQueries: replica.statusQueries,
+    contactUs: replica.contactUs,
     feedbackDue: replica.feedbackDue,
     lagUs: replica.lagUs,
     arrivals: replica.arrivals,

@@ -65,6 +65,8 @@ const SINCE = {
   'repair needs no writer': 7,
   /** No instance starts in an Availability Zone that is down or partitioned. */
   'no instance in a failed zone': 7,
+  /** A query of `replica_host_status` probes the other instances, so that it shows which of them are in contact. */
+  'replica status is probed': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

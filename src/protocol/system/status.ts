@@ -7,14 +7,14 @@ import { clockText } from '../../database/statements/date-text.ts';
 import type { Select } from '../../database/statements/select.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import type { Table } from '../../database/statements/table.ts';
-import { type ActorId, arm, type Delivery, type Outcome, send } from '../../engine/effect.ts';
+import type { ActorId } from '../../engine/effect.ts';
 import { good, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Query, Stream } from '../messages/messages.ts';
+import type { StatusQuery } from '../access/status-query.ts';
 import { hostIds } from '../volume/topology.ts';
-import { copyOf, type ReplicaLink } from '../writer/writer.ts';
-import { streamToAll } from '../writer/writer-stream.ts';
+import type { ReplicaLink, Writer } from '../writer/writer.ts';
 import type { Server } from './server.ts';
+import { allAnswered, hasAnswered } from './status-probe.ts';
 
 const NAME: ColumnType = { kind: 'varchar', length: 100 };
 const COLUMNS: Readonly<Record<string, ColumnType>> = {
@@ -56,40 +56,61 @@ function lagOf({ told, silentSinceUs }: ReplicaLink, atUs: Micros): Micros | nul
   return isFresh ? (told?.lagUs ?? null) : atUs - (silentSinceUs ?? atUs);
 }
 
-/** The writer knows what each replica told it last; a replica knows of itself, and who writes. */
-function hostsKnownTo(server: Server, atUs: Micros): readonly (readonly Value[])[] {
-  if (server.role === 'replica')
-    return [
-      rowOf(server.writer, 'writer', null, 0),
-      rowOf(server.id, 'replica', atUs, server.lagUs),
-    ];
+/** The writer lists every instance; a replica lists itself and the writer. `pending` is the query's probe, if any. */
+function hostsKnownTo(
+  server: Server,
+  atUs: Micros,
+  pending: StatusQuery | undefined,
+): readonly (readonly Value[])[] {
+  if (server.role === 'replica') {
+    const { id, writer, lagUs, knownAtUs, contactUs } = server;
+    if (!pending) return [rowOf(writer, 'writer', null, 0), rowOf(id, 'replica', atUs, lagUs)];
+    const own = allAnswered(server, pending)
+      ? rowOf(id, 'replica', atUs, recentLag(lagUs, knownAtUs, atUs))
+      : rowOf(id, 'replica', contactUs, atUs - contactUs);
+    return [rowOf(writer, 'writer', contactUs, 0), own];
+  }
   const replicas = server.replicas
-    .map((link) => rowOf(link.id, 'replica', link.told?.atUs ?? null, lagOf(link, atUs)))
+    .map((link) =>
+      pending
+        ? probedRow(server, link, pending, atUs)
+        : rowOf(link.id, 'replica', link.told?.atUs ?? null, lagOf(link, atUs)),
+    )
     .toSorted(([a], [b]) => Number(String(a).slice(1)) - Number(String(b).slice(1)));
   return [rowOf(server.id, 'writer', atUs, 0), ...replicas];
 }
 
-/** A round trip to another zone, and some more. */
-const FEEDBACK_WITHIN_US = 2_000;
+/** The lag measured when a replica applied the VDL reached at `vdlAtUs`; 0 once it has been idle for a while. */
+const recentLag = (lagUs: Micros, vdlAtUs: Micros, atUs: Micros): Micros =>
+  atUs - (vdlAtUs + lagUs) < STALE_US ? lagUs : 0;
 
-/** A writer that has heard no lag of some replica yet asks for it, and takes the query up again; null otherwise. */
-export function askedFirst(server: Server, query: Delivery<Query>): Outcome<Server> | null {
-  if (server.role !== 'writer' || query.from === server.id) return null;
-  if (server.replicas.every(({ told }) => told)) return null;
-  const [next, effects] = streamToAll(copyOf(server), query.atUs, []);
-  const asking = effects.map((effect) =>
-    effect.kind === 'send' ? send(effect.to, { ...effect.message, asks: true } as Stream) : effect,
-  );
-  const { message } = query;
-  return [next, [...asking, arm(`status ${message.session}`, FEEDBACK_WITHIN_US, message)]];
+/** A replica that did not answer keeps the timestamp of its last contact, and its lag counts from then. */
+function probedRow(
+  { vdlAtUs }: Writer,
+  link: ReplicaLink,
+  pending: StatusQuery,
+  atUs: Micros,
+): readonly Value[] {
+  const { id, told, silentSinceUs } = link;
+  if (told === undefined) return rowOf(id, 'replica', null, atUs - (silentSinceUs ?? atUs));
+  if (hasAnswered(link, pending))
+    return rowOf(id, 'replica', told.atUs, recentLag(told.lagUs ?? 0, vdlAtUs, atUs));
+  // Feedback from a replica that no longer receives the stream does not count as contact.
+  const contactUs = Math.min(told.atUs, silentSinceUs ?? told.atUs);
+  return rowOf(id, 'replica', contactUs, atUs - contactUs);
 }
 
-export function replicaStatus(server: Server, select: Select, atUs: Micros): Result<QueryResult> {
+export function replicaStatus(
+  server: Server,
+  select: Select,
+  atUs: Micros,
+  pending: StatusQuery | undefined,
+): Result<QueryResult> {
   const checks = planChecks(REPLICA_HOST_STATUS, select.where);
   if (!checks.ok) return checks;
   const answer = planAnswer(REPLICA_HOST_STATUS, select);
   if (!answer.ok) return answer;
-  const rows = hostsKnownTo(server, atUs).filter((row) => satisfies(row, checks.value));
+  const rows = hostsKnownTo(server, atUs, pending).filter((row) => satisfies(row, checks.value));
   return good(answerOf(answer.value, rows));
 }
 

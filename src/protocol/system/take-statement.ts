@@ -10,7 +10,8 @@ import { answered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { crashAsAsked, simulate } from './inject.ts';
 import type { Server } from './server.ts';
-import { askedFirst, replicaStatus, volumeStatus } from './status.ts';
+import { replicaStatus, volumeStatus } from './status.ts';
+import { awaitProbe, pendingQuery, withoutQuery } from './status-probe.ts';
 import { selectVariables, showVariables } from './variables.ts';
 
 /** Answers at once, unless replicas have to be asked first; null where the connection is gone or busy, which is told as for any statement. */
@@ -18,12 +19,13 @@ export function takeStatement(before: Server, query: Delivery<Query>): Outcome<S
   const { session, statement, text } = query.message;
   const server = connected(before, query.message);
   if (server === null || statement.kind !== 'system') return null;
-  const asking = statement.does === 'select-replicas' ? askedFirst(server, query) : null;
+  const asking = statement.does === 'select-replicas' ? awaitProbe(server, query) : null;
   if (asking) return asking;
   const begun = note({ type: 'statement', instance: server.id, session, text });
   const effects = done(server, statement, query);
+  const pending = pendingQuery(server, query.message);
   return [
-    server,
+    pending ? withoutQuery(server, pending) : server,
     [begun, ...(effects.ok ? effects.value : refusal(server, session, effects.problem))],
   ];
 }
@@ -38,8 +40,9 @@ function connected(server: Server, { session, begins }: Query): Server | null {
 function done(
   server: Server,
   statement: SystemStatement,
-  { message: { session }, atUs, luck }: Delivery<Query>,
+  { message, atUs, luck }: Delivery<Query>,
 ): Result<readonly Effect[]> {
+  const { session } = message;
   const told = (result: Result<QueryResult>): Result<readonly Effect[]> => {
     if (!result.ok) return result;
     const rows = result.value.kind === 'rows' ? result.value.rows.length : 0;
@@ -54,7 +57,7 @@ function done(
     case 'show-volume-status':
       return told(volumeStatus(server));
     case 'select-replicas':
-      return told(replicaStatus(server, statement.select, atUs));
+      return told(replicaStatus(server, statement.select, atUs, pendingQuery(server, message)));
     case 'crash':
       return crashAsAsked(server, session, statement);
     case 'simulate':

@@ -151,22 +151,25 @@ function silentSince(
 export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): Outcome<Writer> {
   const { replica, readPoint, sequence, lagUs } = message;
   const next = copyOf(writer);
-  next.replicas = writer.replicas.map((link) =>
-    link.id === replica && link.attached
-      ? {
-          ...heard(
-            link,
-            Math.max(link.readPoint, readPoint),
-            silentSince(writer, link, sequence, atUs),
-          ),
-          sequence: Math.max(link.sequence, sequence),
-          told: { lagUs, atUs },
-        }
-      : link,
-  );
+  const told = { lagUs, sequence, atUs };
+  next.replicas = writer.replicas.map((link) => {
+    if (link.id !== replica) return link;
+    // A detached replica's read point no longer counts, but its feedback still shows that it is alive.
+    if (!link.attached)
+      return playsBy(writer.settings.engine, 'replica status is probed') ? { ...link, told } : link;
+    return {
+      ...heard(
+        link,
+        Math.max(link.readPoint, readPoint),
+        silentSince(writer, link, sequence, atUs),
+      ),
+      sequence: Math.max(link.sequence, sequence),
+      told,
+    };
+  });
   const effects: Effect[] = [];
   readViewEnded(next, effects);
-  return [next, effects];
+  return message.asks ? streamToAll(next, atUs, effects) : [next, effects];
 }
 
 /** A replica that missed part of the stream goes on where it was, if it can; otherwise it joins anew. */

@@ -8,7 +8,9 @@ import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { PendingRead } from '../access/page-fetch.ts';
 import type { Seats } from '../access/seats.ts';
+import type { StatusQuery } from '../access/status-query.ts';
 import type { Stream } from '../messages/messages.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
 import { writeSetByIndex } from '../volume/membership.ts';
@@ -78,8 +80,10 @@ export interface ReplicaLink {
   readonly silentSinceUs: Micros | null;
   /** False once it has been silent too long: its reads count no more until it attaches again. */
   readonly attached: boolean;
-  /** The lag that it told last, and when. */
-  readonly told?: { readonly lagUs: Micros | undefined; readonly atUs: Micros } | undefined;
+  /** Its latest feedback: the lag, the last part of the stream that it had, and when that arrived. */
+  readonly told?:
+    | { readonly lagUs: Micros | undefined; readonly sequence: number; readonly atUs: Micros }
+    | undefined;
 }
 
 export interface WriterCounters {
@@ -122,6 +126,7 @@ export interface Writer {
   readonly replicas: readonly ReplicaLink[];
   /** Sessions that have written through a replica. */
   readonly forwarded: readonly ForwardedSession[];
+  readonly statusQueries: readonly StatusQuery[];
   readonly outbox: readonly LogRecord[];
   /** Durable records that recovery came across: caches of replicas may lack them. */
   readonly survived: readonly LogRecord[];
@@ -164,6 +169,10 @@ export interface WriterInput {
 /** A writer that has just opened a volume whose every record up to `lsn` is durable everywhere. */
 export function newWriter(input: WriterInput): Writer {
   const { id, lsn, settings, db } = input;
+  // The replicas that a run starts with are in contact at time 0.
+  const told = playsBy(settings.engine, 'replica status is probed')
+    ? { lagUs: 0, sequence: 0, atUs: 0 }
+    : undefined;
   return {
     role: 'writer',
     id,
@@ -192,8 +201,10 @@ export function newWriter(input: WriterInput): Writer {
       sequence: 0,
       silentSinceUs: null,
       attached: true,
+      told,
     })),
     forwarded: [],
+    statusQueries: [],
     outbox: [],
     survived: [],
     parts: AppendLog.empty(),
@@ -262,6 +273,7 @@ export function copyOf(writer: Writer): Mutable<Writer> {
     stalled: writer.stalled,
     replicas: writer.replicas,
     forwarded: writer.forwarded,
+    statusQueries: writer.statusQueries,
     outbox: writer.outbox,
     survived: writer.survived,
     parts: writer.parts,

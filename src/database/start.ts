@@ -54,6 +54,7 @@ export function runStart(
       return into(db, sessionWith(session, { isolation: level }), reply(levelSet(level)));
     }
     case 'set-consistency':
+    case 'set-read-committed':
       return into(db, session, reply('This is the writer: it counts only at a replica.'));
     case 'set-lock-wait':
       return changes.part.setLockWait(db, session, statement.seconds);

@@ -26,6 +26,8 @@ export function printStatement(statement: Statement): string {
       return `SET SESSION TRANSACTION ISOLATION LEVEL ${levelText(statement.level)}`;
     case 'set-consistency':
       return `SET aurora_replica_read_consistency = '${statement.level}'`;
+    case 'set-read-committed':
+      return `SET aurora_read_replica_read_committed = ${statement.on ? 'ON' : 'OFF'}`;
     case 'set-lock-wait':
       return `SET innodb_lock_wait_timeout = ${statement.seconds}`;
     case 'system':

@@ -69,6 +69,8 @@ export type Statement =
   | { readonly kind: 'set-isolation'; readonly level: IsolationLevel }
   /** SET aurora_replica_read_consistency: a replica forwards the session's writes, unless it is empty. */
   | { readonly kind: 'set-consistency'; readonly level: ReadConsistency | '' }
+  /** SET aurora_read_replica_read_committed: lets the session use READ COMMITTED on a replica. */
+  | { readonly kind: 'set-read-committed'; readonly on: boolean }
   /** SET innodb_lock_wait_timeout. */
   | { readonly kind: 'set-lock-wait'; readonly seconds: number }
   | { readonly kind: 'commit' }
@@ -96,4 +98,10 @@ export type QueryResult =
       readonly columns: readonly string[];
       readonly rows: readonly (readonly Value[])[];
     }
-  | { readonly kind: 'done'; readonly changed: number; readonly says: string };
+  | {
+      readonly kind: 'done';
+      readonly changed: number;
+      readonly says: string;
+      /** A SET was accepted but has no effect. */
+      readonly ignored?: true;
+    };

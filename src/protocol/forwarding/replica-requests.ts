@@ -193,7 +193,7 @@ function runHere(
   const readOnly = asked.kind === 'begin' ? asked.readOnly === true : forwarder.readOnly;
   keep(replica, { ...forwarder, readOnly, held: null });
   if (asked.kind === 'begin') {
-    changeSession(replica, id, { ...transactionStep(session, asked, replica.vdl)?.session });
+    changeSession(replica, id, { ...transactionStep(session, asked, replica)?.session });
     return [replica, [...effects, ...done(replica, id, 'Transaction begun.')]];
   }
   const statement =

@@ -47,6 +47,7 @@ export function routeOf(
       return refused(NO_SAVEPOINTS);
     case 'values':
     case 'set-lock-wait':
+    case 'set-read-committed':
       return HERE;
     default:
       return isRead(statement) ? READ : refused(NO_DEFINITIONS);

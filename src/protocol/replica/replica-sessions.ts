@@ -79,11 +79,12 @@ export function readHere(
     );
     return [told, effects];
   }
-  const step = transactionStep(known, statement, replica.vdl);
+  const step = transactionStep(known, statement, replica);
   if (step !== null) {
     effects.push(note({ type: 'replied', instance: replica.id, session: id, rows: 0 }));
-    effects.push(answered(id, { kind: 'done', changed: 0, says: step.says }));
-    return [withSession(replica, step.session), effects];
+    const { session, ...outcome } = step;
+    effects.push(answered(id, { kind: 'done', changed: 0, ...outcome }));
+    return [withSession(replica, session), effects];
   }
   const started = startSelect(statement, known.database, { atUs, lastId: 0 });
   if (!started.ok) {

@@ -10,6 +10,7 @@ import { lowestReadPoint } from '../writer/read-floor.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
+const allowReadCommitted: Statement = { kind: 'set-read-committed', on: true };
 const level = (of: IsolationLevel): Statement => ({ kind: 'set-isolation', level: of });
 
 /** What a console session was answered, in order: an item, a number of rows, or a sentence. */
@@ -53,10 +54,10 @@ describe('a transaction on a replica', () => {
   });
 
   it('sees each statement’s own moment at READ COMMITTED', () => {
-    const trial = new Trial(quiet(), reading([level('read-committed'), begin]));
+    const trial = new Trial(quiet(), reading([allowReadCommitted, level('read-committed'), begin]));
     const answers = answersTo(trial, 'you1');
     trial.to(400);
-    expect(answers.slice(2)).toEqual(['one', 'two', 'three', 'Transaction committed.', 'three']);
+    expect(answers.slice(3)).toEqual(['one', 'two', 'three', 'Transaction committed.', 'three']);
   });
 
   it('is refused writes with a sentence, and goes on', () => {
@@ -151,7 +152,7 @@ describe('an idle transaction on a replica', () => {
 
   it('holds nothing at READ COMMITTED', () => {
     const trial = new Trial(config({ replicas: 1, workload: { perSecond: 200 } }), [
-      at(100, sql(101, [level('read-committed'), begin, select(1_000)], 'R1')),
+      at(100, sql(101, [allowReadCommitted, level('read-committed'), begin, select(1_000)], 'R1')),
     ]);
     trial.to(1_000);
     const { vdl } = trial.writer.volume;
@@ -169,7 +170,7 @@ const reads: fc.Arbitrary<Act> = fc
         weight: 1,
         arbitrary: fc
           .constantFrom<IsolationLevel>('read-committed', 'repeatable-read')
-          .map((of) => [level(of)]),
+          .map((of) => [allowReadCommitted, level(of)]),
       },
       {
         weight: 5,

@@ -1,19 +1,35 @@
 import { DEFAULT_ISOLATION } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
 import { levelSet } from '../../database/start.ts';
-import type { Statement } from '../../database/statements/statement.ts';
-import type { ReplicaSession } from './replica.ts';
+import type { IsolationLevel, Statement } from '../../database/statements/statement.ts';
+import { type EngineVersion, playsBy } from '../settings/engine-version.ts';
+import type { Replica, ReplicaSession } from './replica.ts';
+
+const STAYS_REPEATABLE =
+  'Ignored: a replica stays at REPEATABLE READ. To use READ COMMITTED here, first SET aurora_read_replica_read_committed = ON.';
+const NO_SUCH_VARIABLE =
+  'Ignored: this run was made with an older engine, whose replicas allow READ COMMITTED without this variable.';
+const ALLOWED =
+  'READ COMMITTED is allowed on this replica. Choose it with SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED.';
+const NOT_ALLOWED = 'New transactions of this session use REPEATABLE READ on this replica.';
 
 /** A connection that has not been used yet. */
 export const newSession = (id: number, database: string | null, vdl: Lsn): ReplicaSession => ({
   id,
   database,
   isolation: DEFAULT_ISOLATION,
+  allowsReadCommitted: false,
   txn: null,
   lost: false,
   work: null,
   view: vdl,
 });
+
+interface SessionStep {
+  readonly session: ReplicaSession;
+  readonly says: string;
+  readonly ignored?: true;
+}
 
 /**
  * What BEGIN, COMMIT, ROLLBACK and SET make of a connection to a replica, and what is answered; null for
@@ -22,8 +38,8 @@ export const newSession = (id: number, database: string | null, vdl: Lsn): Repli
 export function transactionStep(
   session: ReplicaSession,
   statement: Statement,
-  vdl: Lsn,
-): { readonly session: ReplicaSession; readonly says: string } | null {
+  { vdl, settings }: Pick<Replica, 'vdl' | 'settings'>,
+): SessionStep | null {
   switch (statement.kind) {
     case 'begin': {
       const { isolation } = session;
@@ -36,15 +52,40 @@ export function transactionStep(
       const how = statement.kind === 'commit' ? 'committed' : 'rolled back';
       return { session: { ...session, txn: null }, says: `Transaction ${how}.` };
     }
-    case 'set-isolation': {
-      const { level } = statement;
-      return { session: { ...session, isolation: level }, says: levelSet(level) };
-    }
+    case 'set-isolation':
+      return setIsolation(session, statement.level, settings.engine);
+    case 'set-read-committed':
+      return setReadCommitted(session, statement.on, settings.engine);
     case 'set-lock-wait':
       return { session, says: 'This is a replica: it counts only at the writer.' };
     default:
       return null;
   }
+}
+
+function setIsolation(
+  session: ReplicaSession,
+  level: IsolationLevel,
+  engine: EngineVersion,
+): SessionStep {
+  const isIgnored =
+    level !== 'repeatable-read' &&
+    !session.allowsReadCommitted &&
+    playsBy(engine, 'replicas stay at repeatable read');
+  if (isIgnored) return { session, says: STAYS_REPEATABLE, ignored: true };
+  return { session: { ...session, isolation: level }, says: levelSet(level) };
+}
+
+function setReadCommitted(
+  session: ReplicaSession,
+  on: boolean,
+  engine: EngineVersion,
+): SessionStep {
+  if (!playsBy(engine, 'replicas stay at repeatable read'))
+    return { session, says: NO_SUCH_VARIABLE, ignored: true };
+  const isolation = on ? session.isolation : 'repeatable-read';
+  const says = on ? ALLOWED : NOT_ALLOWED;
+  return { session: { ...session, isolation, allowsReadCommitted: on }, says };
 }
 
 /**

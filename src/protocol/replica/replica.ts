@@ -40,6 +40,8 @@ export interface ReplicaSession {
   readonly database: string | null;
   /** What transactions that begin from now on get. */
   readonly isolation: IsolationLevel;
+  /** `aurora_read_replica_read_committed`. */
+  readonly allowsReadCommitted: boolean;
   readonly txn: ReadTransaction | null;
   /** Its transaction was cut off, and it has not been told yet. */
   readonly lost: boolean;

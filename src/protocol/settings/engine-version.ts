@@ -67,6 +67,8 @@ const SINCE = {
   'no instance in a failed zone': 7,
   /** A query of `replica_host_status` probes the other instances, so that it shows which of them are in contact. */
   'replica status is probed': 7,
+  /** A replica ignores READ COMMITTED unless the session has set `aurora_read_replica_read_committed`. */
+  'replicas stay at repeatable read': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

@@ -9,6 +9,7 @@ import type { Variable } from '../../database/statements/system.ts';
 import { LOCK_WAIT_S } from '../../database/transactions/lock-wait.ts';
 import { bad, good, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import type { Doing, Server } from './server.ts';
 
 /** What an instance knows of a session; of none, what a new one begins with. */
@@ -16,6 +17,7 @@ function sessionAt(server: Server, id: SessionId | null) {
   const fresh = {
     database: server.settings.firstDatabase,
     isolation: DEFAULT_ISOLATION,
+    allowsReadCommitted: false,
     lastId: 0,
     lockWaitS: null,
     level: '',
@@ -28,10 +30,13 @@ function sessionAt(server: Server, id: SessionId | null) {
 
 /** Those that mean something here, by name. */
 function variablesOf(server: Server, id: SessionId | null): ReadonlyMap<string, Value | boolean> {
-  const { isolation, lockWaitS, level } = sessionAt(server, id);
+  const { isolation, allowsReadCommitted, lockWaitS, level } = sessionAt(server, id);
   const isReplica = server.role === 'replica';
   return new Map(
     Object.entries({
+      ...(playsBy(server.settings.engine, 'replicas stay at repeatable read') && {
+        aurora_read_replica_read_committed: allowsReadCommitted,
+      }),
       aurora_replica_read_consistency: level.toUpperCase(),
       aurora_server_id: server.id,
       autocommit: true,

@@ -7,7 +7,7 @@ import { refuseSql, unsupported } from './ast.ts';
 const LEVEL_HINT =
   'use SET SESSION TRANSACTION ISOLATION LEVEL with REPEATABLE READ or READ COMMITTED';
 const CAN_BE_SET =
-  'only transaction_isolation, innodb_lock_wait_timeout and aurora_replica_read_consistency can be set, one at a time';
+  'only transaction_isolation, innodb_lock_wait_timeout, aurora_replica_read_consistency and aurora_read_replica_read_committed can be set, one at a time';
 
 const LEVELS: readonly IsolationLevel[] = ['repeatable-read', 'read-committed'];
 const CONSISTENCIES = ['', 'eventual', 'session', 'global'] as const;
@@ -31,6 +31,7 @@ export function readSet(words: string): Statement {
 const DEFAULTS: Readonly<Record<string, string>> = {
   transaction_isolation: DEFAULT_ISOLATION,
   innodb_lock_wait_timeout: String(LOCK_WAIT_S),
+  aurora_read_replica_read_committed: 'off',
 };
 
 function readAssignment([
@@ -53,6 +54,8 @@ function readAssignment([
       return readLockWait(isGlobal, Number(value));
     case 'aurora_replica_read_consistency':
       return readConsistency(isGlobal, value);
+    case 'aurora_read_replica_read_committed':
+      return readReadCommitted(isGlobal, value);
     case 'autocommit':
       return unsupported(
         'SET AUTOCOMMIT',
@@ -83,4 +86,11 @@ function readConsistency(isGlobal: boolean, value: string): Statement {
   if (level === undefined)
     return unsupported('That read consistency', "use 'eventual', 'session' or 'global'");
   return { kind: 'set-consistency', level };
+}
+
+function readReadCommitted(isGlobal: boolean, value: string): Statement {
+  if (isGlobal) return unsupported('READ COMMITTED for all sessions', 'set it in each session');
+  const on = /^(on|true|1)$/.test(value);
+  if (on || /^(off|false|0)$/.test(value)) return { kind: 'set-read-committed', on };
+  return refuseSql('aurora_read_replica_read_committed must be ON or OFF.');
 }

@@ -88,6 +88,7 @@ export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('k
     kind: v.literal('set-lock-wait'),
     seconds: v.pipe(whole, v.minValue(1), v.maxValue(LONGEST_LOCK_WAIT_S)),
   }),
+  v.strictObject({ kind: v.literal('set-read-committed'), on: v.boolean() }),
   systemSchema,
   v.strictObject({ kind: v.literal('commit') }),
   v.strictObject({ kind: v.literal('rollback') }),

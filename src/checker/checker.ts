@@ -9,7 +9,7 @@ import type { SegmentDisk } from './books/copies.ts';
 import type { Issue, Truncation } from './books/entries.ts';
 import { INVARIANTS } from './invariants/catalogue.ts';
 import type { Breach, Checks, Invariant, Violation } from './invariants/invariant.ts';
-import { LIVENESS } from './invariants/liveness.ts';
+import { AFTER_HEALING, type Liveness } from './invariants/liveness.ts';
 import { STALL, stallViolation } from './stall-violation.ts';
 
 const NONE: readonly Violation[] = [];
@@ -78,8 +78,8 @@ export class Checker {
   }
 
   /** Promises of progress that are not kept yet: for a run that was healed some time ago. */
-  open(): readonly Violation[] {
-    return LIVENESS.flatMap((promise) => {
+  open(promises: readonly Liveness[] = AFTER_HEALING): readonly Violation[] {
+    return promises.flatMap((promise) => {
       const found = promise.open(this.#books);
       return found === null ? [] : [this.#violation(promise, found)];
     });
@@ -98,8 +98,8 @@ export class Checker {
   }
 
   /** Says so of every promise that is not kept. */
-  demand(): void {
-    for (const violation of this.open()) this.#found.set(violation.invariant, violation);
+  demand(promises: readonly Liveness[] = AFTER_HEALING): void {
+    for (const violation of this.open(promises)) this.#found.set(violation.invariant, violation);
   }
 
   /** The actor that the event happened to. What its chart did not accept has not changed it. */

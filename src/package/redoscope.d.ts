@@ -300,8 +300,10 @@ export type Act =
   | { readonly op: 'lose'; readonly target: ActorId }
   /** One stored page of a segment is damaged on its disk. */
   | { readonly op: 'corrupt'; readonly target: ActorId; readonly page: number }
-  /** A replica becomes the writer; with no target, whoever comes first by tier. */
+  /** A replica becomes the writer; with no target, the lowest-numbered one that is alive. */
   | { readonly op: 'promote'; readonly target: ActorId | null }
+  /** Creates an instance in a zone. It starts as a replica, or as the writer if the cluster has none. */
+  | { readonly op: 'add-instance'; readonly az: Az }
   /** A segment, or all of a host, is to be replaced: because it is suspected, or because its disk is hot. */
   | {
       readonly op: 'replace';
@@ -631,6 +633,10 @@ interface RangeView {
 interface ZoneView {
   readonly az: Az;
   readonly state: 'up' | 'down' | 'partly down';
+  /** Present while the whole zone is down or partitioned, so that no instance can be created in it. */
+  readonly unavailable?: 'outage' | 'partition';
+  /** Present when the zone has as many replicas as it may have. */
+  readonly isFull?: true;
 }
 
 interface InstanceView {
@@ -717,7 +723,7 @@ interface RecoveryView {
     readonly needed: number;
     readonly complete: boolean;
   }[];
-  /** Everybody who counts has answered, and it has not noticed: who that is changed meanwhile. */
+  /** Engines before 7 only: a membership change completed the quorum, and recovery will never notice. */
   readonly hangs: boolean;
   /** Known once the log has been read. */
   readonly vcl: Lsn | null;
@@ -1102,6 +1108,10 @@ interface ControlView {
   readonly failover: FailoverView | null;
   /** Hosts and instances that it has not heard of for too long. */
   readonly suspects: readonly ActorId[];
+  /** All instances, in the order in which a failover considers them. */
+  readonly failoverOrder: readonly ActorId[];
+  /** Instances that the user added and that are still being created; absent if there are none. */
+  readonly launching?: readonly ActorId[];
   /** A patch in progress: the hosts still to come, the first one under way. */
   readonly patching: readonly HostId[];
   /** A zone given up for long: 3 of 4 instead of 4 of 6. */
@@ -1186,7 +1196,7 @@ type QueryResult =
 
 /** A statement of the protocol that did not hold, and where in the run that was first seen. */
 export interface Violation extends Breach {
-  /** I1 to I37, L1 to L5. */
+  /** I1 to I38, L1 to L6. */
   readonly invariant: string;
   readonly title: string;
   /** The position after the event that broke it, and that event's number. */

@@ -11,6 +11,7 @@ import type { AuroraNote, NoteOf } from '../../protocol/notes/notes.ts';
 import { controlIn } from '../../protocol/view/view-actors.ts';
 import type { TruncationRange } from '../../protocol/volume/epochs.ts';
 import type { SegmentId } from '../../protocol/volume/topology.ts';
+import { zoneOfHost } from '../../protocol/volume/topology.ts';
 import { lowestReadPoint } from '../../protocol/writer/read-floor.ts';
 import type { Books } from './books.ts';
 import type { SegmentDisk } from './copies.ts';
@@ -73,7 +74,16 @@ export class Bookkeeper {
     else if (note.type === 'recovery' && note.phase === 'opening') this.#complete(note.instance);
     else if (note.type === 'read-view') this.#books.replica(note.replica).vdl = note.to;
     else if (note.type === 'read-admitted') rememberAdmitted(this.#books, note);
+    else if (note.type === 'zone' || note.type === 'node') this.#powerChanged(note);
     else this.#changed(note);
+  }
+
+  #powerChanged(note: NoteOf<'zone' | 'node'>): void {
+    const { outages, world } = this.#books;
+    if (note.type === 'node') {
+      if (note.state === 'restarting') outages.delete(zoneOfHost(note.host));
+    } else if (note.state === 'restored') outages.delete(note.az);
+    else if (!outages.has(note.az)) outages.set(note.az, world.position.timeUs);
   }
 
   /** A recovery is complete: the end of what it annulled is durable, without a record. */

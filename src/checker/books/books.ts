@@ -71,6 +71,8 @@ export class Books {
   readonly folded = new Map<GroupId, Lsn>();
   readonly #memberships = new Map<GroupId, Membership>();
   readonly changes: MembershipBook;
+  /** Availability Zones that were taken down, and when. */
+  readonly outages = new Map<string, Micros>();
   readonly sessions = new SessionBook();
   readonly #replicas = new Map<ActorId, Following>();
   readonly #asked = new Map<ActorId, Map<SessionId, OpenSelect>>();

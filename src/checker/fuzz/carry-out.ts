@@ -7,6 +7,8 @@ import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
 import type { World } from '../../protocol/view/view-actors.ts';
 import { Checker } from '../checker.ts';
 import type { Violation } from '../invariants/invariant.ts';
+import { AFTER_HEALING, type Liveness, WITHOUT_HEALING } from '../invariants/liveness.ts';
+import { profileOf } from './profiles/profiles.ts';
 import type { Schedule } from './schedule.ts';
 import type { ChartTally } from './tally.ts';
 
@@ -70,20 +72,22 @@ function stepped(world: World, checker: Checker): AuroraHappening | null {
 }
 
 /** Whether a healed run has come to rest: a costly question, asked now and then. */
-function restOf(
-  { healedUs, interventions }: Schedule,
-  checker: Checker,
-): (happening: AuroraHappening) => boolean {
+function restOf(schedule: Schedule, checker: Checker): (happening: AuroraHappening) => boolean {
+  const { healedUs, interventions } = schedule;
+  const promises = promisesOf(schedule);
   const lastUs = interventions.at(-1)?.at.timeUs ?? 0;
   const fromUs = healedUs === null ? Number.POSITIVE_INFINITY : lastUs;
   return ({ timeUs, count: event }) =>
-    timeUs > fromUs && event % LOOK_EVERY === 0 && checker.open().length === 0;
+    timeUs > fromUs && event % LOOK_EVERY === 0 && checker.open(promises).length === 0;
 }
+
+const promisesOf = ({ profile }: Schedule): readonly Liveness[] =>
+  profileOf(profile)?.permanent ? [WITHOUT_HEALING] : AFTER_HEALING;
 
 function judgeEnd(schedule: Schedule, checker: Checker): void {
   if (charged(checker, schedule).length > 0) return;
   checker.finish();
-  if (schedule.healedUs !== null) checker.demand();
+  if (schedule.healedUs !== null) checker.demand(promisesOf(schedule));
 }
 
 function charged(checker: Checker, { excused }: Schedule): readonly Violation[] {

@@ -2,7 +2,14 @@ import { type Micros, millis } from '../../engine/time.ts';
 import type { Act, Intervention } from '../../protocol/intervention.ts';
 import type { ClusterConfig } from '../../protocol/settings/config.ts';
 import type { MutationName } from '../../protocol/settings/mutations.ts';
-import { AZS, SLOTS, segmentId } from '../../protocol/volume/topology.ts';
+import {
+  AZS,
+  isInstance,
+  SLOTS,
+  segmentId,
+  zoneOfHost,
+  zoneOfInstance,
+} from '../../protocol/volume/topology.ts';
 import { smallCluster } from './cluster.ts';
 import { Dice } from './dice.ts';
 import { type Fault, hostsOf, instancesOf, mendAll } from './faults.ts';
@@ -41,14 +48,17 @@ export function scheduleOf(
     profile.id === 'swarm'
       ? dice.some(profile.faults, dice.between(2, MOST_KINDS))
       : profile.faults;
+  const permanent = profile.permanent?.(dice, cluster) ?? [];
   const drawn = [
+    ...permanent.map((act) => at(dice.below(lengthUs), act)),
     ...(profile.isAll ? [] : firstLoss(dice)),
     ...always(profile, dice, cluster, lengthUs),
     ...faults(dice, cluster, lengthUs, kinds, profile.count),
     ...(profile.isAll ? [] : unasked(dice, cluster, lengthUs)),
   ];
   const { heals, excused } = promisedAfter(drawn, profile);
-  const healing = heals && !profile.isAll ? healed(cluster, lengthUs) : [];
+  const repairs = heals && !profile.isAll ? healed(cluster, lengthUs) : [];
+  const healing = repairs.filter(({ act }) => !permanent.some((fault) => undoes(act, fault)));
   return {
     profile: profile.id,
     config: cluster,
@@ -118,6 +128,20 @@ const bursts = (dice: Dice, lengthUs: Micros): readonly Intervention[] =>
   Array.from({ length: BURSTS }, () =>
     at(dice.below(lengthUs), { op: 'write', count: dice.between(2, 6) }),
   );
+
+/** True if a healing act would restart or reconnect a machine that a permanent fault has taken out. */
+function undoes(healing: Act, fault: Act): boolean {
+  if (healing.op === 'slow') return false;
+  if ('target' in healing && 'target' in fault) return healing.target === fault.target;
+  const az = zoneHitBy(healing);
+  return az !== null && az === zoneHitBy(fault);
+}
+
+function zoneHitBy(act: Act): string | null {
+  if ('az' in act) return act.az;
+  if (!('target' in act) || act.target === null) return null;
+  return isInstance(act.target) ? zoneOfInstance(act.target) : zoneOfHost(act.target);
+}
 
 /** Everything broken is whole again, and the load stops. */
 function healed(cluster: ClusterConfig, timeUs: Micros): readonly Intervention[] {

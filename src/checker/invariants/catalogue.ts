@@ -8,6 +8,7 @@ import { MEMBERSHIP_INVARIANTS } from './membership.ts';
 import { POINT_INVARIANTS } from './points.ts';
 import { READ_INVARIANTS } from './reads.ts';
 import { REPLICA_INVARIANTS } from './replicas.ts';
+import { ZONE_INVARIANT } from './zones.ts';
 
 /** Every statement that is watched while a run goes on, in the order of their numbers. */
 export const INVARIANTS: readonly Invariant[] = [
@@ -20,4 +21,5 @@ export const INVARIANTS: readonly Invariant[] = [
   ...MEMBERSHIP_INVARIANTS,
   ...HOUSEKEEPING_INVARIANTS,
   CONSISTENCY_INVARIANT,
+  ZONE_INVARIANT,
 ];

@@ -1,11 +1,20 @@
 import { get } from '../../database/sorted-map.ts';
 import { clientOf } from '../../database/statements/connections.ts';
 import type { ActorId } from '../../engine/effect.ts';
+import type { Client } from '../../protocol/client/client-connection.ts';
 import { membershipsIn } from '../../protocol/control/control-work.ts';
-import { clientIn, controlIn, nodeIn } from '../../protocol/view/view-actors.ts';
+import {
+  clientIds,
+  clientIn,
+  controlIn,
+  instanceIds,
+  nodeIn,
+} from '../../protocol/view/view-actors.ts';
 import { type Membership, membersOf } from '../../protocol/volume/membership.ts';
+import { CLUSTER } from '../../protocol/volume/topology.ts';
 import type { Writer } from '../../protocol/writer/writer.ts';
 import type { Books } from '../books/books.ts';
+import { isInService, isProgressPossible } from './availability.ts';
 import { type Breach, breach } from './invariant.ts';
 
 /** Something that must come to an end, within a bound, once nothing is broken any more. */
@@ -18,7 +27,7 @@ export interface Liveness {
 }
 
 /** L1 to L5: what has to come true after everything was healed and the load has stopped. */
-export const LIVENESS: readonly Liveness[] = [
+export const AFTER_HEALING: readonly Liveness[] = [
   {
     id: 'L1',
     title: 'Everything issued becomes durable',
@@ -95,6 +104,45 @@ export const LIVENESS: readonly Liveness[] = [
     },
   },
 ];
+
+/** L6: what has to come true although some machines never return. */
+export const WITHOUT_HEALING: Liveness = {
+  id: 'L6',
+  title: 'Writes resume without healing',
+  says: 'While every group has a read quorum and enough spare nodes, and an instance is alive or can be created, a writer opens, makes everything durable and answers its clients, and live replicas follow it.',
+  open(books) {
+    const found = lackOfProgress(books);
+    return found !== null && isProgressPossible(books) ? found : null;
+  },
+};
+
+export const LIVENESS: readonly Liveness[] = [...AFTER_HEALING, WITHOUT_HEALING];
+
+function lackOfProgress(books: Books): Breach | null {
+  const { world } = books;
+  const writer = openWriter(books);
+  const alive = instanceIds(world).filter((id) => isInService(books, id));
+  if (writer === null || !alive.includes(writer.id)) {
+    const states = alive.map((id) => ` ${id} is ${nodeIn(world, id).chart}.`).join('');
+    return breach(`No live instance is open for writing.${states}`, { instances: alive });
+  }
+  const instances = [writer.id];
+  if (writer.volume.vdl < writer.prevVolumeLsn)
+    return breach(`${writer.id} stands at VDL ${writer.volume.vdl} of ${writer.prevVolumeLsn}.`, {
+      instances,
+    });
+  for (const id of alive) {
+    const found = stuckReader(books, writer, id);
+    if (found !== null) return breach(found, { instances: [id] });
+  }
+  const waiting = clientIds(world).find((id) => awaitsWriter(clientIn(world, id).context, writer));
+  return waiting ? breach(`${waiting} has no reply from the writer.`, { instances }) : null;
+}
+
+/** A transaction that a user left open may hold a row lock for good, which is no failure of the cluster. */
+const awaitsWriter = ({ current }: Client, { db }: Writer): boolean =>
+  current?.endpoint === CLUSTER &&
+  !db.waiting.some((id) => get(db.sessions, id)?.waiting?.wait.reason === 'row-lock');
 
 /** A group with a place that has two members, or with two quorum models. */
 function unfinished({ world }: Books): Membership | undefined {

@@ -77,6 +77,7 @@ describe('narration', () => {
         "B2 is down",
         "R1 crashed: its cache and its sessions are gone",
         "AZ C is down: every protection group loses its two copies there",
+        "No instance starts in Availability Zone A",
         "Next message to B2 will be lost",
         "Network loses 2 % of messages",
         "Simulated disk failure of 1 segment begins, for 2.00 s",

@@ -27,6 +27,8 @@ export interface Profile {
     dice: Dice,
     cluster: ClusterConfig,
   ) => readonly { readonly atPermille: number; readonly act: Act }[];
+  /** Faults that healing leaves in place. L6 is then demanded instead of L1 to L5. */
+  readonly permanent?: Fault;
   /** Whether it says all that happens: no load and no healing is added. */
   readonly isAll?: boolean;
   /** How long everything may take to be well again; 30 s without it. */

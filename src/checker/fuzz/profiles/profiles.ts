@@ -4,6 +4,7 @@ import { FORWARDING } from './forwarding.ts';
 import { INJECTION } from './injection.ts';
 import { INSTANCE_PROFILES } from './instances.ts';
 import { WRITER_PATCH } from './patch.ts';
+import { PERMANENT_PROFILES } from './permanent.ts';
 import type { Profile } from './profile.ts';
 import { RARE_PROFILES } from './rare.ts';
 import { ENGINE_RESTARTS } from './restarts.ts';
@@ -65,6 +66,7 @@ export const PROFILES: readonly Profile[] = [
   FORWARDING,
   OVERLOAD,
   INJECTION,
+  ...PERMANENT_PROFILES,
   ENGINE_RESTARTS,
 ];
 

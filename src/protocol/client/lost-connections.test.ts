@@ -5,11 +5,11 @@ import type { Statement } from '../../database/statements/statement.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import type { Reply } from '../messages/messages.ts';
 import { HARDINESS } from '../settings/config.ts';
+import { begin, commit, insert, rollback, select, update } from '../trials/faults.testkit.ts';
+import { at, quiet, sql, Trial } from '../trials/trial.testkit.ts';
 import { clientIn } from '../view/view-actors.ts';
 import { CLUSTER } from '../volume/topology.ts';
 import { startHere } from '../writer/writer-sessions.ts';
-import { begin, commit, insert, rollback, select, update } from './faults.testkit.ts';
-import { at, quiet, sql, Trial } from './trial.testkit.ts';
 
 const FAST_DETECTION = {
   ...HARDINESS.detection,

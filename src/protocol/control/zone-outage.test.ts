@@ -3,8 +3,8 @@ import { checked } from '../../checker/checked.testkit.ts';
 import { seconds } from '../../engine/time.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import { HARDINESS } from '../settings/config.ts';
+import { at, type Changes, quiet, Trial } from '../trials/trial.testkit.ts';
 import { instanceIds } from '../view/view-actors.ts';
-import { at, type Changes, quiet, Trial } from './trial.testkit.ts';
 
 /** An idle cluster that detects failures at the default speed. */
 function idle(interventions: readonly Intervention[], changes: Changes = {}): Trial {

@@ -1,0 +1,59 @@
+/** The conditions under which the papers promise progress, judged from which machines really work. */
+import type { ActorId } from '../../engine/effect.ts';
+import { membershipsIn } from '../../protocol/control/control-work.ts';
+import { controlIn, instanceIds, nodeIn, segmentIn } from '../../protocol/view/view-actors.ts';
+import { type Membership, membersOf, readSet, writeSet } from '../../protocol/volume/membership.ts';
+import { satisfies } from '../../protocol/volume/quorum.ts';
+import {
+  azOfSlot,
+  hostOfSegment,
+  type SegmentId,
+  WRITER,
+  zoneOfHost,
+  zoneOfInstance,
+} from '../../protocol/volume/topology.ts';
+import type { Books } from '../books/books.ts';
+
+/** True for a storage node or instance that has power and a network. */
+export function isInService({ world }: Books, machine: ActorId): boolean {
+  const { state } = nodeIn(world, machine);
+  return state !== 'down' && state !== 'lost' && !world.network.isolated.includes(machine);
+}
+
+/** True if every protection group has a read quorum and enough nodes for a write quorum, and an instance can run. */
+export function isProgressPossible(books: Books): boolean {
+  const { state, context } = controlIn(books.world);
+  if (state === 'unavailable' || !books.cluster.config.detection.on) return false;
+  return (
+    canRunInstance(books) && membershipsIn(context.repair).every((each) => canHeal(books, each))
+  );
+}
+
+/** An instance is alive, or the control plane can create one in the first writer's zone. */
+function canRunInstance(books: Books): boolean {
+  const { world, outages } = books;
+  const az = zoneOfInstance(WRITER);
+  const canCreate = !outages.has(az) && !world.network.isolated.includes(az);
+  return canCreate || instanceIds(world).some((id) => isInService(books, id));
+}
+
+function canHeal(books: Books, membership: Membership): boolean {
+  const hostOf = (id: SegmentId) => hostOfSegment(books.cluster.config.hostsPerZone, id);
+  const isAlive = (id: SegmentId): boolean =>
+    isInService(books, hostOf(id)) && segmentIn(books.world, id).state !== 'absent';
+  if (!satisfies(readSet(membership), isAlive)) return false;
+  const taken = membersOf(membership).map(hostOf);
+  const spares = books.cluster.hosts.filter(
+    (host) => !taken.includes(host) && isInService(books, host),
+  );
+  // A place can be held by its member, by a replacement that is under way, or by a spare node of its zone.
+  const held = membership.places.filter(({ slot, member, replacement }) => {
+    if (isAlive(member) || (replacement !== null && isAlive(replacement.segment))) return true;
+    const spare = spares.findIndex((host) => zoneOfHost(host) === azOfSlot(slot));
+    return spare >= 0 && spares.splice(spare, 1).length > 0;
+  });
+  const places = membership.places.map((place) => ({ ...place, replacement: null }));
+  return satisfies(writeSet({ ...membership, places }), (id) =>
+    held.some(({ member }) => member === id),
+  );
+}

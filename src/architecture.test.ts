@@ -95,7 +95,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'main.ts': { imports: ['embed', 'simple', 'store', 'ui', '@fontsource-variable'] },
 };
 
-/** The oracle recomputes what the protocol claims, so it may share no code with it. */
+/** The oracle and the client-history checker recompute what the protocol claims, so they may share no code with it. */
 const oracle: Layer = { imports: [], types: model };
 
 const dom = [
@@ -209,7 +209,7 @@ function importOffences(path: string, name: string, layer: Layer, node: Node): r
 function offences(path: string, source: string): readonly string[] {
   if (isTest(path) || path.endsWith('.d.ts')) return [];
   const [name = ''] = path.split('/');
-  const layer = name === 'checker' && path.includes('oracle') ? oracle : layers[name];
+  const layer = name === 'checker' && /oracle|client-history/.test(path) ? oracle : layers[name];
   if (!layer) return [`src/${path}: "${name}" is not a layer this test knows`];
   const banned = bannedIn(name);
   const { nodes, errors } = parsed(path, source);

@@ -3,10 +3,13 @@ import type { StallError } from '../engine/stall.ts';
 import type { AuroraFlight, AuroraHappening } from '../protocol/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../protocol/notes/notes.ts';
 import type { World } from '../protocol/view/view-actors.ts';
+import { LOAD, RESTORED, WRITER } from '../protocol/volume/topology.ts';
 import { Bookkeeper } from './books/bookkeeper.ts';
 import { Books } from './books/books.ts';
 import type { SegmentDisk } from './books/copies.ts';
 import type { Issue, Truncation } from './books/entries.ts';
+import { ClientHistory } from './client-history/client-history.ts';
+import { HISTORY_RULES } from './client-history/rules.ts';
 import { INVARIANTS } from './invariants/catalogue.ts';
 import type { Breach, Checks, Invariant, Violation } from './invariants/invariant.ts';
 import { AFTER_HEALING, type Liveness } from './invariants/liveness.ts';
@@ -27,11 +30,13 @@ type Table<S> = ReadonlyMap<string, readonly Check<S>[]>;
 export class Checker {
   readonly #books: Books;
   readonly #keeper: Bookkeeper;
+  readonly #history: ClientHistory;
   readonly #found = new Map<string, Violation>();
   #events = 0;
 
   constructor(world: World) {
     this.#books = new Books(world);
+    this.#history = new ClientHistory(world.network.cluster.config.volume, WRITER);
     this.#keeper = new Bookkeeper(this.#books, {
       issued: (issue) => this.#each(ISSUED, issue),
       truncated: (truncation) => this.#each(TRUNCATED, truncation),
@@ -61,6 +66,7 @@ export class Checker {
     this.#actor(flight, accepted);
     for (const sent of happening.sent) this.#all(SENT.get(sent.type), sent);
     this.#keeper.after(happening);
+    this.#clients(happening);
     this.#events++;
     if (this.#events % SELDOM === 0) this.finish();
   }
@@ -100,6 +106,24 @@ export class Checker {
   /** Says so of every promise that is not kept. */
   demand(promises: readonly Liveness[] = AFTER_HEALING): void {
     for (const violation of this.open(promises)) this.#found.set(violation.invariant, violation);
+  }
+
+  /** Passes on what clients can observe of an event, and nothing else. A restored volume has a history of its own. */
+  #clients({ flight, accepted, sent }: AuroraHappening): void {
+    if (accepted && flight.type === 'REPLY') {
+      const anomaly = this.#history.reply(flight.to, flight.from, flight.message);
+      if (anomaly) {
+        const { rule: id, says } = anomaly;
+        this.#report({ id, ...HISTORY_RULES[id], checks: {} }, { says, evidence: {} });
+      }
+    }
+    for (const each of sent) {
+      if (each.type === 'ENDPOINT' && each.to === LOAD)
+        this.#history.endpointMoved(each.message.writer);
+      // An instance sends itself the queries that it held during a patch.
+      else if (each.type === 'QUERY' && each.from !== each.to && each.to !== RESTORED)
+        this.#history.request(each.from, each.to, each.message);
+    }
   }
 
   /** The actor that the event happened to. What its chart did not accept has not changed it. */

@@ -1,3 +1,4 @@
+import { HISTORY_RULES } from '../client-history/rules.ts';
 import { CONSISTENCY_INVARIANT } from './consistency.ts';
 import { DURABILITY_INVARIANTS } from './durability.ts';
 import { EPOCH_INVARIANTS } from './epochs.ts';
@@ -22,4 +23,6 @@ export const INVARIANTS: readonly Invariant[] = [
   ...HOUSEKEEPING_INVARIANTS,
   CONSISTENCY_INVARIANT,
   ZONE_INVARIANT,
+  // These have no checks against the ledger: `ClientHistory` reports them.
+  ...Object.entries(HISTORY_RULES).map(([id, rule]) => ({ id, ...rule, checks: {} })),
 ];

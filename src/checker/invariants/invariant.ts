@@ -28,7 +28,7 @@ export interface Breach {
 
 /** A statement of the protocol that did not hold, and where in the run that was first seen. */
 export interface Violation extends Breach {
-  /** I1 to I38, L1 to L6. */
+  /** I1 to I38, H1 to H8, L1 to L6. */
   readonly invariant: string;
   readonly title: string;
   /** The position after the event that broke it, and that event's number. */

@@ -1,12 +1,19 @@
 import type { Micros } from '../../../engine/time.ts';
 import type { Act } from '../../../protocol/intervention.ts';
 import type { ClusterConfig } from '../../../protocol/settings/config.ts';
+import { RULES_OF_DURABLE_DATA } from '../../client-history/rules.ts';
 import type { ClusterChanges } from '../cluster.ts';
 import type { Dice } from '../dice.ts';
 import type { Fault } from '../faults.ts';
 
 /** What nobody claims when a group has lost what only the backup has. */
-export const OF_LOST_DATA: readonly string[] = ['I12', 'I13', 'I15', 'I34'];
+export const OF_LOST_DATA: readonly string[] = [
+  'I12',
+  'I13',
+  'I15',
+  'I34',
+  ...RULES_OF_DURABLE_DATA,
+];
 
 /** A kind of trouble: what the cluster is like, what goes wrong, and what is promised nevertheless. */
 export interface Profile {

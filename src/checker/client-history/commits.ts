@@ -50,8 +50,6 @@ export class Commits {
       isAcknowledged: false,
       visibleAt: new Map(),
     };
-    // A range read has to notice that these rows are missing.
-    for (const { table, keys } of writes) if (typeof keys !== 'function') table.rows(keys);
     if (writes.length > 0) this.inDoubt.add(doubt);
     return doubt;
   }

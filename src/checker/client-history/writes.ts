@@ -54,7 +54,8 @@ function inserts(table: TableModel, statement: Insert, changed: number | null): 
     const key = cells[table.keyColumn] ?? null;
     if (key === null)
       return { table, keys: EVERY_KEY, change: overwrites ? UNKNOWN : MAYBE_INSERTED };
-    const keys = [key];
+    // From now on, a range read that lacks this row says something about it.
+    const keys = [table.row(key).key];
     if (skipsSome) return { table, keys, change: UNKNOWN };
     if (typeof onDuplicate === 'string' || !overwrites) return { table, keys, change: () => cells };
     return { table, keys, change: upsert(cells, settersOf(table, onDuplicate, cells)) };

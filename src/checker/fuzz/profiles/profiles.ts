@@ -12,6 +12,7 @@ import { SCHEMAS } from './schemas.ts';
 import { STORAGE_PROFILES } from './storage.ts';
 import { TABLES } from './tables.ts';
 import { UPKEEP_PROFILES } from './upkeep.ts';
+import { USER_PROFILES } from './users/user-profiles.ts';
 
 /** Every kind of trouble by itself, in the order of the fault matrix. */
 const KINDS: readonly Profile[] = [...STORAGE_PROFILES, ...INSTANCE_PROFILES, ...UPKEEP_PROFILES];
@@ -67,6 +68,7 @@ export const PROFILES: readonly Profile[] = [
   OVERLOAD,
   INJECTION,
   ...PERMANENT_PROFILES,
+  ...USER_PROFILES,
   ENGINE_RESTARTS,
 ];
 

@@ -60,7 +60,8 @@ export function takeStatement(
 
 /** Why a session's transaction cannot go on; null if it can, or there is none. */
 export function whyEnded(replica: Replica, { id, open }: Forwarder, atUs: Micros): string | null {
-  if (sessionAt(replica, id).lost) return CUT_OFF;
+  const { lost } = sessionAt(replica, id);
+  if (lost) return lost === true ? CUT_OFF : lost;
   return open !== null && atUs >= open.expiresUs ? IDLE : null;
 }
 

@@ -20,7 +20,7 @@ import {
 } from './forwarder.ts';
 import { admit, dispatch, whyEnded } from './replica-requests.ts';
 
-export { letGo };
+export { breakOff, letGo };
 
 /** So long a statement waits for a writer that says nothing, or for the replica's VDL (protocol choice). */
 const GIVE_UP_US = 5_000_000;

@@ -84,6 +84,7 @@ const WEIGHT = {
   'stream-resumed': 'stream-received',
   'cache-kept': 'stream-received',
   'fallen-behind': 'instance',
+  'ddl-disconnect': 'rolled-back',
   'commit-noticed': null,
   'read-view': 'read-view',
   forwarded: 'statement',

@@ -64,6 +64,7 @@ describe('narration', () => {
         "R1 receives 2 records up to 1042",
         "R1 applies 1042 to cached page 7",
         "R1 skips 1042: page 7 is not in its cache",
+        "R1 applies ALTER TABLE orders and disconnects you1",
         "R1 follows the writer anew, with 12 pages still in its cache",
         "R1 catches up: 12 records it had missed",
         "R1 forwards the statement of you1 to Writer",

@@ -160,6 +160,12 @@ function sample(size: Size): Notes {
     }),
     'replica-applied': note('replica-applied', { replica: 'R1', lsn, page }),
     'replica-skipped': note('replica-skipped', { replica: 'R1', lsn, page }),
+    'ddl-disconnect': note('ddl-disconnect', {
+      replica: 'R1',
+      session: 101,
+      ddl: 'ALTER TABLE',
+      table: 'orders',
+    }),
     'cache-kept': note('cache-kept', { replica: 'R1', pages: 12, dropped: 2 }),
     'stream-resumed': note('stream-resumed', { replica: 'R1', parts: 3, records: 12 }),
     forwarded: note('forwarded', { ...through, writer: 'W' }),

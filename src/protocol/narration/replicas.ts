@@ -1,7 +1,7 @@
 import type { NoteOf } from '../notes/notes.ts';
 import type { ReplicaNote } from '../notes/notes-replicas.ts';
 import { RULES } from './rules.ts';
-import { txnName } from './sql.ts';
+import { sessionName, txnName } from './sql.ts';
 import { only, type Setting, type Tale, type Tellers } from './told.ts';
 import { count, range, span } from './words.ts';
 
@@ -54,6 +54,13 @@ export const REPLICAS: Tellers<ReplicaNote['type']> = {
     sentence: `${nameOf(replica)} has fallen behind the writer by ${span(lagUs)}: restarting`,
     why: `The writer keeps only ${span(limitUs)} of the redo stream. The replica will read changed pages from the volume.`,
     rule: RULES.fallsBehind,
+    refs: { instances: [replica] },
+  }),
+  'ddl-disconnect': ({ replica, session, ddl, table }, { nameOf }) => ({
+    glyph: 'fail',
+    sentence: `${nameOf(replica)} applies ${ddl} ${table} and disconnects ${sessionName(session)}`,
+    why: 'The session was using the table. DDL on the writer does not wait for readers on a replica.',
+    rule: RULES.ddlInterruptsReplicas,
     refs: { instances: [replica] },
   }),
   'commit-noticed': ({ replica, txn, lsn }, { nameOf }) => ({

@@ -90,6 +90,10 @@ export const RULES = {
     documented('Zero-downtime restart'),
     'A replica that falls too far behind the writer is restarted. No data are copied for it.',
   ),
+  ddlInterruptsReplicas: rule(
+    documented('Replication'),
+    'DDL on the writer interrupts a connection to a replica that is using the table.',
+  ),
   survivableCache: rule(
     documented('Survivable page cache'),
     'The buffer cache runs in a process separate from the database engine, so it survives a restart of the engine.',

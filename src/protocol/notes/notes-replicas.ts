@@ -1,4 +1,4 @@
-import type { Lsn, PageNo, TxnId } from '../../database/ids.ts';
+import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 
@@ -50,6 +50,14 @@ export type ReplicaNote =
       readonly replica: ActorId;
       readonly lagUs: Micros;
       readonly limitUs: Micros;
+    }
+  /** A replica applied DDL and closed a connection that was using the table. */
+  | {
+      readonly type: 'ddl-disconnect';
+      readonly replica: ActorId;
+      readonly session: SessionId;
+      readonly ddl: 'ALTER TABLE' | 'TRUNCATE TABLE' | 'DROP TABLE';
+      readonly table: string;
     }
   /** A transaction is in the replica's commit history from now on: views at or above `lsn` see it. */
   | {

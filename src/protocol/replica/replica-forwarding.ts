@@ -15,4 +15,5 @@ export const forwarding = new Later<{
   readsDue(replica: Replica): readonly Effect[];
   abandon(replica: Mutable<Replica>): readonly Effect[];
   letGo(replica: Mutable<Replica>, forwarder: Forwarder): readonly Effect[];
+  breakOff(replica: Mutable<Replica>, forwarder: Forwarder, cause: string): readonly Effect[];
 }>();

@@ -35,6 +35,7 @@ import {
   type ReplicaRead,
   type ReplicaSession,
 } from './replica.ts';
+import { withOpenedTable } from './replica-ddl.ts';
 import { forwarding } from './replica-forwarding.ts';
 import {
   cutOff,
@@ -68,14 +69,10 @@ export function readHere(
   if (known.lost) {
     const told = withSession(replica, { ...known, lost: false });
     const closes = playsBy(replica.settings.engine, 'transactions belong to connections');
+    const problem = known.lost === true ? LOST_TRANSACTION : known.lost;
     effects.push(
-      note({
-        type: 'statement-failed',
-        instance: replica.id,
-        session: id,
-        problem: LOST_TRANSACTION,
-      }),
-      (closes ? disconnected : unanswered)(id, LOST_TRANSACTION),
+      note({ type: 'statement-failed', instance: replica.id, session: id, problem }),
+      (closes ? disconnected : unanswered)(id, problem),
     );
     return [told, effects];
   }
@@ -123,10 +120,11 @@ function withSession(replica: Replica, session: ReplicaSession): Mutable<Replica
 
 function progress(
   replica: Replica,
-  session: ReplicaSession,
+  before: ReplicaSession,
   atUs: Micros,
   effects: Effect[],
 ): Replica {
+  const session = withOpenedTable(replica, before);
   if (session.work === null) return replica;
   const used: PageNo[] = [];
   const getPage = (no: PageNo): Page | undefined => {

@@ -1,6 +1,6 @@
 import type { Lsn } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
-import { groupOf } from '../../database/pages/layout.ts';
+import { CATALOGUE, groupOf } from '../../database/pages/layout.ts';
 import { cached, emptyCache, held, type PageCache } from '../../database/pages/page-cache.ts';
 import { forget, observe } from '../../database/reads/commit-history.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
@@ -25,6 +25,7 @@ import { type MutationName, mutated } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { CONTROL } from '../volume/topology.ts';
 import { copyOf, groupAt, NO_STREAM_EPOCH, type Replica, type ReplicaGroup } from './replica.ts';
+import { applyDdl } from './replica-ddl.ts';
 import { forwarding } from './replica-forwarding.ts';
 import { learnGeometry } from './replica-growth.ts';
 import { cutOff, viewsOf } from './replica-transactions.ts';
@@ -162,6 +163,7 @@ function applyRecord(replica: Mutable<Replica>, record: LogRecord, effects: Effe
   const { lsn, page, group: id } = record;
   replica.groups = withTail(replica.groups, id, lsn);
   replica.history = observe(replica.history, record);
+  if (page === CATALOGUE) applyDdl(replica, record.delta, effects);
   if (record.kind === 'commit')
     effects.push(note({ type: 'commit-noticed', replica: replica.id, txn: record.txn, lsn }));
   if (replica.reads.some((read) => read.page === page))

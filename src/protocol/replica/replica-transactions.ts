@@ -44,7 +44,7 @@ export function transactionStep(
     case 'begin': {
       const { isolation } = session;
       const isTaken = statement.snapshot && isolation === 'repeatable-read';
-      const txn = { isolation, view: isTaken ? vdl : null };
+      const txn = { isolation, view: isTaken ? vdl : null, tables: [] };
       return { session: { ...session, txn }, says: 'Transaction begun; here it can only read.' };
     }
     case 'commit':

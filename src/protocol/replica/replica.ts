@@ -1,4 +1,4 @@
-import type { Lsn, SessionId, TxnId } from '../../database/ids.ts';
+import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { emptyCache, held, type PageCache } from '../../database/pages/page-cache.ts';
 import { type CommitHistory, emptyHistory } from '../../database/reads/commit-history.ts';
@@ -25,6 +25,8 @@ interface ReadTransaction {
   readonly isolation: IsolationLevel;
   /** REPEATABLE READ: the view of all its SELECTs, taken by the first; null before. */
   readonly view: Lsn | null;
+  /** The root pages of the tables that it has read. */
+  readonly tables: readonly PageNo[];
   /** What it is at the writer, once it has forwarded a change. */
   readonly own?: TxnId | null;
 }
@@ -43,8 +45,8 @@ export interface ReplicaSession {
   /** `aurora_read_replica_read_committed`. */
   readonly allowsReadCommitted: boolean;
   readonly txn: ReadTransaction | null;
-  /** Its transaction was cut off, and it has not been told yet. */
-  readonly lost: boolean;
+  /** Its transaction was cut off, and it has not been told yet. A string is the error to report instead of the usual one. */
+  readonly lost: boolean | string;
   readonly work: ReadWork | null;
   /** The read view of the statement under way. */
   readonly view: Lsn;

@@ -69,6 +69,8 @@ const SINCE = {
   'replica status is probed': 7,
   /** A replica ignores READ COMMITTED unless the session has set `aurora_read_replica_read_committed`. */
   'replicas stay at repeatable read': 7,
+  /** A replica closes the connections that use a table when it applies DDL on that table. */
+  'DDL ends replica transactions': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

@@ -8,6 +8,7 @@ import { refusal } from '../forwarding/forwarder.ts';
 import type { Query } from '../messages/messages.ts';
 import { answered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import { crashAsAsked, simulate } from './inject.ts';
 import type { Server } from './server.ts';
 import { replicaStatus, volumeStatus } from './status.ts';
@@ -30,8 +31,15 @@ export function takeStatement(before: Server, query: Delivery<Query>): Outcome<S
   ];
 }
 
-function connected(server: Server, { session, begins }: Query): Server | null {
-  if (server.role === 'replica') return server;
+function connected(server: Server, query: Query): Server | null {
+  const { session, begins } = query;
+  if (server.role === 'replica') {
+    const isClosed =
+      playsBy(server.settings.engine, 'transactions belong to connections') &&
+      server.sessions.some(({ id, lost }) => id === session && lost);
+    // A query that is already waiting for its probe was accepted before the connection closed.
+    return isClosed && !pendingQuery(server, query) ? null : server;
+  }
   const { db, settings } = server;
   if (get(db.sessions, session) !== undefined) return hasWork(db, session) ? null : server;
   return begins ? { ...server, db: openSession(db, session, settings.firstDatabase) } : null;

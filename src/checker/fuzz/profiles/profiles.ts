@@ -7,6 +7,7 @@ import { WRITER_PATCH } from './patch.ts';
 import { PERMANENT_PROFILES } from './permanent.ts';
 import type { Profile } from './profile.ts';
 import { RARE_PROFILES } from './rare.ts';
+import { REPLICA_SESSIONS } from './replica-sessions.ts';
 import { ENGINE_RESTARTS } from './restarts.ts';
 import { SCHEMAS } from './schemas.ts';
 import { STORAGE_PROFILES } from './storage.ts';
@@ -70,6 +71,7 @@ export const PROFILES: readonly Profile[] = [
   ...PERMANENT_PROFILES,
   ...USER_PROFILES,
   ENGINE_RESTARTS,
+  REPLICA_SESSIONS,
 ];
 
 export const profileOf = (id: string): Profile | undefined =>

@@ -18,13 +18,18 @@ const BEFORE = { rows: [[1_000, expect.any(String)]] };
 const AFTER = { rows: [[1_000, expect.any(String), 7]] };
 
 it.each([
-  [30, BEFORE],
-  [90, AFTER],
-])(
-  'a column added under load is at replicas, outlives the writer, and is restored as of %d ms',
-  (toMs, restored) => {
-    const trial = new Trial(config({ segmentBytes: 1_000_000, backupEveryUs: 50_000 }), [
-      at(30, sql(102, [{ kind: 'begin' }, FIRST], 'R1')),
+  [30, 6, BEFORE],
+  [90, 6, AFTER],
+  [30, 7, BEFORE],
+  [90, 7, AFTER],
+] as const)(
+  'a column added under load is at replicas, outlives the writer, and is restored as of %d ms (engine %d)',
+  (toMs, engine, restored) => {
+    // From engine 7 on, the ALTER would end a transaction that has already read the table.
+    const opening: Statement[] =
+      engine === 6 ? [{ kind: 'begin' }, FIRST] : [FIRST, { kind: 'begin', snapshot: true }];
+    const trial = new Trial(config({ engine, segmentBytes: 1_000_000, backupEveryUs: 50_000 }), [
+      at(30, sql(102, opening, 'R1')),
       at(50, sql(101, [ALTER])),
       at(70, sql(102, [FIRST, { kind: 'commit' }, FIRST], 'R1')),
       at(200, { op: 'restore-volume', toUs: millis(toMs) }),
@@ -39,7 +44,11 @@ it.each([
       if (message.type === 'REPLY' && to.startsWith('you') && message.result?.kind === 'rows')
         answers.push(message.result);
     });
-    expect(trial.to(239).told('statement-failed')).toEqual([]);
+    // Only reads of the workload that are running when the ALTER arrives may fail.
+    const failed = trial.to(239).told('statement-failed');
+    expect(failed.map(({ atUs }) => atUs)).toEqual(
+      trial.told('ddl-disconnect').map(({ atUs }) => atUs),
+    );
     trial.until(() => answers.length === 5, 5);
     expect(answers).toMatchObject([BEFORE, BEFORE, AFTER, restored, AFTER]);
   },

@@ -1,0 +1,73 @@
+/**
+ * DDL on the writer never waits for a replica. Instead, the replica closes the connections that are using the table
+ * when it applies the redo record (AWS documentation: Replication). There is no grace period, and an idle transaction
+ * counts if it has read the table, as it would hold a metadata lock in MySQL (protocol choice).
+ */
+import type { PageNo } from '../../database/ids.ts';
+import type { Delta } from '../../database/pages/delta.ts';
+import { CATALOGUE } from '../../database/pages/layout.ts';
+import { catalogueOf } from '../../database/pages/page.ts';
+import { cached } from '../../database/pages/page-cache.ts';
+import { findTable } from '../../database/reads/plan.ts';
+import type { Effect } from '../../engine/effect.ts';
+import type { Mutable } from '../../engine/mutable.ts';
+import { disconnected } from '../messages/reply.ts';
+import { note } from '../notes/note.ts';
+import { playsBy } from '../settings/engine-version.ts';
+import type { Replica, ReplicaSession } from './replica.ts';
+import { forwarding } from './replica-forwarding.ts';
+
+const DDL = {
+  'add-columns': 'ALTER TABLE',
+  'truncate-table': 'TRUNCATE TABLE',
+  'drop-table': 'DROP TABLE',
+} as const;
+
+const isDdl = (delta: Delta): delta is Extract<Delta, { readonly kind: keyof typeof DDL }> =>
+  delta.kind in DDL;
+
+/** Adds the table that the session's SELECT is about to open to the tables of its transaction. */
+export function withOpenedTable(replica: Replica, session: ReplicaSession): ReplicaSession {
+  const { txn, work } = session;
+  if (txn === null || work?.statement.kind !== 'select' || work.scan !== null) return session;
+  const page = cached(replica.cache, CATALOGUE);
+  const table = page && findTable(catalogueOf(page), work.statement.table, work.database);
+  if (!table?.ok || txn.tables.includes(table.value.root)) return session;
+  return { ...session, txn: { ...txn, tables: [...txn.tables, table.value.root] } };
+}
+
+const uses = ({ txn, work }: ReplicaSession, root: PageNo): boolean =>
+  work?.scan?.table.root === root || (txn?.tables.includes(root) ?? false);
+
+/** Closes the connections that use a table if `delta`, a change of the catalog page, is DDL on it. */
+export function applyDdl(replica: Mutable<Replica>, delta: Delta, effects: Effect[]): void {
+  if (!isDdl(delta) || !playsBy(replica.settings.engine, 'DDL ends replica transactions')) return;
+  const { kind, name: table, root } = delta;
+  const ddl = DDL[kind];
+  const problem = `The connection was lost: the writer ran ${ddl} ${table} while this session was using the table. Any open transaction was rolled back.`;
+  for (const session of replica.sessions.filter((each) => uses(each, root))) {
+    effects.push(
+      note({ type: 'ddl-disconnect', replica: replica.id, session: session.id, ddl, table }),
+      ...disconnect(replica, session, problem),
+    );
+  }
+}
+
+/** A running statement fails now. An idle client finds out with its next statement. */
+function disconnect(
+  replica: Mutable<Replica>,
+  session: ReplicaSession,
+  problem: string,
+): readonly Effect[] {
+  const { id, work } = session;
+  const forwarder = replica.forwarders.find((each) => each.id === id);
+  if (forwarder?.held) return forwarding.part.breakOff(replica, forwarder, problem);
+  const lost = work === null && problem;
+  replica.sessions = replica.sessions.map((each) =>
+    each.id === id ? { ...session, txn: null, work: null, lost } : each,
+  );
+  const rollback = forwarder ? forwarding.part.letGo(replica, forwarder) : [];
+  if (work === null) return rollback;
+  const failed = note({ type: 'statement-failed', instance: replica.id, session: id, problem });
+  return [...rollback, failed, disconnected(id, problem)];
+}

@@ -10,6 +10,7 @@ type Answer = Partial<Reply> | 'pending';
 
 const changed = (count: number): Answer => ({ result: { kind: 'done', changed: count, says: '' } });
 const OK = changed(0);
+const IGNORED: Answer = { result: { kind: 'done', changed: 0, says: '', ignored: true } };
 const committed = (lsn: number, count = 1): Answer => ({
   ...(changed(count) as Reply),
   commit: { txn: lsn, lsn },
@@ -69,6 +70,7 @@ const ANOMALIES: readonly (readonly [string, string, readonly Step[]])[] = [
   ['H1', 'COMMIT succeeds without a commit', [...begun('x'), ['x', 'COMMIT', OK]]],
   ['H1', 'autocommit commits nothing', [['x', ONE, changed(1)]]],
   ['H1', 'a statement commits inside a transaction', [...begun('x'), ['x', TWO, committed(5)]]],
+  ['H6', 'a replica ignores READ COMMITTED but shows a newer row', [['y@R1', 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED', IGNORED], ['y@R1', 'BEGIN', OK], ['y@R1', LOOK, rows()], ['x', ONE, committed(5)], ['y@R1', LOOK, rows(A)]]],
   ['H2', 'the writer loses an insert', [['x', ONE, committed(5)], ['y', LOOK, rows()]]],
   ['H2', 'a new writer loses it', [['x', ONE, committed(5)], { endpoint: 'R1' }, ['y@R1', LOOK, rows()]]],
   ['H2', 'an implicit commit is lost', [...begun('x'), ['x', 'CREATE DATABASE d', committed(9, 0)], ['y', LOOK, rows()]]],
@@ -106,6 +108,8 @@ const LEGAL: readonly (readonly [string, readonly Step[]])[] = [
   ['COMMIT after a failed statement', [...begun('x'), ['x', TWO, ERROR], ['x', 'COMMIT', committed(5, 0)], ['y', LOOK, rows(A)]]],
   ['a commit by DDL that fails', [...begun('x'), ['x', 'DROP TABLE nothing', ERROR], ['y', LOOK, rows(A)]]],
   ['READ COMMITTED', [['y', 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED', OK], ['y', 'BEGIN', OK], ['y', LOOK, rows()], ['x', ONE, committed(5)], ['y', LOOK, rows(A)]]],
+  ['READ COMMITTED that a replica ignores', [['y@R1', 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED', IGNORED], ['y@R1', 'BEGIN', OK], ['y@R1', LOOK, rows()], ['x', ONE, committed(5)], ['z@R1', LOOK, rows(A)], ['y@R1', LOOK, rows()]]],
+  ['READ COMMITTED that is turned off again', [['y@R1', 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED', OK], ['y@R1', 'SET aurora_read_replica_read_committed = OFF', OK], ['y@R1', 'BEGIN', OK], ['y@R1', LOOK, rows()], ['x', ONE, committed(5)], ['z@R1', LOOK, rows(A)], ['y@R1', LOOK, rows()]]],
   ['eventual consistency', [['x@R1', level('eventual'), OK], ...begun('x@R1'), ['x@R1', LOOK, rows()], ['x@R1', 'COMMIT', committed(5, 0)], ['x@R1', LOOK, rows()]]],
   ['a change by another column', [['x', BOTH, committed(5, 2)], ['x', "DELETE FROM orders WHERE item = 'B'", committed(6)], ['x', LOOK, rows(A)]]],
   ['a read with LIMIT', [['x', BOTH, committed(5, 2)], ['x', `${LOOK} LIMIT 1`, rows(A)]]],

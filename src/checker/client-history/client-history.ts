@@ -120,7 +120,7 @@ export class ClientHistory {
       return judgeSelect(this.#tables, this.#commits, connection, read);
     }
     const found = COMMITTING.has(statement.kind) ? this.#ended(request, lsn) : null;
-    connection.succeeded(statement);
+    connection.succeeded(statement, result);
     if (snapshot) takeAtBegin(connection, snapshot, this.#now);
     return found;
   }

@@ -1,6 +1,7 @@
 import type { Lsn } from '../../database/ids.ts';
 import type {
   IsolationLevel,
+  QueryResult,
   ReadConsistency,
   Statement,
 } from '../../database/statements/statement.ts';
@@ -39,7 +40,7 @@ export class ConnectionState {
   /** After a reconnect, the session's settings and transaction may or may not still be there. */
   reconnect(): void {
     if (this.transaction) this.transaction.mayHaveEnded = true;
-    if (this.isolation !== 'repeatable-read') this.isolation = 'unknown';
+    this.#mayBeRepeatable();
     this.level = '';
     this.lastCommit = 0;
   }
@@ -49,10 +50,16 @@ export class ConnectionState {
     if (statement.kind === 'set-consistency' && statement.level !== '') this.mayForward = true;
     if (statement.kind === 'set-isolation' && statement.level !== this.isolation)
       this.isolation = 'unknown';
+    // This resets the level on a replica, but not on the writer.
+    if (statement.kind === 'set-read-committed' && !statement.on) this.#mayBeRepeatable();
+  }
+
+  #mayBeRepeatable(): void {
+    if (this.isolation !== 'repeatable-read') this.isolation = 'unknown';
   }
 
   /** Applies a successful statement that neither reads nor writes. */
-  succeeded(statement: Statement): void {
+  succeeded(statement: Statement, result: QueryResult | null): void {
     const { transaction, isolation } = this;
     switch (statement.kind) {
       case 'begin':
@@ -76,7 +83,9 @@ export class ConnectionState {
         );
         break;
       case 'set-isolation':
-        this.isolation = statement.level;
+        // A replica that ignores the request promises to stay at REPEATABLE READ.
+        this.isolation =
+          result?.kind === 'done' && result.ignored ? 'repeatable-read' : statement.level;
         break;
       case 'set-consistency':
         this.level = statement.level;

@@ -4,7 +4,7 @@ import type { Task } from '../checker/fuzz/batch.ts';
 import { PROFILES, profileOf } from '../checker/fuzz/profiles/profiles.ts';
 import { bad, good, type Result } from '../engine/result.ts';
 import type { Micros, Position } from '../engine/time.ts';
-import type { EngineVersion } from '../protocol/settings/engine-version.ts';
+import { ENGINE_VERSION, type EngineVersion } from '../protocol/settings/engine-version.ts';
 import { MUTATIONS, type MutationName } from '../protocol/settings/mutation-list.ts';
 import { parsePosition } from '../scenario/position.ts';
 import type { SequenceSubject } from '../scenario/sequence/sequence.ts';
@@ -31,6 +31,8 @@ export type CliCommand =
       readonly seed: number | null;
       readonly trace: string | null;
       readonly engineOnly: boolean;
+      /** Replaces the engine that the run was made with. */
+      readonly engine?: EngineVersion;
     }
   | {
       readonly name: 'sequence';
@@ -114,7 +116,7 @@ const SHARED = ['shard', 'results', 'workers'] as const;
 /** The options that each command takes. */
 const TAKES: Readonly<Record<Exclude<CliCommand['name'], 'help'>, readonly (keyof Values)[]>> = {
   open: ['port'],
-  run: ['until', 'seed', 'trace', 'engine-only'],
+  run: ['until', 'seed', 'trace', 'engine-only', 'engine'],
   compare: ['until', 'seed'],
   sequence: ['txn', 'from', 'to', 'seed'],
   export: ['as', 'from', 'to', 'seed', 'out'],
@@ -209,7 +211,18 @@ function runFrom(rest: readonly string[], values: Values): Result<CliCommand> {
   const trace = values.trace ?? null;
   if (trace === '') return bad('--trace needs the name of a file to write.');
   const engineOnly = values['engine-only'] ?? false;
-  return good({ name: 'run', input, untilUs: until.value, seed: seed.value, trace, engineOnly });
+  const engine = engineFrom(values.engine);
+  if (!engine.ok) return engine;
+  const chosen = values.engine === undefined ? {} : { engine: engine.value ?? ENGINE_VERSION };
+  return good({
+    name: 'run',
+    input,
+    untilUs: until.value,
+    seed: seed.value,
+    trace,
+    engineOnly,
+    ...chosen,
+  });
 }
 
 function compareFrom(rest: readonly string[], values: Values): Result<CliCommand> {

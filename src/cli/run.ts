@@ -1,16 +1,22 @@
 import { Checker } from '../checker/checker.ts';
 import type { Violation } from '../checker/invariants/invariant.ts';
+import {
+  type OlderEngineFault,
+  OlderEngineFaults,
+  olderEngineNotice,
+} from '../checker/older-engine-faults.ts';
 import { stallViolation } from '../checker/stall-violation.ts';
 import { good, type Result } from '../engine/result.ts';
 import { StallError } from '../engine/stall.ts';
 import type { AuroraNote } from '../protocol/notes/notes.ts';
+import { ENGINE_VERSION } from '../protocol/settings/engine-version.ts';
 import { viewOf } from '../protocol/view/cluster-view.ts';
 import { billOf, type Cost } from '../scenario/cost/bill.ts';
 import { pricesWith } from '../scenario/cost/prices.ts';
 import { Usage, volumeBytesOf } from '../scenario/cost/usage.ts';
 import { stallReport } from '../scenario/links/stall-link.ts';
 import { openTimeline } from '../scenario/open.ts';
-import type { Run } from '../scenario/run.ts';
+import { type Run, withEngine } from '../scenario/run.ts';
 import type { CliCommand } from './arguments.ts';
 import { inputFrom } from './input.ts';
 import { progressTo } from './long/progress.ts';
@@ -52,13 +58,19 @@ export interface Finished {
 export function runCommand(command: RunCommand): Result<Finished> {
   const input = inputFrom(command.input);
   if (!input.ok) return input;
-  const { run: given, remarks } = input.value;
-  const run: Run = { ...given, seed: command.seed ?? given.seed };
+  const { run: given } = input.value;
+  const played = command.engine === undefined ? given : withEngine(given, command.engine);
+  const run: Run = { ...played, seed: command.seed ?? given.seed };
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
   const trace = command.trace === null ? good(null) : openTrace(command.trace, run);
   if (!trace.ok) return trace;
-  const { report, stall } = carriedOut(run, untilUs, trace.value, command.engineOnly);
+  const { report, stall, fault } = carriedOut(run, untilUs, trace.value, command.engineOnly);
   trace.value?.close();
+  const offer = `Add --engine ${ENGINE_VERSION} to replay it with the current engine.`;
+  const remarks = [
+    ...input.value.remarks,
+    ...(fault ? [`${olderEngineNotice(fault)} ${offer}`] : []),
+  ];
   if (stall === null) return good({ report, remarks });
   const { message, link } = stallReport(stall, run);
   return good({ report, remarks: [...remarks, message, link] });
@@ -69,10 +81,15 @@ function carriedOut(
   untilUs: number,
   trace: TraceFile | null,
   engineOnly: boolean,
-): { readonly report: RunReport; readonly stall: StallError | null } {
+): {
+  readonly report: RunReport;
+  readonly stall: StallError | null;
+  readonly fault: OlderEngineFault | null;
+} {
   const begun = performance.now();
   const timeline = openTimeline(run);
   const checker = engineOnly ? null : new Checker(timeline.world);
+  const faults = new OlderEngineFaults();
   const usage = new Usage();
   const passed = progressTo(() => untilUs);
   let messages = 0;
@@ -93,6 +110,7 @@ function carriedOut(
     usage.read(happening);
     trace?.add(happening);
     checker?.see(happening, timeline.world);
+    faults.see(happening, timeline.world);
     passed(happening);
   }
   checker?.finish();
@@ -122,7 +140,7 @@ function carriedOut(
     wallMs: Math.round(wallMs * 10) / 10,
     eventsPerSecond: Math.round((timeline.count * 1_000) / Math.max(wallMs, 1)),
   };
-  return { report, stall };
+  return { report, stall, fault: faults.found };
 }
 
 function stepOrStall(timeline: ReturnType<typeof openTimeline>) {

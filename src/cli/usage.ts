@@ -3,7 +3,7 @@ export const USAGE = `Usage: redoscope <command>
    or, in a checkout: npm run --silent sim -- <command>
 
   open [--port 4173]
-  run <file.json | link | preset> [--until 50ms] [--seed N] [--trace out.jsonl] [--engine-only]
+  run <file.json | link | preset> [--until 50ms] [--seed N] [--trace out.jsonl] [--engine N] [--engine-only]
   compare <file.json | link | preset> [--until 50ms] [--seed N]
   sequence <file.json | link | preset> --txn N | --from 10ms --to 20ms [--seed N]
   export <file.json | link | preset> --as perfetto | shiviz [--from 10ms] [--to 20ms] [--seed N] [--out FILE]
@@ -20,7 +20,7 @@ What was asked for goes to standard output, as JSON unless it is said otherwise,
 "html" writes a web page that plays the run without a server or a network.
 "open" serves the page to this machine, prints its address, and goes on until it is stopped.
 Exit code: 0 good, 1 an invariant was violated or a run stalled, 2 it could not be done, or "join" lacks something.
-"fuzz --engine 6" runs an earlier engine against the current checks.
+--engine chooses the engine version: to replay an old link with the current one, or to fuzz an earlier one.
 "join" makes one report of what --results wrote, on any machines: --shard 3/100 does the third part of a hundred.
 With --results the exit code is 0 whatever was found: "join" tells.
 "lab" answers what the page's laboratory is asked in the link or file, with the same numbers.

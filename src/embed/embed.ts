@@ -1,5 +1,6 @@
 import type { Result } from '../engine/result.ts';
 import { element } from '../picture/dom.ts';
+import { ENGINE_VERSION } from '../protocol/settings/engine-version.ts';
 import { actDone } from '../scenario/acts/acts.ts';
 import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../scenario/first-run.ts';
 import { decodeLink, encodeLink, engineNotice } from '../scenario/links/link.ts';
@@ -105,6 +106,10 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
     childList: true,
   });
   listen(commandsFor(player, teller));
+  if (link.run.scenario.config.engine !== ENGINE_VERSION)
+    void import('./older-engine.ts').then(({ watchOlderEngine }) =>
+      watchOlderEngine(playing, header),
+    );
 }
 
 /** Nothing else is shown in place of a run that cannot be opened: whoever embeds it has to see why. */

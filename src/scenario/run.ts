@@ -23,3 +23,9 @@ export interface Run {
 
 /** More acts than this are not read from a link or a file, and not done on the page. */
 export const MOST_INTERVENTIONS = 2_000;
+
+/** The same scenario, seed and interventions, played by another engine. */
+export const withEngine = (run: Run, engine: ClusterConfig['engine']): Run => ({
+  ...run,
+  scenario: { ...run.scenario, config: { ...run.scenario.config, engine } },
+});

@@ -1,7 +1,13 @@
 /** The conditions under which the papers promise progress, judged from which machines really work. */
 import type { ActorId } from '../../engine/effect.ts';
 import { membershipsIn } from '../../protocol/control/control-work.ts';
-import { controlIn, instanceIds, nodeIn, segmentIn } from '../../protocol/view/view-actors.ts';
+import {
+  controlIn,
+  instanceIds,
+  nodeIn,
+  segmentIn,
+  type World,
+} from '../../protocol/view/view-actors.ts';
 import { type Membership, membersOf, readSet, writeSet } from '../../protocol/volume/membership.ts';
 import { satisfies } from '../../protocol/volume/quorum.ts';
 import {
@@ -15,7 +21,7 @@ import {
 import type { Books } from '../books/books.ts';
 
 /** True for a storage node or instance that has power and a network. */
-export function isInService({ world }: Books, machine: ActorId): boolean {
+export function isInService(world: World, machine: ActorId): boolean {
   const { state } = nodeIn(world, machine);
   return state !== 'down' && state !== 'lost' && !world.network.isolated.includes(machine);
 }
@@ -25,7 +31,8 @@ export function isProgressPossible(books: Books): boolean {
   const { state, context } = controlIn(books.world);
   if (state === 'unavailable' || !books.cluster.config.detection.on) return false;
   return (
-    canRunInstance(books) && membershipsIn(context.repair).every((each) => canHeal(books, each))
+    canRunInstance(books) &&
+    membershipsIn(context.repair).every((each) => canHeal(books.world, each))
   );
 }
 
@@ -34,17 +41,22 @@ function canRunInstance(books: Books): boolean {
   const { world, outages } = books;
   const az = zoneOfInstance(WRITER);
   const canCreate = !outages.has(az) && !world.network.isolated.includes(az);
-  return canCreate || instanceIds(world).some((id) => isInService(books, id));
+  return canCreate || instanceIds(world).some((id) => isInService(world, id));
 }
 
-function canHeal(books: Books, membership: Membership): boolean {
-  const hostOf = (id: SegmentId) => hostOfSegment(books.cluster.config.hostsPerZone, id);
-  const isAlive = (id: SegmentId): boolean =>
-    isInService(books, hostOf(id)) && segmentIn(books.world, id).state !== 'absent';
+const hostOf = ({ network }: World, id: SegmentId) =>
+  hostOfSegment(network.cluster.config.hostsPerZone, id);
+
+export const isSegmentAlive = (world: World, id: SegmentId): boolean =>
+  isInService(world, hostOf(world, id)) && segmentIn(world, id).state !== 'absent';
+
+/** True if the group has a read quorum, and spare nodes enough to get back to a write quorum. */
+export function canHeal(world: World, membership: Membership): boolean {
+  const isAlive = (id: SegmentId): boolean => isSegmentAlive(world, id);
   if (!satisfies(readSet(membership), isAlive)) return false;
-  const taken = membersOf(membership).map(hostOf);
-  const spares = books.cluster.hosts.filter(
-    (host) => !taken.includes(host) && isInService(books, host),
+  const taken = membersOf(membership).map((id) => hostOf(world, id));
+  const spares = world.network.cluster.hosts.filter(
+    (host) => !taken.includes(host) && isInService(world, host),
   );
   // A place can be held by its member, by a replacement that is under way, or by a spare node of its zone.
   const held = membership.places.filter(({ slot, member, replacement }) => {

@@ -121,7 +121,7 @@ export const LIVENESS: readonly Liveness[] = [...AFTER_HEALING, WITHOUT_HEALING]
 function lackOfProgress(books: Books): Breach | null {
   const { world } = books;
   const writer = openWriter(books);
-  const alive = instanceIds(world).filter((id) => isInService(books, id));
+  const alive = instanceIds(world).filter((id) => isInService(world, id));
   if (writer === null || !alive.includes(writer.id)) {
     const states = alive.map((id) => ` ${id} is ${nodeIn(world, id).chart}.`).join('');
     return breach(`No live instance is open for writing.${states}`, { instances: alive });

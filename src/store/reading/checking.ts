@@ -74,8 +74,12 @@ export class Checking {
     if (!isThere && !playing) this.#look();
     const before = this.#verdict;
     this.#verdict = this.#checker.verdict;
-    const { rules, violations } = this.#verdict;
-    if (rules !== before.rules || violations.length !== before.violations.length)
+    const { rules, violations, olderEngineNotice } = this.#verdict;
+    if (
+      rules !== before.rules ||
+      violations.length !== before.violations.length ||
+      olderEngineNotice !== before.olderEngineNotice
+    )
       this.#parts.changed();
   }
 }

@@ -1,4 +1,5 @@
 import { Checker } from '../../checker/checker.ts';
+import { OlderEngineFaults, olderEngineNotice } from '../../checker/older-engine-faults.ts';
 import { comparePositions, type Position, START } from '../../engine/time.ts';
 import type { World } from '../../protocol/view/view-actors.ts';
 import { openWorld } from '../../scenario/open.ts';
@@ -16,6 +17,7 @@ export class RunChecker {
   #run: Run;
   #world: World;
   #checker: Checker;
+  #faults = new OlderEngineFaults();
   #upTo: Position = START;
 
   constructor(run: Run) {
@@ -26,7 +28,13 @@ export class RunChecker {
 
   get verdict(): CheckerVerdict {
     const { rules, violations } = this.#checker;
-    return { rules, violations, upTo: this.#upTo };
+    const { found } = this.#faults;
+    return {
+      rules,
+      violations,
+      olderEngineNotice: found && olderEngineNotice(found),
+      upTo: this.#upTo,
+    };
   }
 
   /** Looks on from where it was, up to a moment or until `late` says so. True when it has come there. */
@@ -43,6 +51,7 @@ export class RunChecker {
       const happening = this.#world.step();
       if (happening === null) break;
       this.#checker.see(happening, this.#world);
+      this.#faults.see(happening, this.#world);
       if (done % CHUNK === 0 && late()) return false;
     }
     return true;
@@ -53,6 +62,7 @@ export class RunChecker {
     if (!goesOn) {
       this.#world = openWorld(run);
       this.#checker = new Checker(this.#world);
+      this.#faults = new OlderEngineFaults();
     } else if (run.interventions !== this.#run.interventions)
       this.#world.reschedule(run.interventions);
     this.#run = run;

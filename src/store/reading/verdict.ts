@@ -7,8 +7,15 @@ export interface CheckerVerdict {
   readonly rules: number;
   /** The first violation of each invariant, in the order they were found. */
   readonly violations: readonly Violation[];
+  /** Set once the run has shown a known fault of the older engine that made it. */
+  readonly olderEngineNotice: string | null;
   /** How far it has looked: it follows what is shown, and may lie behind. */
   readonly upTo: Position;
 }
 
-export const NOTHING_CHECKED: CheckerVerdict = { rules: 0, violations: [], upTo: START };
+export const NOTHING_CHECKED: CheckerVerdict = {
+  rules: 0,
+  violations: [],
+  olderEngineNotice: null,
+  upTo: START,
+};

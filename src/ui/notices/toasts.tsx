@@ -1,16 +1,18 @@
-import { useApp } from '../hooks/page.ts';
+import { useApp, useSummary } from '../hooks/page.ts';
 import { useDoneBelow } from '../hooks/use-done-below.ts';
 import { loadedLater } from '../kit/later.tsx';
 import { Newer } from './newer.tsx';
 import styles from './toasts.module.css';
 
 const Toast = loadedLater(async () => (await import('../panels.tsx')).ToastNotice);
+const OlderEngine = loadedLater(async () => (await import('./older-engine.tsx')).OlderEngine);
 
 /** What was just done, for six seconds, with the way back. */
 export function Toasts() {
   const toasts = useApp((state) => state.toasts);
   const told = useDoneBelow();
   const newer = useApp((state) => state.newer);
+  const olderEngine = useSummary((summary) => summary.checker.olderEngineNotice);
   const simple = useApp((state) => state.simple);
   return (
     <div
@@ -19,6 +21,7 @@ export function Toasts() {
       role="region"
       aria-label="Notices"
     >
+      {olderEngine ? <OlderEngine notice={olderEngine} /> : null}
       {toasts.map((toast) => (toast === told ? null : <Toast key={toast.id} toast={toast} />))}
       {newer ? <Newer /> : null}
     </div>

@@ -3,6 +3,7 @@ import type { ClusterConfig } from '../../protocol/settings/config.ts';
 import { ENGINE_VERSION } from '../../protocol/settings/engine-version.ts';
 import { presetConfig, reconfigured } from '../../scenario/reconfigured.ts';
 import { plural } from '../../scene/drawing/amount-words.ts';
+import { REPLAY_LABEL } from '../../store/run/current-engine.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { Dialog } from '../kit/dialog.tsx';
@@ -63,7 +64,7 @@ export function ScenarioSettings() {
           <div className={styles['engine']}>
             <p>It was made with an earlier version of Redoscope and plays as it did there.</p>
             <Button onClick={() => beginUnder({ ...draft.config, engine: ENGINE_VERSION })}>
-              Play it by today’s rules
+              {REPLAY_LABEL}
             </Button>
           </div>
         )}

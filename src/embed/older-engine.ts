@@ -1,0 +1,21 @@
+import { button, element } from '../picture/dom.ts';
+import type { Playing } from '../store/player/begin-playing.ts';
+import { Checking } from '../store/reading/checking.ts';
+import { RunChecker } from '../store/reading/run-checker.ts';
+import { REPLAY_LABEL, replayWithCurrentEngine } from '../store/run/current-engine.ts';
+import styles from './embed.module.css';
+
+/** Shows a notice in the header while the embedded run shows a fault of the older engine that made it. */
+export function watchOlderEngine({ player, frames }: Playing, header: HTMLElement): void {
+  const text = element('p', undefined);
+  const replay = button(styles['replay'], () => replayWithCurrentEngine(player), REPLAY_LABEL);
+  const notice = element('div', styles['problems'], text, replay);
+  notice.role = 'alert';
+  const changed = (): void => {
+    text.textContent = checking.verdict.olderEngineNotice;
+    if (text.textContent) header.append(notice);
+    else notice.remove();
+  };
+  const checking: Checking = new Checking({ player, frames, changed });
+  checking.use(RunChecker);
+}

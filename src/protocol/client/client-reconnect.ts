@@ -5,6 +5,7 @@ import type { Reply } from '../messages/messages.ts';
 import type { Endpoint, Resolve } from '../messages/recovery-messages.ts';
 import { NOTHING } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import { CLUSTER, CONTROL } from '../volume/topology.ts';
 import { type Client, type Conversation, copyOf } from './client-connection.ts';
 
@@ -62,21 +63,25 @@ export function lookUp(
   return [next, effects];
 }
 
-/**
- * Where the writer is. If that is not who was asked, the answer is not waited for any more: whatever the
- * statement did has an unknown outcome.
- */
-export function found(client: Client, { message }: Delivery<Endpoint>): Outcome<Client> {
-  const { id, session, writer, current, endpoint, tries } = client;
-  if (message.writer === writer) return [client, []];
+/** Records where the cluster endpoint leads. */
+export function learnWriter(client: Client, { message }: Delivery<Endpoint>): Outcome<Client> {
+  if (message.writer === client.writer) return [client, []];
   const next = copyOf(client);
   next.writer = message.writer;
-  const effects: Effect[] = [
-    note({ type: 'reconnect', session, endpoint: message.writer, state: 'found' }),
-  ];
-  const isAbandoned = tries === 0 && current?.endpoint === CLUSTER && endpoint !== message.writer;
-  if (isAbandoned) effects.push(send(id, given(client, NO_ANSWER)));
-  return [next, effects];
+  const { session } = client;
+  return [next, [note({ type: 'reconnect', session, endpoint: message.writer, state: 'found' })]];
+}
+
+/** If the statement went to an instance that is no longer the writer, the client stops waiting. Its outcome is unknown. */
+export function found(client: Client, delivery: Delivery<Endpoint>): Outcome<Client> {
+  const { id, engine, current, endpoint, tries } = client;
+  const [next, effects] = learnWriter(client, delivery);
+  const isAbandoned =
+    next !== client &&
+    (tries === 0 || playsBy(engine, 'retried statements time out')) &&
+    current?.endpoint === CLUSTER &&
+    endpoint !== next.writer;
+  return [next, isAbandoned ? [...effects, send(id, given(client, NO_ANSWER))] : effects];
 }
 
 const NO_ANSWER =

@@ -31,6 +31,7 @@ import {
   isGone,
   isToRetry,
   isWithoutHope,
+  learnWriter,
   lookAgain,
   lookUp,
   loseHope,
@@ -131,7 +132,7 @@ const ignore = (client: Client): Outcome<Client> => [client, NO_EFFECTS];
 
 /** The writer was looked up: the statement goes there. */
 function askAt(client: Client, delivery: Delivery<Endpoint>): Outcome<Client> {
-  const [known, told] = found(client, delivery);
+  const [known, told] = learnWriter(client, delivery);
   const [asking, asked] = askAnew(known);
   return [asking, [...told, ...asked]];
 }

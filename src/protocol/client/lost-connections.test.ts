@@ -108,6 +108,19 @@ describe('the cluster endpoint', () => {
   });
 });
 
+it('a retried statement does not wait forever at a writer that was partitioned and replaced', () => {
+  const [reply] = repliesAt(
+    [3_000],
+    [
+      at(1, promote('R1')),
+      typed(400, [begin, update(1_000, 'a')], 'R1', 102),
+      typed(500, [update(1_000, 'b')]),
+      at(1_000, { op: 'isolate', target: 'R1', on: true }),
+    ],
+  );
+  expect(reply).toMatchObject({ ...LOST, problem: expect.stringContaining('unknown outcome') });
+});
+
 describe('a transaction stays on the instance where it began', () => {
   it('so another instance cannot acknowledge its COMMIT', () => {
     const replies = repliesAt(

@@ -10,9 +10,9 @@ import type { Instance } from './instance.ts';
 import { refuse } from './instance-life.ts';
 
 const NOT_THE_WRITER =
-  'The connection was lost in a failover, and its open transaction was rolled back. Start it again.';
+  'The connection was lost in a failover, and any open transaction was rolled back. Start it again.';
 const NO_CONNECTION =
-  'The connection was lost when the instance restarted, and its open transaction was rolled back. Start it again.';
+  'The connection was lost when the instance restarted, and any open transaction was rolled back. Start it again.';
 
 const tracksConnections = ({ settings }: Replica): boolean =>
   playsBy(settings.engine, 'transactions belong to connections');

@@ -59,6 +59,8 @@ const SINCE = {
   'undo grows': 7,
   /** A segment thins out the versions of a page that pile up while garbage collection is held back. */
   'page versions are thinned out': 7,
+  /** A client also gives up on a replaced writer when the statement was already a retry. */
+  'retried statements time out': 7,
   /** Recovery counts its quorums again when a protection group's membership changes. */
   'recovery recounts quorums': 7,
   /** While no writer is open, the control plane checks the storage nodes and repairs their segments. */

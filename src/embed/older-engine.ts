@@ -8,8 +8,13 @@ import styles from './embed.module.css';
 /** Shows a notice in the header while the embedded run shows a fault of the older engine that made it. */
 export function watchOlderEngine({ player, frames }: Playing, header: HTMLElement): void {
   const text = element('p', undefined);
-  const replay = button(styles['replay'], () => replayWithCurrentEngine(player), REPLAY_LABEL);
-  const notice = element('div', styles['problems'], text, replay);
+  const replay = button(styles['action'], () => replayWithCurrentEngine(player), REPLAY_LABEL);
+  const dismiss = button(
+    styles['action'],
+    () => Object.assign(notice, { hidden: true }),
+    'Dismiss',
+  );
+  const notice: HTMLElement = element('div', styles['problems'], text, replay, ' ', dismiss);
   notice.role = 'alert';
   const changed = (): void => {
     text.textContent = checking.verdict.olderEngineNotice;

@@ -76,6 +76,11 @@ function aboutSilence(
   const outage = outageOf(view, writer.id);
   const toClick = outage ? `zone ${outage}` : name;
   const how = isUp(writer) ? 'lives, but is cut off.' : 'is dead. The data is not.';
+  if (heir && isStarting(heir))
+    return sentence(
+      `${capital(name)} ${how}`,
+      `${heir.id} is starting, and will become the writer.`,
+    );
   const then = heir
     ? 'A replica takes over once it has been silent too long.'
     : `Nobody is left to take over. Click ${toClick} to bring it back.`;

@@ -100,11 +100,11 @@ function blockedFailover(view: ClusterView, next: InstanceView | undefined): Sit
   const create: Help | undefined = az && {
     words: `Create an instance in AZ ${az}`,
     act: { op: 'add-instance', az },
-    target: az,
+    target: 'control',
   };
   return halted(
     `No writer: Availability Zone ${home.az} is ${home.unavailable === 'outage' ? 'down' : 'partitioned'}.`,
-    'There is no replica to promote. Restore the AZ, or create an instance in another one.',
+    'There is no replica to promote.',
     false,
     create ?? revival(view, next),
   );

@@ -1,0 +1,66 @@
+import type { Page } from '@playwright/test';
+import { encodeLink } from '../../src/scenario/links/link.ts';
+import { presetOf } from '../../src/scenario/presets.ts';
+import { expect, expectAccessible, test } from '../fixtures.ts';
+import { openPage } from '../in-page.ts';
+import { begin, go, telling } from '../journey.ts';
+import { answer, runSql } from '../sql.ts';
+
+const intervene = (page: Page, act: object) =>
+  page.evaluate((given) => window.redoscope!.intervene(given), act);
+
+const violations = (page: Page) => page.evaluate(() => window.redoscope!.violations());
+
+test('COMMIT after a failover reports the lost connection', async ({ page }) => {
+  await begin(page, { id: 'quiet' });
+  await runSql(page, "BEGIN; INSERT INTO orders VALUES (7,'tea')");
+  await intervene(page, { op: 'promote', target: null });
+  await go(page, 3_000);
+  await runSql(page, 'COMMIT');
+  await expect(answer(page, 'COMMIT')).toContainText('The connection was lost in a failover');
+  await runSql(page, 'SELECT * FROM orders WHERE id = 7');
+  await expect(answer(page, 'SELECT * FROM orders WHERE id = 7')).toContainText('0 rows');
+  expect(await violations(page)).toEqual([]);
+});
+
+test('a cluster whose only AZ is down offers to create an instance elsewhere', async ({ page }) => {
+  await begin(page, { id: 'quiet', config: { replicas: 0 } });
+  await intervene(page, { op: 'crash-zone', az: 'A' });
+  await go(page, 10_000);
+  await expect(telling(page)).toContainText('No writer: Availability Zone A is down.');
+  await telling(page).getByRole('button', { name: 'Create an instance in AZ B' }).click();
+  await expect(telling(page)).toContainText('R1 starts.');
+  await go(page, 130_000);
+  await runSql(page, "INSERT INTO orders VALUES (7,'tea')");
+  await expect(answer(page, 'INSERT')).toContainText('1 row inserted');
+});
+
+for (const [where, parameters] of [
+  ['the workbench', ''],
+  ['the first screen', '&simple=1'],
+  ['an embed', '&embed=1'],
+])
+  test(`${where} offers to replay an older engine’s fault with the current engine`, async ({
+    page,
+  }) => {
+    const preset = presetOf('quiet')!;
+    const scenario = { ...preset, config: { ...preset.config, replicas: 0, engine: 6 as const } };
+    const interventions = [
+      { at: { timeUs: 1_000, n: 0 }, act: { op: 'crash-zone', az: 'A' } } as const,
+    ];
+    const at = { timeUs: 10_000_000, n: 0 };
+    const link = encodeLink({
+      run: { scenario, seed: 1, interventions },
+      at,
+      play: false,
+      title: '',
+      ui: {},
+    });
+    if (where === 'an embed') await page.goto(`/${link}${parameters}`);
+    else await openPage(page, link + parameters);
+    const notice = page.getByRole('alert').filter({ hasText: 'made with an older engine' });
+    await expect(notice).toContainText('an instance starts in an Availability Zone that is down');
+    await expectAccessible(page);
+    await notice.getByRole('button', { name: 'Replay with the current engine' }).click();
+    await expect(notice).toHaveCount(0);
+  });

@@ -28,8 +28,10 @@ export const isToRetry = (
 
 /** The address of the endpoint that the client knows is no good: it looks for the writer. */
 export function retryElsewhere(client: Client): Outcome<Client> {
-  const { session, endpoint, tries } = client;
-  const effects: Effect[] = [arm('look up', LOOK_UP_EVERY, signal('LOOK_UP'))];
+  const { session, endpoint, tries, application, engine } = client;
+  // A person who types after a failover is long over should not sit through a backoff.
+  const isImmediate = tries === 0 && !application && playsBy(engine, 'console reconnects at once');
+  const effects: Effect[] = [arm('look up', isImmediate ? 0 : LOOK_UP_EVERY, signal('LOOK_UP'))];
   if (tries === 0) effects.push(note({ type: 'reconnect', session, endpoint, state: 'lost' }));
   const next = copyOf(client);
   next.tries = tries + 1;

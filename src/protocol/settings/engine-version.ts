@@ -61,6 +61,8 @@ const SINCE = {
   'page versions are thinned out': 7,
   /** A client also gives up on a replaced writer when the statement was already a retry. */
   'retried statements time out': 7,
+  /** A console session looks the cluster endpoint up without a delay when its statement is first refused. */
+  'console reconnects at once': 7,
   /** Recovery counts its quorums again when a protection group's membership changes. */
   'recovery recounts quorums': 7,
   /** While no writer is open, the control plane checks the storage nodes and repairs their segments. */

@@ -9,7 +9,12 @@ export async function openFirefox(home: string): Promise<Tab> {
     executablePath: onPath(['firefox-esr']) ?? 'firefox-esr',
     env: { ...process.env, HOME: home },
     timeout: PATIENCE_MS,
-    extraPrefsFirefox: { 'browser.download.folderList': 2, 'browser.download.dir': home },
+    extraPrefsFirefox: {
+      'browser.download.folderList': 2,
+      'browser.download.dir': home,
+      // Firefox turns only a short touch into a click, and on a busy machine the driver's touches last seconds.
+      'apz.max_tap_time': PATIENCE_MS,
+    },
   });
   const page = await browser.newPage();
   page.setDefaultTimeout(PATIENCE_MS);

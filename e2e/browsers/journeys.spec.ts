@@ -8,7 +8,7 @@ import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { VIEWS, type ViewTab } from '../../src/store/slices/views.ts';
 import { expect } from '../fixtures.ts';
 import { test } from './fixtures.ts';
-import { ENTER, ESCAPE } from './tab.ts';
+import { ENTER } from './tab.ts';
 import { soon, type Visitor } from './visitor.ts';
 
 const ALL_LIVE = 'Every change goes to six machines. Four are enough.';
@@ -57,14 +57,8 @@ test('the first minute: five write on, three wait, and one that comes back is en
 test('on a narrow screen a tap kills', async ({ visitor, site }) => {
   await visitor.tab.resize(500, 844);
   await visitor.open(site.address);
-  // On a busy machine the finger may rest so long that it asks for the menu.
-  const outcome = '#says, [role=menu]';
-  await soon(async () => {
-    await visitor.tab.type(ESCAPE);
-    await visitor.tap('Kill A1');
-    await visitor.reads(outcome, /Five are left|A1/);
-    return visitor.textOf(outcome);
-  }).toBe(FIVE_LEFT);
+  await visitor.tap('Kill A1');
+  await soon(() => visitor.textOf('#says, [role=menu]')).toBe(FIVE_LEFT);
 });
 
 test('a question is answered, and leads to the next', async ({ visitor, site }) => {

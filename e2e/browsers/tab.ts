@@ -17,8 +17,8 @@ export interface Tab {
   close(): Promise<void>;
 }
 
-/** Keys that are no letters, as WebDriver has them in a text. */
-export const [ENTER, ESCAPE] = ['\uE006', '\uE00C'];
+/** WebDriver's code for the Enter key in typed text. */
+export const ENTER = '\uE006';
 
 /** How long a browser may take for one thing: a busy machine is no failure. */
 export const PATIENCE_MS = 120_000;

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, soon as patiently } from '../fixtures.ts';
+import { holdTimers } from '../hold-timers.ts';
 import type { State } from '../in-page.ts';
 import type { InPage, Tab } from './tab.ts';
 
@@ -74,7 +75,15 @@ export class Visitor {
 
   click = (name: string | RegExp): Promise<void> =>
     this.tab.press('mouse', control, sourceOf(name));
-  tap = (name: string | RegExp): Promise<void> => this.tab.press('touch', control, sourceOf(name));
+
+  /**
+   * Firefox's driver sends touch start and touch end as separate commands. On a busy machine they arrive seconds apart,
+   * which the page would rightly treat as a long press, so its timers are held in between.
+   */
+  async tap(name: string | RegExp): Promise<void> {
+    await this.tab.evaluate(holdTimers, 'pointerup');
+    await this.tab.press('touch', control, sourceOf(name));
+  }
 
   /** Types over what is in a field. */
   async fill(name: string, text: string): Promise<void> {

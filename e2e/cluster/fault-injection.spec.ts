@@ -38,11 +38,13 @@ test.describe('on a phone', () => {
     await box(page).fill(insert);
     await runButton(page).tap();
     const skip = answer(page, insert).getByRole('button', { name: 'Skip ahead' });
+    await expect(skip).toBeVisible();
     await expect(async () => {
-      await skip.tap({ timeout: 1_000 });
+      await rest(page);
+      if (await skip.isVisible()) await skip.tap();
       await rest(page);
       expect(await answer(page, insert).textContent()).toContain('1 row inserted');
-    }).toPass({ timeout: 30_000 });
+    }).toPass({ timeout: 120_000 });
   });
 
   test('variables are shown with all their digits', async ({ page }) => {

@@ -6,6 +6,7 @@ import { decodeLink } from '../../src/scenario/links/link.ts';
 import { readTrace } from '../../src/scenario/tools/trace.testkit.ts';
 import { VIEWS } from '../../src/store/slices/views.ts';
 import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
+import { withTimersHeld } from '../hold-timers.ts';
 import { atRest, momentOf, openPage, openRun, rest, seek } from '../in-page.ts';
 import { begin, expectViewBuilt, onStage } from '../journey.ts';
 
@@ -302,8 +303,10 @@ test('the link of this moment opens elsewhere at the same time, view and state, 
   await viewTab(page, 'Log').click();
   await openTab(page, 'Link');
   const copy = dialogOf(page).getByRole('button', { name: 'Copy link' });
-  await copy.click();
-  await expect(dialogOf(page).getByRole('button', { name: 'Copied', exact: true })).toBeVisible();
+  await withTimersHeld(page, async () => {
+    await copy.click();
+    await expect(dialogOf(page).getByRole('button', { name: 'Copied', exact: true })).toBeVisible();
+  });
   const link = await dialogOf(page).getByRole('textbox', { name: 'Link' }).inputValue();
   const other = await elsewhere(link);
   expect(await momentOf(other)).toEqual(await momentOf(page));

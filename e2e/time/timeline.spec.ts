@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, soon, test } from '../fixtures.ts';
+import { withTimersHeld } from '../hold-timers.ts';
 import {
   momentOf,
   openPage,
@@ -94,8 +95,10 @@ test('a step back says what it undid, and leads to the same state, time and narr
   await page.keyboard.press(']');
   const before = { ...(await momentOf(page)), said: await words(page) };
   await pressInTurn(page, '.');
-  await page.keyboard.press(',');
-  await expect(page.getByText(/^Not yet: /)).toBeVisible();
+  await withTimersHeld(page, async () => {
+    await page.keyboard.press(',');
+    await expect(page.getByText(/^Not yet: /)).toBeVisible();
+  });
   expect({ ...(await momentOf(page)), said: await words(page) }).toEqual(before);
   await expect(page.getByText(/^Not yet: /)).toBeHidden();
 });

@@ -1,4 +1,5 @@
 import { expect, test } from '../fixtures.ts';
+import { holdTimers } from '../hold-timers.ts';
 import { openPage, rest, seek } from '../in-page.ts';
 import { moreOfVolume } from '../journey.ts';
 
@@ -79,8 +80,10 @@ test.describe('by touch', () => {
     const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', points = touchPoints) =>
       browser.send('Input.dispatchTouchEvent', { type, touchPoints: points });
 
-    await touch('touchStart');
-    await touch('touchMove', [{ x: box!.x + 32, y: box!.y + 30 }]);
+    // The move must arrive before the page or the browser detects a long press, however busy the machine is.
+    await page.evaluate(holdTimers, 'touchmove');
+    const moved = [{ x: box!.x + 32, y: box!.y + 30 }];
+    await Promise.all([touch('touchStart'), touch('touchMove', moved)]);
     await page.waitForTimeout(700);
     await touch('touchEnd', []);
     await expect(crash).toHaveCount(0);

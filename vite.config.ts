@@ -6,6 +6,7 @@ import { elementAlone } from './src/build/element-alone.ts';
 import { keptFiles } from './src/build/kept-files.ts';
 import { linkPreview } from './src/build/link-preview.ts';
 import { ELEMENT, SERVICE_WORKER } from './src/build/names.ts';
+import { slowTests } from './src/build/slow-tests.ts';
 import { standalonePage } from './src/build/standalone-page.ts';
 import { transcriptPage } from './src/build/transcript-page.ts';
 import { withoutTransitions } from './src/build/without-transitions.ts';
@@ -70,6 +71,8 @@ const pagesAndScripts = {
   },
 };
 
+const slowUnitTests = slowTests('src');
+
 export default defineConfig(({ isSsrBuild }) => ({
   // Relative, so that the build works from any folder of any host.
   base: './',
@@ -101,7 +104,14 @@ export default defineConfig(({ isSsrBuild }) => ({
   preview: { host: '127.0.0.1', port: Number(process.env['PORT'] ?? 4173) },
   test: {
     environment: 'node',
-    include: ['src/**/*.test.{ts,tsx}'],
+    // A test file is in the fast set unless the list names it. Without --project, both sets run.
+    projects: [
+      {
+        extends: true,
+        test: { name: 'fast', include: ['src/**/*.test.{ts,tsx}'], exclude: slowUnitTests },
+      },
+      { extends: true, test: { name: 'slow', include: slowUnitTests } },
+    ],
     setupFiles: ['./e2e/property-seed.ts', './src/scenario/whole.ts'],
     // Properties run many cases, and a busy machine is no reason to fail one.
     testTimeout: 120_000,

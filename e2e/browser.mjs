@@ -2,9 +2,10 @@
  * Finds a Chromium for the browser tests, and installs one when there is none.
  * `node e2e/browser.mjs` prints what it settled on; playwright.config.ts imports `findTestBrowser`.
  */
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
-import { aptInstall, isMain, mayInstall, onPath, run } from './programs.mjs';
+import { aptInstall, isDebian, isMain, isRoot, onPath, run } from './programs.mjs';
 
 /** Program and Debian package: Chromium without its window, in which the journeys take a fifth less time. */
 const SHELL = 'chromium-headless-shell';
@@ -31,27 +32,35 @@ export function findBrowser() {
 
 export const findTestBrowser = () => process.env['CHROMIUM'] || (onPath([SHELL]) ?? findBrowser());
 
-function installBrowser() {
-  if (run(['npx', 'playwright', 'install', 'chromium'])) return;
-  if (process.platform === 'linux') aptInstall(['chromium']);
-}
+/** Playwright's download needs system libraries that a minimal Linux lacks. */
+const starts = (/** @type {string} */ path) =>
+  process.platform !== 'linux' || spawnSync(path, ['--version']).status === 0;
 
-function main() {
-  if (mayInstall && !process.env['CHROMIUM'] && !onPath([SHELL])) aptInstall(['chromium', SHELL]);
-  if (!findTestBrowser()) {
-    console.log('No Chromium found; installing one for the browser tests.');
-    installBrowser();
-  }
-  const found = findTestBrowser();
-  if (!found || !existsSync(found)) {
-    console.error(
-      found
-        ? `CHROMIUM names ${found}, which does not exist.`
-        : 'No Chromium could be found or installed. Install Chromium or Google Chrome, or set CHROMIUM to its path, then try again.',
-    );
+/**
+ * Installs Chromium if there is none: with apt-get as root, otherwise into the user's Playwright cache. Never uses sudo.
+ * @returns {boolean} whether there is a working Chromium now
+ */
+export function ensureBrowser() {
+  const chosen = process.env['CHROMIUM'];
+  if (chosen && !existsSync(chosen)) {
+    console.error(`CHROMIUM names ${chosen}, which does not exist.`);
     process.exit(1);
   }
+  if (isRoot && isDebian && !chosen && !onPath([SHELL])) aptInstall(['chromium', SHELL]);
+  if (!findTestBrowser()) {
+    console.log('No Chromium found; installing one for the browser tests.');
+    const downloaded = run(['npx', 'playwright', 'install', 'chromium']);
+    if (!downloaded && isRoot && process.platform === 'linux') aptInstall(['chromium']);
+  }
+  const found = findTestBrowser();
+  if (!found || (found === chromium.executablePath() && !starts(found))) {
+    console.error(
+      'No working Chromium could be found or installed. Install Chromium or Google Chrome, or set CHROMIUM to its path, then try again.',
+    );
+    return false;
+  }
   console.log(`Browser for the tests: ${found}`);
+  return true;
 }
 
-if (isMain(import.meta.url)) main();
+if (isMain(import.meta.url) && !ensureBrowser()) process.exit(1);

@@ -2,7 +2,7 @@
  * Finds Firefox and WebKit for the journeys in e2e/browsers, and on Debian installs what is missing.
  * `node e2e/other-browsers.mjs` prints what it settled on; playwright.config.ts imports `otherBrowsers`.
  */
-import { aptInstall, isMain, mayInstall, onPath } from './programs.mjs';
+import { aptInstall, inCi, isDebian, isMain, isRoot, onPath } from './programs.mjs';
 
 /** The programs that each needs, and the packages in which Debian has them. */
 const NEEDS = {
@@ -18,9 +18,10 @@ export const otherBrowsers = () =>
   Object.keys(NEEDS).filter((name) => !missing().some(([each]) => each === name));
 
 function main() {
-  const mustHave = mayInstall && Boolean(process.env['CI']);
+  const mustHave = isDebian && inCi;
   const packages = () => missing().flatMap(([, needs]) => needs.packages);
-  if (missing().length > 0 && mayInstall) aptInstall(['--no-install-recommends', ...packages()]);
+  if (missing().length > 0 && isDebian && (isRoot || inCi))
+    aptInstall(['--no-install-recommends', ...packages()], isRoot ? [] : ['sudo', '-n']);
   if (missing().length === 0) {
     console.log(`The main journeys also in: ${otherBrowsers().join(', ')}`);
     return;

@@ -4,12 +4,10 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const isRoot = process.getuid?.() === 0;
+export const isRoot = process.getuid?.() === 0;
 const RELEASE = '/etc/os-release';
-const isDebian = existsSync(RELEASE) && /^ID=debian$/m.test(readFileSync(RELEASE, 'utf8'));
-
-/** Whether Debian's packages are installed also for what the tests could do without. */
-export const mayInstall = isDebian && (isRoot || Boolean(process.env['CI']));
+export const isDebian = existsSync(RELEASE) && /^ID=debian$/m.test(readFileSync(RELEASE, 'utf8'));
+export const inCi = Boolean(process.env['CI']);
 
 /** @param {string[]} names */
 export const onPath = (names) =>
@@ -28,9 +26,11 @@ export function run([program = '', ...rest]) {
   return status === 0;
 }
 
-/** @param {string[]} words */
-export function aptInstall(words) {
-  const asRoot = isRoot ? [] : ['sudo', '-n'];
+/**
+ * @param {string[]} words
+ * @param {string[]} asRoot a command prefix that gains root, if the process lacks it
+ */
+export function aptInstall(words, asRoot = []) {
   if (run([...asRoot, 'apt-get', 'update'])) run([...asRoot, 'apt-get', 'install', '-y', ...words]);
 }
 

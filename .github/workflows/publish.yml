@@ -1,17 +1,20 @@
-# Tests the page and publishes the very build that was tested, on GitHub Pages.
+# Runs all tests. Except for pull requests, it then publishes the tested build on GitHub Pages.
 # Once, in the repository's settings: Pages, Source, "GitHub Actions".
-name: Publish
+name: Test and publish
 
 on:
   push:
     branches: [main]
+  pull_request:
   workflow_dispatch:
 
 permissions: {}
 
 # Of several that wait, only the newest is published; none is cut off in the middle.
+# Each pull request has its own group, in which a new push cancels the previous run.
 concurrency:
-  group: pages
+  group: ${{ github.event_name == 'pull_request' && github.ref || 'pages' }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   build:
@@ -29,16 +32,19 @@ jobs:
           node-version-file: .nvmrc
           cache: npm
       - id: pages
+        if: github.event_name != 'pull_request'
         uses: actions/configure-pages@v6
-      - run: npm test
+      - run: bash .ci/run
         env:
           PAGE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
+        if: github.event_name != 'pull_request'
         with:
           path: dist
 
   publish:
     needs: build
+    if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest
     permissions:
       pages: write

@@ -45,9 +45,10 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
   const row = (name: string) => page.getByRole('row', { name }).getByRole('cell');
   await expect(row('I/Os a commit, published')).toHaveText(['0.95', '7.4']);
   // Why the figures here are the other way round, and where they are not.
-  await expect(page.getByText(/2,408 batches a second, is put in.*load and size/)).toBeVisible();
+  await expect(page.getByText(/calibrated, not predicted.*2,408.*load and size/)).toBeVisible();
+  await expect(page.getByText(/capped by the offered load/)).toBeVisible();
   await page.getByRole('button', { name: 'See the paper’s load' }).click();
-  await expect(row('I/Os a commit, simulated')).toHaveText([/^(0\.9|1\.0)/, /^1\./]);
+  await expect(row('I/Os a commit, simulated')).toHaveText([/^(0\.9|1\.0).*\*$/, /^1\./]);
   await page.getByRole('button', { name: 'See a load with many pages' }).click();
   await expect(row('I/Os a commit, simulated')).toHaveText([/^[23]\b/, /^[6-9]\b/]);
 });

@@ -15,6 +15,7 @@ test('a stalled run pauses with a message, and the page stays usable', async ({ 
   await expectAccessible(page);
   const { position } = await momentOf(page);
   expect(position.timeUs).toBe(45_042);
+  await expect(page.getByText('45.042 ms').first()).toBeVisible();
   await card.getByRole('button', { name: 'Step back' }).click();
   await expect(card).toHaveCount(0);
   expect((await momentOf(page)).position.timeUs).toBeLessThan(position.timeUs);

@@ -1,6 +1,11 @@
 import { good, type Result } from '../engine/result.ts';
 import { compare, PUBLISHED, type SystemComparison } from '../scenario/comparison/compare.ts';
-import { type AboutIos, aboutIos, DECIDES } from '../scenario/comparison/explained.ts';
+import {
+  type AboutIos,
+  aboutIos,
+  calibrationOf,
+  DECIDES,
+} from '../scenario/comparison/explained.ts';
 import { reportingStall } from '../scenario/links/stall-link.ts';
 import type { Run } from '../scenario/run.ts';
 import type { CliCommand } from './arguments.ts';
@@ -17,6 +22,7 @@ interface Compared extends SystemComparison {
   readonly untilUs: number;
   readonly published: typeof PUBLISHED;
   readonly aboutIos: AboutIos;
+  readonly calibration: ReturnType<typeof calibrationOf>;
 }
 
 interface Finished {
@@ -43,6 +49,7 @@ export function compareCommand(command: CompareCommand): Result<Finished> {
     ...reportingStall(run, () => compare(run, untilUs, passed)),
     published: PUBLISHED,
     aboutIos: aboutIos(run.scenario.config.engine),
+    calibration: calibrationOf(run.scenario.config.engine),
   };
   return good({ report, remarks });
 }

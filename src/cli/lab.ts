@@ -96,7 +96,8 @@ const QUESTIONS: Readonly<Record<string, Answer>> = {
     const { id: rule } = askedRule(settings);
     const search = await resultOf(FIND_BROKEN, { rule, engine }, workers);
     if (search === null) return null;
-    const { seeds, events, failed } = search;
+    const { seeds, events, failed, stall } = search;
+    if (stall) console.error(`Skipped: ${stall.message}\n${stall.link}`);
     const tried = { rule, seeds, events, failed };
     if (failed.length === 0) return tried;
     const setup = { rule, engine, seeds: failed };

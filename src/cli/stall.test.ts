@@ -5,9 +5,12 @@ import { fuzzed, scheduleFor } from '../checker/fuzz/batch.ts';
 import { FIND_BROKEN } from '../laboratory/broken/find-broken.ts';
 import type { Thread } from '../laboratory/experiment.ts';
 import { carryOutParts } from '../laboratory/experiments.ts';
+import { RULES_EXPERIMENT } from '../laboratory/rules/rules-experiment.ts';
+import { readRules } from '../laboratory/rules/rules-settings.ts';
 import { studyAnswer } from '../laboratory/study.ts';
 import { decodeLink, encodeLink } from '../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../scenario/presets.ts';
+import type { Run } from '../scenario/run.ts';
 
 const RULE = '2017-eviction-as-printed';
 const TASK = { ...aimAt(RULE), mutations: [RULE] } as const;
@@ -18,17 +21,13 @@ const AT = { timeUs: 45_052, n: 1 };
 const failuresOf = (seed: number, engine: 6 | 7) =>
   fuzzed({ ...TASK, engine, from: seed, to: seed }).failed.map(({ violation }) => violation);
 
-function stallingLink(): string {
+function stallingRun(): Run {
   const { config, seed, interventions, endUs } = scheduleFor({ ...TASK, engine: 6 }, 207);
-  const scenario = { ...DEFAULT_RUN.scenario, config, lengthUs: endUs };
-  return encodeLink({
-    run: { scenario, seed, interventions },
-    at: null,
-    play: false,
-    title: '',
-    ui: {},
-  });
+  return { scenario: { ...DEFAULT_RUN.scenario, config, lengthUs: endUs }, seed, interventions };
 }
+
+const stallingLink = (): string =>
+  encodeLink({ run: stallingRun(), at: null, play: false, title: '', ui: {} });
 
 function sim(...words: readonly string[]) {
   const args = ['--import', 'tsx', 'src/cli/sim.ts', ...words];
@@ -75,6 +74,15 @@ describe('a stalled run is reported with its seed and link', () => {
     120_000,
   );
 
+  it('by the search for a broken rule, which skips the seed', () => {
+    const setup = { rule: RULE, engine: 6 } as const;
+    const batch = FIND_BROKEN.carryOut(setup, 207, 208);
+    const search = FIND_BROKEN.add(FIND_BROKEN.begin(setup), batch);
+    expect(search).toMatchObject({ seeds: 208, stall: { message: MESSAGE } });
+    expect(search.failed).not.toContain(207);
+    expectLinkIn(search.stall?.link ?? '');
+  });
+
   it('by an experiment', async () => {
     const thread = () => {
       const worker: Thread = {
@@ -89,7 +97,13 @@ describe('a stalled run is reported with its seed and link', () => {
       return worker;
     };
     const threads = { thread, count: 1, now: () => 0 };
-    const state = await studyAnswer(FIND_BROKEN, { rule: RULE, engine: 6 }, threads);
+    const asked = readRules(
+      new Map([
+        ['of', '4/6'],
+        ['fails', 'by-hand'],
+      ]),
+    );
+    const state = await studyAnswer(RULES_EXPERIMENT, { run: stallingRun(), asked }, threads);
     expect(state).toMatchObject({ isRunning: false, problem: MESSAGE });
     expectLinkIn(state.stall?.link ?? '');
   });

@@ -9,7 +9,7 @@ import type { Position } from './time.ts';
 export const MAX_EVENTS_PER_INSTANT = 1_000_000;
 
 /** Far above what one loop needs to scan the largest table or to follow the longest undo chain. */
-export const MAX_LOOP_STEPS = 1_000_000;
+const MAX_LOOP_STEPS = 1_000_000;
 
 /** A loop inside one event has exceeded its budget. The kernel reports it as a `StallError`. */
 export class LoopLimitError extends InvariantError {}

@@ -9,7 +9,7 @@ import {
   engineFor,
 } from '../../protocol/settings/engine-version.ts';
 import type { MutationName } from '../../protocol/settings/mutations.ts';
-import { StalledRunError } from '../../scenario/links/stall-link.ts';
+import type { StallReport } from '../../scenario/links/stall-link.ts';
 import type { Experiment } from '../experiment.ts';
 import { linkOf } from './broken-run.ts';
 
@@ -25,6 +25,7 @@ interface Tried {
   readonly seed: number;
   readonly events: number;
   readonly isFailed: boolean;
+  readonly stall?: StallReport;
 }
 
 export interface Search {
@@ -34,6 +35,8 @@ export interface Search {
   readonly failed: readonly number[];
   /** Events up to the end of the first of them. */
   readonly firstEvents: number;
+  /** The first seed that was skipped because its run stopped making progress. */
+  readonly stall?: StallReport;
 }
 
 const MOST_SEEDS = 100_000;
@@ -70,15 +73,11 @@ export const FIND_BROKEN: Experiment<BrokenSetup, readonly Tried[], Search> = {
     for (let seed = from; seed <= to && failed < WANTED; seed++) {
       const schedule = brokenSchedule(rule, seed, engine);
       const { events, violations } = carryOutSchedule(schedule);
-      // A stall is a bug in the simulator, not a lesson about the rule.
-      const stall = violations.find(({ invariant }) => invariant === STALL);
-      if (stall)
-        throw new StalledRunError({
-          message: stall.says,
-          link: linkOf({ schedule, violation: stall }),
-        });
-      const isFailed = violations.length > 0;
-      tried.push({ seed, events, isFailed });
+      // A stall is a bug in the simulator, not a lesson about the rule: report it and keep searching.
+      const violation = violations.find(({ invariant }) => invariant === STALL);
+      const stall = violation && { message: violation.says, link: linkOf({ schedule, violation }) };
+      const isFailed = violations.length > 0 && !stall;
+      tried.push({ seed, events, isFailed, ...(stall && { stall }) });
       if (isFailed) failed++;
     }
     return tried;
@@ -89,8 +88,10 @@ export const FIND_BROKEN: Experiment<BrokenSetup, readonly Tried[], Search> = {
 };
 
 /** Seeds that came along after there was enough do not count: so it does not matter how many come at once. */
-function withSeed(search: Search, { seed, events: own, isFailed }: Tried): Search {
+function withSeed(search: Search, tried: Tried): Search {
   if (isEnough(search)) return search;
+  const { seed, events: own, isFailed } = tried;
+  const stall = search.stall ?? tried.stall;
   const events = search.events + own;
   const isFirst = isFailed && search.failed.length === 0;
   return {
@@ -98,5 +99,6 @@ function withSeed(search: Search, { seed, events: own, isFailed }: Tried): Searc
     events,
     failed: isFailed ? [...search.failed, seed] : search.failed,
     firstEvents: isFirst ? events : search.firstEvents,
+    ...(stall && { stall }),
   };
 }

@@ -28,7 +28,9 @@ export interface Curve {
 export interface CurvesReport {
   /** The result in one sentence. */
   readonly answer: string;
-  /** What was put in. */
+  /** Whether the points are results of the simulation, or follow from constants fitted to the paper. */
+  readonly kind: 'simulated' | 'calibrated';
+  /** The inputs and assumptions. */
   readonly basis: string;
   readonly check: CrossCheck;
   /** What is counted along the bottom, and what upwards. */

@@ -19,7 +19,16 @@ const sweep = sweepOf({
     }));
     const curves = [{ name: 'sum', points }];
     const check = checkOfCurves(curves, 'Without seeds.', 20);
-    return { answer: '', basis: '', xUnit: '', yUnit: '', scale: 'linear', curves, check };
+    return {
+      answer: '',
+      kind: 'simulated',
+      basis: '',
+      xUnit: '',
+      yUnit: '',
+      scale: 'linear',
+      curves,
+      check,
+    };
   },
 });
 const usual = sweep.read(new Map());

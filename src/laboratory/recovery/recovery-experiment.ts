@@ -68,7 +68,7 @@ const BASIS = {
   volume: `A writer dies after ${TRANSACTIONS[0]} writes. In this model every group has undo to read: for Aurora on many nodes, for MySQL on one volume.`,
 };
 const NOT_COUNTED =
-  'Noticing and restarting are not counted. Published for the service: generally under 10 s (SIGMOD’17 §4.3).';
+  'The time per hop and per replayed record is an estimate, so compare the shapes, not the milliseconds. Noticing and restarting are not counted. Published for the service: generally under 10 s (SIGMOD’17 §4.3).';
 const CALCULATED =
   'Calculated from the times of single hops: for Aurora six exchanges, each as long as its slowest answer; for MySQL every record and page. It leaves out that slow reads are asked of a second copy, which helps where nodes are few.';
 /** A few seeds may all be lucky. */
@@ -79,6 +79,7 @@ function report(asked: Asked, points: Points): CurvesReport {
   const [first, last] = endsOf(aurora);
   return {
     answer: `With ${last.x / first.x} times the ${asked.over}, Aurora’s recovery goes ${courseText(aurora)}, mirrored MySQL’s ${courseText(mysql)}.`,
+    kind: 'simulated',
     basis: `${BASIS[asked.over]} ${NOT_COUNTED}`,
     check: checkOfCurves([aurora, mysql], CALCULATED, ALLOWED_PERCENT),
     xUnit: asked.over === 'log' ? 'writes in the log' : 'groups of 10 GB',

@@ -57,15 +57,15 @@ function limitOf(perSecond: number, bounds: ReturnType<typeof throughputBounds>)
   return processors < clients ? 'processors' : 'waiting clients';
 }
 
-const PUT_IN =
-  'Put in: a statement’s processor time, from the paper’s figure for 32 vCPUs, so meeting that proves nothing; and 2,408 batches a second.';
+const CALIBRATION =
+  'Every point is calibrated. A statement’s CPU time is set from the paper’s figure for 32 vCPUs, and the model scales linearly with vCPUs, so agreement with the paper proves nothing. Where clients are the limit, the points follow from the estimated delays and the limit of 2,408 batches per second.';
 const PUBLISHED = {
   size: 'Rings: SIGMOD’17 figures 6 and 7, r3.large to r3.8xlarge. Its text gives the largest, and says that throughput doubles with each size: the others are derived from that.',
   connections:
     'SIGMOD’17 table 3 counts the writes of SysBench OLTP on an r3.8xlarge; here each statement is a transaction on one row.',
 };
 const CALCULATED =
-  'Calculated as the lesser of two bounds: vCPUs divided by a statement’s processor time, and connections by the time of one answer.';
+  'Calculated as the lesser of two bounds: vCPUs divided by a statement’s processor time, and connections by the time of one answer. It uses the same constants, so it checks the simulator, not the model.';
 
 function report(asked: Asked, measured: readonly AtPoint<Throughput>[]): CurvesReport {
   const { over, load } = asked;
@@ -91,8 +91,9 @@ function report(asked: Asked, measured: readonly AtPoint<Throughput>[]): CurvesR
   const xUnit = over === 'size' ? 'vCPUs' : 'connections';
   const limits = [...new Set(points.map(({ limit }) => limit))].join(', then by ');
   return {
-    answer: `From ${first.x} to ${threeDigits(last.x)} ${xUnit}, ${load} go from ${threeDigits(first.simulated)} to ${threeDigits(last.simulated)} a second, limited by ${limits}.`,
-    basis: `${PUT_IN} ${PUBLISHED[over]}`,
+    answer: `Calibrated, not measured: from ${first.x} to ${threeDigits(last.x)} ${xUnit}, ${load} go from ${threeDigits(first.simulated)} to ${threeDigits(last.simulated)} a second, limited by ${limits}.`,
+    kind: 'calibrated',
+    basis: `${CALIBRATION} ${PUBLISHED[over]}`,
     check: checkOfCurves([curve], CALCULATED, ALLOWED_PERCENT),
     xUnit,
     yUnit: `${load} a second`,

@@ -6,7 +6,9 @@ import { openingOf } from '../openings.ts';
 import { DEFAULT_RUN, presetOf } from '../presets.ts';
 import { compare, type SystemComparison } from './compare.ts';
 import { baselineConfigOf, counterpartOf } from './counterpart.ts';
+import { manyPagesRun } from './many-pages.testkit.ts';
 import { PAPER_LOAD } from './paper-load.ts';
+import { recount } from './recount.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -114,6 +116,23 @@ it('where each transaction changes several pages Aurora needs fewer I/Os, as pub
   }
   const small = compared('first-write', { workload: WRITES }, millis(300));
   expect(small.aurora.iosPerTransaction).toBeGreaterThan(2 * small.mysql.iosPerTransaction);
+});
+
+it('the many-pages result holds over a longer run, and a count of messages agrees', () => {
+  const run = manyPagesRun({ seed: 1, transactions: 160 });
+  const { aurora, mysql } = compare(run, run.scenario.lengthUs);
+  expect(recount(run, run.scenario.lengthUs)).toEqual({
+    aurora: { transactions: 160, ios: aurora.ios },
+    mysql: { transactions: 160, ios: mysql.ios },
+  });
+  expect([aurora.transactions, mysql.transactions]).toEqual([160, 160]);
+  expect(aurora.iosPerTransaction).toBeLessThan(0.8 * mysql.iosPerTransaction);
+});
+
+it('at the same rate but one transaction at a time, Aurora needs more I/Os than MySQL', () => {
+  const run = manyPagesRun({ seed: 1, transactions: 80, sessions: 1, everyMs: 30 });
+  const { aurora, mysql } = compare(run, run.scenario.lengthUs);
+  expect(aurora.iosPerTransaction).toBeGreaterThan(1.2 * mysql.iosPerTransaction);
 });
 
 it('recovery takes Aurora the same however long it had been running: there is no checkpoint', () => {

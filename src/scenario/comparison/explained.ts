@@ -19,7 +19,19 @@ export interface AboutIos {
 
 export const aboutIos = (engine: EngineVersion): AboutIos => ({
   putIn: playsBy(engine, 'one sender')
-    ? `Aurora’s end point, ${grouped(batchesPerSecond)} batches a second, is put in from the paper; how its I/Os fall with the load is predicted.`
+    ? `Aurora’s I/Os per commit are calibrated, not predicted: at every load they follow from a limit of ${grouped(batchesPerSecond)} batches per second, taken from the paper.`
     : `This run keeps the rules of engine ${engine}: Aurora’s batches wait for no sender, and MySQL’s log is far too large.`,
   left: `The rest of the gap is load and size: ${grouped(perSecond)} transactions a second filled the paper’s batches, and its 100 GB left MySQL’s commits few page writes to share.`,
+});
+
+/** A count of commits is easily mistaken for a benchmark result. */
+export const OFFERED_LOAD =
+  'Commit counts are capped by the offered load: they do not measure capacity.';
+
+/** Which figures of a comparison are inputs of the model, or follow directly from them, by field name. */
+export const calibrationOf = (engine: EngineVersion) => ({
+  transactions: `${OFFERED_LOAD} MySQL’s limit depends on the size chosen for its redo log.`,
+  iosPerTransaction: aboutIos(engine).putIn,
+  commitUs: 'Network and disk delays are calibrated estimates, not measurements on AWS.',
+  synchronousHops: 'A constant of each design, not counted in this run.',
 });

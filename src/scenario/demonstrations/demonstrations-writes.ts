@@ -52,16 +52,16 @@ const FIGURE_3 = [
 ];
 
 /** Sessions that write at the same moments, far enough apart for both systems to come to rest. */
-const WIDE = { turns: 6, everyMs: 120, sessions: 4, rows: 4 } as const;
+export const WIDE = { turns: 6, everyMs: 120, sessions: 4, rows: 4 } as const;
 
 /** One statement that changes rows all over the table: no two of a turn lie on the same page, or hardly any. */
-function wideWrite(turn: number, session: number): Act {
+export function wideWrite(turn: number, session: number, item = 'tea'): Act {
   const { count, first, step } = DEFAULT_KEYS;
   const rows = Array.from({ length: WIDE.rows }, (_, i) => {
     const place = (i * WIDE.sessions + session) / (WIDE.rows * WIDE.sessions);
-    return [first + step * ((Math.floor(place * count) + turn) % count), 'tea'];
+    return [first + step * ((Math.floor(place * count) + turn) % count), item];
   });
-  const onDuplicate = [{ column: 'item', value: 'tea' }];
+  const onDuplicate = [{ column: 'item', value: item }];
   const statement: Statement = { kind: 'insert', table: orders, columns: null, rows, onDuplicate };
   return sql(you(session + 1), 'cluster', statement);
 }

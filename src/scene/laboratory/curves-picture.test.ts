@@ -10,6 +10,7 @@ const reportOf = (
   factors: number[],
 ): CurvesReport => ({
   answer: '',
+  kind: scale === 'log' ? 'calibrated' : 'simulated',
   basis: '',
   check: { verdict: 'none', says: '' },
   xUnit: 'vCPUs',
@@ -48,6 +49,11 @@ describe.each([
     expect(spots).toHaveLength(report.curves.flatMap(({ points }) => points).length);
     for (const { id, name } of spots) expect(textOfPoint(report, id)).toBe(name);
   });
+});
+
+it('labels calibrated points, and only those', () => {
+  expect(textOfPoint(DOUBLING, 'Aurora, 16 vCPUs')).toContain('reads a second, calibrated');
+  expect(textOfPoint(PARTING, 'Aurora, 100 vCPUs')).not.toContain('calibrated');
 });
 
 it('calls published only what is', () => {

@@ -94,7 +94,7 @@ function drawKey({ pen, report }: Chart): void {
   };
   report.curves.forEach((curve, i) => {
     drawMark(pen, `key ${curve.name}`, i, x, y);
-    name(report.curves.length > 1 ? curve.name : 'simulated');
+    name(report.curves.length > 1 ? curve.name : report.kind);
   });
   for (const isDerived of [false, true]) {
     const figure = pointsOf(report).find(

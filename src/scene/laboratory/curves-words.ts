@@ -18,7 +18,8 @@ export const pointName = ({ xUnit }: CurvesReport, curve: string, { x }: CurvePo
 export function pointText(report: CurvesReport, curve: string, point: CurvePoint): string {
   const { simulated, calculated, published, why } = point;
   const paper = published ? `, ${curveFigure(published.value)} ${publishedAs(published)}` : '';
-  return `${pointName(report, curve, point)}: ${curveFigure(simulated)} ${report.yUnit} (${curveFigure(calculated)} calculated${paper}). ${why}.`;
+  const kind = report.kind === 'calibrated' ? ', calibrated' : '';
+  return `${pointName(report, curve, point)}: ${curveFigure(simulated)} ${report.yUnit}${kind} (${curveFigure(calculated)} calculated${paper}). ${why}.`;
 }
 
 /** The same for a point by its name; null where there is none. */

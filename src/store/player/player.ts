@@ -407,6 +407,7 @@ export class TimelinePlayer implements RunPlayer {
     } catch (error) {
       this.#fault = error instanceof Error ? error : new Error(String(error));
       this.#abandon();
+      this.#head.halt();
       this.#chart.send({ type: 'PAUSE' });
     }
     this.#loop.ask(this.#turn());

@@ -290,6 +290,11 @@ export class Playhead {
     this.#leaveStep();
   }
 
+  /** After an error: shows the time that the run actually reached. */
+  halt(): void {
+    this.#arrived();
+  }
+
   /** Undoes the last event, or all of them back to one of a coarser grain. */
   *back(grain: Grain): Errand {
     this.#leaveStep();

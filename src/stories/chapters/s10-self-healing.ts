@@ -119,7 +119,7 @@ export const SELF_HEALING: Chapter = {
         ],
       },
       hint: 'Press Space and let it run; what is idle is skipped at guided pace.',
-      out: 'Once the new copy had everything, it counted for reads as well, and a second step dropped the old list. Filling took {took} of the run. Ten gigabytes over a 10 Gbit/s link take about ten seconds (published, SIGMOD 2017, §2.2).',
+      out: 'Once the new copy had everything, it counted for reads as well, and a second step dropped the old list. Filling took {took}, because the copy speed is a setting. Ten gigabytes over a 10 Gbit/s link take about ten seconds (published, SIGMOD 2017, §2.2).',
       figures: { took: { from: { type: 'copied' }, to: { type: 'hydrated' } } },
       claims: [
         { noted: { type: 'hydrated', group: 0 } },

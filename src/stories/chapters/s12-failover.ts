@@ -65,7 +65,7 @@ export const FAILOVER: Chapter = {
       deed: { says: 'Crash the writer', acts: [{ op: 'crash', target: 'W' }], plays: true },
       until: { noted: { type: 'failover', step: 'promoting' } },
       hint: 'Select the writer, press X and let time run; what is idle is skipped at guided pace.',
-      out: 'It took {took} until R1 was told to take over. Nearly all of that was waiting: whoever gives a writer up too early fails over because of a hiccup.',
+      out: 'It took {took} until R1 was told to take over. Nearly all of that is a timeout, which is a setting: a shorter one would fail over on every hiccup.',
       figures: {
         took: {
           from: { type: 'instance', state: 'down' },

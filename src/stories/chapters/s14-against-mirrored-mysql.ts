@@ -46,7 +46,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
       out: 'Aurora sent redo records and nothing else, to six copies. That saves bytes, and at full load I/Os too: 0.95 against 7.4 per transaction (published, SIGMOD 2017, Table 1). Nor do pages have to be stored six times: in Aurora three copies of a group may be [[tail segments|F/T]], which keep only the log (SIGMOD 2018, §4.2). Here all six keep pages too.',
       claims: [{ noted: { type: 'commit-returned' }, times: 40 }, { noted: { type: 'coalesced' } }],
       notes:
-        'Under a light load Aurora’s I/Os per commit are near six; they fall as batches fill. The limit of 2,408 batches a second is put in from Table 1.',
+        'Under a light load Aurora’s I/Os per commit are near six; they fall as batches fill. That curve is calibrated, not predicted: it follows from a limit of 2,408 batches per second, taken from Table 1.',
     },
     {
       id: 'slow',

@@ -29,6 +29,8 @@ export function AboutDialog() {
         Rules follow the papers of SIGMOD 2017 and 2018; each event names the section it rests on.
         Where the papers are silent or disagree, a rule of ours stands in, and says so. Numbers on
         screen are <em>simulated</em> unless they are marked as <em>published</em> with a source.
+        Those marked <em>calibrated</em> follow from constants fitted to the papers, so they are
+        inputs, not results.
       </p>
       <p>
         What the story shows is also <a href="./transcript.html">written down as one page</a>, with

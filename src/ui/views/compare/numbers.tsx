@@ -57,21 +57,24 @@ export function Board({ both, hops, children }: BoardProps) {
     useSummary((summary) => summary.shownUs),
   );
   return (
-    <Sides
-      name="Both systems over the run so far, simulated"
-      rows={[
-        ['Hops in a row', (side) => some(hops[side], String)],
-        ['Half of commits', (side) => some(scores[side].p50Us, lengthText)],
-        ['99 of 100', (side) => some(scores[side].p99Us, lengthText)],
-        ['Bytes a commit', (side) => some(scores[side].bytes, bytesText)],
-        [
-          scores.aurora.isPart ? 'Answered lately' : 'Answered',
-          (side) => numberText(scores[side].commits),
-        ],
-      ]}
-    >
-      {children}
-    </Sides>
+    <>
+      <Sides
+        name="Both systems over the run so far, simulated"
+        rows={[
+          ['Hops in a row', (side) => some(hops[side], String)],
+          ['Half of commits', (side) => some(scores[side].p50Us, lengthText)],
+          ['99 of 100', (side) => some(scores[side].p99Us, lengthText)],
+          ['Bytes a commit', (side) => some(scores[side].bytes, bytesText)],
+          [
+            scores.aurora.isPart ? 'Answered lately' : 'Answered',
+            (side) => numberText(scores[side].commits),
+          ],
+        ]}
+      >
+        {children}
+      </Sides>
+      <Note>Capped by offered load.</Note>
+    </>
   );
 }
 

@@ -1,7 +1,9 @@
+import { playsBy } from '../../../protocol/settings/engine-version.ts';
 import { PUBLISHED } from '../../../scenario/comparison/compare.ts';
-import { aboutIos } from '../../../scenario/comparison/explained.ts';
+import { aboutIos, OFFERED_LOAD } from '../../../scenario/comparison/explained.ts';
 import { PAPER_LOAD } from '../../../scenario/comparison/paper-load.ts';
 import { openingOf } from '../../../scenario/openings.ts';
+import type { Side } from '../../../scene/compare/moment.ts';
 import type { Both } from '../../../scene/compare/pairs.ts';
 import { scoresAt } from '../../../scene/compare/scores.ts';
 import { numberText } from '../../../scene/drawing/amount-words.ts';
@@ -11,7 +13,7 @@ import { Button } from '../../kit/button.tsx';
 import { Buttons, Note } from '../frame/panel.tsx';
 import { Sides, some } from './numbers.tsx';
 
-/** The paper's own measurement beside the simulated one, what was put in, and why they differ. */
+/** The paper's own measurement beside the simulated one, what is calibrated, and why they differ. */
 export function Published({ both }: { both(): Both }) {
   const { player } = usePage();
   const cost = useCommand('bill');
@@ -24,17 +26,32 @@ export function Published({ both }: { both(): Both }) {
   const isLoaded = id === PAPER_LOAD.run.scenario.id;
   const shows = isLoaded ? openingOf('many-pages') : PAPER_LOAD;
   const { putIn, left } = aboutIos(config.engine);
+  const isCalibrated = playsBy(config.engine, 'one sender');
+  const iosText = (side: Side, ios: number | null): string =>
+    some(ios, (value) => `${figure(value)}${side === 'aurora' && isCalibrated ? '*' : ''}`);
   return (
     <>
       <Sides
         name="Published and simulated"
         rows={[
           ['I/Os a commit, published', (side) => String(PUBLISHED[side].iosPerTransaction)],
-          ['I/Os a commit, simulated', (side) => some(scores[side].ios, figure)],
-          ['At all disks, simulated', (side) => some(scores[side].storedIos, figure)],
+          ['I/Os a commit, simulated', (side) => iosText(side, scores[side].ios)],
+          ['At all disks, simulated', (side) => iosText(side, scores[side].storedIos)],
           ['Last recovery, simulated', (side) => some(scores[side].recoveryUs, lengthText)],
         ]}
       />
+      <Note>
+        {isCalibrated ? '* ' : ''}
+        {putIn} {left}
+      </Note>
+      {id === 'many-pages' ? (
+        <Note>
+          This short run is not a general result. Aurora needs fewer I/Os here because four
+          transactions share each batch; at the same rate but one at a time, it needs more than
+          MySQL.
+        </Note>
+      ) : null}
+      <Note>{OFFERED_LOAD}</Note>
       <Buttons name="Other loads">
         {shows ? (
           <Button onClick={() => player.beginAnew(shows.run, shows.at)}>
@@ -43,9 +60,6 @@ export function Published({ both }: { both(): Both }) {
         ) : null}
         <Button onClick={() => void cost.run()}>{cost.title()}</Button>
       </Buttons>
-      <Note>
-        {putIn} {left}
-      </Note>
       <Note>
         Published ({PUBLISHED.source}): {numberText(PUBLISHED.aurora.transactions)} transactions
         against {numberText(PUBLISHED.mysql.transactions)} in 30&nbsp;min of SysBench write-only on

@@ -59,6 +59,7 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
   const { rule, search, shortening, story } = used;
   const isOfThis = search.setup?.rule === rule.id;
   const { done, size } = shortening;
+  const stall = isOfThis ? search.result?.stall : undefined;
   // It begins by itself, as every question does.
   useEffect(() => {
     if (!isOfThis) used.begin(rule);
@@ -73,8 +74,8 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
           <progress aria-label="Shortening" value={done} max={size} />
         ) : null
       }
-      problem={search.problem ?? shortening.problem}
-      stall={search.stall ?? shortening.stall}
+      problem={search.problem ?? shortening.problem ?? (stall ? `Skipped: ${stall.message}` : null)}
+      stall={stall}
       tried={isOfThis ? triedText(search) : ''}
       check={story && BROKEN_CHECK}
       settings={

@@ -2,7 +2,7 @@ import type { CurvesReport } from '../../../../laboratory/curves/curves-report.t
 import type { OfferedRows } from '../../../hooks/offer.ts';
 
 /** Every point as data. */
-export const curvesRows = ({ curves, xUnit, yUnit, basis }: CurvesReport): OfferedRows => ({
+export const curvesRows = ({ curves, xUnit, yUnit, kind, basis }: CurvesReport): OfferedRows => ({
   columns: [
     { key: 'system', head: 'System' },
     { key: 'x', head: `At (${xUnit})` },
@@ -13,13 +13,14 @@ export const curvesRows = ({ curves, xUnit, yUnit, basis }: CurvesReport): Offer
     { key: 'published', head: `Paper (${yUnit}, published)` },
     { key: 'derived', head: `Paper (${yUnit}, derived)` },
     { key: 'why', head: 'Why' },
+    { key: 'kind', head: 'Kind' },
   ],
   rows: curves.flatMap(({ name, points }) =>
     points.map(({ x, simulated, least, most, calculated, published, why }) => {
       const paper = published?.isDerived
         ? [null, published.value]
         : [published?.value ?? null, null];
-      return [name, x, simulated, least, most, calculated, ...paper, why];
+      return [name, x, simulated, least, most, calculated, ...paper, why, kind];
     }),
   ),
   range: basis,

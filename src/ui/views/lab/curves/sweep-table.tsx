@@ -10,7 +10,14 @@ export const SweepTable = (sheet: SweepSheet) => (
       report && (
         <DataTable
           caption={`${sheet.title}, in ${report.yUnit}.`}
-          heads={['Point', 'Simulated', 'Range of seeds', 'Calculated', 'Paper', 'Why']}
+          heads={[
+            'Point',
+            report.kind === 'calibrated' ? 'Calibrated' : 'Simulated',
+            'Range of seeds',
+            'Calculated',
+            'Paper',
+            'Why',
+          ]}
           rows={report.curves.flatMap(({ name, points }) =>
             points.map((point) => {
               const { simulated, least, most, calculated, published, why } = point;

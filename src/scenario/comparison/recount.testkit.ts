@@ -1,0 +1,47 @@
+/** Counts write I/Os and transactions from messages alone, to cross-check `compare`, which relies on notes. */
+import { VOLUMES } from '../../baseline/places.ts';
+import type { Micros } from '../../engine/time.ts';
+import { traceLine } from '../files/trace.ts';
+import { openWorld } from '../open.ts';
+import type { Run } from '../run.ts';
+import { openMirrored } from './mirrored.ts';
+
+interface Count {
+  readonly ios: number;
+  readonly transactions: number;
+}
+
+/** A volume counts each started 256 KB as one I/O. Only a double-write block can be that large here. */
+const PAGES_PER_IO = 16;
+
+/** From the trace file: batches that arrive at segments, and replies that arrive at clients. */
+function recountAurora(run: Run, untilUs: Micros): Count {
+  const world = openWorld(run);
+  const count = { ios: 0, transactions: 0 };
+  for (let event = world.step(); event && event.timeUs <= untilUs; event = world.step()) {
+    const { type } = JSON.parse(traceLine(event)) as { readonly type: string };
+    if (type === 'WRITE') count.ios++;
+    if (type === 'REPLY') count.transactions++;
+  }
+  return count;
+}
+
+/** Blocks that arrive at the active instance's volume, and replies that arrive at clients. */
+function recountMysql(run: Run, untilUs: Micros): Count {
+  const { world } = openMirrored(run);
+  const count = { ios: 0, transactions: 0 };
+  for (let event = world.step(); event && event.timeUs <= untilUs; event = world.step()) {
+    const { message, to } = event.flight;
+    if (message.type === 'REPLY') count.transactions++;
+    if (message.type !== 'WRITE_BLOCK' || to !== VOLUMES.A) continue;
+    const { block } = message;
+    count.ios += block.kind === 'double-write' ? Math.ceil(block.pages.length / PAGES_PER_IO) : 1;
+  }
+  return count;
+}
+
+/** For a run of single-statement write transactions that is idle by `untilUs`. */
+export const recount = (run: Run, untilUs: Micros) => ({
+  aurora: recountAurora(run, untilUs),
+  mysql: recountMysql(run, untilUs),
+});

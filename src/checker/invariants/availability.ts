@@ -13,6 +13,7 @@ import { satisfies } from '../../protocol/volume/quorum.ts';
 import {
   azOfSlot,
   hostOfSegment,
+  isInstance,
   type SegmentId,
   WRITER,
   zoneOfHost,
@@ -23,6 +24,8 @@ import type { Books } from '../books/books.ts';
 /** True for a storage node or instance that has power and a network. */
 export function isInService(world: World, machine: ActorId): boolean {
   const { state } = nodeIn(world, machine);
+  // An instance whose launch crossed the start of an outage never finishes starting.
+  if (isInstance(machine) && world.network.outages.includes(zoneOfInstance(machine))) return false;
   return state !== 'down' && state !== 'lost' && !world.network.isolated.includes(machine);
 }
 

@@ -9,6 +9,7 @@ import {
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
+import { without } from '../cluster/network.ts';
 import type {
   AskGeometry,
   GeometryIs,
@@ -17,20 +18,30 @@ import type {
   NewGroup,
 } from '../messages/messages-growth.ts';
 import { note } from '../notes/note.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import {
   firstMembership,
   type Membership,
   membersOf,
+  placeOf,
   type QuorumPlace,
+  writeSet,
 } from '../volume/membership.ts';
-import { type HostId, partsOf, type SegmentId } from '../volume/topology.ts';
+import { satisfies } from '../volume/quorum.ts';
+import { type HostId, partsOf, type SegmentId, zoneOfHost } from '../volume/topology.ts';
 import { hostFor } from './control-hosts.ts';
 import { reformNewGroup } from './control-reform.ts';
 import type { Control, Growth } from './control-state.ts';
-import { membershipsIn, withMembership } from './control-work.ts';
+import { membershipIn, membershipsIn, withMembership } from './control-work.ts';
 
 /** So long the hosts are given before others are asked (protocol choice). */
 const GROW_AGAIN_US = 1_000_000;
+/** Since engine 7 the first attempts follow each other this quickly, because a statement is waiting. */
+const QUICK_RETRY_US = 50_000;
+const QUICK_RETRY_HOSTS = 12;
+
+const growsOnQuorum = ({ repair }: Control): boolean =>
+  playsBy(repair.settings.engine, 'a write quorum founds a group');
 
 /** An instance wants to know the volume's geometry, or has filled what it knows of it. */
 export function askGeometry(
@@ -93,22 +104,57 @@ const hostsOf = (membership: Membership): readonly HostId[] =>
   membersOf(membership).map((id) => partsOf(id).host ?? '');
 
 /** Tells each host that has not answered which segment it is to carry. */
-function ask(control: Control, { group, membership, hosted }: Growth): readonly Effect[] {
-  const { settings, geometryEpoch, volumeEpoch, ranges } = control;
-  const { pagesPerGroup, firstLsn: lsn } = settings;
-  const first = group * pagesPerGroup;
-  const pages = Array.from({ length: pagesPerGroup }, (_, i) => freePage(first + i));
-  const epochs = { volume: volumeEpoch, membership: 1, geometry: geometryEpoch + 1 };
-  const founding = { membership, lsn, epochs, ranges, pages };
-  const effects: Effect[] = [
-    arm('grow', GROW_AGAIN_US, signal('GROW_AGAIN')),
+function ask(control: Control, { group, membership, hosted, tried }: Growth): readonly Effect[] {
+  const isQuick = growsOnQuorum(control) && tried.length < QUICK_RETRY_HOSTS;
+  const missing = membersOf(membership).filter((id) => !hosted.includes(id));
+  return [
+    arm('grow', isQuick ? QUICK_RETRY_US : GROW_AGAIN_US, signal('GROW_AGAIN')),
     note({ type: 'growth-placed', group, hosts: hostsOf(membership) }),
+    ...orders(control, membership, control.geometryEpoch + 1, missing),
   ];
-  for (const segment of membersOf(membership)) {
+}
+
+function orders(
+  control: Control,
+  membership: Membership,
+  geometry: number,
+  segments: readonly SegmentId[],
+): readonly Effect[] {
+  const { settings, volumeEpoch, ranges } = control;
+  const { pagesPerGroup, firstLsn: lsn } = settings;
+  const first = membership.group * pagesPerGroup;
+  const pages = Array.from({ length: pagesPerGroup }, (_, i) => freePage(first + i));
+  const epochs = { volume: volumeEpoch, membership: membership.epoch, geometry };
+  const founding = { membership, lsn, epochs, ranges, pages };
+  return segments.map((segment) => {
     const host: Host = { type: 'HOST', segment, founding };
-    if (!hosted.includes(segment)) effects.push(send(partsOf(segment).host ?? '', host));
-  }
-  return effects;
+    return send(partsOf(segment).host ?? '', host);
+  });
+}
+
+/** True if a write quorum of the new group exists, and no missing member can be expected soon. */
+function cannotWaitLonger(
+  control: Control,
+  { membership, hosted }: Growth,
+  isHopeless: (host: HostId) => boolean,
+): boolean {
+  const isThere = (id: SegmentId): boolean => hosted.includes(id);
+  return (
+    growsOnQuorum(control) &&
+    satisfies(writeSet(membership), isThere) &&
+    membersOf(membership).every((id) => isThere(id) || isHopeless(partsOf(id).host ?? ''))
+  );
+}
+
+/** Asks again for members that were missing when their group was founded. They start empty and catch up by gossip. */
+function askLateMembers(control: Control): Outcome<Control> {
+  const membershipOf = (id: SegmentId) => membershipIn(control.repair, partsOf(id).group);
+  const lateMembers = control.lateMembers.filter((id) => placeOf(membershipOf(id), id));
+  const effects = lateMembers.flatMap((id) =>
+    orders(control, membershipOf(id), control.geometryEpoch, [id]),
+  );
+  if (lateMembers.length > 0) effects.push(arm('grow', GROW_AGAIN_US, signal('GROW_AGAIN')));
+  return [{ ...control, lateMembers }, effects];
 }
 
 /**
@@ -119,32 +165,46 @@ function ask(control: Control, { group, membership, hosted }: Growth): readonly 
 export function hosted(control: Control, { message }: Delivery<Hosted>): Outcome<Control> {
   const { growth } = control;
   const { segment, volume } = message;
+  if (control.lateMembers.includes(segment))
+    return [{ ...control, lateMembers: without(control.lateMembers, segment) }, []];
   if (volume !== control.volumeEpoch) return [control, []];
   if (growth === null || !membersOf(growth.membership).includes(segment)) return [control, []];
   if (growth.hosted.includes(segment)) return [control, []];
   const next: Growth = { ...growth, hosted: [...growth.hosted, segment] };
   const all = next.hosted.length === membersOf(growth.membership).length;
-  return all ? founded(control, next) : [{ ...control, growth: next }, []];
+  const isEnough =
+    all ||
+    cannotWaitLonger(control, next, (host) => control.unavailableZones.includes(zoneOfHost(host)));
+  return isEnough ? founded(control, next) : [{ ...control, growth: next }, []];
 }
 
 /**
- * Not all have answered: others of their zones are asked in their place. The group is founded when all its
- * places are taken, because nobody keeps what a missing member would lack (protocol choice).
+ * Not all have answered: others of their zones are asked in their place. When none is left to ask, a write
+ * quorum founds the group, so that writes survive the loss of a zone. Before engine 7 it waits for all members.
  */
 export function growAgain(control: Control, _: Delivery<Signal<'GROW_AGAIN'>>): Outcome<Control> {
   const { growth } = control;
-  if (growth === null) return [control, []];
+  if (growth === null) return askLateMembers(control);
   const isThere = (id: SegmentId): boolean => growth.hosted.includes(id);
   const missing = membersOf(growth.membership).filter((id) => !isThere(id));
   const tried = [...growth.tried, ...missing.map((id) => partsOf(id).host ?? '')];
   const membership = placed(control, growth.membership, growth.hosted, tried);
   const next: Growth = { ...growth, membership, tried };
+  if (cannotWaitLonger(control, next, (host) => tried.includes(host)))
+    return founded(control, growth);
   return [{ ...control, growth: next }, ask(control, next)];
 }
 
 /** A host that carries part of a group to be is gone with it: another is asked at the next turn. */
 export const withoutHost = (growth: Growth | null, host: HostId): Growth | null =>
   growth && { ...growth, hosted: growth.hosted.filter((id) => partsOf(id).host !== host) };
+
+/** A lost disk may have held a late member that acknowledged records. Created again, it would deny having them. */
+export function forgetLostHost(control: Control, host: HostId): Control {
+  if (!growsOnQuorum(control)) return control;
+  const lateMembers = control.lateMembers.filter((id) => partsOf(id).host !== host);
+  return { ...control, lateMembers, growth: withoutHost(control.growth, host) };
+}
 
 /** The group exists from now on: the map is in the metadata, under the next geometry epoch. */
 function founded(control: Control, growth: Growth): Outcome<Control> {
@@ -153,12 +213,16 @@ function founded(control: Control, growth: Growth): Outcome<Control> {
   const effects: Effect[] = [];
   const grown = { ...withMembership(control.repair, membership), groups: group + 1 };
   const repair = reformNewGroup(grown, group, effects);
-  const next: Control = { ...control, repair, geometryEpoch: epoch, growth: null };
+  const lateMembers = [
+    ...control.lateMembers,
+    ...membersOf(membership).filter((id) => !there.includes(id)),
+  ];
+  const next: Control = { ...control, repair, geometryEpoch: epoch, growth: null, lateMembers };
   const told = new Set([control.writer, ...(by === null ? [] : [by])]);
   return [
     next,
     [
-      disarm('grow'),
+      lateMembers.length > 0 ? arm('grow', GROW_AGAIN_US, signal('GROW_AGAIN')) : disarm('grow'),
       note({ type: 'group-founded', group, epoch, segments: there.length }),
       ...[...told].map((id) => geometry(next, id, group)),
       ...effects,
@@ -175,5 +239,5 @@ export function growthReclaimed(control: Control): Outcome<Control> {
 }
 
 /** After an outage it goes on with what it had begun. */
-export const growthResumed = ({ growth }: Control): readonly Effect[] =>
-  growth === null ? [] : [arm('grow', 0, signal('GROW_AGAIN'))];
+export const growthResumed = ({ growth, lateMembers }: Control): readonly Effect[] =>
+  growth === null && lateMembers.length === 0 ? [] : [arm('grow', 0, signal('GROW_AGAIN'))];

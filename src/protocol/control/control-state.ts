@@ -82,6 +82,8 @@ export interface Control {
   readonly settings: GrowthSettings;
   /** The group that is being founded. */
   readonly growth: Growth | null;
+  /** Members of founded groups whose nodes have not created them yet. */
+  readonly lateMembers: readonly SegmentId[];
   readonly detection: DetectionConfig;
   /** Who keeps what, and what is being changed about that. */
   readonly repair: Repair;

@@ -14,7 +14,7 @@ import { playsBy } from '../settings/engine-version.ts';
 import { placeOf, type ReplaceReason } from '../volume/membership.ts';
 import { CONTROL, type HostId, partsOf, type SegmentId } from '../volume/topology.ts';
 import { withCandidate } from './control-candidates.ts';
-import { withoutHost } from './control-growth.ts';
+import { forgetLostHost, withoutHost } from './control-growth.ts';
 import { segmentsAt } from './control-hosts.ts';
 import type { Control } from './control-state.ts';
 import {
@@ -45,9 +45,10 @@ export function replace(control: Control, { message, from }: Delivery<Replace>):
  * A machine is gone for good (SIGMOD'18 §4.1: a monitoring agent says so): after the time that any
  * suspicion takes, its members are replaced.
  */
-export function hostLost(control: Control, { message }: Delivery<HostLost>): Outcome<Control> {
-  const { repair, detection } = control;
+export function hostLost(before: Control, { message }: Delivery<HostLost>): Outcome<Control> {
+  const { repair, detection } = before;
   const { host } = message;
+  const control = forgetLostHost(before, host);
   if (!detection.on) return [control, NO_EFFECTS];
   const lostHosts = [...repair.lostHosts.filter((each) => each !== host), host];
   return [{ ...control, repair: { ...repair, lostHosts } }, [missedLater(control, host)]];

@@ -83,6 +83,7 @@ const newControl = ({ instances, detection, repair, groups, settings }: ControlI
   healthCheck: null,
   settings,
   growth: null,
+  lateMembers: [],
   detection,
   repair: newRepair(repair, groups),
 });

@@ -63,6 +63,8 @@ const SINCE = {
   'retried statements time out': 7,
   /** A console session looks the cluster endpoint up without a delay when its statement is first refused. */
   'console reconnects at once': 7,
+  /** The volume also grows while a zone is down. The missing segments are created when their nodes return. */
+  'a write quorum founds a group': 7,
   /** Recovery counts its quorums again when a protection group's membership changes. */
   'recovery recounts quorums': 7,
   /** While no writer is open, the control plane checks the storage nodes and repairs their segments. */

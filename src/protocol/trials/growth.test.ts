@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { checked } from '../../checker/checked.testkit.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { DEFAULT_VOLUME, type VolumeSpec } from '../../database/volume.ts';
 import { membershipIn } from '../control/control-work.ts';
@@ -143,6 +144,35 @@ describe('growth', () => {
     const members = trial.writer.groups.at(1)?.members ?? [];
     expect(members.map((id) => partsOf(id).host)).not.toContain('B3');
     expect(trial.told('growth-placed').length).toBeGreaterThan(0);
+  });
+
+  it.each([2, 4])(
+    'grows while an AZ is down, and fills its %d nodes when it returns',
+    (hostsPerZone) => {
+      const outage = [
+        at(5, { op: 'crash-zone', az: 'C' }),
+        at(2_000, { op: 'restore-zone', az: 'C' }),
+      ];
+      const { trial, replies } = filling(30, { hostsPerZone }, outage);
+      checked(trial);
+      trial.to(1_999);
+      expect(replies.filter(({ problem }) => problem === null)).toHaveLength(90);
+      expect(trial.told('group-founded')[0]).toMatchObject({ segments: 4 });
+      trial.to(6_000);
+      for (const { members, points } of trial.writer.groups)
+        expect(members.map((id) => trial.segment(id).scl)).toEqual(members.map(() => points.tail));
+    },
+  );
+
+  it('grows past a dead node that has no spare, and never founds a segment on a lost disk', () => {
+    const { trial } = filling(30, { hostsPerZone: 2 }, [
+      at(5, { op: 'crash', target: 'C1' }),
+      at(1_000, { op: 'lose', target: 'C1' }),
+      at(1_100, { op: 'restore', target: 'C1' }),
+    ]);
+    expect(trial.to(999).told('group-founded')[0]).toMatchObject({ segments: 5 });
+    const late = trial.writer.groups.at(1)?.members.find((id) => partsOf(id).host === 'C1');
+    expect(trial.to(4_000).stateOf(late ?? '')).toBe('absent');
   });
 
   it('takes another host when one that had answered is lost before the others have', () => {

@@ -40,7 +40,7 @@ const failZone: f.Fault = (dice) => {
 const addInstance: f.Fault = (dice) => [{ op: 'add-instance', az: dice.pick(AZS) ?? 'B' }];
 
 const TRANSIENT: readonly f.Fault[] = [
-  ...[f.crashHost, f.crashInstance, f.promote, f.replace, f.control],
+  ...[f.crashHost, f.crashInstance, f.promote, f.replace, f.control, f.grow],
   ...[f.loss, f.duplicates, f.dropNext, f.slow, f.partition, addInstance],
 ];
 

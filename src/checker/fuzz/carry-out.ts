@@ -6,6 +6,8 @@ import { auroraModel } from '../../protocol/aurora.ts';
 import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
 import type { World } from '../../protocol/view/view-actors.ts';
 import { Checker } from '../checker.ts';
+import { commitStallViolations } from '../commit-stalls/stall-bound.ts';
+import { StallMeter } from '../commit-stalls/stall-meter.ts';
 import type { Violation } from '../invariants/invariant.ts';
 import { AFTER_HEALING, type Liveness, WITHOUT_HEALING } from '../invariants/liveness.ts';
 import { profileOf } from './profiles/profiles.ts';
@@ -42,19 +44,26 @@ export function carryOutSchedule(
   const world = worldOf(schedule);
   const checker = new Checker(world);
   const counts = { commits: 0, faults: 0 };
+  const meter = schedule.boundsCommitStalls ? new StallMeter() : null;
   const rests = restOf(schedule, checker);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= schedule.endUs) {
     const happening = stepped(world, checker);
     if (happening === null) break;
     checker.see(happening, world);
+    meter?.see(happening);
     tally?.see(happening, world);
     count(happening, counts);
     if (charged(checker, schedule).length > 0 || rests(happening)) break;
   }
   judgeEnd(schedule, checker);
+  // A run that another violation has cut short ends at its last event.
+  const endUs = checker.violations.length > 0 ? world.position.timeUs : schedule.endUs;
+  const stalls = meter
+    ? commitStallViolations(schedule.config, meter.longest(endUs), world.count)
+    : [];
   return {
     ...counts,
-    violations: charged(checker, schedule),
+    violations: [...charged(checker, schedule), ...stalls],
     events: world.count,
   };
 }

@@ -67,6 +67,7 @@ export function scheduleOf(
     healedUs: heals ? lengthUs : null,
     endUs: heals ? lengthUs + (profile.patienceUs ?? RECOVERY_US) : lengthUs,
     excused,
+    ...(profile.boundsCommitStalls && { boundsCommitStalls: true }),
   };
 }
 

@@ -14,4 +14,6 @@ export interface Schedule {
   readonly endUs: Micros;
   /** Invariants that may fail under these faults, because nobody promises them (protocol's own limits). */
   readonly excused: readonly string[];
+  /** Whether commit stalls are checked against their bound. */
+  readonly boundsCommitStalls?: true;
 }

@@ -27,6 +27,9 @@ export interface Client {
   readonly connected: ActorId | null;
   /** Whether a transaction is open, as far as the client knows. */
   readonly inTransaction: boolean;
+  /** Replicas that still owe the reply to a read that timed out. */
+  readonly unresponsive: readonly ActorId[];
+  readonly hasReadTimer: boolean;
   readonly queue: readonly Waiting[];
   readonly current: Waiting | null;
   readonly sinceUs: Micros | null;
@@ -62,6 +65,8 @@ export const newClient = ({
   writer: WRITER,
   connected: null,
   inTransaction: false,
+  unresponsive: [],
+  hasReadTimer: false,
   queue: [],
   current: null,
   sinceUs: null,
@@ -81,6 +86,8 @@ export const copyOf = (client: Client): Mutable<Client> => ({
   writer: client.writer,
   connected: client.connected,
   inTransaction: client.inTransaction,
+  unresponsive: client.unresponsive,
+  hasReadTimer: client.hasReadTimer,
   queue: client.queue,
   current: client.current,
   sinceUs: client.sinceUs,

@@ -26,6 +26,7 @@ import {
   transactionAfter,
   type Waiting,
 } from './client-connection.ts';
+import { dropLateReply, routed, timeOutRead, withReadTimer } from './client-read-timeout.ts';
 import {
   found,
   isGone,
@@ -42,7 +43,7 @@ import { beginSimulation, endSimulation } from './client-simulation.ts';
 /** Takes statements in; the first goes out at once when the connection is idle. */
 function submit(client: Client, { message, atUs }: Delivery<Submit>): Outcome<Client> {
   const queued = enqueue(client, message);
-  return client.current === null ? next(queued, atUs) : [queued, []];
+  return withReadTimer(client.current === null ? next(queued, atUs) : [queued, []]);
 }
 
 function enqueue(client: Client, message: Submit): Client {
@@ -57,7 +58,8 @@ function enqueue(client: Client, message: Submit): Client {
 }
 
 function next(client: Client, atUs: Micros): Outcome<Client> {
-  const current = client.queue[0] ?? null;
+  const first = client.queue[0];
+  const current = first === undefined ? null : routed(client, first);
   const asking = copyOf(client);
   asking.current = current;
   asking.sinceUs = null;
@@ -83,6 +85,9 @@ function ask(client: Mutable<Client>, { endpoint, statement, text }: Waiting): O
     effects.push(arm('patience', client.patienceUs, signal('PATIENCE_OVER')));
     client.patient = true;
   }
+  // A replica that was promoted has ended its reads: its next reply is for this statement.
+  if (client.unresponsive.includes(address))
+    client.unresponsive = client.unresponsive.filter((replica) => replica !== address);
   client.endpoint = address;
   client.connected = address;
   return [client, effects];
@@ -102,7 +107,7 @@ function answered(client: Client, delivery: Delivery<Reply>): Outcome<Client> {
   heard.queue = queueAfter(client, message);
   heard.inTransaction = transactionAfter(client, message);
   if (message.lost) heard.connected = null;
-  if (message.fault === undefined) return next(heard, atUs);
+  if (message.fault === undefined) return withReadTimer(next(heard, atUs));
   const [asking, asked] = next(heard, atUs);
   return [asking, [...beginSimulation(message.fault, atUs), ...asked]];
 }
@@ -127,9 +132,6 @@ function askAnew(client: Client): Outcome<Client> {
   return ask(again, client.current);
 }
 
-/** An answer of somebody who was given up. */
-const ignore = (client: Client): Outcome<Client> => [client, NO_EFFECTS];
-
 /** The writer was looked up: the statement goes there. */
 function askAt(client: Client, delivery: Delivery<Endpoint>): Outcome<Client> {
   const [known, told] = learnWriter(client, delivery);
@@ -142,16 +144,21 @@ export type ClientEvent =
   | Delivery<Reply>
   | Delivery<Endpoint>
   | Delivery<Simulation>
-  | Signals<'PATIENCE_OVER' | 'LOOK_UP'>;
+  | Signals<'PATIENCE_OVER' | 'LOOK_UP' | 'READ_TIMEOUT'>;
+
+const isLate = ({ unresponsive }: Client, { from }: ClientEvent): boolean =>
+  unresponsive.includes(from);
 
 const isReply = (client: Client, event: ClientEvent): event is Delivery<Reply> =>
-  event.type === 'REPLY' && (event.from === client.endpoint || event.from === client.id);
+  event.type === 'REPLY' &&
+  (event.from === client.id || (event.from === client.endpoint && !isLate(client, event)));
 
 /** A connection: idle, waiting for the answer to its statement, or looking for the writer. */
 export const clientMachine = setup({
   types: {} as { context: Client; events: ClientEvent; input: ClientInput },
   actions: protocolActions,
   guards: {
+    isLate: ({ context, event }) => isLate(context, event),
     isForeign: ({ context, event }) => !isReply(context, event),
     isConnectionGone: ({ context, event }) =>
       isReply(context, event) && isGone(context, event.message),
@@ -169,6 +176,7 @@ export const clientMachine = setup({
     idle: {
       on: {
         SUBMIT: { target: 'waiting', actions: step(submit) },
+        REPLY: { guard: 'isLate', actions: step(dropLateReply) },
         PATIENCE_OVER: { actions: step(lookUp) },
         SIMULATION: { actions: step(endSimulation) },
       },
@@ -177,7 +185,7 @@ export const clientMachine = setup({
       on: {
         SUBMIT: { actions: step(submit) },
         REPLY: [
-          { guard: 'isForeign', actions: step(ignore) },
+          { guard: 'isForeign', actions: step(dropLateReply) },
           { guard: 'isConnectionGone', actions: step(askAnew) },
           { guard: 'isToRetry', target: 'reconnecting', actions: step(retryElsewhere) },
           { guard: 'hasMore', actions: step(answered) },
@@ -186,11 +194,13 @@ export const clientMachine = setup({
         PATIENCE_OVER: { actions: step(lookUp) },
         SIMULATION: { actions: step(endSimulation) },
         ENDPOINT: { actions: step(found) },
+        READ_TIMEOUT: { actions: step(timeOutRead) },
       },
     },
     reconnecting: {
       on: {
         SUBMIT: { actions: step(submit) },
+        REPLY: { guard: 'isLate', actions: step(dropLateReply) },
         LOOK_UP: [
           { guard: 'isHopeless', target: 'waiting', actions: step(loseHope) },
           { actions: step(lookAgain) },

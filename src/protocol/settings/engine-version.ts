@@ -77,6 +77,8 @@ const SINCE = {
   'replicas stay at repeatable read': 7,
   /** A replica closes the connections that use a table when it applies DDL on that table. */
   'DDL ends replica transactions': 7,
+  /** The workload gives up a read at a replica that holds up its writes. */
+  'replica reads time out': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

@@ -2,6 +2,8 @@ import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate';
 import { begin as born, compiled } from '../../engine/charts/driver.ts';
 import type { Message } from '../../engine/effect.ts';
 import { birthOf } from '../aurora.ts';
+import type { Client } from '../client/client-connection.ts';
+import { clientIn } from '../view/view-actors.ts';
 import { FIRST_EPOCHS } from '../volume/epochs.ts';
 import { begin, select, update } from './faults.testkit.ts';
 import { at, config, quiet, sql, Trial } from './trial.testkit.ts';
@@ -35,10 +37,10 @@ export const CONTROL_ROWS =
   'ASK_GEOMETRY HOSTED GROW GROW_AGAIN REGISTER OPEN_VOLUME RECORD_RANGE VOLUME_READY RESOLVE HEARTBEAT WATCH PROMOTE ASK_AGAIN RECONNECTED';
 
 export const CLIENT: Readonly<Record<string, string>> = {
-  idle: 'SUBMIT→waiting PATIENCE_OVER SIMULATION',
+  idle: 'SUBMIT→waiting REPLY PATIENCE_OVER SIMULATION',
   waiting:
-    'SUBMIT REPLY REPLY REPLY→reconnecting REPLY REPLY→idle PATIENCE_OVER SIMULATION ENDPOINT',
-  reconnecting: 'SUBMIT LOOK_UP→waiting LOOK_UP ENDPOINT→waiting PATIENCE_OVER SIMULATION',
+    'SUBMIT REPLY REPLY REPLY→reconnecting REPLY REPLY→idle PATIENCE_OVER SIMULATION ENDPOINT READ_TIMEOUT',
+  reconnecting: 'SUBMIT REPLY LOOK_UP→waiting LOOK_UP ENDPOINT→waiting PATIENCE_OVER SIMULATION',
 };
 
 /** Failures are noticed and clients are impatient: ten times as fast as by default. */
@@ -242,6 +244,30 @@ function inRecovery(): readonly Hand[] {
   }));
 }
 
+/** A connection whose read at a replica has timed out, and whose replica answers at last. */
+function afterReadTimeout(): readonly Hand[] {
+  const workload = { readPermille: 700, skewPermille: 0 };
+  const stopped = (holds: (client: Client, state: string) => boolean): Trial => {
+    const trial = new Trial(config({ connections: 1, cachePages: 16, workload }), [
+      at(1, { op: 'isolate', target: 'R2', on: true }),
+      at(300, { op: 'crash', target: 'W' }),
+    ]);
+    const isThere = (): boolean =>
+      holds(clientIn(trial.kernel, 'app1').context, trial.stateOf('app1'));
+    if (!trial.until(isThere, 2)) throw new Error('the read never timed out');
+    return trial;
+  };
+  const late = ['idle', 'reconnecting'].map((state) => ({
+    row: `client: ${state} REPLY`,
+    to: 'app1',
+    message: message('REPLY'),
+    trial: stopped(({ unresponsive }, now) => unresponsive.includes('R2') && now === state),
+  }));
+  const trial = stopped(({ hasReadTimer }) => hasReadTimer);
+  const row = 'client: waiting READ_TIMEOUT';
+  return [...late, { row, to: 'app1', message: message('READ_TIMEOUT'), trial }];
+}
+
 /** An actor as a run has it, or as it is born, in the state that a row names. */
 function placed({ row, to, trial }: Hand): readonly [AnyStateMachine, AnyMachineSnapshot] {
   const actor = trial?.kernel.actor(to);
@@ -264,13 +290,23 @@ export function handed(): readonly string[] {
     message: message('RAW', { pages: [1] }),
   };
   const reply = { ...raw, row: 'application: ready REPLY', message: message('REPLY', {}) };
-  return [...AS_BORN, ...AT_SEGMENTS, ...inRecovery(), raw, reply].flatMap((hand) => {
-    const { row, to, message: given } = hand;
-    const [machine, before] = placed(hand);
-    const event = { type: given.type, message: given, from: 'R2', to, atUs: 0, sentUs: 0, luck: 0 };
-    const { accepted, snapshot } = drive(machine, before, before.context, event);
-    const target = row.split('→')[1]?.replace('#instance.', '');
-    const isThere = target === undefined || JSON.stringify(snapshot.value).includes(target);
-    return accepted && isThere ? [row] : [];
-  });
+  return [...AS_BORN, ...AT_SEGMENTS, ...inRecovery(), ...afterReadTimeout(), raw, reply].flatMap(
+    (hand) => {
+      const { row, to, message: given } = hand;
+      const [machine, before] = placed(hand);
+      const event = {
+        type: given.type,
+        message: given,
+        from: 'R2',
+        to,
+        atUs: 0,
+        sentUs: 0,
+        luck: 0,
+      };
+      const { accepted, snapshot } = drive(machine, before, before.context, event);
+      const target = row.split('→')[1]?.replace('#instance.', '');
+      const isThere = target === undefined || JSON.stringify(snapshot.value).includes(target);
+      return accepted && isThere ? [row] : [];
+    },
+  );
 }

@@ -53,7 +53,7 @@ const SENT: Readonly<Record<string, Senders>> = {
   client: {
     person: 'SUBMIT',
     application: 'SUBMIT',
-    clock: 'PATIENCE_OVER LOOK_UP SIMULATION',
+    clock: 'PATIENCE_OVER LOOK_UP SIMULATION READ_TIMEOUT',
     self: 'REPLY',
     instance: 'REPLY',
     restored: 'REPLY',

@@ -44,4 +44,6 @@ export interface Profile {
   readonly excused?: readonly string[];
   /** False when what was lost does not come back, so that no progress is promised. */
   readonly heals?: boolean;
+  /** Its faults spare the writer and every write quorum, so commit stalls are checked against their bound. */
+  readonly boundsCommitStalls?: true;
 }

@@ -10,6 +10,7 @@ import { RARE_PROFILES } from './rare.ts';
 import { REPLICA_SESSIONS } from './replica-sessions.ts';
 import { ENGINE_RESTARTS } from './restarts.ts';
 import { SCHEMAS } from './schemas.ts';
+import { SINGLE_FAULT } from './single-fault.ts';
 import { STORAGE_PROFILES } from './storage.ts';
 import { TABLES } from './tables.ts';
 import { UPKEEP_PROFILES } from './upkeep.ts';
@@ -72,6 +73,7 @@ export const PROFILES: readonly Profile[] = [
   ...USER_PROFILES,
   ENGINE_RESTARTS,
   REPLICA_SESSIONS,
+  SINGLE_FAULT,
 ];
 
 export const profileOf = (id: string): Profile | undefined =>

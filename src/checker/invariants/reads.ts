@@ -165,10 +165,16 @@ function wrongIn(
   const reads = books.replicaIn(instance) !== null;
   // What one that is not attached remembers is of the time before.
   if (reads && !books.isFollowing(instance)) return null;
-  const upTo = reads ? books.replica(instance).vdl : writerCacheLsn(books, instance);
+  const upTo = reads ? replicaCacheLsn(books, instance) : writerCacheLsn(books, instance);
   const wrong = books.wrongPage(line, page, upTo);
   if (wrong === null) return null;
   return breach(`${instance} has ${wrong}.`, { instances: [instance], pages: [page.no] });
+}
+
+/** The replica's VDL at the end of the event: one that attaches may apply more redo in the same event. */
+function replicaCacheLsn(books: Books, instance: string): number {
+  const moved = books.happening?.notes.findLast((note) => note.type === 'read-view');
+  return moved?.replica === instance ? moved.to : books.replica(instance).vdl;
 }
 
 /** A running writer caches every record that it issued; a stopped one only those up to its VDL. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { fuzzed } from '../../../checker/fuzz/batch.ts';
 import { pagesOf } from '../../../database/pages/page-cache.ts';
 import type { Act } from '../../../protocol/intervention.ts';
 import { config, type Trial } from '../../../protocol/trials/trial.testkit.ts';
@@ -129,4 +130,9 @@ it.each<[string, Step[]]>([
   trial.to(10_000);
   expect(trial.stateOf('W')).toBe('following');
   expect(trial.replica('W').cache.size).toBe(0);
+});
+
+it('every invariant holds while engines restart under load', () => {
+  // In seed 32, a replica attaches and applies more redo in the same event.
+  expect(fuzzed({ faults: 'engine-restarts', mutations: [], from: 31, to: 33 }).failed).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { fuzzed } from '../../../checker/fuzz/batch.ts';
 import { lowestReadPoint } from '../../../protocol/writer/read-floor.ts';
 import { type Step, typedInto } from './cluster.testkit.ts';
 
@@ -99,4 +100,8 @@ describe('DDL on the writer', () => {
     trial.to(400);
     expect(said.at(-1)).toEqual([]);
   });
+});
+
+it('every invariant holds while DDL meets transactions on replicas', () => {
+  expect(fuzzed({ faults: 'replica-sessions', mutations: [], from: 1, to: 3 }).failed).toEqual([]);
 });

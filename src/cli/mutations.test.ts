@@ -52,6 +52,13 @@ describe('a rule broken on purpose', () => {
     },
   );
 
+  it.each(CAUGHT.filter(({ invariant }) => invariant.startsWith('H')))(
+    '$mutation breaks only rules of the client history',
+    ({ link }) => {
+      expect(brokenBy(link).filter((id) => !id.startsWith('H'))).toEqual([]);
+    },
+  );
+
   it('is every one of them', () => {
     expect(CAUGHT.map(({ mutation }) => mutation).toSorted()).toEqual(
       MUTATIONS.map(({ id }) => id).toSorted(),

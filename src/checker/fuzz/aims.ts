@@ -43,6 +43,10 @@ const AIMS: Readonly<Record<MutationName, Aim>> = {
   'shrink-before-complete': { faults: 'zone-given-up', shows: ['I13'] },
   'tail-drops-first': { faults: 'old-log', shows: ['I34'] },
   'erase-before-recorded': { faults: 'membership', shows: ['I30'] },
+  'replica-invents-session': { faults: 'user-failover', shows: ['H1'] },
+  'patch-drops-transactions': { faults: 'user-patch', shows: ['H1'] },
+  'snapshot-per-select': { faults: 'user-failover', shows: ['H6'] },
+  'forward-runs-twice': { faults: 'user-forwarding', shows: ['H3'] },
 };
 
 export const aimAt = (mutation: MutationName): Aim => AIMS[mutation];

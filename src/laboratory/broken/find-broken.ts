@@ -1,6 +1,7 @@
 import { aimAt } from '../../checker/fuzz/aims.ts';
 import { scheduleFor } from '../../checker/fuzz/batch.ts';
 import { carryOutSchedule } from '../../checker/fuzz/carry-out.ts';
+import { USER_PROFILES } from '../../checker/fuzz/profiles/users/user-profiles.ts';
 import type { Schedule } from '../../checker/fuzz/schedule.ts';
 import { STALL } from '../../checker/stall-violation.ts';
 import {
@@ -51,9 +52,11 @@ export function brokenSchedule(
   seed: number,
   engine = ENGINE_VERSION,
 ): Schedule {
-  // Before engine 4 runs failed with every rule in place: their links are answered by that one.
+  const aim = aimAt(rule);
+  // Earlier engines fail with every rule in place: those before 4 in storage, those before 7 in typed sessions.
+  const oldest = USER_PROFILES.some(({ id }) => id === aim.faults) ? 7 : 4;
   return scheduleFor(
-    { ...aimAt(rule), mutations: [rule], engine: engineFor(Math.max(4, engine)) },
+    { ...aim, mutations: [rule], engine: engineFor(Math.max(oldest, engine)) },
     seed,
   );
 }

@@ -15,6 +15,7 @@ const HARMS: readonly Harm[] = [
     says: {
       I13: 'A commit that was answered is gone.',
       I15: 'A client was shown a row that is gone.',
+      H1: 'A transaction was reported as a success, but was not committed as a whole.',
     },
   },
   {
@@ -22,6 +23,8 @@ const HARMS: readonly Harm[] = [
     says: {
       I21: 'A SELECT was answered with wrong rows.',
       I14: 'Rows are left of a transaction that was rolled back.',
+      H3: 'A client read a change that no reply had reported as committed.',
+      H6: 'Two reads in one transaction saw different snapshots.',
     },
   },
   {

@@ -24,6 +24,7 @@ import type { Query, Reply } from '../messages/messages.ts';
 import type { Forward, ForwardDue, Forwarded } from '../messages/messages-forwarding.ts';
 import { unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { mutated } from '../settings/mutations.ts';
 import type { ForwardedSession } from '../writer/forwarded-state.ts';
 import { copyOf, type Writer } from '../writer/writer.ts';
 import { startHere } from '../writer/writer-sessions.ts';
@@ -67,7 +68,9 @@ export function takeRequest(writer: Writer, delivery: Delivery<Forward>): Outcom
   if (epoch !== writer.epoch) return [writer, [tell(asked, RESTARTED)]];
   if (wants === 'vdl') return [writer, [tell(asked, { kind: 'vdl', vdl: writer.volume.vdl })]];
   const known = knownOf(writer, id);
-  if (!known || known.askedUs < askedUs)
+  const forgetsAnswer =
+    known?.answer.kind === 'ran' && mutated(writer.settings.mutations, 'forward-runs-twice');
+  if (!known || known.askedUs < askedUs || forgetsAnswer)
     return hindered(writer, asked) ?? run(writer, asked, wants, delivery);
   const alive = known.answer.kind === 'working' ? [dueIn(id, IDLE_US)] : [];
   return [writer, [tell(known, known.answer), ...alive]];

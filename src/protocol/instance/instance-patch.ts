@@ -14,6 +14,7 @@ import type { Role } from '../messages/recovery-messages.ts';
 import { refusedAt } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
+import { mutated } from '../settings/mutations.ts';
 import type { PatchView, Spooled } from '../writer/patch-state.ts';
 import type { Writer } from '../writer/writer.ts';
 import { beat } from './heartbeat.ts';
@@ -29,9 +30,12 @@ const REMEMBERED_US = 1_000_000;
 
 const NOT_RUN = 'The writer did not come back from its patch: the statement was not run.';
 
-function sessionsOf({ db }: Writer): readonly Session[] {
+function sessionsOf({ db, settings }: Writer): readonly Session[] {
+  const dropsTransactions = mutated(settings.mutations, 'patch-drops-transactions');
   const sessions: Session[] = [];
-  each(db.sessions, (_, session) => sessions.push(session));
+  each(db.sessions, (_, session) =>
+    sessions.push(dropsTransactions ? { ...session, txn: null } : session),
+  );
   return sessions;
 }
 

@@ -6,6 +6,7 @@ import { copyOf, type Replica } from '../replica/replica.ts';
 import { forwarding } from '../replica/replica-forwarding.ts';
 import { newSession } from '../replica/replica-transactions.ts';
 import { playsBy } from '../settings/engine-version.ts';
+import { mutated } from '../settings/mutations.ts';
 import type { Instance } from './instance.ts';
 import { refuse } from './instance-life.ts';
 
@@ -24,7 +25,8 @@ const tracksConnections = ({ settings }: Replica): boolean =>
 export const onReplicaConnection =
   (run: Rule<Instance, Delivery<Query>>) =>
   (replica: Replica, query: Delivery<Query>): Outcome<Instance> => {
-    if (!tracksConnections(replica)) return run(replica, query);
+    const acceptsAny = mutated(replica.settings.mutations, 'replica-invents-session');
+    if (acceptsAny || !tracksConnections(replica)) return run(replica, query);
     const { session: id, begins, needsWriter } = query.message;
     // The client checks the role of the instance behind the cluster endpoint, as a failover-aware driver does.
     if (needsWriter) {

@@ -94,7 +94,9 @@ export function readHere(
     );
     return [replica, effects];
   }
-  const session = { ...withView(known, statement, replica.vdl), work: started.value };
+  const renewsView = mutated(replica.settings.mutations, 'snapshot-per-select');
+  const reader = renewsView ? { ...known, txn: known.txn && { ...known.txn, view: null } } : known;
+  const session = { ...withView(reader, statement, replica.vdl), work: started.value };
   const next = withSession(replica, session);
   const waitUs = bookVcpu(next, statement, atUs);
   if (waitUs > 0) return [next, [...effects, runIn(id, waitUs)]];

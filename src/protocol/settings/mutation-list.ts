@@ -202,6 +202,30 @@ export const MUTATIONS = [
     says: 'What a replaced member holds is erased when the change is decided, not when it is recorded.',
     caughtBy: ['I30', 'I12'],
   },
+  {
+    id: 'replica-invents-session',
+    title: 'A replica accepts any connection',
+    says: 'A demoted writer runs statements for connections that it lost when it restarted, so their COMMIT succeeds with nothing to commit.',
+    caughtBy: ['H1', 'H7'],
+  },
+  {
+    id: 'patch-drops-transactions',
+    title: 'A patch does not wait for open transactions',
+    says: 'The writer restarts between two statements of a transaction. The connection survives and the transaction does not.',
+    caughtBy: ['H1', 'H7'],
+  },
+  {
+    id: 'snapshot-per-select',
+    title: 'A replica takes a new snapshot for each SELECT',
+    says: 'A replica runs REPEATABLE READ transactions as READ COMMITTED.',
+    caughtBy: ['H6'],
+  },
+  {
+    id: 'forward-runs-twice',
+    title: 'A retried forwarded statement runs again',
+    says: 'The writer does not recognize a retry, so an INSERT that has committed can be reported as a duplicate key.',
+    caughtBy: ['H3', 'H4'],
+  },
 ] as const satisfies readonly (Omit<Mutation, 'id'> & { readonly id: string })[];
 
 export type MutationName = (typeof MUTATIONS)[number]['id'];

@@ -42,6 +42,12 @@ export const restartWriter: Disruption = () => {
   return { start: [...start, ...end], end: [] };
 };
 
+/** The old writer misses the failover, so it keeps serving the clients that still reach it. */
+export const promoteBehindPartition: Disruption = (dice, cluster) => {
+  const { start, end } = isolationOf(WRITER);
+  return { start: [...start, ...f.promote(dice, cluster)], end };
+};
+
 export const loseWriterZone: Disruption = () => {
   const az = zoneOfInstance(WRITER);
   return { start: [{ op: 'crash-zone', az }], end: [{ op: 'restore-zone', az }] };

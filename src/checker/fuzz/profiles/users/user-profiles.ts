@@ -22,15 +22,18 @@ import {
   writerScript,
 } from './session-script.ts';
 
-/** A run lasts one second, so a thousandth of it is a millisecond. */
-const LENGTH_MS = 1_000;
+/** Heartbeats are most of a run's events, so it is as short as it can be. */
+const LENGTH_MS = 500;
 /** Transactions open within this time, and the first fault strikes. */
 const OPENING_MS = 20;
 /** An instance restarts in 100 ms. Sessions go on before, during and after that. */
-const TROUBLE_MS = 300;
-/** A client may need 300 ms more to look up the new writer. */
-const FINAL_READS_MS = 650;
+const TROUBLE_MS = 200;
+/** Restarts are over by now. A client may still need 100 to 300 ms to look up the writer. */
+const FINAL_READS_MS = 330;
 
+const atMs = (ms: number, acts: readonly Act[]): TimedActs => allAt((ms * 1_000) / LENGTH_MS, acts);
+
+const ROLLBACK: Statement = { kind: 'rollback' };
 const FIRST_SESSION = 101;
 const FIRST_FINAL_SESSION = 111;
 
@@ -56,15 +59,23 @@ const sql = (session: number, endpoint: ActorId, statement: Statement): Act => (
 });
 
 /** Statements are submitted one by one, so an error does not cancel the rest. */
-function typed(dice: Dice, session: number, [endpoint, script]: ReturnType<User>): TimedActs {
-  const acts = (statements: readonly Statement[]) =>
-    statements.map((statement) => sql(session, endpoint, statement));
+function typed(dice: Dice, cluster: ClusterConfig, session: number, user: User): TimedActs {
+  const [endpoint, script] = user(dice, cluster);
+  const acts = (statements: readonly Statement[], at = endpoint) =>
+    statements.map((statement) => sql(session, at, statement));
+  // Some users then switch to another endpoint, whatever they have left open.
+  const [other, more] = dice.pick([atCluster, atFirstWriter, forwarder])(dice, cluster);
+  const extra = dice.permille(300) ? acts([...more.before, ...more.after], other) : [];
   const startMs = dice.below(OPENING_MS / 2);
   const resumeMs = startMs + dice.below(dice.pick([OPENING_MS, TROUBLE_MS]));
   return [
-    ...allAt(startMs, acts(script.before)),
-    ...allAt(resumeMs, acts(script.after)),
-    ...allAt(FINAL_READS_MS, acts([{ kind: 'rollback' }])),
+    ...atMs(startMs, acts(script.before)),
+    ...atMs(resumeMs, acts(script.after)),
+    ...atMs(dice.between(startMs, TROUBLE_MS), extra),
+    ...atMs(FINAL_READS_MS, [
+      ...acts([ROLLBACK]),
+      ...(extra.length > 0 ? acts([ROLLBACK], other) : []),
+    ]),
   ];
 }
 
@@ -72,7 +83,8 @@ function disrupted(dice: Dice, cluster: ClusterConfig, kind: d.Disruption, withi
   const { start, end } = kind(dice, cluster);
   const startMs = dice.below(withinMs);
   const endMs = dice.between(startMs, dice.pick([startMs + OPENING_MS, TROUBLE_MS]));
-  return [...allAt(startMs, start), ...allAt(endMs, end)];
+  // Shrinking keeps the acts at the end, so it cannot fake a liveness failure by dropping a repair.
+  return [...atMs(startMs, start), ...atMs(endMs, end), ...atMs(LENGTH_MS, end)];
 }
 
 /** New sessions read at the cluster endpoint and at every instance. The last read keeps the run going for the others. */
@@ -80,7 +92,7 @@ function finalReads(cluster: ClusterConfig): TimedActs {
   const reads = [CLUSTER, ...f.instancesOf(cluster)].map((endpoint, i) =>
     sql(FIRST_FINAL_SESSION + i, endpoint, READ_ALL),
   );
-  return [...allAt(FINAL_READS_MS, reads), ...allAt(LENGTH_MS, reads.slice(0, 1))];
+  return [...atMs(FINAL_READS_MS, reads), ...atMs(LENGTH_MS, reads.slice(0, 1))];
 }
 
 interface Plan {
@@ -116,7 +128,7 @@ const userProfile = (
   count: [0, 0],
   always: (dice, cluster) => [
     ...Array.from({ length: dice.between(2, 4) }, (_, i) =>
-      typed(dice, FIRST_SESSION + i, (i === 0 ? users[0] : dice.pick(users))(dice, cluster)),
+      typed(dice, cluster, FIRST_SESSION + i, i === 0 ? users[0] : dice.pick(users)),
     ).flat(),
     ...disrupted(dice, cluster, dice.pick(first), OPENING_MS),
     ...(dice.permille(400) ? disrupted(dice, cluster, dice.pick(second), TROUBLE_MS) : []),
@@ -133,7 +145,7 @@ const WRITER_FAULTS = [
   d.loseWriterZone,
   d.alterSystemCrash,
 ] as const;
-const FAILOVERS = [d.promote, ...WRITER_FAULTS] as const;
+const FAILOVERS = [d.promote, d.promoteBehindPartition, ...WRITER_FAULTS] as const;
 const FORWARDING_FAULTS = [d.dropAnswers, d.crashReplica, d.isolateReplica, ...FAILOVERS] as const;
 
 export const USER_PROFILES: readonly Profile[] = [
@@ -147,7 +159,7 @@ export const USER_PROFILES: readonly Profile[] = [
       users: [atCluster, atCluster, atFirstWriter, reader],
       first: FAILOVERS,
       second: [d.promote, d.crashReplica, ...FAILOVERS],
-      changes: (dice) => ({ replicas: dice.between(1, 2), detects: dice.permille(600) }),
+      changes: (dice) => ({ replicas: dice.between(1, 2), detects: dice.permille(500) }),
     },
   ),
   userProfile(
@@ -186,7 +198,7 @@ export const USER_PROFILES: readonly Profile[] = [
       users: [atCluster, atCluster, atFirstWriter, reader],
       first: WRITER_FAULTS,
       second: [d.patchWriter, ...FAILOVERS],
-      changes: (dice) => ({ replicas: 0, detects: dice.permille(700) }),
+      changes: (dice) => ({ replicas: 0, detects: dice.permille(600) }),
     },
   ),
 ];

@@ -3,12 +3,11 @@ import '../../scenario/whole.ts';
 import type { Act } from '../../protocol/intervention.ts';
 import { at, type Changes, quiet, sql, Trial } from '../../protocol/trials/trial.testkit.ts';
 import { parseSql } from '../../scenario/sql/parse-sql.ts';
+import { type Step, typedInto } from '../../scenario/sql/trials/cluster.testkit.ts';
 import { Checker } from '../checker.ts';
 import { fuzzed } from '../fuzz/batch.ts';
 import { Dice } from '../fuzz/dice.ts';
 import { USER_PROFILES } from '../fuzz/profiles/users/user-profiles.ts';
-
-type Step = readonly [ms: number, what: string | Act, session?: number, endpoint?: string];
 
 async function violationsOf(steps: readonly Step[], untilMs: number, changes: Changes = {}) {
   const acts = steps.map(async ([ms, what, session = 101, endpoint = 'cluster']) => {
@@ -45,6 +44,34 @@ describe('a COMMIT after a failover', () => {
   it('is found by fuzzing engine 6', () => {
     const task = { faults: 'user-failover', mutations: [], shows: ['H1'], from: 1, to: 100 };
     expect(fuzzed({ ...task, engine: 6 }, true).failed).toHaveLength(1);
+  });
+});
+
+describe('the late reply to a statement that the client gave up', () => {
+  const detection = { ...quiet().detection, endpointUs: 20_000 };
+  // Session 101 waits for a row at W, gives up after the failover, and asks W again just as the row is released.
+  const steps: readonly Step[] = [
+    [1, "BEGIN; REPLACE INTO orders VALUES (1, 'a')", 102, 'W'],
+    [5, "BEGIN; REPLACE INTO orders VALUES (1, 'b')"],
+    [10, { op: 'isolate', target: 'W', on: true }],
+    [10, { op: 'promote', target: null }],
+    [200, 'ROLLBACK', 102, 'W'],
+    [200, "REPLACE INTO orders VALUES (2, 'c')", 101, 'W'],
+  ];
+
+  it('is taken for the reply to the next statement in engine 6', async () => {
+    const violations = await violationsOf(steps, 300, { detection, engine: 6 });
+    expect(violations).toMatchObject([{ invariant: 'H1' }]);
+  });
+
+  it('is dropped, and the session can use the instance again afterward', async () => {
+    const look: Step = [220, 'SELECT * FROM orders WHERE id = 2', 101, 'W'];
+    const { trial, said } = await typedInto([...steps, look, [230, look[1], 101, 'W']], {
+      detection,
+    });
+    trial.to(300);
+    expect(said).toContainEqual(expect.stringContaining('has not answered'));
+    expect(said.at(-1)).toEqual([]);
   });
 });
 

@@ -27,7 +27,7 @@ export interface Client {
   readonly connected: ActorId | null;
   /** Whether a transaction is open, as far as the client knows. */
   readonly inTransaction: boolean;
-  /** Replicas that still owe the reply to a read that timed out. */
+  /** Instances that still owe the reply to a statement that the client gave up. */
   readonly unresponsive: readonly ActorId[];
   readonly hasReadTimer: boolean;
   readonly queue: readonly Waiting[];

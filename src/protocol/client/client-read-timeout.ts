@@ -49,9 +49,11 @@ export function timeOutRead(client: Client): Outcome<Client> {
   return [next, [send(id, reply)]];
 }
 
-/** The statement, redirected to the writer if its replica is unresponsive. */
-export const routed = ({ unresponsive }: Client, waiting: Waiting): Waiting =>
-  unresponsive.includes(waiting.endpoint) ? { ...waiting, endpoint: CLUSTER } : waiting;
+/** The workload's statement, redirected to the writer if its replica is unresponsive. */
+export const routed = ({ application, unresponsive }: Client, waiting: Waiting): Waiting =>
+  application && unresponsive.includes(waiting.endpoint)
+    ? { ...waiting, endpoint: CLUSTER }
+    : waiting;
 
 /** Drops a reply that is no longer awaited. Its sender is responsive again. */
 export function dropLateReply(client: Client, { from }: Delivery<Reply>): Outcome<Client> {

@@ -83,7 +83,12 @@ export function found(client: Client, delivery: Delivery<Endpoint>): Outcome<Cli
     (tries === 0 || playsBy(engine, 'retried statements time out')) &&
     current?.endpoint === CLUSTER &&
     endpoint !== next.writer;
-  return [next, isAbandoned ? [...effects, send(id, given(client, NO_ANSWER))] : effects];
+  if (!isAbandoned) return [next, effects];
+  const owed = playsBy(engine, 'late replies are dropped') ? [endpoint] : [];
+  return [
+    { ...next, unresponsive: [...next.unresponsive, ...owed] },
+    [...effects, send(id, given(client, NO_ANSWER))],
+  ];
 }
 
 const NO_ANSWER =

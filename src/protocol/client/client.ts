@@ -2,6 +2,7 @@ import { setup } from 'xstate';
 import { batchOf, QUEUE_LIMIT, rollbackOf } from '../../database/statements/connections.ts';
 import { protocolActions, step } from '../../engine/charts/step.ts';
 import {
+  type ActorId,
   arm,
   type Delivery,
   type Effect,
@@ -76,6 +77,8 @@ function ask(client: Mutable<Client>, { endpoint, statement, text }: Waiting): O
   const { session, connected, inTransaction } = client;
   const isStrict = playsBy(client.engine, 'transactions belong to connections');
   if (isStrict && inTransaction && connected !== address) return [client, [openElsewhere(client)]];
+  if (!client.application && client.unresponsive.includes(address))
+    return [client, [stillOwed(client, address)]];
   const begins = connected !== address && !inTransaction;
   const query: Query = isStrict
     ? { type: 'QUERY', session, begins, needsWriter: endpoint === CLUSTER, statement, text }
@@ -98,6 +101,13 @@ const openElsewhere = ({ session, connected }: Client): Effect =>
   unanswered(
     session,
     `This session has a transaction open at ${connected}. End it there with COMMIT or ROLLBACK, or use another session.`,
+  );
+
+/** Replies do not name their statement, so the client could not tell the late one from the new one. */
+const stillOwed = ({ session }: Client, instance: ActorId): Effect =>
+  unanswered(
+    session,
+    `${instance} has not answered this session’s previous statement yet. Try again later, or use another session.`,
   );
 
 /** The answer is here: the next statement goes out, if there is one. */

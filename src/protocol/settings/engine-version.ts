@@ -79,6 +79,8 @@ const SINCE = {
   'DDL ends replica transactions': 7,
   /** The workload gives up a read at a replica that holds up its writes. */
   'replica reads time out': 7,
+  /** A client that gave up on a replaced writer does not take its late reply for the reply to a later statement. */
+  'late replies are dropped': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */

@@ -11,7 +11,7 @@ import { BASE } from '../../scenario/demonstrations/base-config.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import { fuzzed } from '../fuzz/batch.ts';
 import { promisesProgress, type SingleFault, singleFaults } from './single-faults.ts';
-import { COMMIT_STALL, stallBoundUs } from './stall-bound.ts';
+import { COMMIT_STALL, commitStallViolations, stallBoundUs } from './stall-bound.ts';
 import { longestStall } from './stall-run.ts';
 
 const EXHAUSTIVE_US = millis(Number(process.env['COMMIT_STALLS_MS'] ?? 0));
@@ -49,7 +49,7 @@ function sample(faults: readonly SingleFault[], turn: number): readonly SingleFa
 const exceeding = (config: ClusterConfig, faults: readonly SingleFault[], lengthUs: Micros) =>
   faults.flatMap((fault) => {
     const stall = longestStall(config, fault, { seed: 1, lengthUs });
-    return stall.lengthUs > stallBoundUs(config) ? [`${fault.name}: ${stall.lengthUs} µs`] : [];
+    return commitStallViolations(config, stall, 0).map(({ says }) => `${fault.name}: ${says}`);
   });
 
 const named = (config: ClusterConfig, name: string): readonly SingleFault[] =>
@@ -95,6 +95,13 @@ describe.each([
     const config = { ...configOf(id), engine };
     expect(exceeding(config, named(config, name), millis(ms))).toHaveLength(stalls);
   });
+});
+
+it.each(['crash A1', 'crash zone C'])('the volume grows within the bound after %s', (name) => {
+  const config = configOf('question growth');
+  expect(exceeding(config, named(config, name), millis(600))).toEqual([]);
+  const old = { ...config, engine: 6 } as const;
+  expect(exceeding(old, named(old, name), millis(600))).toHaveLength(1);
 });
 
 describe('progress is promised', () => {

@@ -110,13 +110,6 @@ export function singleFaults(config: ClusterConfig): readonly SingleFault[] {
 }
 
 /**
- * Whether a fault may keep the volume from growing. A new protection group needs the control plane and six storage
- * nodes, two in each zone; the papers promise nothing about allocation without them.
- */
-export const mayBlockGrowth = ({ silences, acts }: SingleFault): boolean =>
-  silences.length > 0 || acts.some(({ op }) => op === 'control');
-
-/**
  * Whether the papers promise that commits continue: no rule is broken on purpose, and the fault leaves every
  * protection group a write quorum (SIGMOD'17 §2.1).
  */

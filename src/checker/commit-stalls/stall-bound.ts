@@ -1,4 +1,5 @@
 import { type Micros, millis, seconds } from '../../engine/time.ts';
+import { QUICK_RETRY_US } from '../../protocol/control/control-growth.ts';
 import type { ClusterConfig } from '../../protocol/settings/config.ts';
 import type { Violation } from '../invariants/invariant.ts';
 import type { Stall } from './stall-meter.ts';
@@ -22,10 +23,11 @@ export const stallBoundUs = (config: ClusterConfig): Micros =>
 /** The violation, if a stall exceeds the bound. `count` is the number of events in the run. */
 export function commitStallViolations(
   config: ClusterConfig,
-  { fromUs, lengthUs }: Stall,
+  { fromUs, lengthUs, includesGrowth }: Stall,
   count: number,
 ): readonly Violation[] {
-  const boundUs = stallBoundUs(config);
+  // A new protection group may wait one round for each storage node of a zone that does not answer.
+  const boundUs = stallBoundUs(config) + (includesGrowth ? config.hostsPerZone * QUICK_RETRY_US : 0);
   if (lengthUs <= boundUs) return [];
   return [
     {

@@ -9,6 +9,8 @@ import type { Reply } from '../../protocol/messages/messages.ts';
 export interface Stall {
   readonly fromUs: Micros;
   readonly lengthUs: Micros;
+  /** The writer asked for a new protection group meanwhile. */
+  readonly includesGrowth: boolean;
 }
 
 const isWrite = ({ kind }: Statement): boolean =>
@@ -25,7 +27,8 @@ export class StallMeter {
   readonly #arrivedUs = new Map<SessionId, Micros>();
   /** When the first write after the last successful one was submitted. */
   #submittedUs: Micros | null = null;
-  #longest: Stall = { fromUs: 0, lengthUs: 0 };
+  #longest: Stall = { fromUs: 0, lengthUs: 0, includesGrowth: false };
+  #growthAskedUs = Number.NEGATIVE_INFINITY;
 
   /** Call after every event. */
   see({ flight: { message, from, to }, timeUs, sent, notes }: AuroraHappening): void {
@@ -36,6 +39,7 @@ export class StallMeter {
     // A bare record whose page is not cached only loads the page.
     const isIssued = message.type === 'RAW' && notes.some(({ type }) => type === 'mtr-closed');
     if (isSubmitted || isIssued) this.#submittedUs ??= timeUs;
+    if (notes.some(({ type }) => type === 'growth-asked')) this.#growthAskedUs = timeUs;
     for (const each of sent) if (each.message.type === 'REPLY') this.#replied(each.message, timeUs);
   }
 
@@ -43,7 +47,8 @@ export class StallMeter {
   longest(nowUs: Micros): Stall {
     const fromUs = Math.min(this.#submittedUs ?? nowUs, ...this.#arrivedUs.values());
     const lengthUs = nowUs - fromUs;
-    return lengthUs > this.#longest.lengthUs ? { fromUs, lengthUs } : this.#longest;
+    if (lengthUs <= this.#longest.lengthUs) return this.#longest;
+    return { fromUs, lengthUs, includesGrowth: this.#growthAskedUs >= fromUs };
   }
 
   /** A reply without a session acknowledges a bare record. */

@@ -3,7 +3,7 @@ import { Kernel } from '../../engine/kernel/kernel.ts';
 import { type Micros, millis } from '../../engine/time.ts';
 import { auroraModel } from '../../protocol/aurora.ts';
 import type { ClusterConfig } from '../../protocol/settings/config.ts';
-import { mayBlockGrowth, type SingleFault } from './single-faults.ts';
+import type { SingleFault } from './single-faults.ts';
 import { type Stall, StallMeter } from './stall-meter.ts';
 
 /** By then the workload is under way. */
@@ -13,7 +13,7 @@ const driver = compiled();
 
 /**
  * The longest commit stall of a cluster under its own workload, switched on if need be, and one lasting fault.
- * The measurement ends early if the volume has to grow and the fault may prevent that.
+ * The measurement ends early if the volume has to grow while the control plane, which adds groups, is down.
  */
 export function longestStall(
   config: ClusterConfig,
@@ -25,7 +25,7 @@ export function longestStall(
   const loaded = { ...config, workload: { ...config.workload, on: true, readPermille } };
   const interventions = fault.acts.map((act) => ({ at: { timeUs: FAULT_AT_US, n: 0 }, act }));
   const world = new Kernel(auroraModel(loaded), seed, interventions, driver);
-  const stopsAtGrowth = mayBlockGrowth(fault);
+  const stopsAtGrowth = fault.acts.some(({ op }) => op === 'control');
   const meter = new StallMeter();
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= lengthUs) {
     const happening = world.step();

@@ -37,7 +37,7 @@ import { membershipIn, membershipsIn, withMembership } from './control-work.ts';
 /** So long the hosts are given before others are asked (protocol choice). */
 const GROW_AGAIN_US = 1_000_000;
 /** Since engine 7 the first attempts follow each other this quickly, because a statement is waiting. */
-const QUICK_RETRY_US = 50_000;
+export const QUICK_RETRY_US = 50_000;
 const QUICK_RETRY_HOSTS = 12;
 
 const growsOnQuorum = ({ repair }: Control): boolean =>

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { begin, select } from '../database/world.testkit.ts';
 import { at, CONFIG, notesOf, only, seconds, timelineOf } from './baseline.testkit.ts';
 
 const BUSY = { ...CONFIG.workload, perSecond: 3_000 };
@@ -16,6 +17,17 @@ it('a full redo log stops changes until a checkpoint has made room', () => {
 it('a mini-transaction that is larger than the redo log gets through when that is empty', () => {
   const commits = only(timelineOf({ logRecords: 1 }), seconds(2), 'commit-returned');
   expect(commits.length).toBeGreaterThan(20);
+});
+
+it('an open read view stops commits only if undo may not grow', () => {
+  const read = { op: 'sql', session: 101, statements: [begin, select()], text: '' } as const;
+  const lateCommits = (undoLimit: number): number => {
+    const timeline = timelineOf({ groups: 1, pagesPerGroup: 31, undoLimit }, [[1_000, read]]);
+    return only(timeline, seconds(1), 'commit-returned').filter(({ atUs }) => atUs > 500_000)
+      .length;
+  };
+  expect(lateCommits(0)).toBe(0);
+  expect(lateCommits(CONFIG.undoLimit)).toBeGreaterThan(100);
 });
 
 it('a cache full of dirty pages makes readers wait for writes', () => {

@@ -167,7 +167,7 @@ function writerFacts(view: ClusterView, instance: InstanceView): readonly Fact[]
       ? [
           {
             label: 'Undo overflow entries',
-            value: `${numberText(instance.undoOverflow.entries)} of ${numberText(instance.undoOverflow.limit)}`,
+            value: numberText(instance.undoOverflow.entries),
           },
         ]
       : []),

@@ -30,7 +30,7 @@ export const olderEngineNotice = (fault: OlderEngineFault): string =>
   `This run was made with an older engine, in which ${FAULTS[fault]}.`;
 
 /** True for an engine that has these faults. Its runs keep them, so that their links never change. */
-export const hasKnownFaults = (engine: EngineVersion): boolean => !playsBy(engine, 'undo grows');
+const hasKnownFaults = (engine: EngineVersion): boolean => !playsBy(engine, 'undo grows');
 
 /** Finds the first point at which a run of engines 2 to 6 contradicts Aurora. Call `see` after every event. */
 export class OlderEngineFaults {

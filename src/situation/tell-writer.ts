@@ -16,6 +16,7 @@ import {
 } from './help.ts';
 import { rescue } from './mending.ts';
 import { canRead, reached } from './reach.ts';
+import { filledPercent } from './repair.ts';
 import { inGroup, more, startingIn, startWords } from './tell-copies.ts';
 import { tellPatch } from './tell-patch.ts';
 
@@ -80,7 +81,12 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
   const one = 'k' in group.write ? `a ${nth(group.write.k)} copy` : 'one more copy';
   const missing = lack === 1 ? `${one} has` : `${more(lack)} have`;
   const says = `${who} cannot open yet: ${missing} to confirm the cut${which}.`;
-  return halted(says, 'Enough can tell where the log ends.', comes, deed);
+  const percent = filledPercent(view, group);
+  const why =
+    percent === null
+      ? 'Enough can tell where the log ends.'
+      : `Repair is rebuilding a segment: ${percent} % copied.`;
+  return halted(says, why, comes, deed);
 }
 
 /** What makes an instance serve that is to write, or whoever else is dead; null where another has to be asked. */

@@ -27,7 +27,8 @@ export function commitStallViolations(
   count: number,
 ): readonly Violation[] {
   // A new protection group may wait one round for each storage node of a zone that does not answer.
-  const boundUs = stallBoundUs(config) + (includesGrowth ? config.hostsPerZone * QUICK_RETRY_US : 0);
+  const boundUs =
+    stallBoundUs(config) + (includesGrowth ? config.hostsPerZone * QUICK_RETRY_US : 0);
   if (lengthUs <= boundUs) return [];
   return [
     {

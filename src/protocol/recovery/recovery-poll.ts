@@ -13,6 +13,7 @@ import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
 import { placeOf } from '../volume/membership.ts';
+import type { GroupId } from '../volume/record.ts';
 import { rangeAfter, recoverPoints } from '../volume/recovery-points.ts';
 import {
   countedAnswers,
@@ -79,7 +80,7 @@ export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>
   const isMine =
     message.epochs.volume === writer.epoch || message.epochs.volume === writer.epoch - 1;
   if (group === undefined || before === undefined || !isMine) return [writer, []];
-  if (recountsQuorums(writer) && !isCurrent(group, message)) return [writer, []];
+  if (recountsQuorums(writer) && !isCurrent(writer, group, message)) return [writer, []];
   const after = withAnswer(before, message);
   const polls = recovery.polls.with(message.group, after);
   const next = copyOf(writer);
@@ -117,19 +118,36 @@ export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>
  */
 export function membersChanged(writer: Writer, delivery: Delivery<MembershipIs>): Outcome<Writer> {
   const [adopted] = adoptInRecovery(writer, delivery);
-  const [next, effects] = pollIfQuorumLost(adopted);
-  const isNews = adopted !== writer && recountsQuorums(writer);
-  return [next, isNews ? [...effects, arm('recovery', 0, signal('RECOVERY_AGAIN'))] : effects];
+  if (adopted === writer || !recountsQuorums(writer)) return pollIfQuorumLost(adopted);
+  const [next, effects] = pollIfQuorumLost(
+    withoutEarlyReplies(writer, adopted, delivery.message.membership.group),
+  );
+  return [next, [...effects, arm('recovery', 0, signal('RECOVERY_AGAIN'))]];
 }
 
-/**
- * A replacement that is still being filled may lack durable records. Its reply must not be kept, because it would
- * count toward the read quorum once the member is full.
- */
-function isCurrent({ membership, epochs }: WriterGroup, reply: RecoveryState): boolean {
+/** False for a reply that was sent before its member was full, or under an earlier membership, and arrives late. */
+function isCurrent(
+  { settings }: Writer,
+  { membership, epochs }: WriterGroup,
+  reply: RecoveryState,
+): boolean {
   const replacement = placeOf(membership, reply.segment)?.replacement;
   if (replacement?.segment !== reply.segment) return reply.epochs.membership === epochs.membership;
-  return replacement.hydrated && reply.scl >= (replacement.joinedAt ?? 0);
+  const mustBeFull = replacement.hydrated && !mutated(settings.mutations, 'count-empty-member');
+  return !mustBeFull || reply.scl >= (replacement.joinedAt ?? 0);
+}
+
+/** A replacement that replied while it was being filled may have lacked durable records, so it has to reply again. */
+function withoutEarlyReplies(before: Writer, after: Writer, id: GroupId): Writer {
+  const { recovery } = after;
+  const [group, poll] = [before.groups.at(id), recovery?.polls[id]];
+  if (!recovery || !group || !poll || recovery.found !== null) return after;
+  const next = copyOf(after);
+  next.recovery = {
+    ...recovery,
+    polls: recovery.polls.with(id, { ...poll, answers: countedAnswers(group, poll) }),
+  };
+  return next;
 }
 
 function pollIfQuorumLost(adopted: Writer): Outcome<Writer> {

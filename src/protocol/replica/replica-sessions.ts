@@ -66,16 +66,7 @@ export function readHere(
   const { firstDatabase } = replica.settings;
   const known =
     replica.sessions.find((each) => each.id === id) ?? newSession(id, firstDatabase, replica.vdl);
-  if (known.lost) {
-    const told = withSession(replica, { ...known, lost: false });
-    const closes = playsBy(replica.settings.engine, 'transactions belong to connections');
-    const problem = known.lost === true ? LOST_TRANSACTION : known.lost;
-    effects.push(
-      note({ type: 'statement-failed', instance: replica.id, session: id, problem }),
-      (closes ? disconnected : unanswered)(id, problem),
-    );
-    return [told, effects];
-  }
+  if (known.lost) return reportLostTransaction(replica, known, effects);
   const step = transactionStep(known, statement, replica);
   if (step !== null) {
     effects.push(note({ type: 'replied', instance: replica.id, session: id, rows: 0 }));
@@ -101,6 +92,22 @@ export function readHere(
   const waitUs = bookVcpu(next, statement, atUs);
   if (waitUs > 0) return [next, [...effects, runIn(id, waitUs)]];
   return [progress(next, session, atUs, effects), effects];
+}
+
+/** The session's transaction ended while it was idle. Its next statement fails with the cause. */
+function reportLostTransaction(
+  replica: Replica,
+  session: ReplicaSession,
+  effects: Effect[],
+): Outcome<Replica> {
+  const { id, lost } = session;
+  const problem = typeof lost === 'string' ? lost : LOST_TRANSACTION;
+  const closes = playsBy(replica.settings.engine, 'transactions belong to connections');
+  effects.push(
+    note({ type: 'statement-failed', instance: replica.id, session: id, problem }),
+    (closes ? disconnected : unanswered)(id, problem),
+  );
+  return [withSession(replica, { ...session, lost: false }), effects];
 }
 
 /** A vCPU is free for a statement that had to wait. */

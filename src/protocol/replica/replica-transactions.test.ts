@@ -125,9 +125,9 @@ describe('an idle transaction on a replica', () => {
   });
 
   it.each(['R1', 'W'])(
-    'that filled all undo lets writers go on when it ends: on %s',
+    'that filled all undo in engine 6 lets writers go on when it ends: on %s',
     (endpoint) => {
-      const trial = new Trial(config({ replicas: 1, workload: { perSecond: 400 } }), [
+      const trial = new Trial(config({ engine: 6, replicas: 1, workload: { perSecond: 400 } }), [
         at(100, sql(101, [begin, select(1_000)], endpoint)),
         at(3_000, sql(101, [commit], endpoint)),
       ]);

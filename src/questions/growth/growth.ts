@@ -2,6 +2,7 @@ import '../../scenario/whole.ts';
 import { DEFAULT_VOLUME } from '../../database/volume.ts';
 import { millis, START, seconds } from '../../engine/time.ts';
 import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
+import { playsBy } from '../../protocol/settings/engine-version.ts';
 import { SIX_COPIES } from '../../scenario/six-copies.ts';
 import { isOff, machineAnswers, writerOf } from '../../things/machines.ts';
 import type { Deed, Moment, Opening, Question, Telling } from '../question.ts';
@@ -65,8 +66,15 @@ const isFounded = ({ notes }: AuroraHappening): boolean =>
   notes.some(({ type }) => type === 'group-founded');
 
 /** Rows are being written. */
-function underWay({ view }: Moment): Telling {
+function underWay({ view, run }: Moment): Telling {
   const dead = view.hosts.find(isOff);
+  const growsOnQuorum = playsBy(run.scenario.config.engine, 'a write quorum founds a group');
+  if (view.control.growing && dead && growsOnQuorum) {
+    return {
+      says: `The new protection group waits for ${dead.id}.`,
+      why: 'After a short timeout, a write quorum of its segments is enough.',
+    };
+  }
   if (view.control.growing && dead) {
     return {
       says: 'The next hexagon has to wait.',

@@ -194,7 +194,8 @@ it('a statement that finds no writer waits for one, and has the answer of that',
   await run('SELECT * FROM orders WHERE id = 1010');
   pass();
   expect([player.state(), answers()]).toEqual(['paused', ['waiting']]);
-  expect(player.position().timeUs).toBeLessThan(5_000);
+  // After one immediate retry, and long before the next.
+  expect(player.position().timeUs).toBeLessThan(10_000);
   expect(toasts().at(-1)).toMatch(/No writer answers/);
   act({ op: 'restore', target: 'W' });
   player.seek({ timeUs: 900_000, n: 0 });

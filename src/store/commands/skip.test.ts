@@ -68,6 +68,10 @@ describe('skipping to what happens next', () => {
 
   it('goes no further than to where somebody has to do something', async () => {
     const { player, act, press, situation } = await workbench();
+    // Without spare nodes, repair cannot help.
+    const { scenario, seed } = player.run();
+    const config = { ...scenario.config, hostsPerZone: 2 };
+    player.open({ scenario: { ...scenario, config }, seed, interventions: [] });
     act({ op: 'crash', target: 'B1' }, { op: 'crash-zone', az: 'C' }, { op: 'crash', target: 'W' });
     for (let presses = 0; situation().awaits; presses++) {
       expect(presses).toBeLessThan(8);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClusterView } from '../../protocol/view/view.ts';
+import { withEngine } from '../../scenario/run.ts';
 import { asked } from './asking.testkit.ts';
 
 /** Which pages a group has, and which machines keep them. */
@@ -30,8 +31,18 @@ it('gets another group when the first is full, and one more whenever the newest 
   }
 });
 
-it('waits for six machines, and goes on when they are there', async () => {
+it('grows although a node is dead', async () => {
+  const { press, asking, rest, player } = await asked('growth');
+  await asking.act({ op: 'crash', target: 'B1' });
+  rest();
+  await press();
+  expect(player.view().groups).toHaveLength(2);
+  expect(player.view().clients.filter(({ waitingSinceUs }) => waitingSinceUs !== null)).toEqual([]);
+});
+
+it('waits for six machines in engine 6, and goes on when they are there', async () => {
   const { telling, press, asking, rest, player } = await asked('growth');
+  player.open(withEngine(player.run(), 6), player.position());
   await asking.act({ op: 'crash', target: 'B1' });
   rest();
   await press();

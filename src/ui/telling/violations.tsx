@@ -1,6 +1,7 @@
 import { Link, X } from 'lucide-react';
 import type { Evidence, Violation } from '../../checker/invariants/invariant.ts';
 import { clockText } from '../../protocol/narration/clock-text.ts';
+import { ENGINE_VERSION } from '../../protocol/settings/engine-version.ts';
 import { MUTATIONS } from '../../protocol/settings/mutation-list.ts';
 import type { ThingRef } from '../../store/slices/app-store.ts';
 import { useCommand, usePage } from '../hooks/page.ts';
@@ -89,13 +90,15 @@ const MOST_THINGS = 12;
 /** A rule that was broken on purpose is expected to be noticed; anything else is a bug of ours. */
 function Whose({ all }: { readonly all: readonly Violation[] }) {
   const { player } = usePage();
-  const { mutations } = player.run().scenario.config;
+  const { mutations, engine } = player.run().scenario.config;
   const own = MUTATIONS.filter(({ id }) => mutations.includes(id));
   const found = new Set(all.map(({ invariant }) => invariant));
   if (own.length === 0)
     return (
       <p className={styles['whose']}>
-        No rule was broken on purpose in this run, so this is our bug. The link shows it to us.
+        {engine === ENGINE_VERSION
+          ? 'No rule was broken on purpose in this run, so this is our bug. The link shows it to us.'
+          : 'This run keeps the bugs of the older engine that made it. The scenario settings can replay it with the current engine.'}
       </p>
     );
   const expected = own.some(({ caughtBy }) => caughtBy.some((id) => found.has(id)));

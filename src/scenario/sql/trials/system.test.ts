@@ -245,26 +245,29 @@ describe('ALTER SYSTEM SIMULATE', () => {
   it.each([
     [simulate('100 PERCENT READ REPLICA FAILURE TO R1', 5)],
     [{ op: 'crash', target: 'R1' } as const],
-  ])('says that writes wait while a silent replica holds back purge: %j', async (fault) => {
-    const small = { groups: 1, pagesPerGroup: 31 };
-    const workload = { ...config().workload, on: true };
-    const { trial } = await typedInto(
-      [
-        [1, { op: 'workload', workload }],
-        [100, fault],
-      ],
-      small,
-    );
-    const commitsAt = (ms: number) => viewAt(trial, ms).counters.commits;
-    expect(commitsAt(1_000)).toBe(commitsAt(1_500));
-    expect(situationOf(viewAt(trial, 1_500), config().detection)).toMatchObject({
-      says: 'Writes wait for room in the undo.',
-      why: expect.stringContaining('R1 is silent'),
-      isHalted: true,
-    });
-    expect(commitsAt(3_500)).toBeLessThan(commitsAt(4_000));
-    expect(situationOf(viewAt(trial, 4_000), config().detection)?.isHalted).not.toBe(true);
-  });
+  ])(
+    'says that writes of engine 6 wait while a silent replica holds back purge: %j',
+    async (fault) => {
+      const small = { engine: 6, groups: 1, pagesPerGroup: 31 } as const;
+      const workload = { ...config().workload, on: true };
+      const { trial } = await typedInto(
+        [
+          [1, { op: 'workload', workload }],
+          [100, fault],
+        ],
+        small,
+      );
+      const commitsAt = (ms: number) => viewAt(trial, ms).counters.commits;
+      expect(commitsAt(1_000)).toBe(commitsAt(1_500));
+      expect(situationOf(viewAt(trial, 1_500), config().detection)).toMatchObject({
+        says: 'Writes wait for room in the undo.',
+        why: expect.stringContaining('R1 is silent'),
+        isHalted: true,
+      });
+      expect(commitsAt(3_500)).toBeLessThan(commitsAt(4_000));
+      expect(situationOf(viewAt(trial, 4_000), config().detection)?.isHalted).not.toBe(true);
+    },
+  );
 
   it.each([
     ['50 PERCENT DISK FAILURE IN DISK 99', 'There is no disk 99: the highest is'],

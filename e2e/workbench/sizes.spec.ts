@@ -129,7 +129,8 @@ for (const [width, height] of [
       await window.redoscope!.intervene({ op: 'crash', target: 'B1' });
       await window.redoscope!.intervene({ op: 'crash', target: 'W' });
     });
-    await go(page, 12_000);
+    // The failover has begun, and the repair is not finished.
+    await go(page, 8_000);
     await expect(telling(page)).toContainText(/^R1 cannot open yet: .* in group \d/);
     await rest(page);
     expect(await drawing.boundingBox()).toEqual(before);

@@ -78,9 +78,12 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
     const says = `${who} cannot open yet: it needs ${more(lack)}${which}.`;
     return halted(says, 'Too few can tell where the log ends.', comes, deed);
   }
-  const one = 'k' in group.write ? `a ${nth(group.write.k)} copy` : 'one more copy';
-  const missing = lack === 1 ? `${one} has` : `${more(lack)} have`;
-  const says = `${who} cannot open yet: ${missing} to confirm the cut${which}.`;
+  // Short enough for two lines on a phone, also while a membership change combines several quorums.
+  const missing =
+    lack === 1 && 'k' in group.write
+      ? `a ${nth(group.write.k)} copy has to confirm the cut`
+      : 'no write quorum';
+  const says = `${who} cannot open yet: ${missing}${which}.`;
   const percent = filledPercent(view, group);
   const why =
     percent === null

@@ -17,7 +17,7 @@ test('COMMIT after a failover reports the lost connection', async ({ page }) => 
   await intervene(page, { op: 'promote', target: null });
   await go(page, 3_000);
   await runSql(page, 'COMMIT');
-  await expect(answer(page, 'COMMIT')).toContainText('The connection was lost in a failover');
+  await expect(answer(page, 'COMMIT')).toContainText('the open transaction was rolled back');
   await runSql(page, 'SELECT * FROM orders WHERE id = 7');
   await expect(answer(page, 'SELECT * FROM orders WHERE id = 7')).toContainText('0 rows');
   expect(await violations(page)).toEqual([]);

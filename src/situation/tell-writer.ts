@@ -78,13 +78,14 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
     const says = `${who} cannot open yet: it needs ${more(lack)}${which}.`;
     return halted(says, 'Too few can tell where the log ends.', comes, deed);
   }
+  const percent = filledPercent(view, group);
+  const cause = percent === null ? 'no write quorum' : 'repair is under way';
   // Short enough for two lines on a phone, also while a membership change combines several quorums.
   const missing =
     lack === 1 && 'k' in group.write
       ? `a ${nth(group.write.k)} copy has to confirm the cut`
-      : 'no write quorum';
+      : cause;
   const says = `${who} cannot open yet: ${missing}${which}.`;
-  const percent = filledPercent(view, group);
   const why =
     percent === null
       ? 'Enough can tell where the log ends.'

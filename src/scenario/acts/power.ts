@@ -1,6 +1,13 @@
 import type { ActorId } from '../../engine/effect.ts';
 import type { ClusterView } from '../../protocol/view/view.ts';
-import { conditionOf, hostIn, isUp, machineIn, openReplicas } from '../../things/machines.ts';
+import {
+  conditionOf,
+  hostIn,
+  isOff,
+  isUp,
+  machineIn,
+  openReplicas,
+} from '../../things/machines.ts';
 import { isControlUp } from '../../things/services.ts';
 import { zoneIn } from '../../things/zones.ts';
 import {
@@ -77,8 +84,18 @@ const promotion = (view: ClusterView, id: ActorId): Deed => ({
   says: 'It opens the volume in a new epoch and keeps its warm cache; nothing is copied.',
 });
 
+/** The control plane creates a writer only in the zone of the first one. */
+const whyNoFailover = (view: ClusterView): string | null =>
+  zoneIn(view, view.instances[0]?.az ?? null)?.unavailable &&
+  view.instances.every((each) => isOff(each) || each.isolated)
+    ? 'No instance is alive. Restore the Availability Zone, or create an instance in another one.'
+    : null;
+
 const failover = (view: ClusterView): Deed => ({
-  ...unless(controlAway(view), can('Fail over', { op: 'promote', target: null })),
+  ...unless(
+    controlAway(view) ?? whyNoFailover(view),
+    can('Fail over', { op: 'promote', target: null }),
+  ),
   short: 'Fail over',
   says:
     openReplicas(view).length > 0

@@ -1,5 +1,5 @@
 import { clientOf } from '../../database/statements/connections.ts';
-import type { QueryResult } from '../../database/statements/statement.ts';
+import type { QueryResult, Statement } from '../../database/statements/statement.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
@@ -96,7 +96,7 @@ export class ConnectionReader {
     connection.inTransaction = transactionAfter(conversation, reply);
     const { open } = connection;
     connection.open = openAfter(open, statement, reply, { endpoint: act.endpoint, instance: from });
-    answers.push(reply);
+    answers.push(inTransaction ? reply : outsideTransaction(statement, reply));
     if (answers.length < act.statements.length && reply.problem === null) return;
     const txn = reply.commit?.txn ?? null;
     const heard = {
@@ -115,6 +115,16 @@ export class ConnectionReader {
     );
     connection.queue.shift();
   }
+}
+
+/** MySQL accepts a COMMIT outside a transaction. Calling it committed would mislead a user who retries after a lost connection. */
+function outsideTransaction(statement: Statement | undefined, reply: Reply): Reply {
+  if (statement?.kind !== 'commit' || reply.result?.kind !== 'done' || reply.commit !== null)
+    return reply;
+  return {
+    ...reply,
+    result: { ...reply.result, says: 'No transaction is open, so nothing was committed.' },
+  };
 }
 
 function outcomeOf({ statements }: SqlAct, answers: readonly Reply[], heard: Heard): SqlOutcome {

@@ -55,3 +55,20 @@ it('a session that turns to another instance is told that, and not that the writ
     'This session has a transaction open at R1. End it there with COMMIT or ROLLBACK, or use another session.',
   );
 });
+
+it('a COMMIT that is retried after a lost connection does not claim to have committed', async () => {
+  const { app } = await testApp();
+  const { player, store, sqlRunner } = app;
+  const run = async (text: string, forUs: number) => {
+    store.getState().setDraft(101, text);
+    await sqlRunner.run(101);
+    player.seek({ timeUs: player.position().timeUs + forUs, n: 0 });
+    await player.settled();
+    return JSON.stringify(store.getState().sessions[0]?.history.at(-1)?.outcome);
+  };
+  await run(`BEGIN; ${ADD}`, 20_000);
+  player.carryOut({ op: 'crash', target: 'W' });
+  expect(await run('COMMIT', 20_000)).toContain('the open transaction was rolled back');
+  player.carryOut({ op: 'restore', target: 'W' });
+  expect(await run('COMMIT', 800_000)).toContain('nothing was committed');
+});

@@ -46,6 +46,8 @@ function causeOf({ act, from, before }: Failure, reply: Reply): string {
   const hasMoved = before && before.endpoint !== act.endpoint && before.instance !== from;
   if (reply.lost && hasMoved)
     return `This session began its transaction at ${before.instance}, and ${from} knows nothing of it: begin again.`;
+  if (before && reply.lost && reply.refused === 'not-serving')
+    return `The connection to ${before.instance} was lost, and the open transaction was rolled back. Start it again.`;
   return isDeadlock(reply) ? asOnTabs(reply.problem ?? '') : (reply.problem ?? '');
 }
 

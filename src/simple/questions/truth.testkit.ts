@@ -182,6 +182,10 @@ const FACTS: readonly (readonly [RegExp, Check])[] = [
   [/^Six machines have the same ten gigabytes\.$/, (m) => living(m) === 6],
 
   [/^The next hexagon has to wait\.$/, (m) => m.view.hosts.some(({ id }) => !alive(m, id))],
+  [
+    /^The new protection group waits for (\w+)\.$/,
+    (m, [, id = '']) => m.view.control.growing !== null && !alive(m, id),
+  ],
   [/^No page is free\. The write waits for a group\.$/, (m) => m.view.groups.length === 1],
   [/^Whenever one is full, another begins\.$/, (m) => m.view.groups.length > 1],
   [/^This group is full: ten gigabytes\.$/, (m) => m.view.groups.length === 1],

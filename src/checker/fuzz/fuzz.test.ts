@@ -69,3 +69,9 @@ it.each([
 ])('no rule is broken while %s', (_, faults) => {
   expect(fuzzed({ faults, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
 });
+
+it('a read that times out at a promoted replica does not shift the replies of its connection', () => {
+  expect(fuzzed({ faults: 'az-plus-one', mutations: [], from: 6_328, to: 6_328 }).failed).toEqual(
+    [],
+  );
+});

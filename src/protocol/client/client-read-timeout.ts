@@ -21,10 +21,11 @@ const TIMED_OUT =
   'The replica did not answer in time. The connection reads at the writer until it does.';
 
 /** True if a statement for the writer is queued behind a read at a replica. */
-const isBlockedByRead = ({ current, queue, application, engine }: Client): boolean =>
+const isBlockedByRead = ({ current, queue, application, engine, writer }: Client): boolean =>
   application &&
   current !== null &&
   current.endpoint !== CLUSTER &&
+  current.endpoint !== writer &&
   queue.some(({ endpoint }) => endpoint === CLUSTER) &&
   playsBy(engine, 'replica reads time out');
 

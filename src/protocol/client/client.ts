@@ -77,8 +77,7 @@ function ask(client: Mutable<Client>, { endpoint, statement, text }: Waiting): O
   const { session, connected, inTransaction } = client;
   const isStrict = playsBy(client.engine, 'transactions belong to connections');
   if (isStrict && inTransaction && connected !== address) return [client, [openElsewhere(client)]];
-  if (!client.application && client.unresponsive.includes(address))
-    return [client, [stillOwed(client, address)]];
+  if (client.unresponsive.includes(address)) return [client, [stillOwed(client, address)]];
   const begins = connected !== address && !inTransaction;
   const query: Query = isStrict
     ? { type: 'QUERY', session, begins, needsWriter: endpoint === CLUSTER, statement, text }
@@ -88,9 +87,6 @@ function ask(client: Mutable<Client>, { endpoint, statement, text }: Waiting): O
     effects.push(arm('patience', client.patienceUs, signal('PATIENCE_OVER')));
     client.patient = true;
   }
-  // A replica that was promoted has ended its reads: its next reply is for this statement.
-  if (client.unresponsive.includes(address))
-    client.unresponsive = client.unresponsive.filter((replica) => replica !== address);
   client.endpoint = address;
   client.connected = address;
   return [client, effects];

@@ -75,3 +75,12 @@ it('a read that times out at a promoted replica does not shift the replies of it
     [],
   );
 });
+
+it.each([2_507, 4_356, 5_851])(
+  'a forwarding session does not read its own failed statement: seed %d',
+  (seed) => {
+    expect(
+      fuzzed({ faults: 'user-forwarding', mutations: [], from: seed, to: seed }).failed,
+    ).toEqual([]);
+  },
+);

@@ -156,7 +156,8 @@ function awaitView(
   const hasView = (sessionAt(replica, session).txn?.view ?? null) !== null;
   const asks = level === 'global' && (!hasView || query.message.statement.kind === 'begin');
   const needs = asks ? null : writtenBy(forwarder);
-  if (level === 'eventual' || (needs !== null && needs <= vdl))
+  const mayBeStale = level === 'eventual' && (forwarder.undone ?? 0) <= vdl;
+  if (mayBeStale || (needs !== null && needs <= vdl))
     return admit(replica, forwarder, query, query.atUs, effects);
   effects.push(note({ type: 'read-held', replica: replica.id, session, vdl, needs }));
   return [replica, [...effects, ...hold(replica, forwarder, query, asks ? 'vdl' : null)]];

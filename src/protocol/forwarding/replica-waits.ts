@@ -6,6 +6,7 @@ import type { ForwardDue, Forwarded, Ran } from '../messages/messages-forwarding
 import { note } from '../notes/note.ts';
 import type { Forwarder, Held } from '../replica/forwarder-state.ts';
 import { copyOf, type Replica } from '../replica/replica.ts';
+import { playsBy } from '../settings/engine-version.ts';
 import {
   AGAIN_US,
   breakOff,
@@ -79,7 +80,11 @@ function passOn(
 ): Outcome<Replica> {
   const { id } = before;
   const committed = reply.commit?.lsn ?? before.committed;
-  const forwarder = { ...before, committed, open, lastId, held: null };
+  const isUndone =
+    reply.problem !== null &&
+    playsBy(replica.settings.engine, 'reads wait for a statement rollback');
+  const undone = isUndone && open ? open.lsn : (before.undone ?? 0);
+  const forwarder = { ...before, committed, undone, open, lastId, held: null };
   keep(replica, forwarder);
   const { txn } = sessionAt(replica, id);
   // A deadlock ends a transaction, too.

@@ -23,6 +23,8 @@ export interface Forwarder {
   readonly level: ReadConsistency;
   /** Its last commit that was answered; 0 before the first. */
   readonly committed: Lsn;
+  /** A failed statement of the open transaction was undone up to here. Even `eventual` reads wait for that. */
+  readonly undone?: Lsn;
   readonly lastId: number;
   /** Its last BEGIN said READ ONLY. */
   readonly readOnly: boolean;

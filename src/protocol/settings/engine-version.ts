@@ -65,6 +65,8 @@ const SINCE = {
   'console reconnects at once': 7,
   /** The volume also grows while a zone is down. The missing segments are created when their nodes return. */
   'a write quorum founds a group': 7,
+  /** With write forwarding, a session never reads the partial changes of its own failed statement. */
+  'reads wait for a statement rollback': 7,
   /** Recovery counts its quorums again when a protection group's membership changes. */
   'recovery recounts quorums': 7,
   /** While no writer is open, the control plane checks the storage nodes and repairs their segments. */

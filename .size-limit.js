@@ -41,7 +41,7 @@ const page = 'first';
 /** What every visit then loads by itself, in the order of its coming. */
 const surroundings = [
   ...['workbench', 'mount', 'links', 'narration', 'panels'],
-  ...['src/store/reading/run-checker.ts', 'idle'],
+  ...['src/app/reading/run-checker.ts', 'idle'],
 ];
 
 const questions = [
@@ -56,7 +56,7 @@ const questions = [
  */
 function broughtBy(name) {
   const there = new Set(filesOf(page, ...surroundings));
-  return filesOf(`src/questions/${name}/${name}.ts`).filter((file) => !there.has(file));
+  return filesOf(`src/lessons/questions/${name}/${name}.ts`).filter((file) => !there.has(file));
 }
 
 // What counts, and why there are two figures: docs/decisions.md, "The picture comes before the page".

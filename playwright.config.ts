@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
-import { findTestBrowser } from './e2e/browser.mjs';
-import { otherBrowsers } from './e2e/other-browsers.mjs';
+import { findTestBrowser } from './scripts/setup/browser.mjs';
+import { otherBrowsers } from './scripts/setup/other-browsers.mjs';
 
 const port = Number(process.env['E2E_PORT'] ?? 4174);
 const inCi = Boolean(process.env['CI']);

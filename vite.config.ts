@@ -1,15 +1,15 @@
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { browsers } from './src/build/browsers.ts';
-import { elementAlone } from './src/build/element-alone.ts';
-import { keptFiles } from './src/build/kept-files.ts';
-import { linkPreview } from './src/build/link-preview.ts';
-import { ELEMENT, SERVICE_WORKER } from './src/build/names.ts';
-import { slowTests } from './src/build/slow-tests.ts';
-import { standalonePage } from './src/build/standalone-page.ts';
-import { staticPages } from './src/build/static-pages.ts';
-import { withoutTransitions } from './src/build/without-transitions.ts';
+import { browsers } from './scripts/build/browsers.ts';
+import { elementAlone } from './scripts/build/element-alone.ts';
+import { keptFiles } from './scripts/build/kept-files.ts';
+import { linkPreview } from './scripts/build/link-preview.ts';
+import { ELEMENT, SERVICE_WORKER } from './scripts/build/names.ts';
+import { slowTests } from './scripts/build/slow-tests.ts';
+import { standalonePage } from './scripts/build/standalone-page.ts';
+import { staticPages } from './scripts/build/static-pages.ts';
+import { withoutTransitions } from './scripts/build/without-transitions.ts';
 
 /**
  * The dev server injects inline scripts for hot reloading, which the policy rightly forbids, and has styles come by
@@ -32,16 +32,16 @@ const asDeveloped: Plugin = {
 const loadedByItself: Readonly<Record<string, RegExp>> = {
   first: /src\/main\.ts$/,
   // An embedded run needs these two beside the first; the workbench opens without links.
-  acts: /src\/(scenario\/(acts\/acts|presets)|store\/console\/console-api)\.ts$/,
+  acts: /src\/(scenario\/(acts\/acts|presets)|app\/console\/console-api)\.ts$/,
   links: /src\/scenario\/links\/link\.ts$/,
   // A question needs it that comes without the workbench.
-  volume: /src\/(scene\/fleet\/(comb|shapes)|protocol\/settings\/volume-limits)\.ts$/,
-  workbench: /src\/ui\/start\.ts$/,
-  mount: /src\/ui\/mount\.tsx$/,
+  volume: /src\/(graphics\/scene\/fleet\/(comb|shapes)|sim\/aurora\/settings\/volume-limits)\.ts$/,
+  workbench: /src\/web\/workbench\/start\.ts$/,
+  mount: /src\/web\/workbench\/mount\.tsx$/,
   narration:
-    /src\/(store\/page\/fleet-sight|protocol\/narration\/narrate|store\/reading\/(follow|track))\.ts$/,
-  panels: /src\/(ui\/panels\.tsx|render\/camera\.ts)$/,
-  idle: /src\/ui\/(idle|views\/view)\.tsx$/,
+    /src\/(app\/browser\/fleet-sight|sim\/aurora\/narration\/narrate|app\/reading\/(follow|track))\.ts$/,
+  panels: /src\/(web\/workbench\/panels\.tsx|graphics\/render\/camera\.ts)$/,
+  idle: /src\/web\/workbench\/(idle|views\/view)\.tsx$/,
 };
 
 /**
@@ -110,11 +110,15 @@ export default defineConfig(({ isSsrBuild }) => ({
     projects: [
       {
         extends: true,
-        test: { name: 'fast', include: ['src/**/*.test.{ts,tsx}'], exclude: slowUnitTests },
+        test: {
+          name: 'fast',
+          include: ['{src,scripts}/**/*.test.{ts,tsx}'],
+          exclude: slowUnitTests,
+        },
       },
       { extends: true, test: { name: 'slow', include: slowUnitTests } },
     ],
-    setupFiles: ['./e2e/property-seed.ts', './src/scenario/whole.ts'],
+    setupFiles: ['./scripts/test/property-seed.ts', './src/scenario/whole.ts'],
     // Properties run many cases, and a busy machine is no reason to fail one.
     testTimeout: 120_000,
     // Modules keep no state and are loaded once, not once a file; every core has files to run.

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import type { Position } from '../src/engine/time.ts';
-import type { ClusterView } from '../src/protocol/view/view.ts';
+import type { ClusterView } from '../src/sim/aurora/view/view.ts';
+import type { Position } from '../src/sim/engine/time.ts';
 
 /** The cluster as `window.redoscope.state()` gives it. */
 export type State = ClusterView & {

@@ -29,49 +29,78 @@ interface Layer {
 }
 
 const parser = 'node-sql-parser';
-const model = ['protocol', 'baseline', 'database', 'engine'];
+const model = ['sim/aurora', 'sim/mysql', 'sim/database', 'sim/engine'];
 const belowRender = [
-  ...['questions', 'scene', 'laboratory', 'history', 'stories', 'scenario', 'situation', 'things'],
-  ...['checker', ...model],
+  ...[
+    'lessons/questions',
+    'graphics/scene',
+    'analysis/experiments',
+    'analysis/history',
+    'lessons',
+    'scenario',
+    'sql',
+    'status/cluster',
+    'status/components',
+  ],
+  ...['verify', ...model],
 ];
 
 const layers: Readonly<Record<string, Layer>> = {
   // Plurals, lists, numbers and terms. Every other layer may import it.
   text: { imports: [] },
-  engine: { imports: ['xstate'] },
-  database: { imports: ['engine'] },
-  protocol: { imports: ['database', 'engine', 'xstate'] },
-  baseline: { imports: ['database', 'engine', 'xstate'] },
-  checker: { imports: model },
+  'sim/engine': { imports: ['xstate'] },
+  'sim/database': { imports: ['sim/engine'] },
+  'sim/aurora': { imports: ['sim/database', 'sim/engine', 'xstate'] },
+  'sim/mysql': { imports: ['sim/database', 'sim/engine', 'xstate'] },
+  verify: { imports: model },
   // Everybody who says how a thing stands asks here.
-  things: { imports: [], types: ['protocol'] },
+  'status/components': { imports: [], types: ['sim/aurora'] },
   // Everybody who says what the cluster waits for asks here.
-  situation: { imports: ['things'], types: ['protocol'] },
+  'status/cluster': { imports: ['status/components'], types: ['sim/aurora'] },
   // Nothing that runs a run can wait for the parser, so no old run can depend on its version.
-  scenario: { imports: ['things', ...model, 'valibot', 'fflate'], lazy: [parser] },
-  stories: { imports: ['scenario', 'things', 'protocol', 'engine'], types: ['database'] },
-  history: { imports: ['things', 'protocol', 'database'], types: ['baseline', 'engine'] },
-  laboratory: { imports: ['scenario', 'history', 'checker', ...model] },
-  scene: {
-    imports: ['things', 'd3'],
-    types: ['laboratory', 'scenario', 'history', 'protocol', 'baseline'],
+  scenario: { imports: ['status/components', ...model, 'valibot', 'fflate'] },
+  sql: { imports: ['scenario', 'sim/database', 'sim/engine', 'valibot'], lazy: [parser] },
+  lessons: {
+    imports: ['scenario', 'status/components', 'sim/aurora', 'sim/engine'],
+    types: ['sim/database'],
   },
-  questions: {
-    imports: ['scene', 'laboratory', 'history', 'scenario', 'situation', 'things', ...model],
+  'analysis/history': {
+    imports: ['status/components', 'sim/aurora', 'sim/database'],
+    types: ['sim/mysql', 'sim/engine'],
   },
-  render: { imports: ['d3'], types: ['scene'] },
-  picture: { imports: ['render', 'scene'] },
-  store: { imports: [...belowRender, 'zustand/vanilla', 'xstate', 'valibot'] },
-  simple: { imports: ['store', 'picture', 'render', ...belowRender, 'uqr'] },
-  embed: { imports: ['simple', 'store', 'picture', 'render', ...belowRender] },
-  standalone: { imports: ['embed', 'simple', 'store', 'picture', ...belowRender] },
-  ui: {
+  'analysis/experiments': { imports: ['scenario', 'analysis/history', 'verify', ...model] },
+  'graphics/scene': {
+    imports: ['status/components', 'd3'],
+    types: ['analysis/experiments', 'scenario', 'analysis/history', 'sim/aurora', 'sim/mysql'],
+  },
+  'lessons/questions': {
     imports: [
-      'embed',
-      'simple',
-      'store',
-      'picture',
-      'render',
+      'graphics/scene',
+      'analysis/experiments',
+      'analysis/history',
+      'scenario',
+      'status/cluster',
+      'status/components',
+      ...model,
+    ],
+  },
+  'graphics/render': { imports: ['d3'], types: ['graphics/scene'] },
+  'graphics/host': { imports: ['graphics/render', 'graphics/scene'] },
+  app: { imports: [...belowRender, 'zustand/vanilla', 'xstate', 'valibot'] },
+  'web/landing': { imports: ['app', 'graphics/host', 'graphics/render', ...belowRender, 'uqr'] },
+  'web/embed': {
+    imports: ['web/landing', 'app', 'graphics/host', 'graphics/render', ...belowRender],
+  },
+  'web/standalone': {
+    imports: ['web/embed', 'web/landing', 'app', 'graphics/host', ...belowRender],
+  },
+  'web/workbench': {
+    imports: [
+      'web/embed',
+      'web/landing',
+      'app',
+      'graphics/host',
+      'graphics/render',
       ...belowRender,
       'react',
       'react-dom',
@@ -85,17 +114,23 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
     lazy: ['mediabunny'],
   },
-  reference: { imports: ['render', 'questions', 'stories'] },
-  transcript: { imports: ['reference', 'store', 'render', ...belowRender] },
-  package: { imports: ['store', 'scenario', 'checker', 'protocol', 'engine', 'node:', 'vite'] },
-  cli: { imports: ['laboratory', 'stories', 'scenario', 'checker', ...model, 'node:'] },
-  // Runs in Node, while the page is built, and runs what it has just bundled.
-  build: { imports: ['node:', 'vite', 'subset-font'], lazy: ['(computed)'] },
+  'web/reference': { imports: ['graphics/render', 'lessons/questions', 'lessons'] },
+  'web/transcript': { imports: ['web/reference', 'app', 'graphics/render', ...belowRender] },
+  'node/package': {
+    imports: ['app', 'scenario', 'verify', 'sim/aurora', 'sim/engine', 'node:', 'vite'],
+  },
+  'node/cli': {
+    imports: ['analysis/experiments', 'lessons', 'scenario', 'verify', ...model, 'node:'],
+  },
+  // Only tests, which check that all screens report the same status.
+  'web/consistency': { imports: [] },
   // Lives in a thread of its own, and has to be one file.
   'sw.ts': { imports: [] },
   // Stands in other people's pages by itself.
-  'redo-scope.ts': { imports: [], types: ['embed'] },
-  'main.ts': { imports: ['embed', 'simple', 'store', 'ui', '@fontsource-variable'] },
+  'redo-scope.ts': { imports: [], types: ['web/embed'] },
+  'main.ts': {
+    imports: ['web/embed', 'web/landing', 'app', 'web/workbench', '@fontsource-variable'],
+  },
 };
 
 /** The oracle and the client-history checker recompute what the protocol claims, so they may share no code with it. */
@@ -148,26 +183,42 @@ const inexact = [
   'tanh',
 ].map((name) => `Math.${name}`);
 
-const deterministic = [...model, 'text', 'things', 'history', 'checker', 'scenario', 'stories'];
+const deterministic = [
+  ...model,
+  'text',
+  'status/components',
+  'analysis/history',
+  'verify',
+  'scenario',
+  'sql',
+  'lessons',
+];
 const pure = [...dom, ...clock, ...chance];
 
 function bannedIn(layer: string): readonly string[] {
   if (deterministic.includes(layer)) return [...pure, ...inexact, '**'];
   // Figures of the laboratory are about runs, and no part of any.
-  return ['questions', 'scene', 'laboratory'].includes(layer) ? pure : [];
+  return ['lessons/questions', 'graphics/scene', 'analysis/experiments'].includes(layer)
+    ? pure
+    : [];
+}
+
+/** The layer that holds a file: the longest key of the table that its path starts with. */
+function layerOf(path: string): string {
+  const [top = '', second] = path.split('/');
+  return `${top}/${second}` in layers ? `${top}/${second}` : top;
 }
 
 /** The layer an import leads to, or the package's own name. */
 function targetOf(path: string, from: string): string {
   if (!from.startsWith('.')) return from;
-  const [top = ''] = posix.join(posix.dirname(path), from).split('/');
-  return top;
+  return layerOf(posix.join(posix.dirname(path), from));
 }
 
 const covers = (target: string) => (allowed: string) =>
   allowed.endsWith(':')
     ? target.startsWith(allowed)
-    : target === allowed || target.startsWith(`${allowed}/`);
+    : target === allowed || (!(target in layers) && target.startsWith(`${allowed}/`));
 
 function mayImport(layer: Layer, target: string, { typeOnly, lazy }: Import): boolean {
   const types = typeOnly ? [...(layer.types ?? []), 'xstate'] : [];
@@ -204,15 +255,15 @@ function importOffences(path: string, name: string, layer: Layer, node: Node): r
   const how = found.typeOnly ? 'types of ' : '';
   return [
     ...(allowed ? [] : [`${name} may not import ${how}'${from}'`]),
-    ...(name === 'scene' && target === 'd3' ? impureOf(node) : []),
+    ...(name === 'graphics/scene' && target === 'd3' ? impureOf(node) : []),
   ];
 }
 
 /** Every offence of one file against the layering, in words. Paths are relative to `src`. */
 function offences(path: string, source: string): readonly string[] {
   if (isTest(path) || path.endsWith('.d.ts')) return [];
-  const [name = ''] = path.split('/');
-  const layer = name === 'checker' && /oracle|client-history/.test(path) ? oracle : layers[name];
+  const name = layerOf(path);
+  const layer = name === 'verify' && /oracle|client-history/.test(path) ? oracle : layers[name];
   if (!layer) return [`src/${path}: "${name}" is not a layer this test knows`];
   const banned = bannedIn(name);
   const { nodes, errors } = parsed(path, source);
@@ -262,7 +313,7 @@ function circles(sources: Readonly<Record<string, string>>): readonly string[] {
   return left.map(({ says }) => says);
 }
 
-const paths = ['src', 'e2e']
+const paths = ['src', 'e2e', 'scripts']
   .flatMap((root) => readdirSync(root, { recursive: true, withFileTypes: true }))
   .filter((entry) => entry.isFile())
   .map(({ parentPath, name }) => `${parentPath.replaceAll('\\', '/')}/${name}`);
@@ -273,8 +324,12 @@ describe('the code', () => {
     expect(offences(path.slice('src/'.length), readFileSync(path, 'utf8'))).toEqual([]);
   });
   it('has no folder in src that is not a layer', () => {
+    const nested = paths.flatMap((path) => /^src\/(.+\/.+)/.exec(path)?.[1] ?? []);
+    expect(nested.filter((path) => !(layerOf(path) in layers))).toEqual([]);
+  });
+  it('has at most 12 folders directly under src', () => {
     const folders = readdirSync('src', { withFileTypes: true }).filter((e) => e.isDirectory());
-    expect(folders.map((folder) => folder.name).filter((name) => !(name in layers))).toEqual([]);
+    expect(folders.length).toBeLessThanOrEqual(12);
   });
   it(`has no folder of more than ${MOST_IN_A_FOLDER} files`, () => {
     expect(crowded(paths)).toEqual([]);
@@ -289,71 +344,80 @@ describe('the code', () => {
 
 describe('this test', () => {
   it.each([
-    ['engine/a.ts', "import { b } from '../protocol/b.ts';"],
-    ['engine/a.ts', "import type { B } from '../protocol/b.ts';"],
-    ['engine/a.ts', "const b = await import('../protocol/b.ts');"],
-    ['engine/a.ts', 'const b = await import(somewhere);'],
-    ['engine/a.ts', "type B = import('../protocol/b.ts').B;"],
-    ['engine/a.ts', "export * from '../protocol/b.ts';"],
-    ['engine/a.ts', "export { b } from '../protocol/b.ts';"],
-    ['engine/deep/a.ts', "import { b } from '../../ui/b.ts';"],
-    ['engine/a.ts', "import '../ui/base.css';"],
-    ['engine/a.ts', "import { readFileSync } from 'node:fs';"],
-    ['engine/a.ts', "import { b } from './b.testkit.ts';"],
-    ['database/a.ts', "import { setup } from 'xstate';"],
-    ['protocol/a.ts', "import { b } from '../scenario/b.ts';"],
-    ['stories/a.ts', "import { b } from '../checker/b.ts';"],
-    ['checker/oracle.ts', "import { b } from '../protocol/b.ts';"],
-    ['checker/oracle/a.ts', "import { b } from '../../engine/b.ts';"],
-    ['scene/a.ts', "import { b } from '../scenario/b.ts';"],
-    ['scene/a.ts', "import { type B } from '../scenario/b.ts';"],
-    ['scene/a.ts', "import type { B } from '../engine/b.ts';"],
-    ['render/a.ts', "import { b } from '../scene/b.ts';"],
-    ['store/a.ts', "import type { B } from '../render/b.ts';"],
-    ['store/a.ts', "import { create } from 'zustand';"],
-    ['ui/a.tsx', "import { setup } from 'xstate';"],
-    ['ui/a.tsx', "import { b } from '../cli/b.ts';"],
-    ['cli/a.ts', "import { b } from '../store/b.ts';"],
+    ['sim/engine/a.ts', "import { b } from '../aurora/b.ts';"],
+    ['sim/engine/a.ts', "import type { B } from '../aurora/b.ts';"],
+    ['sim/engine/a.ts', "const b = await import('../aurora/b.ts');"],
+    ['sim/engine/a.ts', 'const b = await import(somewhere);'],
+    ['sim/engine/a.ts', "type B = import('../aurora/b.ts').B;"],
+    ['sim/engine/a.ts', "export * from '../aurora/b.ts';"],
+    ['sim/engine/a.ts', "export { b } from '../aurora/b.ts';"],
+    ['sim/engine/deep/a.ts', "import { b } from '../../../web/workbench/b.ts';"],
+    ['sim/engine/a.ts', "import '../../web/workbench/base.css';"],
+    ['sim/engine/a.ts', "import { readFileSync } from 'node:fs';"],
+    ['sim/engine/a.ts', "import { b } from './b.testkit.ts';"],
+    ['sim/database/a.ts', "import { setup } from 'xstate';"],
+    ['sim/aurora/a.ts', "import { b } from '../../scenario/b.ts';"],
+    ['lessons/a.ts', "import { b } from '../verify/b.ts';"],
+    ['verify/oracle.ts', "import { b } from '../sim/aurora/b.ts';"],
+    ['verify/oracle/a.ts', "import { b } from '../../sim/engine/b.ts';"],
+    ['graphics/scene/a.ts', "import { b } from '../../scenario/b.ts';"],
+    ['graphics/scene/a.ts', "import { type B } from '../../scenario/b.ts';"],
+    ['graphics/scene/a.ts', "import type { B } from '../../sim/engine/b.ts';"],
+    ['graphics/render/a.ts', "import { b } from '../scene/b.ts';"],
+    ['app/a.ts', "import type { B } from '../graphics/render/b.ts';"],
+    ['app/a.ts', "import { create } from 'zustand';"],
+    ['web/workbench/a.tsx', "import { setup } from 'xstate';"],
+    ['web/workbench/a.tsx', "import { b } from '../../node/cli/b.ts';"],
+    ['node/cli/a.ts', "import { b } from '../../app/b.ts';"],
     ['elsewhere/a.ts', ''],
     ['stray.ts', ''],
-    ['engine/a.ts', 'const a = Math.random();'],
-    ['engine/a.ts', "const a = Math['random']();"],
-    ['engine/a.ts', 'const { random } = Math;'],
-    ['engine/a.ts', 'const a = Math.log(2);'],
-    ['engine/a.ts', 'const a = b ** 0.5;'],
-    ['protocol/a.ts', 'const a = new Date();'],
-    ['protocol/a.ts', 'const a = { performance };'],
-    ['baseline/a.ts', 'setTimeout(() => {}, 1);'],
-    ['database/a.ts', 'globalThis.fetch("a");'],
-    ['checker/a.ts', 'const a = performance.now();'],
+    ['sim/engine/a.ts', 'const a = Math.random();'],
+    ['sim/engine/a.ts', "const a = Math['random']();"],
+    ['sim/engine/a.ts', 'const { random } = Math;'],
+    ['sim/engine/a.ts', 'const a = Math.log(2);'],
+    ['sim/engine/a.ts', 'const a = b ** 0.5;'],
+    ['sim/aurora/a.ts', 'const a = new Date();'],
+    ['sim/aurora/a.ts', 'const a = { performance };'],
+    ['sim/mysql/a.ts', 'setTimeout(() => {}, 1);'],
+    ['sim/database/a.ts', 'globalThis.fetch("a");'],
+    ['verify/a.ts', 'const a = performance.now();'],
     ['scenario/a.ts', 'const a = window.location.hash;'],
-    ['stories/a.ts', 'document.title = "a";'],
-    ['scene/a.ts', 'requestAnimationFrame(() => {});'],
-    ['scene/a.ts', 'const a = Math.random();'],
-    ['scene/a.ts', "import { line, select } from 'd3';"],
-    ['scene/a.ts', "import * as d3 from 'd3';"],
-    ['scene/a.ts', "import { randomUniform } from 'd3';"],
-    ['scenario/a.ts', "import { Parser } from 'node-sql-parser';"],
-    ['scene/a.ts', 'const a = (('],
+    ['lessons/a.ts', 'document.title = "a";'],
+    ['graphics/scene/a.ts', 'requestAnimationFrame(() => {});'],
+    ['graphics/scene/a.ts', 'const a = Math.random();'],
+    ['graphics/scene/a.ts', "import { line, select } from 'd3';"],
+    ['graphics/scene/a.ts', "import * as d3 from 'd3';"],
+    ['graphics/scene/a.ts', "import { randomUniform } from 'd3';"],
+    ['sql/a.ts', "import { Parser } from 'node-sql-parser';"],
+    ['graphics/scene/a.ts', 'const a = (('],
   ])('sees an offence in %s: %s', (path, source) => {
     expect(offences(path, source)).toHaveLength(1);
   });
 
   it.each([
-    ['engine/a.ts', "import { setup } from 'xstate'; import { b } from './b.ts';"],
-    ['engine/a.ts', 'const a = { window: 1, document: 2 }; b.performance = Math.floor(2 ** 32);'],
-    ['engine/a.ts', '// Math.random\nconst a = "new Date()";'],
-    ['engine/a.test.ts', "import { b } from '../protocol/b.ts';"],
-    ['database/a.ts', "import type { AnyStateMachine } from 'xstate';"],
-    ['scenario/a.ts', "const { Parser } = await import('node-sql-parser/build/mysql.js');"],
-    ['scene/a.ts', "import { interpolateNumber, line, quadtree, scaleLinear } from 'd3';"],
-    ['checker/a.ts', "import { b } from '../protocol/b.ts';"],
-    ['checker/oracle.ts', "import type { B } from '../protocol/b.ts';"],
-    ['scene/a.ts', "import type { B } from '../scenario/b.ts'; const c = Math.sin(1) ** 2;"],
-    ['render/a.ts', "import { zoom } from 'd3'; document.title = 'a';"],
-    ['store/a.ts', "import { createStore } from 'zustand/vanilla';"],
-    ['ui/a.tsx', "import { createRoot } from 'react-dom/client'; import './a.css';"],
-    ['cli/a.ts', "import { readFileSync } from 'node:fs'; import { b } from '../stories/b.ts';"],
+    ['sim/engine/a.ts', "import { setup } from 'xstate'; import { b } from './b.ts';"],
+    [
+      'sim/engine/a.ts',
+      'const a = { window: 1, document: 2 }; b.performance = Math.floor(2 ** 32);',
+    ],
+    ['sim/engine/a.ts', '// Math.random\nconst a = "new Date()";'],
+    ['sim/engine/a.test.ts', "import { b } from '../aurora/b.ts';"],
+    ['sim/database/a.ts', "import type { AnyStateMachine } from 'xstate';"],
+    ['sql/a.ts', "const { Parser } = await import('node-sql-parser/build/mysql.js');"],
+    ['graphics/scene/a.ts', "import { interpolateNumber, line, quadtree, scaleLinear } from 'd3';"],
+    ['verify/a.ts', "import { b } from '../sim/aurora/b.ts';"],
+    ['verify/oracle.ts', "import type { B } from '../sim/aurora/b.ts';"],
+    [
+      'graphics/scene/a.ts',
+      "import type { B } from '../../scenario/b.ts'; const c = Math.sin(1) ** 2;",
+    ],
+    ['graphics/render/a.ts', "import { zoom } from 'd3'; document.title = 'a';"],
+    ['app/a.ts', "import { createStore } from 'zustand/vanilla';"],
+    ['web/workbench/a.tsx', "import { createRoot } from 'react-dom/client'; import './a.css';"],
+    [
+      'node/cli/a.ts',
+      "import { readFileSync } from 'node:fs'; import { b } from '../../lessons/b.ts';",
+    ],
   ])('lets %s be: %s', (path, source) => {
     expect(offences(path, source)).toEqual([]);
   });

@@ -18,7 +18,7 @@ const sources = (): readonly string[] =>
   readdirSync('src', { recursive: true, encoding: 'utf8' })
     .filter((path) => /\.tsx?$/.test(path) && !/\.(?:test|testkit)\.tsx?$/.test(path))
     // Correction cards name what they correct.
-    .filter((path) => !path.startsWith('stories'))
+    .filter((path) => !/^lessons[\\/](?!questions)/.test(path))
     .map((path) => join('src', path));
 
 it('no sentence on the page claims what articles do and the papers do not', () => {

@@ -1,21 +1,21 @@
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
-import './ui/fonts/fonts.css';
-import './ui/base.css';
-import type { RestOfPage } from './simple/header.ts';
-import { beginSimply, type FirstStage, playFirst } from './simple/start.ts';
-import type { ConsoleApi } from './store/console/console-api.ts';
+import './web/workbench/fonts/fonts.css';
+import './web/workbench/base.css';
 import {
   browserStorage,
   fragmentNow,
   prefersReducedMotion,
   whenIdle,
-} from './store/page/browser.ts';
-import { onDroppedFile } from './store/page/dropped-files.ts';
-import type { Playing } from './store/player/begin-playing.ts';
-import { storedSettings } from './store/slices/stored.ts';
-import { sayIncomplete } from './ui/notices/incomplete.ts';
-import type { WholePage } from './ui/start.ts';
+} from './app/browser/browser.ts';
+import { onDroppedFile } from './app/browser/dropped-files.ts';
+import type { ConsoleApi } from './app/console/console-api.ts';
+import type { Playing } from './app/player/begin-playing.ts';
+import { storedSettings } from './app/store/stored.ts';
+import type { RestOfPage } from './web/landing/header.ts';
+import { beginSimply, type FirstStage, playFirst } from './web/landing/start.ts';
+import { sayIncomplete } from './web/workbench/notices/incomplete.ts';
+import type { WholePage } from './web/workbench/start.ts';
 
 const found = document.getElementById('root');
 if (!found) throw new Error('index.html has no element with the id "root"');
@@ -36,9 +36,10 @@ window.redoscope = { ready } as ConsoleApi;
 async function begin(first?: FirstStage): Promise<WholePage> {
   // Where the whole page comes at once, its parts travel together: whoever needs them says what is missing.
   if (!first)
-    for (const part of [import('./ui/mount.tsx'), import('./ui/panels.tsx')]) part.catch(() => {});
+    for (const part of [import('./web/workbench/mount.tsx'), import('./web/workbench/panels.tsx')])
+      part.catch(() => {});
   try {
-    const { start } = await import('./ui/start.ts');
+    const { start } = await import('./web/workbench/start.ts');
     const around = start(root, first);
     if (window.redoscope) setThere(window.redoscope.ready);
     return around;
@@ -88,7 +89,7 @@ function beginInParts(): void {
 
 /** A run in somebody else's page needs the first picture's script and little more. */
 async function beginEmbedded(): Promise<void> {
-  const { embed } = await import('./embed/embed.ts');
+  const { embed } = await import('./web/embed/embed.ts');
   embed(root, reducedMotion);
 }
 

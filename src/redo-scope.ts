@@ -1,4 +1,4 @@
-import type { EmbedNews, EmbedRequests, RequestAnswer } from './embed/messages.ts';
+import type { EmbedNews, EmbedRequests, RequestAnswer } from './web/embed/messages.ts';
 
 /**
  * `<redo-scope src="link">` for other people's pages: a frame with the run in it, and what the two say to each other.

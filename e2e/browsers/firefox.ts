@@ -1,5 +1,5 @@
 import { type ElementHandle, type Frame, launch } from 'puppeteer-core';
-import { onPath } from '../programs.mjs';
+import { onPath } from '../../scripts/setup/programs.mjs';
 import { type InPage, PATIENCE_MS, type Tab } from './tab.ts';
 
 /** Firefox as people have it, over WebDriver BiDi. It writes into `home`, and so do downloads. */

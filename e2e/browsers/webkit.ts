@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { Builder, type WebElement } from 'selenium-webdriver';
 import { DriverService } from 'selenium-webdriver/remote/index.js';
-import { onPath } from '../programs.mjs';
+import { onPath } from '../../scripts/setup/programs.mjs';
 import { PATIENCE_MS, type Tab } from './tab.ts';
 
 /** A screen that nobody sees, on whichever display is free. */

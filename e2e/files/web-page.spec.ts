@@ -38,7 +38,7 @@ async function openAlone(
 
 /** The same from the command line. */
 const written = (...words: readonly string[]): string =>
-  execFileSync('npx', ['tsx', 'src/cli/sim.ts', 'html', ...words], { encoding: 'utf8' });
+  execFileSync('npx', ['tsx', 'src/node/cli/sim.ts', 'html', ...words], { encoding: 'utf8' });
 
 const machine = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart) ${name}$`) });

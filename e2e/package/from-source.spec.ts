@@ -25,7 +25,8 @@ async function miniature(cwd: string): Promise<string> {
     mkdirSync(dirname(join(cwd, path)), { recursive: true });
     writeFileSync(join(cwd, path), text);
   }
-  for (const path of ['e2e/install.mjs', 'e2e/prepare.mjs']) cpSync(path, join(cwd, path));
+  for (const path of ['scripts/setup/install.mjs', 'scripts/setup/prepare.mjs'])
+    cpSync(path, join(cwd, path));
   await run('npm', ['install', '--package-lock-only', '--ignore-scripts', ...QUIETLY], { cwd });
   const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org'];
   for (const words of [['init'], ['add', '.'], [...author, 'commit', '--no-gpg-sign', '-m', name]])

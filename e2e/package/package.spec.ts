@@ -17,7 +17,7 @@ test.beforeAll(async () => {
     'vite',
     'build',
     '--config',
-    'src/package/package.config.ts',
+    'src/node/package/package.config.ts',
     '--logLevel',
     'warn',
   ]);

@@ -27,7 +27,7 @@ const fact = (page: Page, label: string) =>
   inspector(page).locator('dl > div').filter({ hasText: label }).first();
 
 /**
- * What the popular articles have wrong, by its id in `src/stories/articles/corrections.ts`, and where the page shows how it is.
+ * What the popular articles have wrong, by its id in `src/lessons/articles/corrections.ts`, and where the page shows how it is.
  * 11 and 21 are about words alone: cards of the story tell them.
  */
 const COUNTERPARTS: readonly (readonly [

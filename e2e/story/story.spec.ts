@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { GLOSSARY } from '../../src/stories/glossary/glossary.ts';
+import { GLOSSARY } from '../../src/lessons/glossary/glossary.ts';
 import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
 import { atRest, openPage } from '../in-page.ts';
 import { begin, openPanel } from '../journey.ts';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { CHAPTERS } from '../../src/stories/chapters/chapters.ts';
+import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 
 const open = async (page: Page, place = ''): Promise<void> => {

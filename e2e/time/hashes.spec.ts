@@ -83,7 +83,7 @@ async function reportOf(link: string, untilMs: number): Promise<unknown> {
 
 test.beforeAll(async () => {
   await build({
-    build: { ssr: 'src/cli/sim.ts', outDir: PROGRAM, emptyOutDir: true },
+    build: { ssr: 'src/node/cli/sim.ts', outDir: PROGRAM, emptyOutDir: true },
     logLevel: 'warn',
   });
 });

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import type { Position } from '../../src/engine/time.ts';
-import { trackEnd } from '../../src/ui/playback/timeline-scale.ts';
+import type { Position } from '../../src/sim/engine/time.ts';
+import { trackEnd } from '../../src/web/workbench/playback/timeline-scale.ts';
 import { expect, test } from '../fixtures.ts';
 import { letPass, momentOf, openPage, openRun, pressInTurn, seek, stateOf } from '../in-page.ts';
 

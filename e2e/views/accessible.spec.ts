@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { VIEWS, type ViewTab } from '../../src/store/slices/views.ts';
+import { VIEWS, type ViewTab } from '../../src/app/store/views.ts';
 import { expect, expectAccessible, expectAccessibleInBothThemes, soon, test } from '../fixtures.ts';
 import { openPage, openRun, rest, seek } from '../in-page.ts';
 import { controls, drawnWords, words } from '../in-sight.ts';

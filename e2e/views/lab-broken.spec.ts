@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import type { BrokenStory } from '../../src/laboratory/broken/broken-story.ts';
-import { FIND_BROKEN } from '../../src/laboratory/broken/find-broken.ts';
-import { SHORTEN_BROKEN } from '../../src/laboratory/broken/shorten-broken.ts';
-import type { MutationName } from '../../src/protocol/settings/mutations.ts';
+import type { BrokenStory } from '../../src/analysis/experiments/broken/broken-story.ts';
+import { FIND_BROKEN } from '../../src/analysis/experiments/broken/find-broken.ts';
+import { SHORTEN_BROKEN } from '../../src/analysis/experiments/broken/shorten-broken.ts';
+import type { MutationName } from '../../src/sim/aurora/settings/mutations.ts';
 import '../../src/scenario/whole.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';

@@ -1,12 +1,15 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { csvParse } from 'd3';
-import { QUORUM_EXPERIMENT } from '../../src/laboratory/quorum/quorum-experiment.ts';
-import { quorumReport } from '../../src/laboratory/quorum/quorum-report.ts';
-import { failuresAsked, readQuorum } from '../../src/laboratory/quorum/quorum-settings.ts';
+import { QUORUM_EXPERIMENT } from '../../src/analysis/experiments/quorum/quorum-experiment.ts';
+import { quorumReport } from '../../src/analysis/experiments/quorum/quorum-report.ts';
+import {
+  failuresAsked,
+  readQuorum,
+} from '../../src/analysis/experiments/quorum/quorum-settings.ts';
+import { timesText } from '../../src/graphics/scene/experiments/quorum-words.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
-import { timesText } from '../../src/scene/laboratory/quorum-words.ts';
 import { expect, expectAccessible, soon, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
 import { columnOf } from '../journey.ts';

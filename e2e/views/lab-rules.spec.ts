@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { csvParse } from 'd3';
-import { ruleFigures } from '../../src/laboratory/rules/figures.ts';
-import { RULES_EXPERIMENT } from '../../src/laboratory/rules/rules-experiment.ts';
-import { conditionsOf, readRules } from '../../src/laboratory/rules/rules-settings.ts';
+import { ruleFigures } from '../../src/analysis/experiments/rules/figures.ts';
+import { RULES_EXPERIMENT } from '../../src/analysis/experiments/rules/rules-experiment.ts';
+import { conditionsOf, readRules } from '../../src/analysis/experiments/rules/rules-settings.ts';
+import { shareEstimate, waitEstimate } from '../../src/graphics/scene/experiments/rules-words.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';
-import { shareEstimate, waitEstimate } from '../../src/scene/laboratory/rules-words.ts';
 import { expect, expectAccessible, soon, test } from '../fixtures.ts';
 import { openPage, openRun, stateOf } from '../in-page.ts';
 import { columnOf, unfold } from '../journey.ts';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { VIEWS } from '../../src/store/slices/views.ts';
+import { VIEWS } from '../../src/app/store/views.ts';
 import { expect, test } from '../fixtures.ts';
 import { atRest, openPage, openRun, pressInTurn, rest, stateOf } from '../in-page.ts';
 import { begin, expectViewBuilt, find, onStage, openPanel, telling } from '../journey.ts';

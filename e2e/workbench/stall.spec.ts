@@ -1,6 +1,6 @@
-import { scheduleFor } from '../../src/checker/fuzz/batch.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
+import { scheduleFor } from '../../src/verify/fuzz/batch.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { momentOf, openPage } from '../in-page.ts';
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { Act } from '../protocol/intervention.ts';
-import { AZS } from '../protocol/volume/topology.ts';
+import type { Act } from '../sim/aurora/intervention.ts';
+import { AZS } from '../sim/aurora/volume/topology.ts';
 import type { Field } from './acts/act-kind.ts';
 import { takesOf } from './acts/acts.ts';
 import { workloadSchema } from './config-schema.ts';

@@ -1,15 +1,15 @@
 import * as v from 'valibot';
-import { LEAST_CACHE_PAGES } from '../database/database.ts';
-import type { CreateTable } from '../database/statements/definition.ts';
-import type { VolumeSpec } from '../database/volume.ts';
-import type { WorkloadConfig } from '../database/workload.ts';
 import {
   type ClusterSettings,
   type DetectionConfig,
   HARDINESS,
-} from '../protocol/settings/config.ts';
-import { MUTATIONS } from '../protocol/settings/mutation-list.ts';
-import { MAX_REPLICAS } from '../protocol/volume/topology.ts';
+} from '../sim/aurora/settings/config.ts';
+import { MUTATIONS } from '../sim/aurora/settings/mutation-list.ts';
+import { MAX_REPLICAS } from '../sim/aurora/volume/topology.ts';
+import { LEAST_CACHE_PAGES } from '../sim/database/database.ts';
+import type { CreateTable } from '../sim/database/statements/definition.ts';
+import type { VolumeSpec } from '../sim/database/volume.ts';
+import type { WorkloadConfig } from '../sim/database/workload.ts';
 import { createTableSchema } from './statements/definition-schema.ts';
 import { nameSchema, rowSchema } from './statements/value-schema.ts';
 

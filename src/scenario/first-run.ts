@@ -1,4 +1,4 @@
-import type { Micros, Position } from '../engine/time.ts';
+import type { Micros, Position } from '../sim/engine/time.ts';
 import type { Run } from './run.ts';
 import { SIX_COPIES } from './six-copies.ts';
 

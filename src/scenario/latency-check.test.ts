@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { seconds } from '../engine/time.ts';
-import type { AuroraNote } from '../protocol/notes/notes.ts';
+import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
+import { seconds } from '../sim/engine/time.ts';
 import { openTimeline } from './open.ts';
 import { DEFAULT_RUN, presetOf } from './presets.ts';
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { groupOf } from '../database/pages/layout.ts';
-import { millis, START, afterAll as wholeMicrosecond } from '../engine/time.ts';
-import type { AuroraHappening } from '../protocol/aurora-happening.ts';
-import type { Act, Intervention } from '../protocol/intervention.ts';
-import { beatOf } from '../protocol/narration/beats.ts';
-import { narrate } from '../protocol/narration/narrate.ts';
-import type { Lookups, Told } from '../protocol/narration/told.ts';
-import { hostOfSegment, WRITER } from '../protocol/volume/topology.ts';
+import type { AuroraHappening } from '../sim/aurora/aurora-happening.ts';
+import type { Act, Intervention } from '../sim/aurora/intervention.ts';
+import { beatOf } from '../sim/aurora/narration/beats.ts';
+import { narrate } from '../sim/aurora/narration/narrate.ts';
+import type { Lookups, Told } from '../sim/aurora/narration/told.ts';
+import { hostOfSegment, WRITER } from '../sim/aurora/volume/topology.ts';
+import { groupOf } from '../sim/database/pages/layout.ts';
+import { millis, START, afterAll as wholeMicrosecond } from '../sim/engine/time.ts';
 import { openTimeline } from './open.ts';
 import { DEFAULT_RUN, presetOf } from './presets.ts';
 

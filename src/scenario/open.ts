@@ -1,8 +1,8 @@
-import { Kernel } from '../engine/kernel/kernel.ts';
-import { type Landmark, Timeline } from '../engine/timeline.ts';
-import { auroraModel } from '../protocol/aurora.ts';
-import type { Aurora } from '../protocol/aurora-happening.ts';
-import type { World } from '../protocol/view/view-actors.ts';
+import { auroraModel } from '../sim/aurora/aurora.ts';
+import type { Aurora } from '../sim/aurora/aurora-happening.ts';
+import type { World } from '../sim/aurora/view/view-actors.ts';
+import { Kernel } from '../sim/engine/kernel/kernel.ts';
+import { type Landmark, Timeline } from '../sim/engine/timeline.ts';
 import type { Run } from './run.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { type Position, START } from '../engine/time.ts';
+import { type Position, START } from '../sim/engine/time.ts';
 import { DEMONSTRATIONS } from './demonstrations/demonstrations.ts';
 import { DEFAULT_RUN, presetOf } from './presets.ts';
 import type { Run } from './run.ts';

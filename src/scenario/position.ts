@@ -1,5 +1,5 @@
-import { bad, good, type Result } from '../engine/result.ts';
-import { afterAll, type Micros, type Position } from '../engine/time.ts';
+import { bad, good, type Result } from '../sim/engine/result.ts';
+import { afterAll, type Micros, type Position } from '../sim/engine/time.ts';
 
 /** Decimals each unit can show: as many as it has microseconds' digits. */
 const DIGITS: Readonly<Record<string, number>> = {

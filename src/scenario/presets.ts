@@ -1,6 +1,6 @@
 import './acts/bring-rules.ts';
-import { millis, seconds } from '../engine/time.ts';
-import type { ClusterConfig } from '../protocol/settings/config.ts';
+import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
+import { millis, seconds } from '../sim/engine/time.ts';
 import { BASE, GENTLE, QUIET } from './demonstrations/base-config.ts';
 import { DEMONSTRATIONS } from './demonstrations/demonstrations.ts';
 import type { Run, Scenario } from './run.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { bad, good, type Result } from '../engine/result.ts';
+import { bad, good, type Result } from '../sim/engine/result.ts';
 import { plural } from '../text/format.ts';
 import { difference, isRecord, isTooDeep } from './plain.ts';
 import { clipped, quoted } from './quoted.ts';

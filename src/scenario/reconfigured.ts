@@ -1,5 +1,5 @@
-import type { Result } from '../engine/result.ts';
-import type { ClusterConfig } from '../protocol/settings/config.ts';
+import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
+import type { Result } from '../sim/engine/result.ts';
 import { checkRun } from './check-run.ts';
 import { aboutOf, baseOf, changesOf } from './links/payload.ts';
 import { difference } from './plain.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import type { Statement } from '../database/statements/statement.ts';
-import type { Position } from '../engine/time.ts';
-import type { Act, Intervention } from '../protocol/intervention.ts';
-import type { ClusterConfig } from '../protocol/settings/config.ts';
+import type { Act, Intervention } from '../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
+import type { Statement } from '../sim/database/statements/statement.ts';
+import type { Position } from '../sim/engine/time.ts';
 import type { LinkContent } from './links/payload.ts';
 import { PRESETS } from './presets.ts';
 import type { Run } from './run.ts';

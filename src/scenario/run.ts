@@ -1,5 +1,5 @@
-import type { Intervention } from '../protocol/intervention.ts';
-import type { ClusterConfig } from '../protocol/settings/config.ts';
+import type { Intervention } from '../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 
 /** Where a run starts from: a named preset, or a file's own configuration. */
 export interface Scenario {

@@ -1,4 +1,4 @@
-import { seconds } from '../engine/time.ts';
+import { seconds } from '../sim/engine/time.ts';
 import { BASE, GENTLE } from './demonstrations/base-config.ts';
 import type { Scenario } from './run.ts';
 

@@ -1,8 +1,8 @@
-import type { ActorId } from '../../engine/effect.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterView, InstanceView } from '../../protocol/view/view.ts';
-import { conditionOf, type Machine } from '../../things/machines.ts';
-import { isControlUp } from '../../things/services.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import { conditionOf, type Machine } from '../../status/components/machines.ts';
+import { isControlUp } from '../../status/components/services.ts';
 import { nameNow } from './name-now.ts';
 
 /** What a name may be the name of. `anybody`: it may be left open, as null. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Act } from '../../protocol/intervention.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
 import { flagText, isFault, OPS, takesOf } from './acts.ts';
 
 it('a flag says in words what was done, to whom, and which way', () => {

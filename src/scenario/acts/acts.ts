@@ -1,9 +1,9 @@
 import './bring-rules.ts';
-import type { ActorId } from '../../engine/effect.ts';
-import type { Micros } from '../../engine/time.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import { clockText } from '../../protocol/narration/clock-text.ts';
-import { nameIn } from '../../protocol/narration/name-in.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { clockText } from '../../sim/aurora/narration/clock-text.ts';
+import { nameIn } from '../../sim/aurora/narration/name-in.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import type { ActKind, ActKinds, Field, Offer } from './act-kind.ts';
 import { LOAD_ACTS } from './load.ts';
 import { NETWORK_ACTS } from './network.ts';

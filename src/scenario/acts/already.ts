@@ -1,8 +1,8 @@
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterView } from '../../protocol/view/view.ts';
-import type { Az } from '../../protocol/volume/topology.ts';
-import { hostIn, instanceIn, isOff, isUp, machineIn } from '../../things/machines.ts';
-import { zoneIn } from '../../things/zones.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Az } from '../../sim/aurora/volume/topology.ts';
+import { hostIn, instanceIn, isOff, isUp, machineIn } from '../../status/components/machines.ts';
+import { zoneIn } from '../../status/components/zones.ts';
 import { controlAway } from './act-kind.ts';
 import { nameNow } from './name-now.ts';
 import { whyNoRestart } from './press.ts';

@@ -1,8 +1,8 @@
-import type { ActorId } from '../../engine/effect.ts';
-import type { ClusterView } from '../../protocol/view/view.ts';
-import { CLUSTER, RESTORED } from '../../protocol/volume/topology.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { CLUSTER, RESTORED } from '../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import { instanceIn, isUp, openReplicas } from '../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount } from '../../text/format.ts';
-import { instanceIn, isUp, openReplicas } from '../../things/machines.ts';
 import { type ActKinds, type Aim, can, cannot, type Deed, notUp } from './act-kind.ts';
 
 const ENDPOINT: readonly Aim[] = ['instance', 'endpoint'];

@@ -1,7 +1,7 @@
-import type { ActorId } from '../../engine/effect.ts';
-import { nameIn } from '../../protocol/narration/name-in.ts';
-import type { ClusterView } from '../../protocol/view/view.ts';
-import { WRITER } from '../../protocol/volume/topology.ts';
+import { nameIn } from '../../sim/aurora/narration/name-in.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { WRITER } from '../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
 
 /** A machine as it is called now: the writer by its part. */
 export const nameNow = ({ instances }: ClusterView, id: ActorId): string =>

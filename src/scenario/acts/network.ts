@@ -1,10 +1,10 @@
-import type { ActorId } from '../../engine/effect.ts';
-import { percent } from '../../protocol/narration/words.ts';
-import type { ClusterView } from '../../protocol/view/view.ts';
-import { CONTROL } from '../../protocol/volume/topology.ts';
+import { percent } from '../../sim/aurora/narration/words.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { CONTROL } from '../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import { isOff, isUp, machineIn } from '../../status/components/machines.ts';
+import { hostsOfZone, zoneIn } from '../../status/components/zones.ts';
 import { formatList } from '../../text/format.ts';
-import { isOff, isUp, machineIn } from '../../things/machines.ts';
-import { hostsOfZone, zoneIn } from '../../things/zones.ts';
 import {
   type ActKinds,
   can,

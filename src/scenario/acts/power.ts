@@ -1,5 +1,5 @@
-import type { ActorId } from '../../engine/effect.ts';
-import type { ClusterView } from '../../protocol/view/view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
 import {
   conditionOf,
   hostIn,
@@ -7,9 +7,9 @@ import {
   isUp,
   machineIn,
   openReplicas,
-} from '../../things/machines.ts';
-import { isControlUp } from '../../things/services.ts';
-import { zoneIn } from '../../things/zones.ts';
+} from '../../status/components/machines.ts';
+import { isControlUp } from '../../status/components/services.ts';
+import { zoneIn } from '../../status/components/zones.ts';
 import {
   type ActKinds,
   can,

@@ -1,7 +1,13 @@
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterView, ZoneView } from '../../protocol/view/view.ts';
-import { conditionOf, isOff, isStarting, type Machine, machineIn } from '../../things/machines.ts';
-import { outageOf, zoneCondition, zoneIn } from '../../things/zones.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView, ZoneView } from '../../sim/aurora/view/view.ts';
+import {
+  conditionOf,
+  isOff,
+  isStarting,
+  type Machine,
+  machineIn,
+} from '../../status/components/machines.ts';
+import { outageOf, zoneCondition, zoneIn } from '../../status/components/zones.ts';
 import type { Deed } from './act-kind.ts';
 import { nameNow } from './name-now.ts';
 

@@ -1,6 +1,6 @@
-import { clockText } from '../../protocol/narration/clock-text.ts';
-import type { ClusterView, SegmentView } from '../../protocol/view/view.ts';
-import { conditionOf } from '../../things/machines.ts';
+import { clockText } from '../../sim/aurora/narration/clock-text.ts';
+import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { conditionOf } from '../../status/components/machines.ts';
 import { type ActKinds, can, cannot, controlAway, type Deed, unless } from './act-kind.ts';
 import { growsAlready, unpatchable } from './already.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { millis, seconds } from '../../engine/time.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { millis, seconds } from '../../sim/engine/time.ts';
 import { openingOf } from '../openings.ts';
 import { DEFAULT_RUN, presetOf } from '../presets.ts';
 import { compare, type SystemComparison } from './compare.ts';

@@ -1,10 +1,10 @@
-import type { BaselineNote } from '../../baseline/notes.ts';
-import type { Happening } from '../../engine/happening.ts';
-import type { System } from '../../engine/model.ts';
-import type { Micros } from '../../engine/time.ts';
-import type { Timeline } from '../../engine/timeline.ts';
-import type { AuroraMessage } from '../../protocol/aurora-happening.ts';
-import { recordBytes } from '../../protocol/volume/record-bytes.ts';
+import type { AuroraMessage } from '../../sim/aurora/aurora-happening.ts';
+import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
+import type { Happening } from '../../sim/engine/happening.ts';
+import type { System } from '../../sim/engine/model.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { Timeline } from '../../sim/engine/timeline.ts';
+import type { BaselineNote } from '../../sim/mysql/notes.ts';
 import { openTimeline } from '../open.ts';
 import type { Run } from '../run.ts';
 import { openMirrored } from './mirrored.ts';

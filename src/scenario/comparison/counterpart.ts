@@ -1,10 +1,10 @@
-import type { BaselineAct } from '../../baseline/act.ts';
-import { BASELINE_DEFAULTS, type BaselineConfig, logRecordsFor } from '../../baseline/config.ts';
-import { INSTANCES, MIRRORS, VOLUMES } from '../../baseline/places.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
-import { playsBy } from '../../protocol/settings/engine-version.ts';
-import { comparingIn, undoLimitIn } from '../../protocol/settings/instance-settings.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { playsBy } from '../../sim/aurora/settings/engine-version.ts';
+import { comparingIn, undoLimitIn } from '../../sim/aurora/settings/instance-settings.ts';
+import type { BaselineAct } from '../../sim/mysql/act.ts';
+import { BASELINE_DEFAULTS, type BaselineConfig, logRecordsFor } from '../../sim/mysql/config.ts';
+import { INSTANCES, MIRRORS, VOLUMES } from '../../sim/mysql/places.ts';
 
 /** Bare records have no data that a log could be in proportion to. */
 const hasScaledLog = ({ engine, source }: ClusterConfig): boolean =>

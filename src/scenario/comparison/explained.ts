@@ -1,4 +1,4 @@
-import { type EngineVersion, playsBy } from '../../protocol/settings/engine-version.ts';
+import { type EngineVersion, playsBy } from '../../sim/aurora/settings/engine-version.ts';
 import { formatNumber } from '../../text/format.ts';
 import { PUBLISHED } from './compare.ts';
 

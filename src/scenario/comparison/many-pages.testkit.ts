@@ -1,4 +1,4 @@
-import { afterAll, millis, seconds } from '../../engine/time.ts';
+import { afterAll, millis, seconds } from '../../sim/engine/time.ts';
 import { WIDE, wideWrite } from '../demonstrations/demonstrations-writes.ts';
 import { openingOf } from '../openings.ts';
 import type { Run } from '../run.ts';

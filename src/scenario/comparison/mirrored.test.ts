@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { millis } from '../../engine/time.ts';
-import type { Act, Intervention } from '../../protocol/intervention.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { millis } from '../../sim/engine/time.ts';
 import { whyNoCounterpart } from '../acts/acts.ts';
 import { PRESETS, presetOf } from '../presets.ts';
 import type { Run } from '../run.ts';

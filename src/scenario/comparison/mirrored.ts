@@ -1,8 +1,8 @@
-import type { BaselineIntervention } from '../../baseline/act.ts';
-import { baselineModel } from '../../baseline/baseline.ts';
-import type { Baseline } from '../../baseline/baseline-happening.ts';
-import { Timeline } from '../../engine/timeline.ts';
-import type { Intervention } from '../../protocol/intervention.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import { Timeline } from '../../sim/engine/timeline.ts';
+import type { BaselineIntervention } from '../../sim/mysql/act.ts';
+import { baselineModel } from '../../sim/mysql/baseline.ts';
+import type { Baseline } from '../../sim/mysql/baseline-happening.ts';
 import type { Run } from '../run.ts';
 import { baselineConfigOf, counterpartOf } from './counterpart.ts';
 

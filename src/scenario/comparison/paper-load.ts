@@ -1,4 +1,4 @@
-import { afterAll, millis } from '../../engine/time.ts';
+import { afterAll, millis } from '../../sim/engine/time.ts';
 import { BASE, GENTLE } from '../demonstrations/base-config.ts';
 import type { Opening } from '../openings.ts';
 import { DEFAULT_RUN } from '../presets.ts';

@@ -1,6 +1,7 @@
 /** Counts write I/Os and transactions from messages alone, to cross-check `compare`, which relies on notes. */
-import { VOLUMES } from '../../baseline/places.ts';
-import type { Micros } from '../../engine/time.ts';
+
+import type { Micros } from '../../sim/engine/time.ts';
+import { VOLUMES } from '../../sim/mysql/places.ts';
 import { traceLine } from '../files/trace.ts';
 import { openWorld } from '../open.ts';
 import type { Run } from '../run.ts';

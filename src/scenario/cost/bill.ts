@@ -1,4 +1,4 @@
-import type { Micros } from '../../engine/time.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import type { Prices } from './prices.ts';
 import type { Usage } from './usage.ts';
 

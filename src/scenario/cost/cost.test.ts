@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { millis, seconds } from '../../engine/time.ts';
-import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
-import type { Write } from '../../protocol/messages/messages.ts';
-import type { AuroraNote } from '../../protocol/notes/notes.ts';
-import type { LogRecord } from '../../protocol/volume/record.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Write } from '../../sim/aurora/messages/messages.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { LogRecord } from '../../sim/aurora/volume/record.ts';
+import { millis, seconds } from '../../sim/engine/time.ts';
 import { openTimeline } from '../open.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import { billOf } from './bill.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { config } from '../../protocol/trials/trial.testkit.ts';
-import { typedInto } from '../sql/trials/cluster.testkit.ts';
+import { config } from '../../sim/aurora/integration/trial.testkit.ts';
+import { typedInto } from '../../sql/integration/cluster.testkit.ts';
 import { Usage, volumeBytesOf } from './usage.ts';
 
 it.each(['DROP TABLE orders', 'TRUNCATE orders'])(

@@ -1,11 +1,11 @@
-import type { PageNo } from '../../database/ids.ts';
-import { pagesIn } from '../../database/pages/layout.ts';
-import type { Micros } from '../../engine/time.ts';
-import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
-import type { Write } from '../../protocol/messages/messages.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
-import type { GroupId, LogRecord } from '../../protocol/volume/record.ts';
-import { recordBytes } from '../../protocol/volume/record-bytes.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Write } from '../../sim/aurora/messages/messages.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
+import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
+import type { PageNo } from '../../sim/database/ids.ts';
+import { pagesIn } from '../../sim/database/pages/layout.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 
 /** Log is billed in units of this size, as one write I/O each. */
 const WRITE_IO_BYTES = 4_096;

@@ -1,7 +1,7 @@
-import { DEFAULT_LAYOUT, DEFAULT_VOLUME } from '../../database/volume.ts';
-import type { WorkloadConfig } from '../../database/workload.ts';
-import { type ClusterConfig, HARDINESS } from '../../protocol/settings/config.ts';
-import { ENGINE_VERSION } from '../../protocol/settings/engine-version.ts';
+import { type ClusterConfig, HARDINESS } from '../../sim/aurora/settings/config.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { DEFAULT_LAYOUT, DEFAULT_VOLUME } from '../../sim/database/volume.ts';
+import type { WorkloadConfig } from '../../sim/database/workload.ts';
 
 /** One write every 2.5 ms: at the usual pace, one on screen every 2.5 seconds. */
 export const GENTLE: WorkloadConfig = {

@@ -1,9 +1,9 @@
-import { afterAll, type Micros, millis } from '../../engine/time.ts';
-import type { Timeline } from '../../engine/timeline.ts';
-import type { Aurora, AuroraHappening } from '../../protocol/aurora-happening.ts';
-import type { NoteOf, NoteType } from '../../protocol/notes/notes.ts';
-import { viewOf } from '../../protocol/view/cluster-view.ts';
-import type { ClusterView } from '../../protocol/view/view.ts';
+import type { Aurora, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { afterAll, type Micros, millis } from '../../sim/engine/time.ts';
+import type { Timeline } from '../../sim/engine/timeline.ts';
 import { openTimeline } from '../open.ts';
 import { openingOf } from '../openings.ts';
 import type { Run } from '../run.ts';

@@ -1,8 +1,8 @@
-import type { Statement } from '../../database/statements/statement.ts';
-import type { WorkloadConfig } from '../../database/workload.ts';
-import { afterAll, type Micros, millis, type Position } from '../../engine/time.ts';
-import type { Act, Intervention } from '../../protocol/intervention.ts';
-import { type ClusterConfig, HARDINESS } from '../../protocol/settings/config.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { type ClusterConfig, HARDINESS } from '../../sim/aurora/settings/config.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { WorkloadConfig } from '../../sim/database/workload.ts';
+import { afterAll, type Micros, millis, type Position } from '../../sim/engine/time.ts';
 import type { Scenario } from '../run.ts';
 
 /**

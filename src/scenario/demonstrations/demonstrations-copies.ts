@@ -1,5 +1,5 @@
-import { seconds } from '../../engine/time.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { seconds } from '../../sim/engine/time.ts';
 import {
   BY_HAND,
   insert,

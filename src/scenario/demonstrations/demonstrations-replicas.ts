@@ -1,5 +1,5 @@
-import { seconds } from '../../engine/time.ts';
-import type { Act } from '../../protocol/intervention.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { seconds } from '../../sim/engine/time.ts';
 import { BY_HAND, load, type Script } from './demonstration.ts';
 
 /** The writer and one replica hear nothing of each other; both reach storage and their clients. */

@@ -1,6 +1,6 @@
-import { itemFor, type VolumeSpec } from '../../database/volume.ts';
-import { seconds } from '../../engine/time.ts';
-import type { Act } from '../../protocol/intervention.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { itemFor, type VolumeSpec } from '../../sim/database/volume.ts';
+import { seconds } from '../../sim/engine/time.ts';
 import { BY_HAND, insert, load, type Script, selectAll, sql, you } from './demonstration.ts';
 
 const tableOf = (database: string, table: string, rows: number) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Reply } from '../../protocol/messages/messages.ts';
+import type { Reply } from '../../sim/aurora/messages/messages.ts';
 import { Shown } from './demonstration.testkit.ts';
 
 /** Answers that a connection of a person got, in order. */

@@ -1,6 +1,6 @@
-import { seconds } from '../../engine/time.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { seconds } from '../../sim/engine/time.ts';
 import {
   BEGIN,
   BY_HAND,

@@ -1,8 +1,8 @@
-import type { Statement } from '../../database/statements/statement.ts';
-import { DEFAULT_KEYS } from '../../database/volume.ts';
-import { seconds } from '../../engine/time.ts';
-import type { Act } from '../../protocol/intervention.ts';
-import type { ClusterConfig } from '../../protocol/settings/config.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import { DEFAULT_KEYS } from '../../sim/database/volume.ts';
+import { seconds } from '../../sim/engine/time.ts';
 import {
   BEGIN,
   BY_HAND,

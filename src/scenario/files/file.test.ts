@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { settingsOf } from '../../protocol/settings/config.ts';
-import { ENGINE_VERSION } from '../../protocol/settings/engine-version.ts';
+import { settingsOf } from '../../sim/aurora/settings/config.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { parseSql } from '../../sql/parse-sql.ts';
 import { fromPayload } from '../links/payload.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import { run } from '../run.testkit.ts';
-import { parseSql } from '../sql/parse-sql.ts';
 import { parseFile, printFile } from './file.ts';
 
 const parsed = (file: unknown) => {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { bad, good, type Result } from '../../engine/result.ts';
-import type { Micros, Position } from '../../engine/time.ts';
-import { ENGINE_VERSION } from '../../protocol/settings/engine-version.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
+import type { Micros, Position } from '../../sim/engine/time.ts';
 import { checkRun, type RawIntervention } from '../check-run.ts';
 import { decodeLink } from '../links/link.ts';
 import { aboutOf, baseOf, changesOf, LONGEST_LOOK } from '../links/payload.ts';

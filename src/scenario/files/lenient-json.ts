@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
 
 const TEXT = String.raw`"(?:[^"\\\n]|\\.)*"`;
 // A text that is not closed ends with its line: else it would be searched anew from each quote in it.

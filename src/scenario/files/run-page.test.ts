@@ -6,7 +6,7 @@ import { run } from '../run.testkit.ts';
 import { parseFile, printFile, printPage } from './file.ts';
 import { fileInPage, pageWith, publishedIn } from './run-page.ts';
 
-const EMPTY = readFileSync('src/standalone/standalone.html', 'utf8');
+const EMPTY = readFileSync('src/web/standalone/standalone.html', 'utf8');
 const sight = { at: { timeUs: 12_850, n: 3 }, rateUs: 500.5, page: 'https://host/path/' };
 
 const titled = (title: string) => ({

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { millis, START, afterAll as wholeMicrosecond } from '../../engine/time.ts';
-import type { Act, Intervention } from '../../protocol/intervention.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { millis, START, afterAll as wholeMicrosecond } from '../../sim/engine/time.ts';
 import { openTimeline } from '../open.ts';
 import { openingOf } from '../openings.ts';
 import { DEFAULT_RUN, presetOf } from '../presets.ts';

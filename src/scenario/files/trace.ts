@@ -1,4 +1,4 @@
-import type { AuroraFlight, AuroraHappening } from '../../protocol/aurora-happening.ts';
+import type { AuroraFlight, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
 import { isRecord } from '../plain.ts';
 import type { Run } from '../run.ts';
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { good, type Result } from '../../engine/result.ts';
+import { good, type Result } from '../../sim/engine/result.ts';
 import { checkRun } from '../check-run.ts';
 import { DEFAULT_RUN, presetOf } from '../presets.ts';
 import { checked } from '../problems.ts';

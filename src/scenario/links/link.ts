@@ -1,6 +1,6 @@
-import { bad, good, type Result } from '../../engine/result.ts';
-import type { Position } from '../../engine/time.ts';
-import { ENGINE_VERSION } from '../../protocol/settings/engine-version.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
+import type { Position } from '../../sim/engine/time.ts';
 import { CUT, DAMAGED, pack, TOO_LARGE, unpack } from '../packing/pack.ts';
 import { parsePosition, printPosition } from '../position.ts';
 import { DEFAULT_RUN } from '../presets.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { afterAll, millis } from '../../engine/time.ts';
-import { ENGINE_VERSION } from '../../protocol/settings/engine-version.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { afterAll, millis } from '../../sim/engine/time.ts';
 import { openTimeline } from '../open.ts';
 import { reconfigured } from '../reconfigured.ts';
 import type { Run } from '../run.ts';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { bad, good, type Result } from '../../engine/result.ts';
-import { afterAll, type Position } from '../../engine/time.ts';
-import type { Intervention } from '../../protocol/intervention.ts';
-import { type ClusterConfig, settingsOf } from '../../protocol/settings/config.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import { type ClusterConfig, settingsOf } from '../../sim/aurora/settings/config.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { afterAll, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { isOp, takesOf } from '../acts/acts.ts';
 import { checkRun, type RawIntervention } from '../check-run.ts';

@@ -1,4 +1,4 @@
-import { StallError } from '../../engine/stall.ts';
+import { StallError } from '../../sim/engine/stall.ts';
 import type { Run } from '../run.ts';
 import { encodeLink } from './link.ts';
 

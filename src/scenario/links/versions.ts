@@ -1,5 +1,5 @@
-import { assert } from '../../engine/assert.ts';
-import { bad, good, type Result } from '../../engine/result.ts';
+import { assert } from '../../sim/engine/assert.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
 
 /** Makes the next version's value out of one version's. Kept for ever: old links stay good. */
 type Upgrade = (value: unknown) => unknown;

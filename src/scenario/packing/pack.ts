@@ -1,5 +1,5 @@
 import { deflateSync, FlateErrorCode, Inflate, strFromU8, strToU8 } from 'fflate';
-import { bad, good, type Result } from '../../engine/result.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 import { DICTIONARY } from './dictionary.ts';
 

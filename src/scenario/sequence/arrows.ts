@@ -1,9 +1,9 @@
-import type { AuroraFlight } from '../../protocol/aurora-happening.ts';
-import type { Ack, Reply, Stream } from '../../protocol/messages/messages.ts';
-import type { Forwarded } from '../../protocol/messages/messages-forwarding.ts';
-import type { NoteOf } from '../../protocol/notes/notes.ts';
-import { contentOf, flightKind } from '../../protocol/view/flight-content.ts';
-import type { FlightKind } from '../../protocol/view/view.ts';
+import type { AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
+import type { Ack, Reply, Stream } from '../../sim/aurora/messages/messages.ts';
+import type { Forwarded } from '../../sim/aurora/messages/messages-forwarding.ts';
+import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { contentOf, flightKind } from '../../sim/aurora/view/flight-content.ts';
+import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import { messageName } from '../../text/message-names.ts';
 
 /** One message as a line of the diagram. */

@@ -1,5 +1,5 @@
 import '../whole.ts';
-import { afterAll, millis } from '../../engine/time.ts';
+import { afterAll, millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { insert, sql, you } from '../demonstrations/demonstration.ts';
 import { DEMONSTRATIONS } from '../demonstrations/demonstrations.ts';

@@ -1,9 +1,9 @@
-import type { Lsn, SessionId, TxnId } from '../../database/ids.ts';
-import type { Flight } from '../../engine/happening.ts';
-import type { AuroraFlight, AuroraHappening } from '../../protocol/aurora-happening.ts';
-import type { Ack, GossipFill, Stream, Write } from '../../protocol/messages/messages.ts';
-import type { AuroraNote } from '../../protocol/notes/notes.ts';
-import type { GroupId, LogRecord } from '../../protocol/volume/record.ts';
+import type { AuroraFlight, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Ack, GossipFill, Stream, Write } from '../../sim/aurora/messages/messages.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
+import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
+import type { Flight } from '../../sim/engine/happening.ts';
 
 /** What a transaction left behind in a run. */
 export interface Traces {

@@ -1,4 +1,3 @@
-import type { ActorId } from '../../engine/effect.ts';
 import {
   AZS,
   type Az,
@@ -12,7 +11,8 @@ import {
   STORE,
   zoneOfHost,
   zoneOfInstance,
-} from '../../protocol/volume/topology.ts';
+} from '../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
 
 /** More than these do not fit side by side. */
 export const MOST_PARTICIPANTS = 14;

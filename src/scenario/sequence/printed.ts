@@ -1,7 +1,7 @@
-import type { Lsn } from '../../database/ids.ts';
-import { afterAll } from '../../engine/time.ts';
-import type { PgclRule } from '../../protocol/settings/config.ts';
-import type { GroupId } from '../../protocol/volume/record.ts';
+import type { PgclRule } from '../../sim/aurora/settings/config.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import { afterAll } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { printPosition } from '../position.ts';
 import { type Arrow, headOf, sayOf } from './arrows.ts';

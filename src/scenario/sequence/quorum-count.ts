@@ -1,9 +1,9 @@
-import type { Lsn } from '../../database/ids.ts';
-import type { Ack } from '../../protocol/messages/messages.ts';
-import type { NoteOf } from '../../protocol/notes/notes.ts';
-import type { PgclRule } from '../../protocol/settings/config.ts';
-import type { GroupId } from '../../protocol/volume/record.ts';
-import { partsOf, type SegmentId } from '../../protocol/volume/topology.ts';
+import type { Ack } from '../../sim/aurora/messages/messages.ts';
+import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
+import type { PgclRule } from '../../sim/aurora/settings/config.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { partsOf, type SegmentId } from '../../sim/aurora/volume/topology.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
 
 /** Copies of a protection group that were seen to acknowledge, and how many it takes. */
 export interface Counted {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { millis } from '../../engine/time.ts';
-import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { diagramOf, HOSTILE, hostileRun, LINK, played, RUN_IDS } from './diagrams.testkit.ts';
 import { comment, mermaidText } from './escaped.ts';

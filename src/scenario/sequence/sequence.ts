@@ -1,8 +1,8 @@
-import type { TxnId } from '../../database/ids.ts';
-import { bad, good, type Result } from '../../engine/result.ts';
-import { afterAll, type Micros } from '../../engine/time.ts';
-import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
-import type { FlightKind } from '../../protocol/view/view.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { FlightKind } from '../../sim/aurora/view/view.ts';
+import type { TxnId } from '../../sim/database/ids.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { afterAll, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { printPosition } from '../position.ts';
 import { clipped, shortList } from '../quoted.ts';

@@ -1,10 +1,10 @@
-import type { Lsn } from '../../database/ids.ts';
-import type { Micros } from '../../engine/time.ts';
-import type { AuroraFlight, AuroraHappening } from '../../protocol/aurora-happening.ts';
-import type { AuroraNote, NoteOf } from '../../protocol/notes/notes.ts';
-import type { FlightKind } from '../../protocol/view/view.ts';
-import type { GroupId } from '../../protocol/volume/record.ts';
-import { isInstance } from '../../protocol/volume/topology.ts';
+import type { AuroraFlight, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
+import type { FlightKind } from '../../sim/aurora/view/view.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { isInstance } from '../../sim/aurora/volume/topology.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import { type Arrow, arrowKindOf, spanText } from './arrows.ts';
 import type { Traces } from './ownership.ts';
 

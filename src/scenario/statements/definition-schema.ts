@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { TYPE_LIMITS, WHOLE, type WholeKind } from '../../database/statements/column-type.ts';
+import { TYPE_LIMITS, WHOLE, type WholeKind } from '../../sim/database/statements/column-type.ts';
 import { MOST_COLUMNS, nameSchema, names, table, text, value, whole } from './value-schema.ts';
 
 const wholeKinds = Object.keys(WHOLE) as WholeKind[];

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Condition } from '../../database/statements/select.ts';
+import type { Condition } from '../../sim/database/statements/select.ts';
 import {
   MOST_COLUMNS,
   MOST_CONDITIONS,

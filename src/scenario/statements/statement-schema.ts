@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Statement, Term } from '../../database/statements/statement.ts';
+import type { Statement, Term } from '../../sim/database/statements/statement.ts';
 import {
   alterTableSchema,
   createDatabaseSchema,

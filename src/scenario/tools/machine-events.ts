@@ -1,12 +1,12 @@
-import { groupOf } from '../../database/pages/layout.ts';
-import type { ActorId } from '../../engine/effect.ts';
-import type { Micros } from '../../engine/time.ts';
-import type { AuroraFlight, AuroraHappening } from '../../protocol/aurora-happening.ts';
-import { writerFrom } from '../../protocol/narration/handover.ts';
-import { narrate } from '../../protocol/narration/narrate.ts';
-import type { Lookups, Told } from '../../protocol/narration/told.ts';
-import type { AuroraNote } from '../../protocol/notes/notes.ts';
-import { hostOfSegment, WRITER } from '../../protocol/volume/topology.ts';
+import type { AuroraFlight, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { writerFrom } from '../../sim/aurora/narration/handover.ts';
+import { narrate } from '../../sim/aurora/narration/narrate.ts';
+import type { Lookups, Told } from '../../sim/aurora/narration/told.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import { hostOfSegment, WRITER } from '../../sim/aurora/volume/topology.ts';
+import { groupOf } from '../../sim/database/pages/layout.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import type { Scenario } from '../run.ts';
 import { machineOfActor } from '../sequence/places.ts';
 

@@ -1,5 +1,5 @@
-import type { Micros } from '../../engine/time.ts';
-import type { AuroraNote } from '../../protocol/notes/notes.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import type { EventSentence, MachineEvent } from './machine-events.ts';
 
 /** What a track shows: a line of the story, as long as it took. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { millis } from '../../engine/time.ts';
-import type { AuroraHappening } from '../../protocol/aurora-happening.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { hostileRun, LINK } from '../sequence/diagrams.testkit.ts';
 import { shivizLog } from './shiviz.ts';

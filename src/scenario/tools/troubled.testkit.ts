@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import { afterAll, type Micros, millis } from '../../engine/time.ts';
-import type { AuroraFlight } from '../../protocol/aurora-happening.ts';
-import type { Act } from '../../protocol/intervention.ts';
+import type { AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { afterAll, type Micros, millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { type MachineEvent, machineEvents } from './machine-events.ts';
 

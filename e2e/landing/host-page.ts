@@ -1,0 +1,33 @@
+/** The page of `host.spec.ts`: a picture of two boxes, seen through a camera. */
+import { PictureHost } from '../../src/graphics/host/picture-host.ts';
+import { createCamera } from '../../src/graphics/render/camera.ts';
+import type { Room, Spot } from '../../src/graphics/scene/drawing/picture.ts';
+
+const LEFT: Spot = {
+  ...{ id: 'left', name: 'Left', stands: { kind: 'node', id: 'A1' } },
+  ...{ x: 50, y: 100, w: 60, h: 40 },
+};
+/** It has no button as long as nobody has turned to the picture. */
+const RIGHT: Spot = { ...LEFT, id: 'right', name: 'Right', x: 290, comesLater: true };
+
+const picture = ({ widthPx: width, heightPx: height }: Room) => ({
+  scene: { width, height, background: 'white', ground: [], actors: [], front: [] },
+  spots: [LEFT, RIGHT],
+  says: `Two boxes on ${width} by ${height}`,
+});
+
+const container = document.createElement('main');
+container.style.cssText = 'position:relative;width:400px;height:300px';
+document.body.style.margin = '0';
+document.body.append(container);
+const tell = (what: string): void => {
+  document.title = what;
+};
+const host = new PictureHost(container, {
+  changed: () => host.show(picture),
+  press: ({ name }) => tell(`pressed ${name}`),
+  openMenu: ({ kind, id }) => tell(`menu of ${kind} ${id}`),
+});
+host.show(picture);
+const camera = createCamera(container, (through) => host.look(through));
+addEventListener('dblclick', () => camera.zoomIn());

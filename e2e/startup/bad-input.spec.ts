@@ -1,0 +1,257 @@
+import { deflateRawSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
+import { encodeLink } from '../../src/scenario/links/link.ts';
+import { DEFAULT_RUN, presetOf } from '../../src/scenario/presets.ts';
+import type { Run } from '../../src/scenario/run.ts';
+import { ENGINE_VERSION } from '../../src/sim/aurora/settings/engine-version.ts';
+import { expect, test } from '../fixtures.ts';
+import { atRest, momentOf, openPage, openRun, rest, seek } from '../in-page.ts';
+import { find } from '../journey.ts';
+
+/** The page is there and does what it is asked to. */
+async function expectAlive(page: Page): Promise<void> {
+  await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
+  const before = await momentOf(page);
+  await page.keyboard.press('.');
+  expect(await momentOf(page)).not.toEqual(before);
+}
+
+const BUSY: Run = {
+  scenario: presetOf('busy')!,
+  seed: 7,
+  interventions: Array.from({ length: 12 }, (_, i) => ({
+    at: { timeUs: 1_000 * i, n: 0 },
+    act: { op: 'drop-next', target: `B${1 + (i % 2)}` },
+  })),
+};
+const link = encodeLink({ run: BUSY, at: null, play: false, title: '', ui: {} });
+
+/** A link with a payload of anybody's making. */
+const forged = (payload: string): string =>
+  `#v1.j.${Buffer.from(payload).toString('base64url')}&t=1ms`;
+const payload = (fields: object): string =>
+  JSON.stringify({ sc: 'quiet', seed: 1, ev: ENGINE_VERSION, ...fields });
+const bomb = deflateRawSync(Buffer.alloc(8 * 1024 * 1024)).toString('base64url');
+
+const BAD_LINKS: readonly (readonly [what: string, fragment: string, sentence: RegExp])[] = [
+  ['damaged', `${link.slice(0, 12)}AAAA${link.slice(16)}`, /damaged|cut off/],
+  ['truncated', link.slice(0, Math.floor(link.length / 2)), /cut off/],
+  ['oversized', `#v1.j.${'A'.repeat(70_000)}`, /too large/],
+  ['made to burst', `#v1.z.${bomb}`, /too large/],
+  [
+    'of a version to come',
+    '#v9.d.I0YNAA',
+    /newer version of Redoscope \(format v9; this version reads v\d+\)/,
+  ],
+  ['without what it opens', '#&t=5ms', /damaged/],
+  [
+    'with an act that does not exist',
+    forged(payload({ iv: [[0, 0, 'format-disk']] })),
+    /format-disk/,
+  ],
+  ['of an unknown scenario', forged(payload({ sc: 'no-such' })), /Unknown scenario "no-such"/],
+  ['with a field too many', forged(payload({ script: 'alert(1)' })), /"script"/],
+  ['with a target that is markup', forged(payload({ iv: [[0, 0, 'crash', '<b>B2</b>']] })), /./],
+];
+
+test('a link that is damaged, cut, too large, too new or hostile gets a sentence and a way on', async ({
+  page,
+}) => {
+  test.slow();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page);
+  for (const [what, fragment, sentence] of BAD_LINKS) {
+    await test.step(what, async () => {
+      await page.evaluate((text) => {
+        location.hash = text;
+      }, fragment);
+      const problem = page.getByRole('main', { name: 'Link problem' });
+      await expect(problem.getByRole('alert')).toHaveText(sentence);
+      await expect(problem.getByRole('alert')).toHaveText(/\.$/);
+      // What was given stays where it can be looked at.
+      expect(await page.evaluate(() => location.hash)).toBe(fragment);
+      await problem.getByRole('button', { name: 'Show the raw data' }).click();
+      const raw = page.getByRole('dialog').getByLabel('Link', { exact: true });
+      await expect(raw).toHaveValue(fragment);
+      await page.keyboard.press('Escape');
+      await expect(problem.getByRole('button', { name: 'Copy details' })).toBeVisible();
+      await problem.getByRole('button', { name: 'Open the default scenario' }).click();
+      await expectAlive(page);
+    });
+  }
+});
+
+test('a link opens as it was sent, whatever became of it, and another page’s fragment is nothing', async ({
+  page,
+  elsewhere,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, `${link.replaceAll('_', '%5F')}%26t%3D5.000ms%26simple%3D1).`);
+  await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+  expect(await momentOf(page)).toMatchObject({ position: { timeUs: 5_000 } });
+  expect(await page.evaluate(() => window.redoscope!.run().scenario.id)).toBe('busy');
+  await page.evaluate(() => {
+    location.hash = '#top';
+  });
+  await expect(page.getByRole('main', { name: 'Link problem' })).toHaveCount(0);
+  expect(await momentOf(page)).toMatchObject({ position: { timeUs: 5_000 } });
+  const other = await elsewhere('/#top');
+  expect(await other.evaluate(() => window.redoscope!.run().scenario.id)).toBe('one-group');
+  await expect(other.getByRole('main', { name: 'Link problem' })).toHaveCount(0);
+});
+
+test('a bad link that opens the page gets its sentence, too', async ({ page }) => {
+  await openPage(page, `#v1.z.${bomb}`);
+  await expect(page.getByRole('alert').filter({ hasText: 'too large' })).toBeVisible();
+  await page.getByRole('button', { name: 'Open the default scenario' }).click();
+  await expectAlive(page);
+});
+
+test('the way on from a bad link is the default scenario, whatever ran before', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page);
+  await openRun(page, 'busy');
+  await seek(page, 5_000);
+  await page.evaluate(() => {
+    location.hash = '#v1.z.broken';
+  });
+  await page.getByRole('button', { name: 'Open the default scenario' }).click();
+  await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
+  const { scenario, seed } = await atRest(page, () => window.redoscope!.run());
+  expect([scenario.id, seed]).toEqual([DEFAULT_RUN.scenario.id, DEFAULT_RUN.seed]);
+});
+
+test('markup in a link is text, and its keys reach no prototype', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const markup = '<img src=x onerror="window.hacked=1"><script>window.hacked=1</script>';
+  const text = payload({
+    own: { id: 'mine', title: markup, says: markup },
+    title: markup,
+    ui: { sel: markup },
+  });
+  const polluting = text.replace('{', '{"__proto__":{"hacked":1},"constructor":{"prototype":{}},');
+  for (const each of [text, polluting]) {
+    await page.goto('about:blank');
+    await openPage(page, forged(each));
+    expect(await page.evaluate(() => 'hacked' in window || 'hacked' in {})).toBe(false);
+    expect(await page.locator('img, script:not([src])').count()).toBe(0);
+    if (each !== text) continue;
+    await expect(page.getByRole('button', { name: /^Scenario: / })).toContainText('<img src=x');
+    await page.keyboard.press('s');
+    await page.getByRole('dialog').locator('summary', { hasText: 'Include' }).click();
+    await page.getByRole('dialog').getByText('What is in this link?').click();
+    await expect(page.getByRole('dialog').getByText('<img src=x').first()).toBeAttached();
+    expect(await page.locator('img').count()).toBe(0);
+  }
+});
+
+const BAD_FILES: readonly (readonly [name: string, text: string, sentence: RegExp])[] = [
+  ['cut.json', '{"format": "redoscope-scen', /This is not a scenario file/],
+  ['picture.json', '\u0000PNG', /This is not a scenario file/],
+  ['other.json', '{"format": "excalidraw", "version": 2}', /This is not a scenario file/],
+  [
+    'new.json',
+    '{"format": "redoscope-scenario", "version": 99, "preset": "quiet"}',
+    /newer version of Redoscope \(format v99; this version reads v\d+\)/,
+  ],
+  ['huge.json', `{"format": "${'x'.repeat(1_100_000)}"}`, /too large to be a scenario/],
+];
+
+test('a scenario file that cannot be opened gets a sentence, and the run goes on', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page);
+  await openRun(page, 'busy');
+  await seek(page, 5_000);
+  const before = await momentOf(page);
+  for (const [name, text, sentence] of BAD_FILES) {
+    const chooser = page.waitForEvent('filechooser');
+    await find(page, 'Open a scenario file');
+    const buffer = Buffer.from(text);
+    await (await chooser).setFiles({ name, mimeType: 'application/json', buffer });
+    const notice = page.getByRole('alert').filter({ hasText: sentence });
+    await expect(notice).toBeVisible();
+    // Pressed, or gone by itself before that: the next file gets a notice of its own.
+    await notice.getByRole('button', { name: 'Dismiss' }).dispatchEvent('click');
+    await expect(notice).toHaveCount(0);
+    expect(await momentOf(page)).toEqual(before);
+  }
+  await expectAlive(page);
+});
+
+for (const way of ['cannot be had', 'cannot be written'] as const) {
+  test(`the page works, and says so, where storage ${way}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.addInitScript((refused) => {
+      const refuse = (): never => {
+        throw new DOMException('The operation is insecure.', 'SecurityError');
+      };
+      if (refused === 'cannot be had') {
+        Object.defineProperty(window, 'localStorage', { get: refuse });
+      } else Storage.prototype.setItem = refuse;
+    }, way);
+    await openPage(page);
+    // Nothing tells such a browser from one that has never been here.
+    if (way === 'cannot be had') await page.getByRole('button', { name: 'All tools' }).click();
+    await find(page, 'Settings');
+    await page.getByLabel('Dark').check();
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await expect(page.getByText('Browser storage is unavailable')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expectAlive(page);
+  });
+}
+
+test('where copying is not allowed the link is there to be taken, selected', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.addInitScript(() => {
+    navigator.clipboard.writeText = () =>
+      Promise.reject(new DOMException('Write permission denied.', 'NotAllowedError'));
+  });
+  await openPage(page);
+  await page.keyboard.press('c');
+  const dialog = page.getByRole('dialog', { name: 'Share' });
+  await dialog.getByRole('button', { name: 'Copy link' }).click();
+  await expect(dialog.getByText('Press Ctrl+C to copy the selected text.')).toBeVisible();
+  const field = dialog.getByRole('textbox', { name: 'Link' });
+  const selected = await field.evaluate((input: HTMLInputElement) =>
+    input.value.slice(input.selectionStart ?? 0, input.selectionEnd ?? 0),
+  );
+  expect(selected).toBe(await field.inputValue());
+  expect(selected).toContain('#v1.');
+  // Ctrl+C takes what is selected where focus is.
+  await expect(field).toBeFocused();
+});
+
+test('a drawing that the browser took away is made again when it comes back', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page);
+  const pictures = () =>
+    page.evaluate(() =>
+      [...document.querySelectorAll<HTMLCanvasElement>('canvas[data-surface]')].map((canvas) =>
+        canvas.toDataURL(),
+      ),
+    );
+  await page.evaluate(() => document.fonts.ready);
+  await rest(page);
+  const before = await pictures();
+  await page.evaluate(() => {
+    for (const canvas of document.querySelectorAll<HTMLCanvasElement>('canvas[data-surface]')) {
+      canvas.dispatchEvent(new Event('contextlost', { cancelable: true }));
+      canvas.getContext('2d')?.reset();
+    }
+  });
+  await expect(page.getByText('The browser temporarily cleared the diagram')).toBeVisible();
+  expect(await pictures()).not.toEqual(before);
+  await page.evaluate(() => {
+    for (const canvas of document.querySelectorAll('canvas[data-surface]')) {
+      canvas.dispatchEvent(new Event('contextrestored'));
+    }
+  });
+  await expect(page.getByText('The browser temporarily cleared the diagram')).toHaveCount(0);
+  await expect.poll(pictures).toEqual(before);
+  await expectAlive(page);
+});

@@ -1,0 +1,49 @@
+import { build, type Plugin } from 'vite';
+import { withContent } from './filled.ts';
+
+interface PageContent {
+  readonly body: string;
+  readonly css?: string;
+}
+
+/** Each static page, with the module and the export that generate its content. */
+const GENERATORS: Readonly<Record<string, readonly [module: string, name: string]>> = {
+  'transcript.html': ['src/web/transcript/transcript.ts', 'transcript'],
+  'papers.html': ['src/web/reference/papers-page.ts', 'papersPage'],
+  'glossary.html': ['src/web/reference/glossary-page.ts', 'glossaryPage'],
+};
+
+/** Bundles a generator and runs it, so that the dev server always uses the current source. */
+async function generate(entry: string, name: string): Promise<PageContent> {
+  const bundled = await build({
+    configFile: false,
+    logLevel: 'warn',
+    ssr: { noExternal: true },
+    build: { ssr: entry, write: false },
+  });
+  if (!('output' in bundled)) throw new Error(`${entry} did not produce a single bundle`);
+  const [{ code }, ...others] = bundled.output;
+  // A module loaded from a data: URL cannot import other files.
+  if (others.length > 0) throw new Error(`${entry} produced more than one file`);
+  const address = `data:text/javascript;base64,${Buffer.from(code).toString('base64')}`;
+  const module = await import(address);
+  return module[name]();
+}
+
+/**
+ * Fills in the pages that can be read without JavaScript. They are generated from the app's own data and runs, because
+ * a copy kept by hand would go stale.
+ */
+export const staticPages: Plugin = {
+  name: 'static-pages',
+  transformIndexHtml: async (html, { path }) => {
+    const generator = GENERATORS[path.slice(path.lastIndexOf('/') + 1)];
+    if (!generator) return html;
+    const { css, body } = await generate(...generator);
+    return {
+      // A page opened from disk cannot load a style sheet with a CORS request.
+      html: withContent(html, '<!-- generated content -->', body).replaceAll(' crossorigin', ''),
+      tags: css ? [{ tag: 'style', children: css, injectTo: 'head' }] : [],
+    };
+  },
+};

@@ -1,0 +1,66 @@
+/**
+ * Finds a Chromium for the browser tests, and installs one when there is none.
+ * `node scripts/setup/browser.mjs` prints what it settled on; playwright.config.ts imports `findTestBrowser`.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { chromium } from '@playwright/test';
+import { aptInstall, isDebian, isMain, isRoot, onPath, run } from './programs.mjs';
+
+/** Program and Debian package: Chromium without its window, in which the journeys take a fifth less time. */
+const SHELL = 'chromium-headless-shell';
+const names = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
+const usualPlaces = [
+  '/usr/lib/chromium/chromium',
+  '/snap/bin/chromium',
+  '/opt/google/chrome/chrome',
+  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
+  '/Applications/Chromium.app/Contents/MacOS/Chromium',
+  'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
+  'C:\\Program Files (x86)\\Google\\Chrome\\Application\\chrome.exe',
+];
+
+/**
+ * The whole browser, as people have it: for what is measured and pictured.
+ * @returns {string | undefined}
+ */
+export function findBrowser() {
+  const chosen = process.env['CHROMIUM'];
+  if (chosen) return chosen;
+  return onPath(names) ?? [...usualPlaces, chromium.executablePath()].find(existsSync);
+}
+
+export const findTestBrowser = () => process.env['CHROMIUM'] || (onPath([SHELL]) ?? findBrowser());
+
+/** Playwright's download needs system libraries that a minimal Linux lacks. */
+const starts = (/** @type {string} */ path) =>
+  process.platform !== 'linux' || spawnSync(path, ['--version']).status === 0;
+
+/**
+ * Installs Chromium if there is none: with apt-get as root, otherwise into the user's Playwright cache. Never uses sudo.
+ * @returns {boolean} whether there is a working Chromium now
+ */
+export function ensureBrowser() {
+  const chosen = process.env['CHROMIUM'];
+  if (chosen && !existsSync(chosen)) {
+    console.error(`CHROMIUM names ${chosen}, which does not exist.`);
+    process.exit(1);
+  }
+  if (isRoot && isDebian && !chosen && !onPath([SHELL])) aptInstall(['chromium', SHELL]);
+  if (!findTestBrowser()) {
+    console.log('No Chromium found; installing one for the browser tests.');
+    const downloaded = run(['npx', 'playwright', 'install', 'chromium']);
+    if (!downloaded && isRoot && process.platform === 'linux') aptInstall(['chromium']);
+  }
+  const found = findTestBrowser();
+  if (!found || (found === chromium.executablePath() && !starts(found))) {
+    console.error(
+      'No working Chromium could be found or installed. Install Chromium or Google Chrome, or set CHROMIUM to its path, then try again.',
+    );
+    return false;
+  }
+  console.log(`Browser for the tests: ${found}`);
+  return true;
+}
+
+if (isMain(import.meta.url) && !ensureBrowser()) process.exit(1);

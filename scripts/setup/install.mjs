@@ -1,0 +1,52 @@
+/**
+ * Brings node_modules up to date with the lock file, or returns at once when it already is.
+ * Runs before `npm start` and `npm test`, so it may use nothing but Node itself.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** @typedef {{ version?: string, optional?: boolean, link?: boolean }} Installed */
+
+const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
+/** As `engines` in package.json says it: of these versions the first that will do, and everything newer. */
+const oldest = new Map([
+  [20, 19],
+  [22, 12],
+]);
+
+/**
+ * @param {string} path
+ * @returns {Record<string, Installed>}
+ */
+const packagesIn = (path) => JSON.parse(readFileSync(join(root, path), 'utf8')).packages;
+
+function upToDate() {
+  if (!existsSync(join(root, 'node_modules/.package-lock.json'))) return false;
+  const present = packagesIn('node_modules/.package-lock.json');
+  return Object.entries(packagesIn('package-lock.json')).every(
+    ([path, { version, optional }]) =>
+      path === '' || optional || present[path]?.version === version,
+  );
+}
+
+const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
+if (major <= 22 && minor < (oldest.get(major) ?? Number.POSITIVE_INFINITY)) {
+  console.error(
+    `Node 20.19, or 22.12 or newer, is needed; this is ${process.versions.node}. See nodejs.org.`,
+  );
+  process.exit(1);
+}
+if (!upToDate()) {
+  console.log('Installing packages …');
+  const { status } = spawnSync('npm', ['ci', '--include=dev'], {
+    cwd: root,
+    stdio: 'inherit',
+    shell: process.platform === 'win32',
+  });
+  if (status !== 0) {
+    console.error('npm could not install the packages. Check the network, then try again.');
+    process.exit(1);
+  }
+}

@@ -1,0 +1,76 @@
+import { quoted, shortList } from '../../scenario/quoted.ts';
+import { MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { formatList } from '../../text/format.ts';
+import { readAsked } from './asked.ts';
+import { LOSSES } from './quorum/group.ts';
+import { STEPS } from './quorum/quorum-settings.ts';
+import { RECOVERY_EXPERIMENT } from './recovery/recovery-experiment.ts';
+import { COMPARED_RULES } from './rules/rule.ts';
+import { MOST_RULES, NUMBERS } from './rules/rules-settings.ts';
+import { THROUGHPUT_EXPERIMENT } from './throughput/throughput-experiment.ts';
+
+/** What a setting would have to be; null where its value is that. */
+type Check = (value: string) => string | null;
+
+const oneOf =
+  (values: readonly string[]): Check =>
+  (value) =>
+    values.includes(value) ? null : `one of ${shortList(values)}`;
+
+const between =
+  ([least, , most]: readonly [number, number, number]): Check =>
+  (value) =>
+    /^\d+$/.test(value) && Number(value) >= least && Number(value) <= most
+      ? null
+      : `a whole number from ${least} to ${most}`;
+
+const RULES: readonly string[] = COMPARED_RULES.map(({ id }) => id);
+
+const someRules: Check = (value) => {
+  const named = [...new Set(value.split(','))];
+  return named.length <= MOST_RULES && named.every((id) => RULES.includes(id))
+    ? null
+    : `up to ${MOST_RULES} rules from ${RULES.join(', ')}`;
+};
+
+const checksOf = <T>(settings: Readonly<Record<string, T>>, check: (of: T) => Check) =>
+  Object.fromEntries(Object.entries(settings).map(([name, of]) => [name, check(of)]));
+
+const QUESTIONS = new Map<string, Readonly<Record<string, Check>>>([
+  [
+    'rules',
+    {
+      of: someRules,
+      ...checksOf(NUMBERS, between),
+      fails: oneOf(['random', 'by-hand']),
+      disk: oneOf(['gone', 'kept']),
+      show: oneOf(['standstills', 'waits']),
+    },
+  ],
+  ['broken', { rule: oneOf(MUTATIONS.map(({ id }) => id)) }],
+  ['quorum', { ...checksOf(STEPS, ([steps]) => oneOf(steps)), show: oneOf(LOSSES) }],
+  ...[RECOVERY_EXPERIMENT, THROUGHPUT_EXPERIMENT].map(
+    ({ id, choices }) => [id, checksOf(choices, oneOf)] as const,
+  ),
+]);
+
+/** A sentence for each part of what is asked that the laboratory cannot take as it stands. */
+export function askedProblems(text: string): readonly string[] {
+  const { question, settings } = readAsked(text);
+  const checks = QUESTIONS.get(question);
+  if (!checks) {
+    const names = [...QUESTIONS.keys()].join(', ');
+    return [`The Lab has no experiment named ${quoted(question)}. Choose one of ${names}.`];
+  }
+  const parts = text.slice(question.length + 1).split('&');
+  const shapeless = parts.filter((part) => part !== '' && !/^[^=?]+=[^?]*$/.test(part));
+  return [
+    ...shapeless.map((part) => `${quoted(part)} is not a valid setting. Use name=value.`),
+    ...[...settings].flatMap(([name, value]) => {
+      if (!Object.hasOwn(checks, name))
+        return `"${question}" has no setting ${quoted(name)}. Its settings are ${formatList(Object.keys(checks))}.`;
+      const wanted = checks[name]?.(value);
+      return wanted ? `"${name}" must be ${wanted}, not ${quoted(value)}.` : [];
+    }),
+  ];
+}

@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import '../../../scenario/whole.ts';
+import { decodeLink } from '../../../scenario/links/link.ts';
+import { MUTATIONS, type MutationName } from '../../../sim/aurora/settings/mutation-list.ts';
+import { carryOutSchedule } from '../../../verify/fuzz/carry-out.ts';
+import { brokenSchedule, FIND_BROKEN, type Search } from './find-broken.ts';
+import { RULES_BY_HARM } from './harm.ts';
+import { SHORTEN_BROKEN } from './shorten-broken.ts';
+
+/** Searches in batches of some parts, as threads do. */
+function searched(rule: MutationName, parts: number): Search {
+  let search = FIND_BROKEN.begin({ rule });
+  for (let from = 1; !FIND_BROKEN.isEnough?.(search); from += parts)
+    search = FIND_BROKEN.add(search, FIND_BROKEN.carryOut({ rule }, from, from + parts - 1));
+  return search;
+}
+
+describe('a broken rule', () => {
+  it('is found by the same seeds, however many are tried at once', () => {
+    const one = searched('three-writes', 1);
+    expect(one.failed.length).toBeGreaterThan(0);
+    expect(searched('three-writes', 7)).toEqual(one);
+    expect(searched('three-writes', 64)).toEqual(one);
+  });
+
+  it('is told as the acts that lead to a loss, beside the same acts with the rule in place', () => {
+    const rule = 'three-writes';
+    const setup = { rule, seeds: searched(rule, 8).failed } as const;
+    const story = SHORTEN_BROKEN.add(null, SHORTEN_BROKEN.carryOut(setup, 1, setup.seeds.length));
+    if (story === null) throw new Error('nothing was found');
+    expect(story.violation.invariant).toBe('I13');
+    expect(story.whole).toEqual({
+      ...story.broken,
+      scenario: {
+        ...story.broken.scenario,
+        config: { ...story.broken.scenario.config, mutations: [] },
+      },
+    });
+    const acts = story.lines.filter(({ kind }) => kind === 'act');
+    expect(acts).toHaveLength(story.broken.interventions.length);
+    const answered = story.lines.find(({ says }) => /acknowledges the commit/.test(says));
+    expect(answered?.side).toBe('broken');
+    expect(story.lines.at(-1)).toMatchObject({
+      kind: 'kept',
+      says: 'No transactions committed, and every invariant holds.',
+    });
+    expect(decodeLink(story.link)).toMatchObject({
+      ok: true,
+      value: { adjusted: [], link: { run: story.broken, at: story.violation.at } },
+    });
+  });
+
+  it.each(MUTATIONS)('is to blame alone for what goes wrong: $id', ({ id }) => {
+    for (let seed = 1; seed <= 5; seed++) {
+      const schedule = brokenSchedule(id, seed);
+      const whole = { ...schedule, config: { ...schedule.config, mutations: [] }, excused: [] };
+      expect(carryOutSchedule(whole).violations).toEqual([]);
+    }
+  });
+
+  it('stands once in the list', () => {
+    const listed = RULES_BY_HARM.flatMap(({ rules }) => rules.map(({ id }) => id));
+    expect(listed.toSorted()).toEqual(MUTATIONS.map(({ id }) => id).toSorted());
+  });
+});
+
+it('looks by the rules of the engine that a link was made with, back to the fourth', () => {
+  const played = ([2, 4, 5] as const).map((engine) => brokenSchedule('three-writes', 1, engine));
+  expect(played.map(({ config }) => config.engine)).toEqual([4, 4, 5]);
+});

@@ -1,0 +1,63 @@
+import { MUTATIONS, type Mutation } from '../../../sim/aurora/settings/mutation-list.ts';
+import { aimAt } from '../../../verify/fuzz/aims.ts';
+
+/** What comes of a broken invariant, by what a client has of it. */
+interface Harm {
+  /** What broken rules do that lead to it, as a heading. */
+  readonly title: string;
+  /** What happened, by invariant. */
+  readonly says: Readonly<Record<string, string>>;
+}
+
+const HARMS: readonly Harm[] = [
+  {
+    title: 'Lost commits',
+    says: {
+      I13: 'An acknowledged commit was lost.',
+      I15: 'A client read a row that was later lost.',
+      H1: 'A transaction was reported as committed, but some of its changes were not committed.',
+    },
+  },
+  {
+    title: 'Wrong query results',
+    says: {
+      I21: 'A SELECT returned the wrong rows.',
+      I14: 'A rolled-back transaction left rows behind.',
+      H3: 'A client read a change that was never reported as committed.',
+      H6: 'Two reads in one transaction saw different snapshots.',
+    },
+  },
+  {
+    title: 'Commits that hang',
+    says: { L1: 'A commit hangs forever.' },
+  },
+  {
+    title: 'Internal damage that clients cannot see yet',
+    says: {
+      I2: 'The writer allocated LSNs beyond the range that crash recovery would truncate.',
+      I3: 'A consistency point was placed in the middle of a mini-transaction.',
+      I12: 'A durable redo record is on so few segments that a read quorum could miss it.',
+      I19: 'A page in the buffer cache does not match the redo log.',
+      I20: 'A read saw only part of a mini-transaction.',
+      I27: 'A segment kept redo records that crash recovery had truncated.',
+      I30: 'A segment was erased while it still counted toward a quorum.',
+      I33: 'Garbage collection removed redo records that a read still needs.',
+      I34: 'Garbage collection removed redo records that are stored nowhere else.',
+      L2: 'A segment never catches up.',
+    },
+  },
+];
+
+/** What it means that an invariant does not hold; as it is called where nobody has put it otherwise. */
+export const harmOf = (invariant: string, title: string): string =>
+  HARMS.map(({ says }) => says[invariant]).find((says) => says !== undefined) ??
+  `Invariant violated: ${title}.`;
+
+/** Every rule that can be broken, by what comes of that. */
+export const RULES_BY_HARM: readonly {
+  readonly title: string;
+  readonly rules: readonly Mutation[];
+}[] = HARMS.map(({ title, says }) => ({
+  title,
+  rules: MUTATIONS.filter(({ id }) => aimAt(id).shows.some((invariant) => invariant in says)),
+}));

@@ -1,0 +1,75 @@
+import { openWorld } from '../../../scenario/open.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import { narrate } from '../../../sim/aurora/narration/narrate.ts';
+import type { Told } from '../../../sim/aurora/narration/told.ts';
+import {
+  type HostId,
+  hostOfSegment,
+  type SegmentId,
+  WRITER,
+} from '../../../sim/aurora/volume/topology.ts';
+import type { PageNo } from '../../../sim/database/ids.ts';
+import { groupOf } from '../../../sim/database/pages/layout.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
+
+/** Something worth stopping at, in the product's own words. */
+export interface Beat extends Told {
+  readonly at: Position;
+}
+
+/** What an event was, to be compared with that of another run. */
+interface Print {
+  readonly atUs: Micros;
+  readonly print: string;
+}
+
+/** A run as it is told. */
+export interface ToldRun {
+  readonly beats: readonly Beat[];
+  readonly events: readonly Print[];
+  /** Who was the writer from when on. */
+  readonly writers: readonly { readonly fromUs: Micros; readonly id: ActorId }[];
+}
+
+/** Plays a run and tells its beats, those that come several times for one step forward left out. */
+export function tellingOf(run: Run, untilUs: Micros): ToldRun {
+  const { config } = run.scenario;
+  const hostOf = (segment: SegmentId): HostId => hostOfSegment(config.hostsPerZone, segment);
+  const places = { hostOf, groupOf: (page: PageNo) => groupOf(config, page) };
+  const world = openWorld(run);
+  const beats: Beat[] = [];
+  const events: Print[] = [];
+  const writers = [{ fromUs: 0, id: WRITER as ActorId }];
+  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
+    const happening = world.step();
+    if (happening === null) break;
+    const { timeUs, n } = happening;
+    events.push({ atUs: timeUs, print: printOf(happening) });
+    const told = narrate(happening, { ...places, writer: writers.at(-1)?.id ?? WRITER });
+    const worthy = told.filter(({ beat, minor }) => beat !== null && !minor);
+    beats.push(...worthy.map((each) => ({ ...each, at: { timeUs, n } })));
+    const opened = openedBy(happening);
+    if (opened !== null) writers.push({ fromUs: timeUs, id: opened });
+  }
+  return { beats, events, writers };
+}
+
+/** Whoever has the volume open for writing from this event on. */
+function openedBy({ notes }: AuroraHappening): ActorId | null {
+  const all = notes;
+  return all.find((note) => note.type === 'volume-opened')?.instance ?? null;
+}
+
+const printOf = ({ flight, notes, sent }: AuroraHappening): string =>
+  JSON.stringify([flight.to, flight.type, notes, sent.map(({ to, type }) => [to, type])]);
+
+/** When two runs first differ; null when they do not, as far as they were played. */
+export function partedUs(a: ToldRun, b: ToldRun): Micros | null {
+  const at = a.events.findIndex(({ atUs, print }, i) => {
+    const other = b.events[i];
+    return other === undefined || other.atUs !== atUs || other.print !== print;
+  });
+  return a.events[at]?.atUs ?? null;
+}

@@ -1,0 +1,137 @@
+import { describe, expect, it } from 'vitest';
+import { seconds } from '../../../sim/engine/time.ts';
+import { COMPARED_RULES, type RuleId } from '../rules/rule.ts';
+import { enumerated } from './enumerated.testkit.ts';
+import { outlookUnder } from './exact.ts';
+import { type Failures, ratesOf, YEAR_US } from './failures.ts';
+import { enoughNodes, LOSSES } from './group.ts';
+import { intervalsUnder } from './interval.ts';
+import { QUORUM_EXPERIMENT } from './quorum-experiment.ts';
+import { playYears } from './whole-fleet.testkit.ts';
+
+const HOUR_US = seconds(3_600);
+const DAY_US = 24 * HOUR_US;
+
+const failures = (node: number, zone: number, downUs: number, repairUs: number): Failures => ({
+  nodeEveryUs: node * YEAR_US,
+  zoneEveryUs: zone * YEAR_US,
+  zoneDownUs: downUs,
+  repairUs,
+});
+
+/** As the page begins. */
+const USUAL = failures(1, 10, HOUR_US, seconds(10));
+
+describe('a quorum', () => {
+  it.each([
+    ['4/6', 1, 2, 4],
+    ['3/4', 0, 1, 3],
+    ['2/3', 1, 1, 2],
+    ['6/6', 0, 4, 6],
+    ['full-tail', 1, 2, 3],
+    ['mysql', 0, 2, 4],
+  ] as const)(
+    'of %s is lost with a zone and %i nodes for writes, %i for reads; data with %i copies',
+    (rule, writes, reads, data) => {
+      expect(enoughNodes(rule, 'writes', 1)).toBe(writes);
+      expect(enoughNodes(rule, 'reads', 1)).toBe(reads);
+      expect(enoughNodes(rule, 'data', 0)).toBe(data);
+    },
+  );
+
+  it('of 2 of 3 is gone after a zone and a node, where 4 of 6 goes on (SIGMOD’17 §2.1)', () => {
+    const reads = (rule: RuleId) => outlookUnder(rule, USUAL, 6_400).reads.perYear;
+    // A zone is down for an hour three times in ten years, and each of 12,800 nodes is enough then.
+    const nodes = (12_800 * HOUR_US) / YEAR_US;
+    expect(reads('2/3')).toBeCloseTo((0.3 * nodes) / (1 + nodes), 1);
+    expect(reads('4/6')).toBeLessThan(reads('2/3') / 10_000);
+  });
+});
+
+it('gives nothing a chance above 1', () => {
+  const worst = failures(30 / 365.25, 30 / 365.25, DAY_US, HOUR_US);
+  for (const { id } of COMPARED_RULES)
+    for (const { chance } of Object.values(outlookUnder(id, worst, 6_400)))
+      expect(chance).toBeLessThanOrEqual(1);
+});
+
+const SMALL = [
+  ['2/3', [0, 1, 2], 2, 1],
+  ['2/3', [0, 1, 2], 2, 2],
+  ['3/4', [0, 0, 1, 1], 3, 1],
+  ['mysql', [0, 0, 1, 1], 4, 1],
+  ['4/6', [0, 0, 1, 1, 2, 2], 4, 1],
+] as const;
+
+describe('the Markov chain', () => {
+  it.each(SMALL)('of %s agrees with every state of its fleet', (rule, zoneOf, write, groups) => {
+    const slow = failures(0.5, 0.5, 5 * DAY_US, 3 * DAY_US);
+    const outlook = outlookUnder(rule, slow, groups);
+    for (const loss of LOSSES) {
+      const truth = enumerated({ zoneOf, write, groups }, loss, ratesOf(slow));
+      const off = outlook[loss].timesPerYear / truth.timesPerYear - 1;
+      expect(Math.abs(off)).toBeLessThan(groups === 1 ? 1e-9 : 0.001);
+      // These forget how long a zone has been down: that only matters where days are long.
+      for (const figure of ['perYear', 'chance'] as const) {
+        const near = outlook[loss][figure] / truth[figure] - 1;
+        expect(near).toBeGreaterThan(-1e-9);
+        expect(near).toBeLessThan(0.08);
+      }
+    }
+  });
+
+  it.each([
+    ['4/6', 'writes', failures(0.5, 1, DAY_US, HOUR_US), 20, 1_000],
+    ['2/3', 'reads', failures(1, 1, HOUR_US, seconds(600)), 500, 200],
+    ['2/3', 'data', failures(1 / 12, 1 / 12, DAY_US, HOUR_US), 3, 1_000],
+  ] as const)('of %s agrees on %s with fleets played out', (rule, loss, each, groups, years) => {
+    const { timesPerYear, chance } = outlookUnder(rule, each, groups)[loss];
+    const times = playYears(rule, loss, ratesOf(each), { groups, years });
+    const mean = times.reduce((a, b) => a + b, 0) / years;
+    const variance = times.reduce((a, b) => a + (b - mean) ** 2, 0) / (years - 1);
+    expect(Math.abs(mean - timesPerYear)).toBeLessThan(3 * Math.sqrt(variance / years));
+    const lossy = times.filter((count) => count > 0).length / years;
+    expect(Math.abs(lossy - chance)).toBeLessThan(3 * Math.sqrt((chance * (1 - chance)) / years));
+  });
+});
+
+const simulated = (each: Failures, parts: readonly (readonly [number, number])[]) => {
+  const { begin, add, carryOut } = QUORUM_EXPERIMENT;
+  return parts.reduce((known, [from, to]) => add(known, carryOut(each, from, to)), begin(each));
+};
+
+describe('the simulation', () => {
+  it.each([
+    ['as the page begins', USUAL],
+    ['where everything fails often', failures(1 / 12, 1 / 12, DAY_US, HOUR_US)],
+    ['where nodes fail often', failures(1 / 12, 1_000, HOUR_US, seconds(10))],
+    ['where hardly anything fails', failures(30, 1_000, seconds(60), seconds(1))],
+  ])('agrees with the chain, %s', (_, each) => {
+    const samples = simulated(each, [[1, 60]]);
+    const found = COMPARED_RULES.flatMap(({ id }) => {
+      const truth = outlookUnder(id, each, 6_400);
+      const intervals = intervalsUnder(id, samples, each, 6_400);
+      return LOSSES.flatMap((loss) => {
+        const interval = intervals[loss];
+        return interval ? [{ ...interval, truth: truth[loss].perYear }] : [];
+      });
+    });
+    expect(found.length).toBeGreaterThan(12);
+    // One in twenty may lie outside, and none far.
+    const outside = found.filter(({ low, high, truth }) => truth < low || truth > high);
+    expect(outside.length).toBeLessThan(4);
+    for (const { value, high, truth } of found)
+      expect(Math.abs(truth - value)).toBeLessThan(2 * (high - value));
+  });
+
+  it('finds the same bits however its parts are shared out', () => {
+    const atOnce = simulated(USUAL, [[1, 30]]);
+    expect(
+      simulated(USUAL, [
+        [1, 1],
+        [2, 17],
+        [18, 30],
+      ]),
+    ).toEqual(atOnce);
+  });
+});

@@ -1,0 +1,122 @@
+import { baselineConfigOf } from '../../../scenario/comparison/counterpart.ts';
+import { mirroredActs } from '../../../scenario/comparison/mirrored.ts';
+import { openWorld } from '../../../scenario/open.ts';
+import { DEFAULT_RUN } from '../../../scenario/presets.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import {
+  DEFAULT_KEYS,
+  DEFAULT_VOLUME,
+  itemFor,
+  type VolumeSpec,
+} from '../../../sim/database/volume.ts';
+import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
+import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
+import { baselineModel } from '../../../sim/mysql/baseline.ts';
+import type { BaselineWorld } from '../../../sim/mysql/view.ts';
+
+/** Transactions a second until the crash, each changing one row: few enough for both systems to keep up. */
+export const WRITES_PER_SECOND = 400;
+const DOWN_US = millis(10);
+/** A recovery that takes longer is a fault. */
+const PATIENCE_US = seconds(10);
+
+/** A writer that dies under load, and starts again with an empty cache. */
+export interface Crash {
+  readonly groups: number;
+  readonly hostsPerZone: number;
+  /** Asked for until then. */
+  readonly transactions: number;
+  readonly seed: number;
+}
+
+/** From when the instance runs again until it is open. */
+export interface Recovered {
+  readonly tookUs: Micros;
+  /** Log records that it replayed. */
+  readonly records: number;
+  /** Pages that it read. */
+  readonly pages: number;
+}
+
+const crashUs = ({ transactions }: Crash): Micros =>
+  Math.round(seconds(transactions) / WRITES_PER_SECOND);
+
+/** As many as fill a leaf of a new volume, whose pages go to the groups in turn. */
+const ROWS_PER_GROUP = 6;
+
+/** The usual table, long enough to reach into every group: an empty group has no undo to read, and would flatter. */
+function volumeOver(groups: number): VolumeSpec {
+  const { first, step, count } = DEFAULT_KEYS;
+  const length = Math.max(count, ROWS_PER_GROUP * groups);
+  const rows = Array.from({ length }, (_, i) => [first + i * step, itemFor(i)]);
+  return {
+    databases: DEFAULT_VOLUME.databases.map(({ name, tables }) => ({
+      name,
+      tables: tables.map(({ create }) => ({ create, rows })),
+    })),
+  };
+}
+
+function runOf(crash: Crash): Run {
+  const { scenario } = DEFAULT_RUN;
+  const { groups, hostsPerZone, seed } = crash;
+  const config: ClusterConfig = {
+    ...scenario.config,
+    groups,
+    maxGroups: groups,
+    hostsPerZone,
+    volume: volumeOver(groups),
+    replicas: 0,
+    connections: 16,
+    // All that the load touches: a full cache would force a checkpoint upon MySQL.
+    cachePages: 256,
+    workload: {
+      on: true,
+      perSecond: WRITES_PER_SECOND,
+      readPermille: 0,
+      skewPermille: 0,
+      statementsPerTransaction: 1,
+    },
+  };
+  const timeUs = crashUs(crash);
+  return {
+    scenario: { ...scenario, config },
+    seed,
+    interventions: [
+      { at: { timeUs, n: 0 }, act: { op: 'crash', target: WRITER } },
+      { at: { timeUs: timeUs + DOWN_US, n: 0 }, act: { op: 'restore', target: WRITER } },
+    ],
+  };
+}
+
+export function auroraRecovery(crash: Crash): Recovered {
+  const world = openWorld(runOf(crash));
+  const fromUs = crashUs(crash);
+  const pages = new Set<number>();
+  for (let now = world.step(); now && now.timeUs < fromUs + PATIENCE_US; now = world.step()) {
+    if (now.timeUs <= fromUs) continue;
+    for (const { message } of now.sent) if (message.type === 'READ_PAGE') pages.add(message.page);
+    const opened = now.notes.find((note) => note.type === 'volume-opened');
+    if (opened) return { tookUs: opened.tookUs, records: 0, pages: pages.size };
+  }
+  throw new Error(`Aurora did not open again after ${JSON.stringify(crash)}`);
+}
+
+/** MySQL has room for all of the log, and its last checkpoint is where the run begins. */
+export function mysqlRecovery(crash: Crash): Recovered {
+  const run = runOf(crash);
+  const untilUs = crashUs(crash) + PATIENCE_US;
+  const model = baselineModel({
+    ...baselineConfigOf(run.scenario.config),
+    logRecords: 100 * crash.transactions,
+    flushEveryUs: untilUs,
+  });
+  const world: BaselineWorld = new Kernel(model, run.seed, mirroredActs(run));
+  for (let now = world.step(); now && now.timeUs < untilUs; now = world.step()) {
+    const opened = now.notes.find((note) => note.type === 'recovered');
+    if (opened) return { tookUs: opened.tookUs, records: opened.records, pages: opened.pages };
+  }
+  throw new Error(`MySQL did not open again after ${JSON.stringify(crash)}`);
+}

@@ -1,0 +1,91 @@
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { playsBy } from '../../../sim/aurora/settings/engine-version.ts';
+import { AZS, hostIds, zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import { Dice } from '../../../verify/fuzz/dice.ts';
+
+/** How often storage fails by itself, and for how long. */
+export interface FailureRates {
+  /** One node fails once in so much time that it is up; null for never. */
+  readonly nodeUs: Micros | null;
+  /** All storage of a zone does. */
+  readonly zoneUs: Micros | null;
+  /** Then it comes back. */
+  readonly downUs: Micros;
+  /** A node that fails has lost its disk: it comes back empty, and its segments are copied to others. */
+  readonly losesDisk: boolean;
+}
+
+/** Links of older engines keep their answers. */
+export const hurriesRounds = ({ engine }: ClusterConfig): boolean =>
+  playsBy(engine, 'repair waits for no round');
+
+/** Where failures come as often as here, they are noticed and repaired as quickly. */
+export const hurried = (config: ClusterConfig): ClusterConfig => ({
+  ...config,
+  segmentBytes: 10_000_000,
+  // A hundredth, like the time to notice.
+  repairRoundUs: hurriesRounds(config) ? 2_000 : config.repairRoundUs,
+  detection: { ...config.detection, segmentUs: 10_000 },
+});
+
+/** Failures begin in steps of this length, with the same chance in each. */
+const STEP_US: Micros = 1_000;
+const SURE = 0x1_0000_0000;
+
+type Outage = readonly [fromUs: Micros, toUs: Micros];
+
+/** When something fails that comes back each time. */
+function outagesOf(dice: Dice, everyUs: Micros | null, downUs: Micros, untilUs: Micros): Outage[] {
+  const outages: Outage[] = [];
+  if (everyUs === null) return outages;
+  const chance = Math.min(SURE, Math.round((SURE * STEP_US) / everyUs));
+  for (let atUs = 0; atUs < untilUs; atUs += STEP_US) {
+    if (dice.below(SURE) >= chance) continue;
+    const fromUs = atUs + dice.below(STEP_US);
+    outages.push([fromUs, fromUs + downUs]);
+    atUs = fromUs + downUs - (fromUs % STEP_US);
+  }
+  return outages;
+}
+
+/** Outages that touch, as one. */
+function joined(outages: readonly Outage[]): readonly Outage[] {
+  const apart: Outage[] = [];
+  for (const [fromUs, toUs] of outages.toSorted(([a], [b]) => a - b)) {
+    const last = apart.at(-1);
+    if (last && fromUs <= last[1]) apart[apart.length - 1] = [last[0], Math.max(last[1], toUs)];
+    else apart.push([fromUs, toUs]);
+  }
+  return apart;
+}
+
+/**
+ * What fails by itself in a run of a seed: the same nodes at the same times whatever the rule. Instances do not fail,
+ * because then writes stop under every rule.
+ */
+export function failuresOf(
+  { nodeUs, zoneUs, downUs, losesDisk }: FailureRates,
+  hostsPerZone: number,
+  seed: number,
+  untilUs: Micros,
+): readonly Intervention[] {
+  const dice = new Dice(seed);
+  const zones = new Map(AZS.map((az) => [az, outagesOf(dice, zoneUs, downUs, untilUs)]));
+  const acts = hostIds(hostsPerZone).flatMap((target): Intervention[] => {
+    const own = outagesOf(dice, nodeUs, downUs, untilUs);
+    const outages = joined([...own, ...(zones.get(zoneOfHost(target)) ?? [])]);
+    return [
+      ...outages.flatMap(([fromUs, toUs]): Intervention[] => [
+        { at: { timeUs: fromUs, n: 0 }, act: { op: 'crash', target } },
+        { at: { timeUs: toUs, n: 0 }, act: { op: 'restore', target } },
+      ]),
+      // A zone that is out keeps its disks.
+      ...(losesDisk ? own : []).map(
+        ([fromUs]): Intervention => ({ at: { timeUs: fromUs, n: 0 }, act: { op: 'lose', target } }),
+      ),
+    ];
+  });
+  return acts.toSorted((a, b) => a.at.timeUs - b.at.timeUs);
+}

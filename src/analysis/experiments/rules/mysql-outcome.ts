@@ -1,0 +1,80 @@
+import { baselineConfigOf } from '../../../scenario/comparison/counterpart.ts';
+import { mirroredActs } from '../../../scenario/comparison/mirrored.ts';
+import type { Run } from '../../../scenario/run.ts';
+import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import { baselineModel } from '../../../sim/mysql/baseline.ts';
+import type { BaselineHappening } from '../../../sim/mysql/baseline-happening.ts';
+import { INSTANCES, MIRRORS, VOLUMES, ZONES, type Zone } from '../../../sim/mysql/places.ts';
+import type { Mysql } from '../../../sim/mysql/server/mysql.ts';
+import type { BaselineWorld } from '../../../sim/mysql/view.ts';
+import { type CommitWait, patienceUs, type RuleOutcome, Stopwatch } from './outcome.ts';
+
+/** The same run on MySQL and mirrored volumes. Nothing there is ever lost for good, so no write is. */
+export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
+  const model = baselineModel(baselineConfigOf(run.scenario.config));
+  const world: BaselineWorld = new Kernel(model, run.seed, mirroredActs(run));
+  const commits: CommitWait[] = [];
+  const writable = new Stopwatch(untilUs);
+  const readable = new Stopwatch(untilUs);
+  while (goesOn(world, untilUs)) {
+    const happening = world.step();
+    if (happening === null) break;
+    const { writes, reads } = possibleIn(world);
+    writable.set(writes, happening.timeUs);
+    readable.set(reads, happening.timeUs);
+    commits.push(...answeredIn(happening).filter(({ queuedUs }) => queuedUs <= untilUs));
+  }
+  const open = waitingIn(world, untilUs).map((queuedUs) => ({ queuedUs, waitedUs: null }));
+  return {
+    commits: [...commits, ...open],
+    writableUs: writable.total(),
+    stoppedUs: writable.stoppedUs,
+    readableUs: readable.total(),
+    lost: 0,
+  };
+}
+
+function goesOn(world: BaselineWorld, untilUs: Micros): boolean {
+  const nextUs = world.nextUs() ?? Number.POSITIVE_INFINITY;
+  if (nextUs <= untilUs) return true;
+  return nextUs <= patienceUs(untilUs) && waitingIn(world, untilUs).length > 0;
+}
+
+const answeredIn = ({ timeUs, notes }: BaselineHappening): readonly CommitWait[] =>
+  notes.flatMap((note) =>
+    note.type === 'commit-returned'
+      ? [{ queuedUs: timeUs - note.waitedUs, waitedUs: note.waitedUs }]
+      : [],
+  );
+
+const activeIn = (world: BaselineWorld): readonly (readonly [Zone, Mysql])[] =>
+  ZONES.flatMap((zone) => {
+    const actor = world.actor(INSTANCES[zone]);
+    const mysql = actor?.context as Mysql | undefined;
+    return actor?.snapshot.value === 'open' && mysql ? [[zone, mysql] as const] : [];
+  });
+
+/** Since when those wait who asked within the stretch. */
+const waitingIn = (world: BaselineWorld, untilUs: Micros): readonly Micros[] =>
+  activeIn(world).flatMap(([, { commits, group }]) =>
+    [...commits, ...(group?.commits ?? [])]
+      .map(({ sinceUs }) => sinceUs)
+      .filter((sinceUs) => sinceUs <= untilUs),
+  );
+
+/** A write needs both volumes of the active zone and, unless the standby was given up, all of the other one. */
+function possibleIn(world: BaselineWorld): { readonly writes: boolean; readonly reads: boolean } {
+  const isUp = (id: string): boolean => world.actor(id)?.snapshot.value !== 'down';
+  const isWhole = (zone: Zone): boolean => isUp(VOLUMES[zone]) && isUp(MIRRORS[zone]);
+  const [active] = activeIn(world);
+  // Before the first event nobody has been heard of, and all is well.
+  if (active === undefined) {
+    const isNew = world.actor(INSTANCES.A) === undefined;
+    return { writes: isNew, reads: isNew };
+  }
+  const [zone, { standby }] = active;
+  const other = zone === 'A' ? 'B' : 'A';
+  const isAlone = standby !== 'in sync' || (isUp(INSTANCES[other]) && isWhole(other));
+  return { writes: isWhole(zone) && isAlone, reads: isUp(VOLUMES[zone]) };
+}

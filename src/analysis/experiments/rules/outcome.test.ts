@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import { DEFAULT_RUN } from '../../../scenario/presets.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { auroraOutcome } from './aurora-outcome.ts';
+
+describe('commits that wait', () => {
+  const waiting = (...more: readonly (readonly [ms: number, act: Act])[]) => {
+    const acts = [
+      ...['A1', 'A2', 'B1'].map((target) => [20, { op: 'crash', target }] as const),
+      ...more,
+      [60, { op: 'restore', target: 'A1' }] as const,
+    ];
+    const interventions = acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
+    return auroraOutcome({ ...DEFAULT_RUN, interventions }, millis(100)).commits.filter(
+      ({ waitedUs }) => waitedUs === null || waitedUs > millis(10),
+    ).length;
+  };
+
+  it('are counted whichever replica goes down meanwhile', () => {
+    expect(waiting()).toBeGreaterThan(3);
+    expect(waiting([40, { op: 'crash', target: 'R1' }])).toBe(waiting());
+  });
+
+  it('are let go of when their writer goes down', () => {
+    expect(waiting([40, { op: 'crash', target: 'W' }])).toBe(0);
+  });
+});

@@ -1,0 +1,41 @@
+import type { QuorumModelName } from '../../../sim/aurora/settings/config.ts';
+import { slotsOf } from '../../../sim/aurora/volume/quorum-model.ts';
+import type { Slot } from '../../../sim/aurora/volume/topology.ts';
+
+/** Which copies have to answer before a write counts; or another system altogether. */
+export type RuleId = QuorumModelName | 'mysql';
+
+interface Rule {
+  readonly id: RuleId;
+  readonly name: string;
+  /** Where its copies are, and which have to answer. */
+  readonly says: string;
+}
+
+/** Every rule that can be compared, Aurora's first. */
+export const COMPARED_RULES: readonly Rule[] = [
+  {
+    id: '4/6',
+    name: '4 of 6',
+    says: 'Aurora’s quorum: six segments, two in each of three Availability Zones.',
+  },
+  { id: '3/4', name: '3 of 4', says: 'Four segments, two in each of two Availability Zones.' },
+  { id: '2/3', name: '2 of 3', says: 'Three segments, one in each Availability Zone.' },
+  { id: '6/6', name: '6 of 6', says: 'Six segments, all of which must acknowledge every write.' },
+  {
+    id: 'full-tail',
+    name: 'Full and tail',
+    says: 'Three full segments and three log-only tail segments. A write needs any four, or all three full ones.',
+  },
+  {
+    id: 'mysql',
+    name: 'Mirrored MySQL',
+    says: 'A mirrored EBS volume in each of two Availability Zones, written in sequence.',
+  },
+];
+
+/** The places of a group that have a copy under a rule; none where there are no groups. */
+export const copiesOf = (id: RuleId): readonly Slot[] => (id === 'mysql' ? [] : slotsOf(id));
+
+export const comparedRule = (id: string): Rule | undefined =>
+  COMPARED_RULES.find((rule) => rule.id === id);

@@ -1,0 +1,106 @@
+import type { Run } from '../../../scenario/run.ts';
+import { type Micros, millis } from '../../../sim/engine/time.ts';
+import { type FailureRates, hurried } from './failures.ts';
+import { comparedRule, type RuleId } from './rule.ts';
+
+/** More than these are not told apart at a glance. */
+export const MOST_RULES = 4;
+
+export const MOST_RUNS = 100_000;
+
+/** The least, the usual and the most of each setting. */
+export const NUMBERS = {
+  runs: [20, 1_000, MOST_RUNS],
+  /** Length of a run, in simulated milliseconds. */
+  ms: [10, 2_000, 10_000],
+  /** Transactions a second. */
+  load: [1, 40, 1_000],
+  /** One node fails once in so many milliseconds; 0 for never. A zone likewise. */
+  node: [0, 10_000, 1e9],
+  zone: [0, 0, 1e9],
+} as const satisfies Record<string, readonly [number, number, number]>;
+
+type NumberName = keyof typeof NUMBERS;
+
+/** Storage nodes in each zone. */
+const LEAST_HOSTS = 4;
+/** What failed comes back after so long. */
+const DOWN_US = millis(500);
+/** After what was done last, a run is looked at for so much longer. */
+const AFTER_LAST_US = millis(200);
+
+/** What is asked, as the page shows it and links carry it. */
+export interface RulesAsked {
+  readonly rules: readonly RuleId[];
+  readonly runs: number;
+  readonly ms: number;
+  readonly load: number;
+  readonly node: number;
+  readonly zone: number;
+  /** A node that fails loses its disk. */
+  readonly losesDisk: boolean;
+  /** Only what was done in the run fails, and its load stays as it is. */
+  readonly byHand: boolean;
+}
+
+/** Settings as they stand in a link. What makes no sense is as usual. */
+export function readRules(settings: ReadonlyMap<string, string>): RulesAsked {
+  const number = (name: NumberName): number => {
+    const [least, usual, most] = NUMBERS[name];
+    const text = settings.get(name) ?? '';
+    return /^\d+$/.test(text) ? Math.min(most, Math.max(least, Number(text))) : usual;
+  };
+  const named = (settings.get('of') ?? '').split(',').flatMap((id) => comparedRule(id)?.id ?? []);
+  return {
+    rules: named.length > 0 ? [...new Set(named)].slice(0, MOST_RULES) : ['4/6', '2/3'],
+    runs: number('runs'),
+    ms: number('ms'),
+    load: number('load'),
+    node: number('node'),
+    zone: number('zone'),
+    losesDisk: settings.get('disk') !== 'kept',
+    byHand: settings.get('fails') === 'by-hand',
+  };
+}
+
+/** Whether two ask the same, but for how often it is tried. */
+export const isSameQuestion = (a: RulesAsked, b: RulesAsked): boolean =>
+  JSON.stringify({ ...a, runs: 0 }) === JSON.stringify({ ...b, runs: 0 });
+
+/** A run, and what is asked about it. */
+export interface RulesSetup {
+  readonly run: Run;
+  readonly asked: RulesAsked;
+}
+
+/** How every run of the experiment is played. */
+export interface Conditions {
+  readonly run: Run;
+  /** So much of each is looked at. */
+  readonly untilUs: Micros;
+  /** What fails by itself; null where only that fails which the run says. */
+  readonly failures: FailureRates | null;
+}
+
+export function conditionsOf({ run, asked }: RulesSetup): Conditions {
+  const { scenario, interventions } = run;
+  if (asked.byHand) {
+    const lastUs = interventions.at(-1)?.at.timeUs ?? 0;
+    return { run, untilUs: lastUs + AFTER_LAST_US, failures: null };
+  }
+  const workload = { ...scenario.config.workload, on: true, perSecond: asked.load };
+  // Under every rule a lost copy has nodes to go to.
+  const hostsPerZone = Math.max(LEAST_HOSTS, scenario.config.hostsPerZone);
+  const config = hurried({ ...scenario.config, workload, hostsPerZone });
+  const every = (ms: number): Micros | null => (ms === 0 ? null : millis(ms));
+  return {
+    run: { ...run, scenario: { ...scenario, config }, interventions: [] },
+    untilUs: millis(asked.ms),
+    failures: {
+      nodeUs: every(asked.node),
+      zoneUs: every(asked.zone),
+      downUs: DOWN_US,
+      losesDisk: asked.losesDisk,
+    },
+  };
+}

@@ -1,0 +1,170 @@
+import { describe, expect, it } from 'vitest';
+import { decodeLink } from '../../../scenario/links/link.ts';
+import { DEFAULT_RUN } from '../../../scenario/presets.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { Dice } from '../../../verify/fuzz/dice.ts';
+import { countValue } from '../../history/metrics/histogram.ts';
+import { auroraOutcome } from './aurora-outcome.ts';
+import { dotsOf } from './dots.ts';
+import { failuresOf } from './failures.ts';
+import { ruleFigures } from './figures.ts';
+import { mysqlOutcome } from './mysql-outcome.ts';
+import type { RuleId } from './rule.ts';
+import { RULES_EXPERIMENT, type RuleResult, runUnder } from './rules-experiment.ts';
+import { rulesReport } from './rules-report.ts';
+import { conditionsOf, readRules } from './rules-settings.ts';
+
+const settings = (text: string) =>
+  readRules(new Map(text.split('&').map((pair) => pair.split('=') as [string, string])));
+
+const acted = (...acts: readonly (readonly [ms: number, act: Act])[]): Run => ({
+  ...DEFAULT_RUN,
+  interventions: acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act })),
+});
+
+const crashes = (...hosts: readonly string[]) =>
+  hosts.map((target) => [20, { op: 'crash', target }] as const);
+
+/** Parts of 100 ms in which writes and reads were possible. */
+function possible(run: Run, rule: RuleId) {
+  const setup = { run, asked: settings('fails=by-hand') };
+  const outcome = rule === 'mysql' ? mysqlOutcome : auroraOutcome;
+  const { writableUs, readableUs } = outcome(runUnder(conditionsOf(setup), rule, 1), millis(100));
+  return [writableUs / millis(100), readableUs / millis(100)].map((part) =>
+    Number(part.toFixed(1)),
+  );
+}
+
+describe('a rule', () => {
+  // Group 0 lies on A1 A2, B1 B2, C1 C2; groups 1 and 3 on the others.
+  it.each([
+    ['4/6', ['A1', 'A2', 'B1'], [0.2, 1]],
+    ['4/6', ['A1', 'A2'], [1, 1]],
+    ['4/6', ['A1', 'A2', 'B1', 'B2'], [0.2, 0.2]],
+    ['3/4', ['A1'], [1, 1]],
+    ['3/4', ['A1', 'B1'], [0.2, 1]],
+    ['2/3', ['A1'], [1, 1]],
+    ['2/3', ['A1', 'B1'], [0.2, 0.2]],
+    ['6/6', ['C1'], [0.2, 1]],
+    ['full-tail', ['A1', 'A2', 'B1'], [0.2, 1]],
+    ['mysql', ['C1'], [1, 1]],
+    ['mysql', ['A2'], [0.2, 1]],
+    ['mysql', ['A1'], [0.2, 0.2]],
+  ] as const)('%s without %j stops writes and reads where it should', (rule, hosts, parts) => {
+    expect(possible(acted(...crashes(...hosts)), rule)).toEqual(parts);
+  });
+
+  it('loses an answered write with all copies that had it', () => {
+    const lose = (...hosts: string[]) =>
+      acted(...hosts.map((target) => [50, { op: 'lose', target }] as const));
+    const lost = (run: Run, rule: RuleId): number => {
+      const conditions = conditionsOf({ run, asked: settings('fails=by-hand') });
+      return auroraOutcome(runUnder(conditions, rule, 1), millis(60)).lost;
+    };
+    const all = ['A1', 'B1', 'C1', 'A3', 'B3', 'C3'];
+    expect(lost(lose(...all), '2/3')).toBeGreaterThan(10);
+    expect(lost(lose(...all), '4/6')).toBe(0);
+    expect(lost(lose('A1', 'A3'), '2/3')).toBe(0);
+  });
+});
+
+describe('failures at random', () => {
+  const rates = { nodeUs: millis(500), zoneUs: null, downUs: millis(50), losesDisk: false };
+  const crashed = (each: typeof rates) =>
+    Array.from({ length: 200 }, (_, seed) =>
+      failuresOf(each, 4, seed, millis(1_000)).filter(({ act }) => act.op === 'crash'),
+    ).flat().length;
+
+  it('come as often as they should, and each is mended', () => {
+    // Twelve nodes that are up for 500 ms and down for 50, for 200 seconds.
+    expect(crashed(rates) / (12 * 200 * (1_000 / 550))).toBeCloseTo(1, 1);
+    const acts = failuresOf(rates, 4, 7, millis(1_000)).map(({ act }) => act.op);
+    expect(acts.filter((op) => op === 'restore')).toHaveLength(
+      acts.filter((op) => op === 'crash').length,
+    );
+  });
+});
+
+describe('an estimate', () => {
+  /** Commits of one run are alike; half of all wait less than 1,000. */
+  function experiment(seed: number): RuleResult {
+    const dice = new Dice(seed);
+    const samples = Array.from({ length: 20 }, () => {
+      const waits = new Map<number, number>();
+      let writableUs = 0;
+      for (let run = 0; run < 10; run++) {
+        const shift = dice.below(1_001) - 500;
+        for (let i = 0; i < 10; i++) countValue(waits, 1_000 + shift + dice.below(101) - 50);
+        writableUs += dice.below(1_001);
+      }
+      return { runs: 10, waits, unanswered: 0, writableUs, readableUs: 10_000, lost: 0, lossy: 0 };
+    });
+    return { samples, examples: new Map(), worst: null, standstills: [] };
+  }
+
+  it('lies where it says 95 times in 100', () => {
+    const figures = Array.from({ length: 400 }, (_, seed) => ruleFigures(experiment(seed), 1_000)!);
+    const within = (name: 'p50Us' | 'writable', truth: number): number =>
+      figures.filter(({ [name]: { low, high } }) => low! <= truth && truth <= high!).length / 4;
+    expect(within('writable', 0.5)).toBeGreaterThan(92);
+    expect(within('writable', 0.5)).toBeLessThan(98);
+    // Values are known to one part in sixty, which widens it a little.
+    expect(within('p50Us', 1_000)).toBeGreaterThan(92);
+  });
+
+  it('leaves room for what has not happened yet', () => {
+    const { readable } = ruleFigures(experiment(1), 1_000)!;
+    expect(readable).toEqual({ value: 1, low: 1 - 3 / 200, high: 1 });
+  });
+});
+
+it('says for how long writes were possible where nobody wrote', () => {
+  const { scenario } = acted();
+  const { config } = scenario;
+  const workload = { ...config.workload, on: false };
+  const run = {
+    ...acted(...crashes('A1', 'A2', 'B1')),
+    scenario: { ...scenario, config: { ...config, workload } },
+  };
+  const setup = { run, asked: settings('fails=by-hand&of=4/6') };
+  const result = RULES_EXPERIMENT.carryOut(setup, 1, 20)['4/6']!;
+  expect(ruleFigures(result, conditionsOf(setup).untilUs)).toMatchObject({
+    commits: 0,
+    p50Us: { value: null, low: null, high: null },
+    writable: { value: expect.closeTo(20 / 220, 3) },
+  });
+});
+
+describe('the comparison', () => {
+  const setup = { run: DEFAULT_RUN, asked: settings('of=4/6,6/6&runs=24&ms=300&node=600') };
+  const { begin, add, carryOut } = RULES_EXPERIMENT;
+  const whole = add(begin(setup), carryOut(setup, 1, 24));
+
+  it('is the same in one piece or in several', () => {
+    const parts = [carryOut(setup, 1, 5), carryOut(setup, 6, 23), carryOut(setup, 24, 24)];
+    expect(parts.reduce(add, begin(setup))).toEqual(whole);
+  });
+
+  it('shows a hundred commits, the shortest first, each of which is in its run', () => {
+    const dots = dotsOf(whole['6/6']!);
+    expect(dots).toHaveLength(100);
+    const waits = dots.map(({ waitedUs }) => waitedUs ?? Number.POSITIVE_INFINITY);
+    expect(waits).toEqual(waits.toSorted((a, b) => a - b));
+    const conditions = conditionsOf(setup);
+    for (const { seed, queuedUs, waitedUs } of [dots[0]!, dots[50]!, dots[99]!]) {
+      const { commits } = auroraOutcome(runUnder(conditions, '6/6', seed), conditions.untilUs);
+      expect(commits).toContainEqual({ queuedUs, waitedUs });
+    }
+  });
+
+  it('reports the worst commit with a link that opens its moment', () => {
+    const [report] = rulesReport(setup, whole);
+    const { seed, queuedUs, link } = report!.worst!;
+    const opened = decodeLink(link);
+    expect(opened).toMatchObject({
+      value: { link: { run: { seed }, at: { timeUs: queuedUs } }, adjusted: [] },
+    });
+  });
+});

@@ -1,0 +1,94 @@
+import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
+import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import type { Aurora } from '../../../sim/aurora/aurora-happening.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { DEFAULT_KEYS } from '../../../sim/database/volume.ts';
+import { assert } from '../../../sim/engine/assert.ts';
+import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+
+/** One instance, and clients that each ask for one row again as soon as they have an answer. */
+export interface ThroughputAsked {
+  readonly vcpus: number;
+  readonly connections: number;
+  readonly load: 'reads' | 'writes';
+  readonly seed: number;
+}
+
+export interface Throughput {
+  /** Statements answered; each is a transaction. */
+  readonly perSecond: number;
+  readonly iosPerTransaction: number;
+}
+
+/**
+ * As in SIGMOD'17 §6.1.1: 1 GB, which is one group and fits in the cache. Undo and the allocation limit are small in
+ * other runs so that they can be seen to fill; here they would be all that is measured.
+ */
+const BENCHMARK: ClusterConfig = {
+  ...QUIET,
+  groups: 1,
+  pagesPerGroup: 31,
+  cachePages: 64,
+  replicas: 0,
+  undoEntries: 512,
+  allocationLimit: 10_000_000,
+};
+
+/** Answers before the count begins, and answers that are counted. */
+const WARM_UP = 500;
+const COUNTED = 3_000;
+
+function statementOf(load: ThroughputAsked['load'], n: number): Statement {
+  const table = { database: 'shop', table: 'orders' };
+  const value = DEFAULT_KEYS.first + (n % DEFAULT_KEYS.count) * DEFAULT_KEYS.step;
+  const where = [{ column: 'id', is: '=', value }] as const;
+  return load === 'reads'
+    ? { kind: 'select', table, columns: 'all', where, limit: null }
+    : { kind: 'update', table, set: [{ column: 'item', value: `item ${n}` }], where };
+}
+
+/** Each has more to ask than its share, so that none is idle before the count ends. */
+function clientsOf({ connections, load }: ThroughputAsked): readonly Intervention[] {
+  const length = Math.ceil((2 * (WARM_UP + COUNTED)) / connections);
+  return Array.from({ length: connections }, (_, client) => ({
+    at: { timeUs: 0, n: 0 },
+    act: {
+      op: 'sql',
+      session: FIRST_CONSOLE_SESSION + client,
+      endpoint: WRITER,
+      statements: Array.from({ length }, (_, i) => statementOf(load, i * connections + client)),
+      text: '',
+    },
+  }));
+}
+
+/** Plays until so many more answers have left the instance, or a few more where they leave together. */
+function play(kernel: Kernel<Aurora>, least: number): Throughput {
+  const fromUs = kernel.position.timeUs;
+  let answers = 0;
+  let ios = 0;
+  while (answers < least) {
+    const happening = kernel.step();
+    assert(happening !== null, 'clients have more to ask');
+    for (const { type, message } of happening.sent) {
+      if (type === 'WRITE') ios++;
+      if (type !== 'REPLY') continue;
+      assert(message.problem === null, 'no statement of the benchmark fails');
+      answers++;
+    }
+  }
+  const tookUs = kernel.position.timeUs - fromUs;
+  return { perSecond: (answers * seconds(1)) / tookUs, iosPerTransaction: ios / answers };
+}
+
+export function measureThroughput(asked: ThroughputAsked): Throughput {
+  const model = auroraModel({ ...BENCHMARK, vcpus: asked.vcpus });
+  const kernel = new Kernel(model, asked.seed, clientsOf(asked));
+  play(kernel, WARM_UP);
+  return play(kernel, COUNTED);
+}

@@ -1,0 +1,27 @@
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { Delta } from '../../../sim/database/pages/delta.ts';
+
+const PLACING = [
+  'add-table',
+  'truncate-table',
+  'add-child',
+  'format-branch',
+  'free-pages',
+] as const;
+
+/**
+ * The changes that say whose a page is: a table gets its root, a page of a tree gets children, and pages of
+ * a dropped table are free again.
+ */
+export type PlacingDelta = Extract<Delta, { readonly kind: (typeof PLACING)[number] }>;
+
+export const isPlacing = (delta: Delta): delta is PlacingDelta =>
+  PLACING.some((kind) => kind === delta.kind);
+
+/** Whether an event gave pages to somebody, or took back what a lost writer had given. */
+export const placesPages = ({ notes }: AuroraHappening): boolean =>
+  notes.some(
+    (note) =>
+      note.type === 'range-recorded' ||
+      (note.type === 'mtr-closed' && note.records.some(({ delta }) => isPlacing(delta))),
+  );

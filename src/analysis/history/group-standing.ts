@@ -1,0 +1,41 @@
+import type { ClusterView, GroupView, MeterView } from '../../sim/aurora/view/view.ts';
+import { leastMembers } from '../../sim/aurora/volume/quorum.ts';
+import { servesReads } from '../../status/components/behind.ts';
+import { machineAnswers } from '../../status/components/machines.ts';
+import type { WriteTale } from './write-tale.ts';
+
+/** How a protection group stands, as far as a write to it is concerned. */
+export interface GroupStanding {
+  /** Copies that could answer now, and those that count. */
+  readonly left: number;
+  readonly copies: number;
+  readonly needed: number;
+  /** So many have to tell a new writer what is safe. */
+  readonly toOpen: number;
+  /** One of them has all that is safe: it makes any page. */
+  readonly readsOk: boolean;
+  readonly writesOk: boolean;
+  /** The newest write stands still: too few copies have it, or will have it by themselves. */
+  readonly waits: boolean;
+}
+
+/** Copies that have answered, have the write, or are about to have it. */
+const willAnswer = ({ hosts }: ClusterView, { slots }: MeterView): number =>
+  slots.filter(({ host, state }) =>
+    state === 'sent' || state === 'stored'
+      ? hosts.some((each) => each.id === host && machineAnswers(each))
+      : state === 'acked',
+  ).length;
+
+export function standingOf(
+  view: ClusterView,
+  group: GroupView,
+  write: WriteTale | null,
+): GroupStanding {
+  const { healthy: left, copies, writesOk, meter } = group;
+  const needed = meter?.needed ?? leastMembers(group.write);
+  const isUnderWay = write !== null && write.passed.length > 1 && write.passed.length < 4;
+  const waits = isUnderWay && meter !== null && !meter.durable && willAnswer(view, meter) < needed;
+  const toOpen = leastMembers(group.read);
+  return { left, copies, needed, toOpen, readsOk: servesReads(view, group), writesOk, waits };
+}

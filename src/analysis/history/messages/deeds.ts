@@ -1,0 +1,253 @@
+import { SEGMENT_STATES } from '../../../sim/aurora/narration/storage.ts';
+import { lsnRange, span } from '../../../sim/aurora/narration/words.ts';
+import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
+import { partsOf } from '../../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import { isUp } from '../../../status/components/machines.ts';
+import { formatCount } from '../../../text/format.ts';
+import type { LocalEvent } from './message.ts';
+
+type Told = Pick<LocalEvent, 'deed' | 'says'> &
+  Partial<Pick<LocalEvent, 'actor' | 'lsn' | 'page' | 'waitedUs' | 'step'>>;
+
+const RECOVERY_STEPS: Readonly<Record<NoteOf<'recovery'>['phase'], string>> = {
+  claiming: 'raising the epoch',
+  polling: 'finding the VCL',
+  truncating: 'truncating the log',
+  completing: 'filling gaps',
+  opening: 'opening the volume',
+};
+
+const FAILOVER_STEPS: Readonly<Record<NoteOf<'failover'>['step'], string>> = {
+  detecting: 'heartbeat missed',
+  electing: 'choosing a writer',
+  promoting: 'promoting',
+  launching: 'creating an instance',
+  blocked: 'blocked',
+  reconnecting: 'clients reconnecting',
+  done: 'done',
+  cancelled: 'canceled',
+};
+
+const NODE_STATES: Readonly<Record<NoteOf<'node'>['state'], string>> = {
+  down: 'down',
+  restarting: 'restarting',
+  up: 'up',
+  slow: 'slow',
+  'normal speed': 'back to normal speed',
+  isolated: 'partitioned',
+  connected: 'reconnected',
+  patching: 'being patched',
+  lost: 'destroyed',
+};
+
+/** What a note tells that happened at one actor; null for what only messages show, or nobody needs to see. */
+export function deedOf(note: AuroraNote, at: ActorId): Told | null {
+  return (
+    ofStorage(note) ?? ofWriting(note) ?? ofReading(note) ?? ofRecovery(note) ?? ofFault(note, at)
+  );
+}
+
+function ofStorage(note: AuroraNote): Told | null {
+  switch (note.type) {
+    case 'persisted': {
+      const { segment, first, last } = note;
+      return {
+        deed: 'persist',
+        actor: segment,
+        lsn: last,
+        says: `persists ${lsnRange(first, last)}`,
+      };
+    }
+    case 'gap-found': {
+      const { segment, after, before } = note;
+      const says = `finds a gap between LSNs ${after} and ${before}`;
+      return { deed: 'gap', actor: segment, lsn: before, says };
+    }
+    case 'gossip-filled': {
+      const { segment, peer, first, last, byBlocks } = note;
+      const what = byBlocks ? `pages as of LSN ${last}` : lsnRange(first, last);
+      const says = `receives ${what} from segment ${partsOf(peer).member.toUpperCase()} by gossip`;
+      return { deed: 'fill', actor: segment, lsn: last, says };
+    }
+    case 'coalesced': {
+      const { segment, page, to, records } = note;
+      const says = `coalesces ${formatCount(records, 'redo record')} into page ${page}, up to LSN ${to}`;
+      return { deed: 'coalesce', actor: segment, lsn: to, page, says };
+    }
+    case 'collected': {
+      const { segment, floor } = note;
+      return {
+        deed: 'collect',
+        actor: segment,
+        lsn: floor,
+        says: `garbage-collects its log up to LSN ${floor}`,
+      };
+    }
+    case 'truncated': {
+      const { segment, above, dropped } = note;
+      const says = `truncates its log after LSN ${above}, discarding ${formatCount(dropped, 'record')}`;
+      return { deed: 'truncate', actor: segment, lsn: above, says };
+    }
+    case 'epoch-adopted':
+      return { deed: 'new epoch', actor: note.segment, says: `adopts volume epoch ${note.to}` };
+    case 'block-bad': {
+      const { segment, page, lsn } = note;
+      return { deed: 'bad block', actor: segment, page, lsn, says: `finds page ${page} corrupted` };
+    }
+    default:
+      return null;
+  }
+}
+
+function ofWriting(note: AuroraNote): Told | null {
+  switch (note.type) {
+    case 'mtr-closed': {
+      const first = note.records[0]?.lsn ?? 0;
+      const lsn = note.records.at(-1)?.lsn ?? 0;
+      return { deed: 'close', lsn, says: `logs a mini-transaction, ${lsnRange(first, lsn)}` };
+    }
+    case 'commit-queued':
+      return { deed: 'queue', lsn: note.lsn, says: `queues the commit at LSN ${note.lsn}` };
+    case 'vdl':
+      return { deed: 'durable', lsn: note.to, says: `advances the VDL to ${note.to}` };
+    case 'commit-returned':
+      return { deed: 'return', lsn: note.lsn, says: `acknowledges the commit at LSN ${note.lsn}` };
+    case 'allocation-stalled':
+      return {
+        deed: 'stall',
+        lsn: note.limit,
+        says: `stalls at the LSN allocation limit, ${note.limit}`,
+      };
+    default:
+      return null;
+  }
+}
+
+function ofReading(note: AuroraNote): Told | null {
+  switch (note.type) {
+    case 'record-applied': {
+      const { segment, page, lsn } = note;
+      return {
+        deed: 'replay',
+        actor: segment,
+        lsn,
+        page,
+        says: `applies LSN ${lsn} to page ${page}`,
+      };
+    }
+    case 'replica-applied': {
+      const { replica, page, lsn } = note;
+      const says = `applies LSN ${lsn} to its cached page ${page}`;
+      return { deed: 'apply', actor: replica, lsn, page, says };
+    }
+    case 'replica-skipped': {
+      const { replica, page, lsn } = note;
+      return {
+        deed: 'skip',
+        actor: replica,
+        lsn,
+        page,
+        says: `skips LSN ${lsn}: page ${page} is not cached`,
+      };
+    }
+    case 'read-view':
+      return {
+        deed: 'read view',
+        actor: note.replica,
+        lsn: note.to,
+        says: `reads as of LSN ${note.to}`,
+      };
+    case 'read-admitted': {
+      const { waitedUs, vdl: lsn } = note;
+      const says = `delayed a read by ${span(waitedUs)}`;
+      return waitedUs > 0 ? { deed: 'read held', lsn, waitedUs, says } : null;
+    }
+    case 'page-admitted': {
+      const { instance, page, lsn } = note;
+      return {
+        deed: 'page in',
+        actor: instance,
+        lsn,
+        page,
+        says: `caches page ${page} as of LSN ${lsn}`,
+      };
+    }
+    default:
+      return null;
+  }
+}
+
+function ofRecovery(note: AuroraNote): Told | null {
+  switch (note.type) {
+    case 'recovery': {
+      const step = RECOVERY_STEPS[note.phase];
+      return { deed: 'recover', actor: note.instance, step, says: `is recovering: ${step}` };
+    }
+    case 'recovery-points': {
+      const { instance, vdl, annulled } = note;
+      const says = `finds the VDL at ${vdl} and truncates ${formatCount(annulled, 'record')}`;
+      return { deed: 'recover', actor: instance, lsn: vdl, step: `VDL ${vdl}`, says };
+    }
+    case 'volume-opened':
+      return {
+        deed: 'open',
+        actor: note.instance,
+        says: `opens the volume in epoch ${note.epoch}`,
+      };
+    case 'fenced':
+      return { deed: 'fenced', actor: note.instance, says: `is fenced by epoch ${note.known}` };
+    case 'failover': {
+      const to = note.to === null ? '' : ` to ${note.to}`;
+      const step = FAILOVER_STEPS[note.step];
+      return { deed: 'failover', step, says: `fails over from ${note.from}${to}: ${step}` };
+    }
+    case 'endpoint':
+      return {
+        deed: 'failover',
+        step: 'endpoint',
+        says: `points the cluster endpoint at ${note.writer}`,
+      };
+    case 'membership':
+      return {
+        deed: 'member',
+        says: `changes the write quorum of PG ${note.group} to ${note.write}`,
+      };
+    default:
+      return null;
+  }
+}
+
+const GOOD: readonly string[] = ['up', 'normal speed', 'connected'];
+
+function ofFault(note: AuroraNote, at: ActorId): Told | null {
+  switch (note.type) {
+    case 'node':
+      return {
+        deed: GOOD.includes(note.state) ? 'up' : 'down',
+        actor: note.host,
+        says: `is ${NODE_STATES[note.state]}`,
+      };
+    case 'instance':
+      return {
+        deed: isUp(note) ? 'up' : 'down',
+        actor: note.instance,
+        says: `is ${note.state}`,
+      };
+    case 'segment-state':
+      return note.state === 'hydrating' || note.state === 'retired'
+        ? { deed: 'member', actor: note.segment, says: `is ${SEGMENT_STATES[note.state]}` }
+        : null;
+    case 'hydrated':
+      return {
+        deed: 'member',
+        actor: note.segment,
+        lsn: note.scl,
+        says: 'is repaired, and counts toward the read quorum',
+      };
+    case 'control':
+      return { deed: note.state, actor: at, says: `is ${note.state}` };
+    default:
+      return null;
+  }
+}

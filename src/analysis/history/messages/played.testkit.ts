@@ -1,0 +1,31 @@
+import { DEFAULT_RUN } from '../../../scenario/presets.ts';
+import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
+import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { MessageHistory } from './message-history.ts';
+
+/** A run up to a moment, with its events and what was said in it. */
+export function played(untilMs: number, interventions: readonly Intervention[] = [], seed = 1) {
+  const world = new Kernel(auroraModel(DEFAULT_RUN.scenario.config), seed, interventions);
+  const history = new MessageHistory();
+  const happenings: AuroraHappening[] = [];
+  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
+    const happening = world.step();
+    if (happening === null) break;
+    happenings.push(happening);
+    history.read(happening);
+  }
+  const events = {
+    kept: () => ({ from: 1, to: happenings.length }),
+    happening: (count: number) => happenings[count - 1] ?? null,
+  };
+  return { history, happenings, events, view: viewOf(world) };
+}
+
+export const act = (timeMs: number, what: Intervention['act']): Intervention => ({
+  at: { timeUs: millis(timeMs), n: 0 },
+  act: what,
+});

@@ -1,0 +1,55 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
+import type { Lsn, SessionId } from '../../sim/database/ids.ts';
+
+/** How a copy came by a record: from the writer, or from another copy that it asked. */
+export type CopyOrigin = { readonly from: 'writer' } | { readonly from: SegmentId };
+
+const notesOf = ({ notes }: AuroraHappening): readonly AuroraNote[] => notes;
+
+const sessionOf = (happening: AuroraHappening, lsn: Lsn): SessionId | null =>
+  notesOf(happening).flatMap((note) =>
+    note.type === 'mtr-closed' && note.records.some((record) => record.lsn === lsn)
+      ? [note.session]
+      : [],
+  )[0] ?? null;
+
+const queryOf = ({ flight }: AuroraHappening, session: SessionId): string | null => {
+  if (flight.type !== 'QUERY') return null;
+  const query = flight.message;
+  return query.session === session ? query.text : null;
+};
+
+/** Looks through events, the newest first, for the statement that a record was written for. */
+export function originOf(events: Iterable<AuroraHappening>, lsn: Lsn): string | null {
+  let session: SessionId | null = null;
+  for (const happening of events) {
+    session ??= sessionOf(happening, lsn);
+    const text = session === null ? null : queryOf(happening, session);
+    if (text !== null) return text;
+  }
+  return null;
+}
+
+const holds = ({ first, last }: { first: Lsn; last: Lsn }, lsn: Lsn): boolean =>
+  lsn >= first && lsn <= last;
+
+function cameBy(note: AuroraNote, segment: SegmentId, lsn: Lsn): readonly CopyOrigin[] {
+  if (note.type !== 'persisted' && note.type !== 'gossip-filled') return [];
+  if (note.segment !== segment || !holds(note, lsn)) return [];
+  return [{ from: note.type === 'persisted' ? 'writer' : note.peer }];
+}
+
+/** Looks through events, the newest first, for how a copy came by a record. */
+export function copyOriginOf(
+  events: Iterable<AuroraHappening>,
+  segment: SegmentId,
+  lsn: Lsn,
+): CopyOrigin | null {
+  for (const happening of events) {
+    const [origin] = notesOf(happening).flatMap((note) => cameBy(note, segment, lsn));
+    if (origin) return origin;
+  }
+  return null;
+}

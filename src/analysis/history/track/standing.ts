@@ -1,0 +1,321 @@
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import {
+  firstMembership,
+  isFull,
+  type Membership,
+  membersOf,
+  placeOf,
+  readSet,
+  writeSet,
+} from '../../../sim/aurora/volume/membership.ts';
+import {
+  added,
+  backwards,
+  filled,
+  forwards,
+  reformed,
+  reforming,
+  unreformed,
+} from '../../../sim/aurora/volume/membership-steps.ts';
+import { satisfies } from '../../../sim/aurora/volume/quorum.ts';
+import { kindOf, modelFor } from '../../../sim/aurora/volume/quorum-model.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import {
+  type Az,
+  azOfSlot,
+  type HostId,
+  hostOfSegment,
+  replicaId,
+  type SegmentId,
+  WRITER,
+} from '../../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import { isUp } from '../../../status/components/machines.ts';
+
+/** What of a cluster's configuration decides who has to answer. */
+export type Shape = Pick<
+  ClusterConfig,
+  'hostsPerZone' | 'groups' | 'quorumModel' | 'mutations' | 'replicas'
+>;
+
+/** Who could answer at a moment, as far as events tell. Never changed: another moment is another one. */
+export interface VolumeStanding {
+  readonly memberships: ReadonlyMap<GroupId, Membership>;
+  /** Copies that are down, absent or no longer members. */
+  readonly gone: ReadonlySet<SegmentId>;
+  readonly isolated: ReadonlySet<HostId>;
+  /** Copies whose failure is simulated. */
+  readonly failing: ReadonlySet<ActorId>;
+  /** Groups whose writer told that too few copies answer, for whatever reason. */
+  readonly stuck: ReadonlySet<GroupId>;
+  /** Whoever has the volume open for writing; null while nobody does. */
+  readonly writer: ActorId | null;
+  /** Instances that answer readers. */
+  readonly serving: ReadonlySet<ActorId>;
+  /** The zone that the volume is leaving or has left. */
+  readonly awayZone: Az | null;
+}
+
+/** A cluster as every run begins. */
+export function firstStanding(shape: Shape): VolumeStanding {
+  const groups = Array.from({ length: shape.groups }, (_, group) => group);
+  const replicas = Array.from({ length: shape.replicas }, (_, index) => replicaId(index));
+  return {
+    memberships: new Map(groups.map((group) => [group, firstMembership(shape, group)])),
+    gone: new Set(),
+    isolated: new Set(),
+    failing: new Set(),
+    stuck: new Set(),
+    awayZone: null,
+    writer: WRITER,
+    serving: new Set([WRITER, ...replicas]),
+  };
+}
+
+/** A cluster as it is seen to stand; which model groups are on their way to cannot be seen. */
+export function standingIn(view: ClusterView, shape: Shape): VolumeStanding {
+  const { groups, hosts, instances, control } = view;
+  const segments = groups.flatMap((group) => group.segments);
+  const open = instances.filter(isUp);
+  return {
+    memberships: new Map(groups.map((group) => [group.id, membershipIn(group, shape)])),
+    gone: new Set(segments.flatMap(({ id, state }) => (isGone(state) ? [id] : []))),
+    isolated: new Set(hosts.flatMap(({ id, isolated }) => (isolated ? [id] : []))),
+    failing: new Set(
+      segments.flatMap(({ id, simulated }) => (simulated === 'disk-failure' ? [id] : [])),
+    ),
+    stuck: new Set(),
+    writer: open.find(({ role }) => role === 'writer')?.id ?? null,
+    serving: new Set(open.map(({ id }) => id)),
+    awayZone: control.withoutZone,
+  };
+}
+
+function membershipIn({ id, membershipEpoch, places }: GroupView, shape: Shape): Membership {
+  const away = places.flatMap(({ slot, struck }) => (struck ? [slot] : []));
+  const model = away.length > 0 ? '3/4' : modelFor(shape.quorumModel, shape.mutations);
+  return {
+    ...firstMembership(shape, id),
+    epoch: membershipEpoch,
+    model,
+    away,
+    places: places.map(({ slot, segment, replacement }) => ({
+      slot,
+      kind: kindOf(model, slot),
+      member: segment,
+      replacement: replacement && {
+        segment: replacement.segment,
+        reason: 'suspected',
+        joinedAt: null,
+        hydrated: replacement.hydrated,
+      },
+    })),
+  };
+}
+
+/** The standing after an event; the same object when the event changes nothing of it. */
+export function standingAfter(
+  before: VolumeStanding,
+  { flight, notes }: AuroraHappening,
+  shape: Shape,
+) {
+  let after = before;
+  if (flight.type === 'EXTENDED_LOSS') after = { ...after, awayZone: flight.message.az };
+  for (const note of notes) after = afterNote(after, note, shape);
+  return after;
+}
+
+function afterNote(before: VolumeStanding, note: AuroraNote, shape: Shape): VolumeStanding {
+  switch (note.type) {
+    case 'segment-state':
+      return withSet(before, 'gone', note.segment, isGone(note.state));
+    case 'node':
+      return afterNode(before, note);
+    case 'simulated-fault':
+      return { ...before, failing: new Set(note.failing) };
+    case 'membership':
+      return withMembership(before, note.group, (now) => stepped(now, note, before.awayZone));
+    case 'hydrated':
+      return withMembership(before, note.group, (now) => hydrated(now, note));
+    case 'group-founded':
+      return withMembership(before, note.group, () => firstMembership(shape, note.group));
+    case 'write-quorum-lost':
+      return withSet(before, 'stuck', note.group, true);
+    case 'write-quorum-regained':
+      return withSet(before, 'stuck', note.group, false);
+    default:
+      return afterInstance(before, note);
+  }
+}
+
+const isGone = (state: string): boolean =>
+  state === 'down' || state === 'absent' || state === 'retired';
+
+function afterNode(before: VolumeStanding, { host, state }: NoteOf<'node'>): VolumeStanding {
+  if (state !== 'isolated' && state !== 'connected') return before;
+  return withSet(before, 'isolated', host, state === 'isolated');
+}
+
+function afterInstance(before: VolumeStanding, note: AuroraNote): VolumeStanding {
+  switch (note.type) {
+    case 'instance':
+      return isUp(note)
+        ? withSet(before, 'serving', note.instance, true)
+        : withoutInstance(before, note.instance);
+    case 'fenced':
+    case 'recovery':
+      return withoutInstance(before, note.instance);
+    case 'epoch-raised':
+      // Whoever wrote in the epoch before is refused from now on.
+      return { ...before, writer: null };
+    case 'volume-opened':
+      return {
+        ...withSet(before, 'serving', note.instance, true),
+        writer: note.instance,
+        stuck: new Set(),
+      };
+    default:
+      return before;
+  }
+}
+
+function withoutInstance(before: VolumeStanding, instance: ActorId): VolumeStanding {
+  const after = withSet(before, 'serving', instance, false);
+  return after.writer === instance ? { ...after, writer: null } : after;
+}
+
+type SetName = 'gone' | 'isolated' | 'stuck' | 'serving';
+type MemberOf<N extends SetName> = VolumeStanding[N] extends ReadonlySet<infer M> ? M : never;
+
+function withSet<N extends SetName>(
+  before: VolumeStanding,
+  name: N,
+  member: MemberOf<N>,
+  on: boolean,
+): VolumeStanding {
+  const set = before[name] as ReadonlySet<MemberOf<N>>;
+  if (set.has(member) === on) return before;
+  const next = new Set(set);
+  if (on) next.add(member);
+  else next.delete(member);
+  return { ...before, [name]: next };
+}
+
+function withMembership(
+  before: VolumeStanding,
+  group: GroupId,
+  step: (now: Membership | undefined) => Membership | undefined,
+): VolumeStanding {
+  const next = step(before.memberships.get(group));
+  if (next === undefined) return before;
+  return { ...before, memberships: new Map(before.memberships).set(group, next) };
+}
+
+function hydrated(now: Membership | undefined, { segment, joinedAt }: NoteOf<'hydrated'>) {
+  const place = now && placeOf(now, segment);
+  return now && place && filled(now, place.slot, { joinedAt, hydrated: true });
+}
+
+/** The next membership, by the same steps that the control plane takes. */
+function stepped(
+  now: Membership | undefined,
+  { step, subject, instead }: NoteOf<'membership'>,
+  awayZone: Az | null,
+): Membership | undefined {
+  if (now === undefined) return undefined;
+  const away = now.places.flatMap(({ slot }) => (azOfSlot(slot) === awayZone ? [slot] : []));
+  switch (step) {
+    case 'leaving the zone':
+      return reforming(now, { model: '3/4', away });
+    case 'returning to the zone':
+      return reforming(now, { model: '4/6', away: [] });
+    case 'without the zone':
+    case 'with the zone':
+      return reformed(now);
+    case 'keeping the zone':
+      return unreformed(now);
+    default:
+      return replaced(now, step, subject, instead);
+  }
+}
+
+function replaced(
+  now: Membership,
+  step: 'added' | 'forward' | 'back',
+  subject: SegmentId | null,
+  instead: SegmentId | null,
+): Membership | undefined {
+  const place = (subject && placeOf(now, subject)) ?? (instead && placeOf(now, instead));
+  if (!place || subject === null) return undefined;
+  if (step === 'added') return added(now, place.slot, subject, 'suspected');
+  return step === 'forward' ? forwards(now, place.slot) : backwards(now, place.slot);
+}
+
+/**
+ * What can be done: `yes`, it `waits` for something that may come back, or it is `lost`: writes without even
+ * a read quorum, so that nobody can say what is durable; reads of a group of which no copy answers.
+ */
+export type Ability = 'yes' | 'waits' | 'lost';
+
+/** Availability at a moment: of the whole volume, which is as well as its worst group. */
+export interface Availability {
+  readonly writes: Ability;
+  readonly reads: Ability;
+  /** The group that decides, with the copies of it that could answer; null when no group stands out. */
+  readonly worst: {
+    readonly group: GroupId;
+    readonly healthy: number;
+    readonly copies: number;
+  } | null;
+  /** Why writes wait when all copies are well. */
+  readonly why: 'no writer' | 'not heard' | null;
+}
+
+const RANK: Readonly<Record<Ability, number>> = { yes: 0, waits: 1, lost: 2 };
+const worse = (a: Ability, b: Ability): Ability => (RANK[a] >= RANK[b] ? a : b);
+
+/** What could be written and read at a moment. */
+export function availabilityOf(standing: VolumeStanding, { hostsPerZone }: Shape): Availability {
+  const answers = (id: SegmentId): boolean =>
+    !standing.gone.has(id) &&
+    !standing.failing.has(id) &&
+    !standing.isolated.has(hostOfSegment(hostsPerZone, id));
+  let writes: Ability = standing.writer === null || standing.stuck.size > 0 ? 'waits' : 'yes';
+  let reads: Ability = standing.serving.size === 0 ? 'waits' : 'yes';
+  let worst: Availability['worst'] = null;
+  for (const membership of standing.memberships.values()) {
+    const group = groupLevels(membership, answers);
+    writes = worse(writes, group.writes);
+    reads = worse(reads, group.reads);
+    if (group.healthy < group.copies && (worst === null || group.healthy < worst.healthy))
+      worst = { group: membership.group, healthy: group.healthy, copies: group.copies };
+  }
+  return { writes, reads, worst, why: reasonOf(standing) };
+}
+
+function reasonOf({ writer, stuck }: VolumeStanding): Availability['why'] {
+  if (writer === null) return 'no writer';
+  return stuck.size > 0 ? 'not heard' : null;
+}
+
+function groupLevels(membership: Membership, answers: (id: SegmentId) => boolean) {
+  const { places, away } = membership;
+  const counted = places.filter(({ slot }) => !away.includes(slot));
+  const healthy = counted.filter(
+    ({ member, replacement }) =>
+      answers(member) || (replacement?.hydrated === true && answers(replacement.segment)),
+  ).length;
+  const readable = membersOf(membership).some((id) => isFull(membership, id) && answers(id));
+  const quorum = satisfies(writeSet(membership), answers);
+  const known = satisfies(readSet(membership), answers);
+  const writes: Ability = quorum ? 'yes' : known ? 'waits' : 'lost';
+  return {
+    healthy,
+    copies: counted.length,
+    writes,
+    reads: readable ? ('yes' as const) : ('lost' as const),
+  };
+}

@@ -1,0 +1,95 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Query } from '../../sim/aurora/messages/messages.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { Lsn, SessionId } from '../../sim/database/ids.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { Micros, Position } from '../../sim/engine/time.ts';
+
+/** What one write passes, in order. */
+export const WRITE_STATIONS = ['asked', 'sent', 'stored', 'durable', 'answered'] as const;
+
+/** One write, from the statement that asks for it to the answer that its client hears. */
+export interface WriteTale {
+  readonly session: SessionId;
+  readonly text: string;
+  /** When its client sent the statement. */
+  readonly sinceUs: Micros;
+  /** Its records, oldest first. */
+  readonly records: readonly Lsn[];
+  /** The record that makes it lasting; null until it is written. */
+  readonly commit: Lsn | null;
+  /** The newest record that was sent since the write was asked for; it may leave before its commit is queued. */
+  readonly sent: Lsn;
+  /** The first copy that had it on disk. */
+  readonly storedBy: string | null;
+  /** Where it passed each station, in order. */
+  readonly passed: readonly Position[];
+}
+
+const WRITES: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
+
+const isWrite = ({ statement }: Query): boolean => WRITES.includes(statement.kind);
+
+function begun({ flight, ...at }: AuroraHappening): WriteTale | null {
+  if (flight.type !== 'QUERY') return null;
+  const query = flight.message;
+  if (!isWrite(query)) return null;
+  return {
+    session: query.session,
+    text: query.text,
+    sinceUs: flight.sentUs,
+    records: [],
+    commit: null,
+    sent: 0,
+    storedBy: null,
+    passed: [placeOf(at)],
+  };
+}
+
+const placeOf = ({ timeUs, n }: Position): Position => ({ timeUs, n });
+
+/** Whether a note takes a write past the station that comes next. */
+function passes({ commit, sent, passed }: WriteTale, note: AuroraNote): boolean {
+  if (commit === null) return false;
+  switch (WRITE_STATIONS[passed.length]) {
+    case 'sent':
+      return sent >= commit;
+    case 'stored':
+      return note.type === 'persisted' && note.last >= commit;
+    case 'durable':
+      return note.type === 'commit-returned' && note.lsn === commit;
+    default:
+      return false;
+  }
+}
+
+/** What is known of its records after one more note. */
+function recorded(tale: WriteTale, note: AuroraNote): WriteTale {
+  if (note.type === 'batch-sent') return { ...tale, sent: note.last };
+  if (!('session' in note) || note.session !== tale.session) return tale;
+  if (note.type === 'mtr-closed') {
+    return { ...tale, records: [...tale.records, ...note.records.map(({ lsn }) => lsn)] };
+  }
+  return note.type === 'commit-queued' ? { ...tale, commit: note.lsn } : tale;
+}
+
+function noted(before: WriteTale, note: AuroraNote, at: Position): WriteTale {
+  const tale = recorded(before, note);
+  if (!passes(tale, note)) return tale;
+  const storedBy = note.type === 'persisted' ? note.host : tale.storedBy;
+  return { ...tale, storedBy, passed: [...tale.passed, placeOf(at)] };
+}
+
+const isAnswer = ({ session, passed }: WriteTale, { flight }: AuroraHappening): boolean =>
+  passed.length === WRITE_STATIONS.length - 1 &&
+  flight.type === 'REPLY' &&
+  flight.message.session === session;
+
+/** The newest write after one more event; null before the first. */
+export function afterEvent(tale: WriteTale | null, happening: AuroraHappening): WriteTale | null {
+  const fresh = begun(happening);
+  const now = fresh ?? tale;
+  if (now === null) return null;
+  if (isAnswer(now, happening)) return { ...now, passed: [...now.passed, placeOf(happening)] };
+  return happening.notes.reduce((told, note) => noted(told, note, happening), now);
+}

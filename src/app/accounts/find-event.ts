@@ -1,0 +1,55 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Errand } from '../clock/errand.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+
+/** Below 0 for what comes before the event wanted, above 0 for what comes after it; null when it does not say. */
+export type EventOrder = (happening: AuroraHappening) => number | null;
+
+type Events = Pick<RunPlayer, 'kept' | 'happening'>;
+
+/** Accounts let go of are computed anew so many at a time. */
+const CHUNK = 512;
+
+interface Placed {
+  readonly happening: AuroraHappening;
+  readonly place: number;
+}
+
+/** The first event of a stretch that says where it lies. */
+function* firstPlaced(
+  player: Events,
+  order: EventOrder,
+  from: number,
+  to: number,
+): Errand<Placed | null> {
+  for (let at = from; at <= to; at++) {
+    const happening = player.happening(at);
+    const place = happening && order(happening);
+    if (happening && place !== null) return { happening, place };
+    if (at % CHUNK === 0) yield;
+  }
+  return null;
+}
+
+/**
+ * Finds an event anywhere in what has been computed, by something that only rises. It looks at what is kept
+ * first, and halves what lies before it: old accounts are computed anew. Where there is none, it says
+ * whether there can still be one.
+ */
+export function* findEvent(
+  player: Events,
+  order: EventOrder,
+): Errand<AuroraHappening | 'never' | 'not yet'> {
+  const { from, to } = player.kept();
+  let [low, high] = [1, to];
+  let isPassed = false;
+  for (let next = from; low <= high; next = (low + high) >> 1) {
+    const placed = yield* firstPlaced(player, order, next, high);
+    if (placed?.place === 0) return placed.happening;
+    if (placed && placed.place < 0) low = placed.happening.count + 1;
+    else high = next - 1;
+    isPassed ||= placed !== null && placed.place > 0;
+    yield;
+  }
+  return isPassed ? 'never' : 'not yet';
+}

@@ -1,0 +1,64 @@
+import type { Run } from '../../scenario/run.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { LogRecord } from '../../sim/aurora/volume/record.ts';
+import type { Lsn, TxnId } from '../../sim/database/ids.ts';
+import type { Errand } from '../clock/errand.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { type EventOrder, findEvent } from './find-event.ts';
+
+const notesOf = ({ notes }: AuroraHappening): readonly AuroraNote[] => notes;
+
+const recordsIn = (happening: AuroraHappening): readonly LogRecord[] =>
+  notesOf(happening).flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
+
+/** The first of these numbers before or after one, or that it is among them. */
+const placeAmong = (numbers: readonly number[], wanted: number): number | null => {
+  const [first] = numbers;
+  if (first === undefined) return null;
+  return numbers.includes(wanted) ? 0 : first - wanted;
+};
+
+/** Bare records are a transaction of their own, called by its last LSN. */
+const begunBy = (note: AuroraNote): readonly TxnId[] => {
+  const isBare = note.type === 'mtr-closed' && note.records.at(-1)?.lsn === note.txn;
+  return note.type === 'transaction-begun' || isBare ? [note.txn] : [];
+};
+
+/** Tells where a transaction got its number. */
+export const beginningOf =
+  (txn: TxnId): EventOrder =>
+  (happening) =>
+    placeAmong(notesOf(happening).flatMap(begunBy), txn);
+
+/** Tells where a record was written. */
+export const closingOf =
+  (lsn: Lsn): EventOrder =>
+  (happening) =>
+    placeAmong(
+      recordsIn(happening).map((record) => record.lsn),
+      lsn,
+    );
+
+/** Finds a record as it was written. */
+export class RecordReader {
+  readonly #player: RunPlayer;
+  readonly #lsn: Lsn;
+  #run: Run | null = null;
+  #found: AuroraHappening | 'never' | 'not yet' = 'not yet';
+
+  constructor(player: RunPlayer, lsn: Lsn) {
+    this.#player = player;
+    this.#lsn = lsn;
+  }
+
+  /** Null for one that came with the volume, or has yet to come. */
+  *now(): Errand<LogRecord | null> {
+    const run = this.#player.run();
+    const isIt = ({ lsn }: LogRecord): boolean => lsn === this.#lsn;
+    if (run !== this.#run || this.#found === 'not yet')
+      this.#found = yield* findEvent(this.#player, closingOf(this.#lsn));
+    this.#run = run;
+    return typeof this.#found === 'string' ? null : (recordsIn(this.#found).find(isIt) ?? null);
+  }
+}

@@ -1,0 +1,72 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Submit } from '../../sim/aurora/messages/messages.ts';
+import type { ClientView, ClusterView } from '../../sim/aurora/view/view.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+
+/** Acts that ask the database something: whoever does one waits for what comes of it. */
+export const asksForAnswer = ({ op }: Act): boolean =>
+  op === 'sql' || op === 'write' || op === 'read';
+
+/** Statements that a client has not heard the answer to. */
+const unanswered = ({ waitingSinceUs, queued }: ClientView): number =>
+  queued + (waitingSinceUs === null ? 0 : 1);
+
+/**
+ * Follows what an act asks, from the act over whoever passes it on to the connections, until each of them has
+ * its last answer. Reads every event from the act on.
+ */
+export class AnswerWatch {
+  readonly #act: Act;
+  readonly #view: () => ClusterView;
+  /** Messages under way that carry the question, by their order. */
+  readonly #carriers = new Set<number>();
+  /** The connections that were asked, and how many statements others have asked of them since. */
+  readonly #asked = new Map<ActorId, number>();
+  #heardUs = 0;
+
+  /** `view`: the cluster just after the event that is read. */
+  constructor(act: Act, view: () => ClusterView) {
+    this.#act = act;
+    this.#view = view;
+  }
+
+  /** When one of the connections that were asked was answered last; 0 before. */
+  get heardUs(): number {
+    return this.#heardUs;
+  }
+
+  /** Nothing is left to wait for. */
+  get isOver(): boolean {
+    return this.#asked.size === 0 && this.#carriers.size === 0;
+  }
+
+  /** Whether a connection still waits for an answer to the act. */
+  waits = (client: ActorId): boolean => this.#asked.has(client);
+
+  read(happening: AuroraHappening): void {
+    const { flight, accepted, timeUs } = happening;
+    this.#passedOn(happening);
+    const others = this.#asked.get(flight.to);
+    if (flight.type !== 'REPLY' || !accepted || others === undefined) return;
+    this.#heardUs = timeUs;
+    const client = this.#view().clients.find(({ id }) => id === flight.to);
+    if (!client || unanswered(client) <= others) this.#asked.delete(flight.to);
+  }
+
+  #passedOn({ flight, sent }: AuroraHappening): void {
+    const { type, message, order, to } = flight;
+    // What an act asks for is put on its way just before the act itself is accounted for.
+    if (type === 'INTERVENTION' && message.intervention.act === this.#act)
+      this.#carriers.add(order - 1);
+    const carries = this.#carriers.delete(order);
+    if (type === 'SUBMIT') this.#submitted(to, message, carries);
+    else if (carries) for (const { order } of sent) this.#carriers.add(order);
+  }
+
+  #submitted(client: ActorId, { statements }: Submit, isOurs: boolean): void {
+    const others = this.#asked.get(client);
+    if (isOurs) this.#asked.set(client, 0);
+    else if (others !== undefined) this.#asked.set(client, others + statements.length);
+  }
+}

@@ -1,0 +1,85 @@
+import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
+import { clientOf, sessionOfClient } from '../../sim/database/statements/connections.ts';
+import { servesReads } from '../../status/components/behind.ts';
+import { worstGroup } from '../../status/components/groups.ts';
+import {
+  instanceIn,
+  isComing,
+  isWriting,
+  machineAnswers,
+  writerOf,
+} from '../../status/components/machines.ts';
+import { copiesText } from '../reading/cluster-words.ts';
+import { waitsForSomebody } from '../reading/standstill.ts';
+import { type SqlSession, sessionNumber } from '../store/sql-sessions.ts';
+
+/** Whether a client has not heard the answer to everything that it was asked. */
+export const isWaiting = ({ waitingSinceUs, queued }: ClientView): boolean =>
+  waitingSinceUs !== null || queued > 0;
+
+/** Whether a session asks whoever writes, and has not found anybody who does. */
+export function seeksWriter(session: SqlSession, view: ClusterView): boolean {
+  const client = view.clients.find(({ id }) => id === clientOf(session.id));
+  const writer = writerOf(view);
+  // Who has asked nothing yet finds whoever writes at once.
+  const knows = client === undefined || client.endpoint === writer?.id;
+  return session.endpoint === CLUSTER && !(writer && isWriting(writer) && knows);
+}
+
+/**
+ * Why a client that waits for an answer will not get one before somebody does something, and what that is; null
+ * when it only takes its time.
+ */
+export function hindranceOf(client: ClientView, view: ClusterView): string | null {
+  const instance = workingFor(client, view);
+  const session = sessionAt(instance, client);
+  const heldBy = session?.heldBy ?? null;
+  if (heldBy !== null) {
+    const holder = view.clients.find(({ id }) => id === clientOf(heldBy));
+    if (!holder) return null;
+    // Who holds the row may wait as well; an application always goes on.
+    if (isWaiting(holder)) return hindranceOf(holder, view);
+    return holder.kind === 'console'
+      ? `Session ${sessionNumber(heldBy)} holds a row lock that this statement needs. Run COMMIT or ROLLBACK in that session.`
+      : null;
+  }
+  // A read needs one copy, however many a write would take.
+  if (instance && session?.state === 'reading a page') return unreadable(instance, view);
+  return session?.state === 'running' ? null : unwritable(instance, view);
+}
+
+const sessionAt = (instance: InstanceView | undefined, { id }: ClientView) =>
+  instance?.sessions.find((each) => each.session === sessionOfClient(id));
+
+/** Whom a client has asked, or the writer if that one has forwarded it. */
+function workingFor(client: ClientView, view: ClusterView): InstanceView | undefined {
+  const asked = instanceIn(view, client.endpoint);
+  return sessionAt(asked, client)?.state === 'waiting for the writer' ? writerOf(view) : asked;
+}
+
+/** Why nobody answers who has to write. */
+function unwritable(instance: InstanceView | undefined, view: ClusterView): string | null {
+  const worst = worstGroup(view);
+  if (worst && waitsForSomebody(view))
+    return `${copiesText(worst)}, too few for a write quorum. Restart or reconnect a storage node, then resume playback.`;
+  // Who asks at an old address finds the new writer by itself.
+  if (view.instances.some(isWriting)) return null;
+  const writer = writerOf(view);
+  if (writer && isComing(writer)) return null;
+  if (!instance || !machineAnswers(instance))
+    return 'The writer is not responding. Restart or reconnect it, or resume playback to wait for a failover.';
+  return null;
+}
+
+/** Why nobody can make a page that an instance has asked for. */
+function unreadable({ pendingReads }: InstanceView, view: ClusterView): string | null {
+  const group = view.groups.find(
+    (each) =>
+      !servesReads(view, each) &&
+      pendingReads.some(({ page }) => page >= each.firstPage && page <= each.lastPage),
+  );
+  return group
+    ? `No reachable segment of PG ${group.id} is up to date for this page. Restart or reconnect a storage node, then resume playback.`
+    : null;
+}

@@ -1,0 +1,46 @@
+import { newestPage } from '../../lessons/questions/newest-page.ts';
+import { writerIn } from '../../sim/aurora/view/view-actors.ts';
+import type { SessionId } from '../../sim/database/ids.ts';
+import { CATALOGUE } from '../../sim/database/pages/layout.ts';
+import { catalogueOf, type Page } from '../../sim/database/pages/page.ts';
+import { cached } from '../../sim/database/pages/page-cache.ts';
+import type { PageOnWay, Survey } from '../../sim/database/reads/explain.ts';
+import { typed } from '../../sim/database/reads/read.ts';
+import { get } from '../../sim/database/sorted-map.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+
+/**
+ * The pages that an EXPLAIN of a statement would name, found without asking the cluster anything: none where it
+ * looks for no rows.
+ */
+export function pagesAsked(
+  player: Pick<RunPlayer, 'view' | 'see'>,
+  session: SessionId,
+  statement: Statement,
+): readonly PageOnWay[] {
+  if (statement.kind !== 'select' && statement.kind !== 'update') return [];
+  return player.see((world) => {
+    const { cache, sessions } = writerIn(world).context.db;
+    const getPage = (no: number): Page | undefined =>
+      cached(cache, no) ?? newestPage({ view: player.view() }, world, no);
+    const catalogue = getPage(CATALOGUE);
+    if (!catalogue) return [];
+    const begun = typed.part.startSurvey(
+      { kind: 'explain', of: statement },
+      catalogueOf(catalogue),
+      get(sessions, session)?.database ?? null,
+    );
+    return begun.ok ? surveyed(begun.value, getPage) : [];
+  });
+}
+
+function surveyed(begun: Survey, getPage: (no: number) => Page | undefined): readonly PageOnWay[] {
+  let survey = begun;
+  while (survey.rest !== null) {
+    const next = typed.part.surveyOn(survey, survey.rest, getPage);
+    if (next.stop) return [];
+    survey = next.survey;
+  }
+  return survey.pages;
+}

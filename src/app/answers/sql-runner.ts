@@ -1,0 +1,148 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { RESTORED } from '../../sim/aurora/volume/topology.ts';
+import type { SessionId } from '../../sim/database/ids.ts';
+import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { Result } from '../../sim/engine/result.ts';
+import { comparePositions } from '../../sim/engine/time.ts';
+import { ConnectionReader } from '../feeds/connection-reader.ts';
+import { RunReader } from '../reading/run-reader.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { AppStore, HistoryEntry, SqlOutcome, SqlSession } from '../store/app-store.ts';
+import { pagesAsked } from './pages-asked.ts';
+
+export type ParseSql = (text: string) => Promise<Result<readonly Statement[]>>;
+
+export interface SqlRunnerParts {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  /** Loaded when the first statement is run: most visitors never need the parser. */
+  readonly parse: ParseSql;
+}
+
+const WAITING: SqlOutcome = { kind: 'waiting' };
+const problem = (sentence: string): SqlOutcome => ({ kind: 'problem', sentence });
+export const TAKEN_BACK = problem('This statement was undone, or belongs to another run.');
+const UNREADABLE =
+  'The SQL parser could not be loaded. Check your connection and run the statement again.';
+const NOTHING = 'This text contains no SQL statement.';
+
+/** Longer than any text that is taken: all of a refused one goes back into the box. */
+const LONGEST_SHOWN = 4_000;
+const shortened = (text: string): string =>
+  text.length > LONGEST_SHOWN ? `${text.slice(0, 200)}…` : text;
+
+/** Runs what people type: text to statements, statements into the run, answers back out of it. */
+export class SqlRunner {
+  readonly #parts: SqlRunnerParts;
+  readonly #reader = new RunReader(() => new ConnectionReader());
+  /** The act each entry of a history became; undo and redo find their entries again by it. */
+  readonly #acts = new Map<number, Act>();
+  /** Those that have an entry. */
+  readonly #entered = new WeakSet<Act>();
+
+  constructor(parts: SqlRunnerParts) {
+    this.#parts = parts;
+  }
+
+  /** Runs a session's draft. The text goes to the history first, so that it is never lost. */
+  async run(id: SessionId): Promise<void> {
+    const { player, store } = this.#parts;
+    const state = store.getState();
+    const session = state.sessions.find((each) => each.id === id);
+    const text = session?.draft.trim() ?? '';
+    if (!session || text === '') return;
+    const { endpoint } = session;
+    const at = player.position();
+    const entry = state.addEntry(id, { text: shortened(text), endpoint, at, outcome: WAITING });
+    state.setDraft(id, '');
+    const statements = await this.#statementsOf(text);
+    if (!statements.ok) {
+      state.settleEntry(id, entry, problem(statements.problem));
+      this.#giveBack(id, text);
+      return;
+    }
+    const act: Act = { op: 'sql', session: id, endpoint, statements: statements.value, text };
+    const before = player.run();
+    this.#entered.add(act);
+    const sentence = player.intervene(act);
+    if (player.run() === before) {
+      state.settleEntry(id, entry, problem(sentence));
+      this.#giveBack(id, text);
+      return;
+    }
+    this.#acts.set(entry, act);
+    this.refresh();
+  }
+
+  /** Looks for answers; called whenever the run has moved. */
+  refresh(): void {
+    this.#enterOthers();
+    const { sessions } = this.#parts.store.getState();
+    for (const session of sessions) {
+      for (const entry of session.history) this.#refreshEntry(session, entry);
+    }
+  }
+
+  /** What a run came with, as a link brings it, or what others asked in it, stands in its session, too. */
+  #enterOthers(): void {
+    const { player, store } = this.#parts;
+    const now = player.position();
+    for (const { at, act } of player.run().interventions) {
+      if (
+        act.op !== 'sql' ||
+        act.session < FIRST_CONSOLE_SESSION ||
+        act.text === '' ||
+        this.#entered.has(act)
+      )
+        continue;
+      if (comparePositions(at, now) > 0) break;
+      this.#entered.add(act);
+      const { session, text, endpoint } = act;
+      this.#acts.set(
+        store.getState().addEntry(session, { text, endpoint, at, outcome: WAITING }),
+        act,
+      );
+      // The level counts at that replica alone: whoever goes on from here has to ask there.
+      if (act.statements.some(({ kind }) => kind === 'set-consistency'))
+        store.getState().setEndpoint(session, endpoint);
+    }
+  }
+
+  #refreshEntry({ id }: SqlSession, { id: entry, outcome: known }: HistoryEntry): void {
+    const { player, store } = this.#parts;
+    const act = this.#acts.get(entry);
+    if (!act) return;
+    const inRun = player.run().interventions.some((intervention) => intervention.act === act);
+    const outcome = inRun ? this.#answerTo(act, known) : TAKEN_BACK;
+    if (outcome !== known) store.getState().settleEntry(id, entry, outcome);
+  }
+
+  /** An answer once seen stays, also when the person goes back to before it came. */
+  #answerTo(act: Act, known: SqlOutcome): SqlOutcome {
+    if (known !== WAITING && known !== TAKEN_BACK) return known;
+    const { player } = this.#parts;
+    const outcome = this.#reader.upToNow(player).outcome(act) ?? WAITING;
+    if (outcome.kind !== 'result' || act.op !== 'sql' || act.endpoint === RESTORED) return outcome;
+    const [statement, other] = act.statements;
+    return other || !statement
+      ? outcome
+      : { ...outcome, pages: pagesAsked(player, act.session, statement) };
+  }
+
+  /** What could not be read goes back into the box to be mended, unless more was typed meanwhile. */
+  #giveBack(id: SessionId, text: string): void {
+    const { sessions, setDraft } = this.#parts.store.getState();
+    if (sessions.find((session) => session.id === id)?.draft === '') setDraft(id, text);
+  }
+
+  async #statementsOf(text: string): Promise<Result<readonly Statement[]>> {
+    try {
+      const statements = await this.#parts.parse(text);
+      const empty = statements.ok && statements.value.length === 0;
+      return empty ? { ok: false, problem: NOTHING } : statements;
+    } catch {
+      return { ok: false, problem: UNREADABLE };
+    }
+  }
+}

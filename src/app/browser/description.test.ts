@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { encodeLink } from '../../scenario/links/link.ts';
+import type { LinkUi } from '../../scenario/links/payload.ts';
+import { DEFAULT_RUN, presetOf } from '../../scenario/presets.ts';
+import type { Scenario } from '../../scenario/run.ts';
+import { SIX_COPIES } from '../../scenario/six-copies.ts';
+import { afterAll, type Position } from '../../sim/engine/time.ts';
+import { testApp } from '../app.testkit.ts';
+import { openScenario } from './open-scenario.ts';
+
+const LOSSY = presetOf('lossy')!;
+const CUSTOM = { ...DEFAULT_RUN.scenario, says: 'Homework 3: <b>kill</b> two nodes.' };
+const LATER = afterAll(2_000);
+
+it('describes a chosen scenario until the run uses another one', async () => {
+  const { player, store } = (await testApp()).app;
+  expect(store.getState().described).toBeNull();
+  openScenario(player, store, 'lossy');
+  player.seek(LATER);
+  expect(store.getState().described?.says).toBe(LOSSY.says);
+  player.open(DEFAULT_RUN);
+  expect(store.getState().described).toBeNull();
+});
+
+it.each<[string, boolean, Scenario, Position | null, LinkUi]>([
+  ['a custom description', true, CUSTOM, LATER, {}],
+  ['the start of a preset', true, LOSSY, null, {}],
+  ['a later moment of a preset', false, LOSSY, LATER, {}],
+  ['the default scenario', false, DEFAULT_RUN.scenario, null, {}],
+  ['the first screen', false, SIX_COPIES, null, {}],
+  ['an empty description', false, { ...LOSSY, says: '' }, null, {}],
+  ['the Lab', false, CUSTOM, null, { view: 'lab' }],
+])('a link with %s shows a description: %s', async (_, isShown, scenario, at, ui) => {
+  const hash = encodeLink({ run: { ...DEFAULT_RUN, scenario }, at, play: false, title: '', ui });
+  const { store } = (await testApp({ hash })).app;
+  expect(store.getState().linkProblem).toBeNull();
+  expect(store.getState().described?.says).toBe(isShown ? scenario.says : undefined);
+});

@@ -1,0 +1,35 @@
+import type { LinkUi } from '../../scenario/links/payload.ts';
+import { openingOf } from '../../scenario/openings.ts';
+import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
+import type { Scenario } from '../../scenario/run.ts';
+import { SIX_COPIES } from '../../scenario/six-copies.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { AppStore } from '../store/app-store.ts';
+
+/** The scenarios that the page opens with. Reloading one must not add anything to the default screen. */
+const DEFAULTS: readonly string[] = [DEFAULT_RUN.scenario.id, SIX_COPIES.id];
+
+/**
+ * Shows the description of a scenario that was opened from a link or a file. A custom description is always shown,
+ * and a built-in one only at time zero or where its script opens. Story steps, questions and the Lab have their own text.
+ */
+export function describeOpened(
+  store: AppStore,
+  scenario: Scenario,
+  at: Position | null,
+  ui: LinkUi = {},
+): void {
+  const hasOwnText = ui['ch'] !== undefined || ui['q'] !== undefined || ui['view'] === 'lab';
+  const isCustom = scenario.says !== '' && PRESETS.every(({ says }) => says !== scenario.says);
+  const startTimes = [0, openingOf(scenario.id)?.at.timeUs];
+  const isStart =
+    startTimes.includes(at?.timeUs ?? 0) && scenario.says !== '' && !DEFAULTS.includes(scenario.id);
+  store.getState().setDescribed(!hasOwnText && (isCustom || isStart) ? scenario : null);
+}
+
+/** Hides the description once the run uses another scenario or other settings. */
+export function dropStaleDescription(player: RunPlayer, store: AppStore): void {
+  const { described, setDescribed } = store.getState();
+  if (described !== null && described !== player.run().scenario) setDescribed(null);
+}

@@ -1,0 +1,23 @@
+import { SCALES } from '../../analysis/history/fleet/fleet-scales.ts';
+import type { LinkUi } from '../../scenario/links/payload.ts';
+import { FLEET_FORMS, type FleetSight, INITIAL_FLEET_SIGHT } from '../store/look.ts';
+
+/** How a link wants the fleet to be looked at, and one sentence for each wish that cannot be met. */
+export function readFleetSight(ui: LinkUi): {
+  readonly sight: FleetSight;
+  readonly adjusted: readonly string[];
+} {
+  const { fleet, form } = ui;
+  const scale = SCALES.find(({ groups }) => groups === fleet)?.groups;
+  const known = FLEET_FORMS.find((each) => each === form);
+  const adjusted = [
+    ...(fleet === undefined || scale !== undefined
+      ? []
+      : ['The link has an unknown fleet size, so the Fleet view shows this run’s volume.']),
+    ...(form === undefined || known !== undefined
+      ? []
+      : ['The link has an unknown fleet layout, so the Fleet view shows hexagons.']),
+  ];
+  const { scale: usualScale, form: usualForm } = INITIAL_FLEET_SIGHT;
+  return { sight: { scale: scale ?? usualScale, form: known ?? usualForm }, adjusted };
+}

@@ -1,0 +1,20 @@
+import type { AppStore } from '../store/app-store.ts';
+
+const NOT_KEPT =
+  'This setting lasts only until you close the page, because browser storage is full or blocked.';
+
+/** What somebody sets on purpose. The rest is kept by the way, and nobody misses it. */
+const CHOSEN = [
+  ...(['theme', 'palette', 'labels', 'motion', 'timeScale'] as const),
+  ...(['singleKeys', 'verbosity', 'pace', 'prices'] as const),
+];
+
+/** Says once that how somebody wants the page cannot be kept. */
+export function tellNotKept(store: AppStore): void {
+  const stop = store.subscribe(({ settings, storageBlocked, toast }, { settings: before }) => {
+    const isChosen = CHOSEN.some((name) => settings[name] !== before[name]);
+    if (!storageBlocked || !isChosen) return;
+    stop();
+    toast(NOT_KEPT, { tone: 'problem' });
+  });
+}

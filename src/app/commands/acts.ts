@@ -1,0 +1,80 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView, HostView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { AZS, type Az } from '../../sim/aurora/volume/topology.ts';
+import type { SessionId } from '../../sim/database/ids.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import { afterAll } from '../../sim/engine/time.ts';
+import { playToAnswer, stands } from '../answers/answering.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { AppStore, ThingRef } from '../store/app-store.ts';
+
+/** The machine that a selection stands for: a segment is its node; a zone or a record is none. */
+export function machineOf(selection: ThingRef | null, view: ClusterView): ActorId | null {
+  switch (selection?.kind) {
+    case 'node':
+    case 'instance':
+      return selection.id;
+    case 'segment': {
+      const segments = view.groups.flatMap((group) => group.segments);
+      return segments.find((segment) => segment.id === selection.id)?.host ?? null;
+    }
+    default:
+      return null;
+  }
+}
+
+const hostIn = (view: ClusterView, id: ActorId | null): HostView | undefined =>
+  view.hosts.find((host) => host.id === id);
+const instanceIn = (view: ClusterView, id: ActorId | null): InstanceView | undefined =>
+  view.instances.find((instance) => instance.id === id);
+
+/** The Availability Zone that a selection is, or lies in. */
+export function zoneOfSelected(selection: ThingRef | null, view: ClusterView): Az | null {
+  if (selection?.kind === 'zone') return AZS.find((az) => az === selection.id) ?? null;
+  const machine = machineOf(selection, view);
+  return hostIn(view, machine)?.az ?? instanceIn(view, machine)?.az ?? null;
+}
+
+/** What an act brings about arrives within its own microsecond: while time stands, that passes. */
+export function letArrive(player: RunPlayer): void {
+  if (player.state() === 'paused') player.seek(afterAll(player.position().timeUs));
+}
+
+/** Does an act and says so in a toast that offers to take it back. */
+export function perform(player: RunPlayer, store: AppStore, act: Act): void {
+  const { toast } = store.getState();
+  const [before, run] = [player.branches()[0], player.run()];
+  const stood = stands(player);
+  let sentence = '';
+  player.together(() => {
+    sentence = player.intervene(act);
+    if (player.run() === run) return;
+    if (stood) playToAnswer(player, store, act);
+    letArrive(player);
+  });
+  if (player.run() === run) {
+    toast(sentence, { tone: 'problem' });
+    return;
+  }
+  const forked = player.branches()[0] !== before;
+  if (forked) {
+    const kept = 'This starts a new branch. The previous one is kept in the run history.';
+    toast(`${sentence}. ${kept}`, { action: 'switch back' });
+  } else toast(sentence, { action: 'undo' });
+}
+
+/** Closes a console session; as when any connection ends, a transaction that is open on it is rolled back. */
+export function leaveSession(player: RunPlayer, store: AppStore, session: SessionId): void {
+  const { sessions, closeSession } = store.getState();
+  const left = sessions.find(({ id }) => id === session);
+  const isOpen = player
+    .view()
+    .transactions.some((each) => each.session === session && each.state === 'active');
+  if (left && isOpen) {
+    const { endpoint } = left;
+    const statements = [{ kind: 'rollback' }] as const;
+    perform(player, store, { op: 'sql', session, endpoint, statements, text: 'ROLLBACK' });
+  }
+  // Last: what is asked in a session brings it back.
+  closeSession(session);
+}

@@ -1,0 +1,261 @@
+import { expect, it } from 'vitest';
+import { openingOf } from '../../scenario/openings.ts';
+import { MOST_INTERVENTIONS } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { START } from '../../sim/engine/time.ts';
+import { askTyped } from '../answers/answering.ts';
+import { testApp } from '../app.testkit.ts';
+import { leaveSession, perform } from './acts.ts';
+
+/** A volume at rest, a moment after its beginning. */
+async function desk({ reduced = false, quiet = true } = {}) {
+  const { app, frames, api } = await testApp({ reduced });
+  const { player, store } = app;
+  if (quiet) player.open(openingOf('quiet')!.run);
+  await api.seek(1_000);
+  const act = (what: Act): void => perform(player, store, what);
+  const commits = (): number => player.view().counters.commits;
+  const toasts = (): readonly string[] => store.getState().toasts.map(({ text }) => text);
+  const run = async (sql: string, session = store.getState().activeSession): Promise<void> => {
+    store.getState().setDraft(session, sql);
+    await askTyped(app, session);
+  };
+  const answers = (): readonly string[] =>
+    store.getState().sessions.flatMap(({ history }) => history.map(({ outcome }) => outcome.kind));
+  /** As long as anybody would wait. */
+  const pass = (): void => {
+    for (let ms = 0; ms < 30_000 && player.plays(); ms += 100) frames.pass(100);
+  };
+  return { app, player, store, frames, act, commits, toasts, run, answers, pass };
+}
+
+it('in a run that stands, a write is played until it is answered, and not longer', async () => {
+  const { player, frames, act, commits } = await desk();
+  act({ op: 'write', count: 1 });
+  expect([player.state(), player.position().timeUs, commits()]).toEqual(['playing', 1_000, 0]);
+  frames.pass(10_000);
+  expect([player.state(), commits()]).toEqual(['paused', 1]);
+  const { timeUs } = player.position();
+  expect(timeUs).toBeLessThan(5_000);
+  act({ op: 'read', target: 'R1' });
+  frames.pass(10_000);
+  expect(player.state()).toBe('paused');
+  expect(player.view().clients.every(({ waitingSinceUs }) => waitingSinceUs === null)).toBe(true);
+  expect(player.position().timeUs).toBeGreaterThan(timeUs);
+});
+
+it('many writes are waited for, also where the application is busy with others', async () => {
+  const { player, frames, act, commits } = await desk({ quiet: false });
+  const before = commits();
+  act({ op: 'write', count: 20 });
+  act({ op: 'write', count: 1 });
+  frames.pass(20_000);
+  expect(player.state()).toBe('paused');
+  expect(commits() - before).toBeGreaterThanOrEqual(21);
+  expect(player.position().timeUs).toBeLessThan(15_000);
+});
+
+it('SQL that is typed is answered, too', async () => {
+  const { player, frames, run, answers } = await desk();
+  await run('SELECT * FROM orders WHERE id = 1010');
+  expect([player.state(), answers()]).toEqual(['playing', ['waiting']]);
+  frames.pass(5_000);
+  expect([player.state(), answers()]).toEqual(['paused', ['result']]);
+});
+
+it('what cannot be answered is said, and the run stands again', async () => {
+  const { player, frames, act, toasts } = await desk();
+  act({ op: 'crash-zone', az: 'A' });
+  act({ op: 'crash', target: 'B1' });
+  player.seek({ timeUs: 3_000, n: 0 });
+  act({ op: 'write', count: 1 });
+  frames.pass(10_000);
+  expect(player.state()).toBe('paused');
+  expect(toasts().at(-1)).toMatch(/^No reply yet\. /);
+});
+
+it('a read needs one copy: with none it is told so, and not what a write would need', async () => {
+  const { player, run, answers, toasts, pass } = await desk();
+  const [kept, ...others] = player.view().hosts.map(({ id }) => id);
+  const { groups } = player.view();
+  const keeps = groups.find(({ segments }) => segments.some(({ host }) => host === kept));
+  for (const target of others) player.intervene({ op: 'crash', target });
+  await run('SELECT * FROM orders');
+  pass();
+  expect(answers()).toEqual(['waiting']);
+  expect(toasts().at(-1)).toMatch(/^No reply yet\. No reachable segment of PG \d/);
+  expect(toasts().at(-1)).not.toContain(`PG ${keeps?.id} `);
+});
+
+it('a row that another session has locked is not waited for long', async () => {
+  const { player, store, frames, run, answers, toasts } = await desk();
+  await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010");
+  frames.pass(10_000);
+  const other = store.getState().openSession('cluster');
+  await run("UPDATE orders SET item = 'tea' WHERE id = 1010", other);
+  frames.pass(10_000);
+  expect([player.state(), answers()]).toEqual(['paused', ['result', 'waiting']]);
+  expect(toasts().at(-1)).toMatch(/Session 1 holds a row lock/);
+});
+
+it('with reduced motion the answer comes at once after a moment in which one can step instead', async () => {
+  const { player, frames, act, commits } = await desk({ reduced: true });
+  act({ op: 'write', count: 1 });
+  frames.pass(1_000);
+  expect([player.position().timeUs, commits()]).toEqual([1_000, 0]);
+  frames.pass(1_000);
+  expect([player.state(), commits()]).toEqual(['paused', 1]);
+  expect(player.position().timeUs).toBeLessThan(5_000);
+});
+
+it('whoever plays, steps, goes elsewhere or takes it back is not paused by an answer', async () => {
+  const { player, frames, act } = await desk();
+  act({ op: 'write', count: 1 });
+  player.undo();
+  expect([player.state(), player.awaits()]).toEqual(['paused', false]);
+  act({ op: 'write', count: 1 });
+  player.pause();
+  player.play();
+  frames.pass(10_000);
+  expect(player.state()).toBe('playing');
+  player.seek(START);
+  act({ op: 'write', count: 1 });
+  player.step('event', 1);
+  frames.pass(5_000);
+  expect([player.state(), player.awaits()]).toEqual(['paused', false]);
+});
+
+it('a run that plays goes on playing', async () => {
+  const { player, frames, act } = await desk();
+  player.play();
+  act({ op: 'write', count: 1 });
+  frames.pass(10_000);
+  expect(player.state()).toBe('playing');
+});
+
+it('who asks during a step, or on a long way, is answered as well', async () => {
+  const { player, frames, act, commits, pass } = await desk({ quiet: false });
+  player.step('beat', 1);
+  frames.pass(32);
+  expect(player.state()).toBe('stepping');
+  const before = commits();
+  act({ op: 'write', count: 1 });
+  pass();
+  expect([player.state(), commits() > before]).toEqual(['paused', true]);
+  frames.costMs = 5;
+  player.seek({ timeUs: 900_000, n: 0 });
+  expect(player.state()).toBe('seeking');
+  act({ op: 'read', target: 'R1' });
+  expect(player.awaits()).toBe(true);
+});
+
+it('a COMMIT lets everybody go on who waited for it, and they are heard as well', async () => {
+  const { player, store, run, answers, toasts, pass } = await desk();
+  await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010");
+  pass();
+  const other = store.getState().openSession('cluster');
+  await run("UPDATE orders SET item = 'tea' WHERE id = 1010", other);
+  pass();
+  const { timeUs } = player.position();
+  await run('SELECT * FROM orders WHERE id = 1010', other);
+  pass();
+  expect(player.position().timeUs - timeUs).toBeLessThan(5_000);
+  expect(toasts().at(-1)).toMatch(
+    /Session 1 holds a row lock .* COMMIT or ROLLBACK in that session/,
+  );
+  await run('COMMIT', 101);
+  pass();
+  expect(answers()).toEqual(['result', 'result', 'result', 'result']);
+});
+
+it('closing a session gives back what its open transaction has locked', async () => {
+  const { app, player, store, run, answers, pass } = await desk();
+  const other = store.getState().openSession('cluster');
+  await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010", other);
+  pass();
+  leaveSession(player, store, other);
+  pass();
+  expect(app.player.view().transactions).toEqual([]);
+  await run("UPDATE orders SET item = 'tea' WHERE id = 1010", 101);
+  pass();
+  expect(answers()).toEqual(['result']);
+});
+
+it('nobody is told to restore a writer that starts by itself', async () => {
+  const { run, toasts, pass } = await desk();
+  for (const sql of ['ALTER SYSTEM CRASH', 'SELECT * FROM orders WHERE id = 1010']) {
+    await run(sql);
+    pass();
+  }
+  expect(toasts().at(-1)).toMatch(/Resume playback to keep waiting/);
+});
+
+it('a statement that finds no writer waits for one, and has the answer of that', async () => {
+  const { player, act, run, answers, toasts, pass } = await desk();
+  act({ op: 'crash', target: 'W' });
+  await run('SELECT * FROM orders WHERE id = 1010');
+  pass();
+  expect([player.state(), answers()]).toEqual(['paused', ['waiting']]);
+  // After one immediate retry, and long before the next.
+  expect(player.position().timeUs).toBeLessThan(10_000);
+  expect(toasts().at(-1)).toMatch(/The writer is not responding/);
+  act({ op: 'restore', target: 'W' });
+  player.seek({ timeUs: 900_000, n: 0 });
+  expect(answers()).toEqual(['result']);
+});
+
+it('where messages take long one waits longer', async () => {
+  const { player, commits, act, pass } = await desk();
+  const { scenario, seed } = player.run();
+  const config = { ...scenario.config, latencyPermille: 20_000 };
+  player.open({ scenario: { ...scenario, config }, seed, interventions: [] });
+  act({ op: 'write', count: 1 });
+  player.setRate(10_000);
+  pass();
+  expect([player.state(), commits()]).toEqual(['paused', 1]);
+});
+
+it('a question that was taken back and is asked again is answered, and not waited for twice', async () => {
+  const { app, player, frames, act, commits, pass } = await desk();
+  const redo = app.commands.find(({ id }) => id === 'redo')!;
+  act({ op: 'write', count: 1 });
+  frames.pass(200);
+  player.undo();
+  void redo.run();
+  pass();
+  expect([player.state(), commits()]).toEqual(['paused', 1]);
+  const { timeUs } = player.position();
+  player.undo();
+  void redo.run();
+  pass();
+  expect([player.state(), player.position().timeUs]).toEqual(['paused', timeUs]);
+});
+
+it('the end of a script and the past are places to ask as well', async () => {
+  const { player, frames, act, commits, pass } = await desk();
+  const { run } = openingOf('quiet')!;
+  const scenario = { ...run.scenario, lengthUs: 2_000 };
+  player.open({ ...run, scenario, interventions: [{ at: START, act: { op: 'write', count: 1 } }] });
+  player.play();
+  frames.pass(5_000);
+  expect(player.replays()).toBe(true);
+  const before = commits();
+  act({ op: 'write', count: 1 });
+  pass();
+  expect([player.state(), commits()]).toEqual(['paused', before + 1]);
+  player.seek({ timeUs: 500, n: 0 });
+  act({ op: 'write', count: 1 });
+  pass();
+  expect([player.state(), commits()]).toEqual(['paused', 2]);
+});
+
+it('a run that holds no more acts says so, and the text stays in the box', async () => {
+  const { player, store, run, answers } = await desk();
+  const { scenario, seed } = player.run();
+  const nothing = { at: START, act: { op: 'loss', ppm: 0 } } as const;
+  player.open({ scenario, seed, interventions: Array(MOST_INTERVENTIONS).fill(nothing) });
+  player.seek({ timeUs: 10, n: 0 });
+  await run('SELECT 1');
+  expect([player.state(), answers()]).toEqual(['paused', ['problem']]);
+  expect(store.getState().sessions[0]?.draft).toBe('SELECT 1');
+});

@@ -1,0 +1,39 @@
+import type { AppStore } from '../store/app-store.ts';
+import { aboutCommands } from './about.ts';
+import { appearanceCommands } from './appearance.ts';
+import type { Command, CommandContext } from './command.ts';
+import { courseCommands } from './course.ts';
+import { faultCommands } from './fault.ts';
+import { lookCommands } from './look.ts';
+import { pageFromLogCommand } from './page-from-log.ts';
+import { simpleCommand } from './simple.ts';
+import { storyCommands } from './story.ts';
+import { timeCommands } from './time.ts';
+import { workloadCommands } from './workload.ts';
+
+/** Every command there is, in the order of the help dialog. */
+export function createCommands(context: CommandContext): readonly Command[] {
+  const all = [
+    ...timeCommands(context),
+    ...courseCommands(context),
+    ...workloadCommands(context),
+    pageFromLogCommand(context),
+    ...faultCommands(context),
+    ...lookCommands(context),
+    ...storyCommands(context),
+    ...aboutCommands(context),
+    simpleCommand(context),
+    ...appearanceCommands(context),
+  ];
+  return all.map((command) => guarded(command, context.store));
+}
+
+/** A command that cannot be done now says why instead, however it was reached. */
+const guarded = (command: Command, store: AppStore): Command => ({
+  ...command,
+  run: () => {
+    const enabled = command.enabled();
+    if (enabled === true) return command.run();
+    store.getState().toast(enabled, { tone: 'problem' });
+  },
+});

@@ -1,0 +1,134 @@
+import type { TxnId } from '../../sim/database/ids.ts';
+import type { ThingRef } from '../store/app-store.ts';
+import { killsHere } from '../store/look.ts';
+import { VIEWS } from '../store/views.ts';
+import { always } from './always.ts';
+import type { Command, CommandContext } from './command.ts';
+import { panelCommands } from './panels.ts';
+import { zoomCommands } from './zoom.ts';
+
+const GROUP_KEYS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
+
+/** What is looked at: selection, groups, panels. */
+export function lookCommands(context: CommandContext): readonly Command[] {
+  const { store } = context;
+  return [
+    ...VIEWS.map(
+      (view, i): Command => ({
+        id: `view-${view.id}`,
+        group: 'Inspect',
+        title: () => `${view.title} view`,
+        keys: [`${i + 1}`],
+        enabled: always,
+        pressed: () => store.getState().tab === view.id,
+        run: () => store.getState().setTab(view.id),
+      }),
+    ),
+    {
+      id: 'as-table',
+      group: 'Inspect',
+      title: () =>
+        store.getState().asTable ? 'Show the view as a diagram' : 'Show the view as a table',
+      keys: ['Shift+T'],
+      enabled: always,
+      pressed: () => store.getState().asTable,
+      run: () => store.getState().setAsTable(!store.getState().asTable),
+    },
+    {
+      id: 'legend',
+      group: 'Inspect',
+      title: () => (store.getState().legend ? 'Hide the legend' : 'Show the legend'),
+      keys: [],
+      enabled: always,
+      pressed: () => store.getState().legend,
+      run: () => store.getState().setLegend(!store.getState().legend),
+    },
+    {
+      id: 'bill',
+      group: 'Inspect',
+      title: () => 'Show estimated cost',
+      keys: [],
+      enabled: always,
+      run: () => {
+        store.getState().setTab('metrics');
+        store.getState().setBill(true);
+      },
+    },
+    ...zoomCommands(context),
+    ...GROUP_KEYS.map((digit) => focusGroupCommand(context, digit)),
+    menuCommand(context),
+    followCommand(context),
+    escapeCommand(context),
+    ...panelCommands(context),
+  ];
+}
+
+function focusGroupCommand({ player, store }: CommandContext, digit: number): Command {
+  const group = digit - 1;
+  return {
+    id: `focus-group-${group}`,
+    group: 'Inspect',
+    title: () => `Show protection group ${group}`,
+    keys: [`Shift+${digit}`],
+    enabled: () =>
+      group < player.view().groups.length || `This volume has no protection group ${group}.`,
+    pressed: () => store.getState().focusGroup === group,
+    run: () => store.getState().setFocusGroup(group),
+  };
+}
+
+/** Actions for what keyboard focus is on, else for the selection. */
+function menuCommand({ shell, store }: CommandContext): Command {
+  const subject = (): ThingRef | null => shell.focused() ?? store.getState().selection;
+  return {
+    id: 'menu',
+    group: 'Inspect',
+    title: () =>
+      shell.focused() ? 'Actions for the focused item' : 'Actions for the selected item',
+    keys: ['M'],
+    stageKeys: ['F2'],
+    enabled: () => subject() !== null || 'Select something first.',
+    run: () => store.getState().openMenu(subject()),
+  };
+}
+
+/** Leads the eye along one write: the transaction selected, else the newest; or along none when it does already. */
+function followCommand({ store }: CommandContext): Command {
+  const wanted = (): TxnId | null => {
+    const { selection, summary } = store.getState();
+    if (selection?.kind === 'transaction') return Number(selection.id);
+    const told = summary.told.findLast(({ future, refs }) => !future && refs.txns.length > 0);
+    return summary.view?.transactions.at(-1)?.txn ?? told?.refs.txns.at(-1) ?? null;
+  };
+  return {
+    id: 'follow',
+    group: 'Inspect',
+    title: () =>
+      store.getState().followedTxn === null ? 'Follow one write' : 'Stop following the write',
+    keys: [],
+    enabled: () =>
+      store.getState().followedTxn !== null ||
+      wanted() !== null ||
+      'There is no write to follow yet. Press W to send one.',
+    pressed: () => store.getState().followedTxn !== null,
+    run: () => store.getState().follow(store.getState().followedTxn === null ? wanted() : null),
+  };
+}
+
+/** One layer at a time: menu, dialog, legend, kill mode, followed write, selection. */
+const escapeCommand = ({ store }: CommandContext): Command => ({
+  id: 'escape',
+  group: 'Inspect',
+  title: () => 'Close, exit kill mode, or clear the selection',
+  keys: ['Escape'],
+  enabled: always,
+  run: () => {
+    const state = store.getState();
+    if (state.menu) state.openMenu(null);
+    else if (state.dialog) state.openDialog(null);
+    else if (state.legend) state.setLegend(false);
+    else if (killsHere(state)) state.setKillMode(false);
+    else if (state.followedTxn !== null) state.follow(null);
+    else state.select(null);
+  },
+});

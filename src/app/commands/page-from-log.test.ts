@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { testApp } from '../app.testkit.ts';
+import type { HandFrames } from '../player/player.testkit.ts';
+
+/** Lets time pass on screen, and whoever waits for the end of something go on. */
+async function pass(frames: HandFrames, ms: number): Promise<void> {
+  frames.pass(ms);
+  await new Promise((resolve) => setTimeout(resolve));
+}
+
+async function desk() {
+  const test = await testApp();
+  const command = test.app.commands.find(({ id }) => id === 'page-from-log')!;
+  return { ...test, command };
+}
+
+describe('a page from the log', () => {
+  it('is asked for by a replica that lacks it, and seen on its way until it has come', async () => {
+    const { app, api, frames, command } = await desk();
+    const { player, store } = app;
+    const newest = () => player.happening(player.count())?.notes ?? [];
+    await api.seek(20_000);
+    store.getState().setTab('metrics');
+    expect(command.enabled()).toBe(true);
+    const shown = command.run();
+    await pass(frames, 0);
+    expect(newest()).toContainEqual(
+      expect.objectContaining({ type: 'page-requested', instance: 'R1', hedged: false }),
+    );
+    expect(player.run().interventions).toMatchObject([{ act: { op: 'sql', endpoint: 'R1' } }]);
+    expect(store.getState().tab).toBe('cluster');
+    const rates = new Set<number>();
+    for (let second = 0; second < 20 && player.state() === 'playing'; second++) {
+      rates.add(player.rateUs());
+      await pass(frames, 1_000);
+    }
+    await shown;
+    // The page is built in microseconds, and travels for hundreds of them.
+    expect([...rates]).toEqual([100, 5]);
+    expect([player.state(), player.rateUs()]).toEqual(['paused', 1_000]);
+    expect(newest()).toContainEqual(
+      expect.objectContaining({ type: 'page-admitted', instance: 'R1' }),
+    );
+    const notes = player.happenings().flatMap((happening) => happening.notes);
+    expect(notes).toContainEqual(
+      expect.objectContaining({ type: 'record-applied', instance: 'R1' }),
+    );
+  });
+
+  it('leaves time to whoever takes it', async () => {
+    const { app, api, frames, command } = await desk();
+    await api.seek(20_000);
+    const shown = command.run();
+    await pass(frames, 500);
+    app.player.setRate(500);
+    app.player.pause();
+    await shown;
+    expect([app.player.state(), app.player.rateUs()]).toEqual(['paused', 500]);
+  });
+
+  it('says why there is none', async () => {
+    const { app, api, command } = await desk();
+    expect(command.enabled()).toMatch(/no modified page to fetch/);
+    await command.run();
+    expect(app.store.getState().toasts.at(-1)?.text).toMatch(/no modified page to fetch/);
+    const crashes: readonly Act[] = ['R1', 'R2'].map((target) => ({ op: 'crash', target }));
+    for (const act of crashes) await api.intervene(act);
+    await api.seek(1_000);
+    expect(command.enabled()).toBe('No read replica is available.');
+  });
+});

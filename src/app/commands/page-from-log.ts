@@ -1,0 +1,104 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { openReplicas } from '../../status/components/machines.ts';
+import { lackedRow } from '../reading/lacked-row.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { drawsCluster } from '../store/look.ts';
+import { perform } from './acts.ts';
+import type { Command, CommandContext } from './command.ts';
+
+type PageNote = Extract<AuroraNote, { readonly type: `page-${string}` }>;
+type Asked = Extract<AuroraNote, { readonly type: 'page-requested' }>;
+
+/**
+ * What becomes of the question, and how fast time runs until then: messages take some tenths of a millisecond,
+ * and each record that is put into the page a few microseconds.
+ */
+const WAY: readonly (readonly [until: PageNote['type'], rateUs: Micros])[] = [
+  ['page-base', 100],
+  ['page-answered', 5],
+  ['page-admitted', 100],
+];
+/** A page that nobody brings is not waited for longer. */
+const PATIENCE_US = 5_000;
+
+const askedIn = ({ notes }: AuroraHappening): Asked | undefined =>
+  notes.find((note) => note.type === 'page-requested');
+
+/** True, or why no page has to be built. */
+function isMissing(player: RunPlayer): true | string {
+  if (lackedRow(player)) return true;
+  return openReplicas(player.view()).length > 0
+    ? 'The replica has no modified page to fetch from storage yet. Run some writes first.'
+    : 'No read replica is available.';
+}
+
+/** Plays until something has come. False when it has not, or somebody did something else meanwhile. */
+function playUntil(
+  player: RunPlayer,
+  comes: (happening: AuroraHappening) => boolean,
+): Promise<boolean> {
+  const untilUs = player.position().timeUs + PATIENCE_US;
+  let come = false;
+  const see = (happening: AuroraHappening): boolean => {
+    come ||= comes(happening);
+    return come;
+  };
+  player.playFor({ comes: see, untilUs: () => untilUs, missed: () => {} });
+  return new Promise((resolve) => {
+    const stop = player.subscribe(() => {
+      if (player.awaits()) return;
+      stop();
+      resolve(come);
+    });
+  });
+}
+
+/** Goes to where a page is asked for, and plays slowly from there until it has come. */
+async function watchPage(player: RunPlayer): Promise<void> {
+  player.stepTo((happening) => askedIn(happening) !== undefined);
+  if (!(await player.settled())) return;
+  player.finishStep();
+  const last = player.happening(player.count());
+  const asked = last && askedIn(last);
+  if (!asked) return;
+  const usualUs = player.rateUs();
+  let slowUs = usualUs;
+  // Whoever chooses another speed meanwhile keeps it.
+  const setRate = (rateUs: Micros): void => {
+    if (player.rateUs() !== slowUs) return;
+    player.setRate(rateUs);
+    slowUs = rateUs;
+  };
+  for (const [until, rateUs] of WAY) {
+    setRate(rateUs);
+    const isNext = (note: AuroraNote): boolean =>
+      note.type === until && note.page === asked.page && note.instance === asked.instance;
+    if (!(await playUntil(player, ({ notes }) => notes.some(isNext)))) break;
+  }
+  setRate(usualUs);
+}
+
+/** Reads at a replica what its memory lacks, and shows how a storage node builds the page. */
+export const pageFromLogCommand = ({ player, store }: CommandContext): Command => ({
+  id: 'page-from-log',
+  group: 'Workload',
+  title: () => 'Watch a page being reconstructed',
+  keys: [],
+  enabled: () => isMissing(player),
+  act: () => lackedRow(player)?.read ?? null,
+  run: async () => {
+    const row = lackedRow(player);
+    if (!row) return;
+    const { setAsTable, setSimple, setTab } = store.getState();
+    setSimple(false);
+    if (!drawsCluster(store.getState())) {
+      setTab('cluster');
+      setAsTable(false);
+    }
+    const run = player.run();
+    perform(player, store, row.read);
+    if (player.run() !== run && (await player.settled())) await watchPage(player);
+  },
+});

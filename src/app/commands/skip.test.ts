@@ -1,0 +1,115 @@
+import { describe, expect, it } from 'vitest';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
+import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
+import { writerOf } from '../../status/components/machines.ts';
+import { testApp } from '../app.testkit.ts';
+import { perform } from './acts.ts';
+
+async function workbench() {
+  const { app } = await testApp();
+  const { player, store, commands } = app;
+  const skip = commands.find(({ id }) => id === 'skip');
+  if (!skip) throw new Error('there is no such command');
+  const act = (...acts: readonly Act[]): void => {
+    for (const each of acts) perform(player, store, each);
+  };
+  const press = async (times = 1): Promise<void> => {
+    for (let i = 0; i < times; i++) {
+      await skip.run();
+      await player.settled();
+    }
+  };
+  const situation = () => store.getState().summary.situation;
+  return { player, store, skip, act, press, situation };
+}
+
+const QUIET: Act = {
+  op: 'workload',
+  workload: {
+    on: false,
+    perSecond: 1,
+    readPermille: 0,
+    skewPermille: 0,
+    statementsPerTransaction: 1,
+  },
+};
+
+describe('skipping to what happens next', () => {
+  it('goes to the next commit while all is well', async () => {
+    const { player, act, press } = await workbench();
+    act({ op: 'write', count: 1 });
+    const { commits } = player.view().counters;
+    await press();
+    expect(player.view().counters.commits).toBe(commits + 1);
+    expect(player.position().timeUs).toBeLessThan(20_000);
+  });
+
+  it('gets over a failover in a few presses, and says how it stands at each', async () => {
+    const { player, act, press, situation } = await workbench();
+    act({ op: 'crash', target: 'W' });
+    expect(situation()).toMatchObject({ awaits: true, awaited: null });
+    await press(6);
+    expect(writerOf(player.view())).toMatchObject({ id: 'R1', state: 'open' });
+    expect(player.position().timeUs).toBeGreaterThan(5_000_000);
+  });
+
+  it('gets over it as quickly while a typed statement waits for its answer', async () => {
+    const { player, act, press } = await workbench();
+    act({ op: 'crash', target: 'W' });
+    const [session, endpoint] = [FIRST_CONSOLE_SESSION, CLUSTER];
+    const statements = [{ kind: 'begin' }, { kind: 'commit' }] as const;
+    act({ op: 'sql', session, endpoint, statements, text: 'BEGIN; COMMIT' });
+    await press(8);
+    const asker = player.view().clients.find(({ kind }) => kind === 'console');
+    expect(asker).toMatchObject({ waitingSinceUs: null, queued: 0 });
+    expect(player.position().timeUs).toBeLessThan(9_000_000);
+  });
+
+  it('goes no further than to where somebody has to do something', async () => {
+    const { player, act, press, situation } = await workbench();
+    // Without spare nodes, repair cannot help.
+    const { scenario, seed } = player.run();
+    const config = { ...scenario.config, hostsPerZone: 2 };
+    player.open({ scenario: { ...scenario, config }, seed, interventions: [] });
+    act({ op: 'crash', target: 'B1' }, { op: 'crash-zone', az: 'C' }, { op: 'crash', target: 'W' });
+    for (let presses = 0; situation().awaits; presses++) {
+      expect(presses).toBeLessThan(8);
+      await press();
+    }
+    expect(situation()).toMatchObject({
+      says: 'R1 cannot recover yet: it needs a fourth segment.',
+      awaited: 'B1',
+    });
+    expect(player.position().timeUs).toBeLessThan(10_000_000);
+  });
+
+  it.each([
+    ['a healthy, idle cluster', []],
+    ['a dead writer', [{ op: 'crash', target: 'W' }]],
+  ] as const)('follows a manual failover from %s, with detection off', async (_, faults) => {
+    const { player, skip, act, press } = await workbench();
+    const { scenario, seed } = player.run();
+    const detection = { ...scenario.config.detection, on: false };
+    const config = { ...scenario.config, detection };
+    player.open({ scenario: { ...scenario, config }, seed, interventions: [] });
+    act(QUIET, ...faults, { op: 'promote', target: null });
+    expect(skip.enabled()).toBe(true);
+    await press(2);
+    expect(writerOf(player.view())).toMatchObject({ id: 'R1', state: 'open' });
+  });
+
+  it('says why nothing will come', async () => {
+    const { player, skip, act, press, situation, store } = await workbench();
+    act(QUIET);
+    expect(skip.enabled()).toBe('No events are pending. Send a write or a read first.');
+    act({ op: 'crash', target: 'B1' }, { op: 'crash-zone', az: 'C' });
+    expect(situation()).toMatchObject({ awaits: false, awaited: 'B1' });
+    const before = player.position();
+    await press();
+    expect(player.position()).toEqual(before);
+    expect(store.getState().toasts.at(-1)?.text).toBe(
+      'The cluster cannot recover on its own. Restart B1 first.',
+    );
+  });
+});

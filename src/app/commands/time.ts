@@ -1,0 +1,218 @@
+import { isCommit } from '../../sim/aurora/narration/beats.ts';
+import { START } from '../../sim/engine/time.ts';
+import { isWaiting } from '../answers/hindrance.ts';
+import { DEFAULT_RATE, nextRate } from '../player/playback.ts';
+import type { Direction, Grain } from '../run/contract.ts';
+import { happensByItself } from '../run/happens-by-itself.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { skipTo } from '../run/skip.ts';
+import { workloadOf } from '../run/workload.ts';
+import type { AppStore } from '../store/app-store.ts';
+import { PAUSE_ON, type PauseReason } from '../store/event-filter.ts';
+import { always } from './always.ts';
+import type { Command, CommandContext } from './command.ts';
+
+/** Play, pause, step and speed. */
+export function timeCommands({ player, store }: CommandContext): readonly Command[] {
+  return [
+    {
+      id: 'play',
+      group: 'Time',
+      title: () => {
+        if (player.state() !== 'paused') return 'Pause';
+        return player.replays() ? 'Replay' : 'Play';
+      },
+      keys: ['K'],
+      stageKeys: ['Space'],
+      timelineKeys: ['Space'],
+      enabled: always,
+      run: () => (player.state() === 'paused' ? player.play() : player.pause()),
+    },
+    skipCommand(player, store),
+    ...stepCommands(player),
+    ...jumpCommands(player),
+    ...speedCommands(player),
+    ...pauseOnCommands(store),
+  ];
+}
+
+/** The cluster's state does not show a failover or a new instance until the control plane's message arrives. */
+const hasControlMessageInFlight = (player: RunPlayer): boolean =>
+  player.view().flights.some(({ kind, lost }) => kind === 'order' && lost === null);
+
+/** What ends a wait, else the next answer. */
+const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
+  id: 'skip',
+  group: 'Time',
+  title: () => 'Skip to what happens next',
+  keys: ['J'],
+  others: ['fast forward', 'jump ahead', 'wait'],
+  enabled: () => {
+    const { awaits, awaited, deed } = store.getState().summary.situation;
+    if (awaits || hasControlMessageInFlight(player)) return true;
+    if (awaited && deed) return `The cluster cannot recover on its own. ${deed.words} first.`;
+    const comes = workloadOf(player).on || player.view().clients.some(isWaiting);
+    return comes || 'No events are pending. Send a write or a read first.';
+  },
+  run: () => {
+    // What comes next is what is told, no longer what was done.
+    store.getState().dismissActions();
+    // Whoever has typed something waits for its answer, and not for those of others.
+    const asks = (): boolean =>
+      player.view().clients.some((client) => client.kind === 'console' && isWaiting(client));
+    const awaits = (): boolean => store.getState().summary.situation.awaits || asks();
+    return awaits()
+      ? skipTo(player, happensByItself, awaits)
+      : skipTo(
+          player,
+          (event) => happensByItself(event) || isCommit(event),
+          () => true,
+        );
+  },
+});
+
+interface StepSpec {
+  readonly id: string;
+  readonly title: string;
+  readonly key: string;
+  readonly timelineKey: string;
+  readonly grain: Grain;
+  readonly direction: Direction;
+}
+
+const STEPS: readonly StepSpec[] = [
+  {
+    id: 'step',
+    title: 'Next event',
+    key: '.',
+    timelineKey: 'ArrowRight',
+    grain: 'event',
+    direction: 1,
+  },
+  {
+    id: 'step-back',
+    title: 'Previous event',
+    key: ',',
+    timelineKey: 'ArrowLeft',
+    grain: 'event',
+    direction: -1,
+  },
+  {
+    id: 'next-beat',
+    title: 'Next key event',
+    key: ']',
+    timelineKey: 'Shift+ArrowRight',
+    grain: 'beat',
+    direction: 1,
+  },
+  {
+    id: 'previous-beat',
+    title: 'Previous key event',
+    key: '[',
+    timelineKey: 'Shift+ArrowLeft',
+    grain: 'beat',
+    direction: -1,
+  },
+  {
+    id: 'next-commit',
+    title: 'Next commit',
+    key: '}',
+    timelineKey: 'PageUp',
+    grain: 'commit',
+    direction: 1,
+  },
+  {
+    id: 'previous-commit',
+    title: 'Previous commit',
+    key: '{',
+    timelineKey: 'PageDown',
+    grain: 'commit',
+    direction: -1,
+  },
+];
+
+const stepCommands = (player: RunPlayer): readonly Command[] =>
+  STEPS.map(({ id, title, key, timelineKey, grain, direction }) => ({
+    id,
+    group: 'Time',
+    title: () => title,
+    keys: [key],
+    timelineKeys: [timelineKey],
+    repeats: true,
+    enabled: () => direction === 1 || player.count() > 0 || 'Already at the start of the run.',
+    run: () => player.step(grain, direction),
+  }));
+
+const jumpCommands = (player: RunPlayer): readonly Command[] => [
+  {
+    id: 'start',
+    group: 'Time',
+    title: () => 'Go to the start of the run',
+    keys: [],
+    timelineKeys: ['Home'],
+    enabled: always,
+    run: () => player.seek(START),
+  },
+  {
+    id: 'live',
+    group: 'Time',
+    title: () => 'Go to the latest event',
+    keys: ['L'],
+    timelineKeys: ['End'],
+    enabled: always,
+    run: () => player.seekEdge(),
+  },
+];
+
+const speedCommands = (player: RunPlayer): readonly Command[] => [
+  {
+    id: 'faster',
+    group: 'Time',
+    title: () => 'Faster',
+    keys: ['>'],
+    repeats: true,
+    enabled: () =>
+      nextRate(player.rateUs(), 1) !== player.rateUs() || 'Already at the fastest speed.',
+    run: () => player.setRate(nextRate(player.rateUs(), 1)),
+  },
+  {
+    id: 'slower',
+    group: 'Time',
+    title: () => 'Slower',
+    keys: ['<'],
+    repeats: true,
+    enabled: () =>
+      nextRate(player.rateUs(), -1) !== player.rateUs() || 'Already at the slowest speed.',
+    run: () => player.setRate(nextRate(player.rateUs(), -1)),
+  },
+  {
+    id: 'default-speed',
+    group: 'Time',
+    title: () => 'Default speed',
+    keys: ['\\'],
+    enabled: always,
+    run: () => player.setRate(DEFAULT_RATE),
+  },
+];
+
+/** What each breakpoint is called, after "Pause on". */
+export const PAUSE_LABELS: Readonly<Record<PauseReason, string>> = {
+  'fourth ack': 'the ack that completes a write quorum',
+  commit: 'a commit',
+  'quorum lost': 'a lost write quorum',
+  gap: 'a gap in a segment’s log',
+  failure: 'any failure',
+  filter: 'an event that matches the filter',
+};
+
+/** Moments at which playing stops by itself, like breakpoints: `pause-on-fourth-ack` and so on. */
+const pauseOnCommands = (store: AppStore): readonly Command[] =>
+  PAUSE_ON.map((moment) => ({
+    id: `pause-on-${moment.replace(' ', '-')}`,
+    group: 'Time',
+    title: () => `Pause on ${PAUSE_LABELS[moment]}`,
+    keys: [],
+    enabled: always,
+    pressed: () => store.getState().pauseOn.includes(moment),
+    run: () => store.getState().togglePauseOn(moment),
+  }));

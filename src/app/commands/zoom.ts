@@ -1,0 +1,45 @@
+import type { Zoomable } from '../store/look.ts';
+import type { Command, CommandContext } from './command.ts';
+
+/** Looking at the picture more closely, whichever it is. */
+export function zoomCommands({ store }: CommandContext): readonly Command[] {
+  const zoomable = (): Zoomable | null => store.getState().zoomable;
+  const enabled = (): true | string => zoomable() !== null || 'This view cannot be zoomed.';
+  const command = (
+    id: string,
+    title: string,
+    keys: readonly string[],
+    run: (zoomable: Zoomable) => void,
+  ): Command => ({
+    id,
+    group: 'Inspect',
+    title: () => title,
+    keys,
+    repeats: true,
+    enabled,
+    run: () => {
+      const picture = zoomable();
+      if (picture) run(picture);
+    },
+  });
+  return [
+    command('zoom-in', 'Zoom in', ['+', '='], (picture) => picture.zoomIn()),
+    command('zoom-out', 'Zoom out', ['-'], (picture) => picture.zoomOut()),
+    command('zoom-fit', 'Zoom to fit', ['0'], (picture) => picture.fit()),
+    {
+      id: 'zoom-selection',
+      group: 'Inspect',
+      title: () => 'Zoom to selection, or back out',
+      keys: ['F'],
+      enabled: () => {
+        if (!zoomable()?.show) return 'This view cannot zoom to a selection.';
+        return store.getState().selection !== null || 'Select something first.';
+      },
+      run: () => {
+        const { selection, toast } = store.getState();
+        if (selection && zoomable()?.show?.(selection) === false)
+          toast('The selected item is not in this view.', { tone: 'problem' });
+      },
+    },
+  ];
+}

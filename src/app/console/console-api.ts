@@ -1,0 +1,171 @@
+import type { Run } from '../../scenario/run.ts';
+import { type Position, START } from '../../sim/engine/time.ts';
+import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
+import { nextTask } from '../clock/next-task.ts';
+import type { CheckerVerdict } from '../reading/verdict.ts';
+import type { Grain, PlayerState } from '../run/contract.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { LinkSync } from '../url/link.ts';
+import { must, readPosition, readQuery, readRate, readStep } from './console-arguments.ts';
+import { type EventRow, plain } from './console-events.ts';
+import type { Intervening } from './console-runs.ts';
+import { eventsOf } from './events-of.ts';
+
+/** `window.redoscope`: the page for scripts, documented in docs/console.md. */
+export interface ConsoleApi {
+  readonly ready: Promise<void>;
+  readonly version: string;
+  open(source: unknown): Promise<void>;
+  run(): Run;
+  time(): number;
+  position(): Position;
+  seek(at: number | Position): Promise<void>;
+  step(grain: Grain, direction: 1 | -1): Promise<void>;
+  play(rateUs?: number): Promise<void>;
+  pause(): Promise<void>;
+  intervene(intervention: unknown): Promise<string>;
+  undo(): Promise<boolean>;
+  state(): object;
+  events(query?: unknown): readonly EventRow[];
+  hash(): string;
+  url(): string;
+  displayList(): readonly unknown[];
+  frameStats(): FrameReport;
+  violations(): readonly object[];
+}
+
+export interface ApiParts {
+  readonly player: RunPlayer;
+
+  readonly links: Pick<LinkSync, 'linkHere'>;
+  readonly stats: FrameStats;
+  readonly version: string;
+  /** What comes after the first picture is there. */
+  readonly loaded: Promise<unknown>;
+  verdict(): CheckerVerdict;
+}
+
+/** What the page hands over once it has drawn for the first time. */
+export interface ApiHandle {
+  readonly api: ConsoleApi;
+  /** Supplies what the canvas shows: the stage is made after the console. */
+  setDisplayList(list: () => readonly unknown[]): void;
+  /** The first picture is drawn: `ready` comes true when everything else is there, too. */
+  setReady(): void;
+}
+
+function stateOf({ player, verdict }: ApiParts): object {
+  const state: PlayerState = player.state();
+  const fault = player.fault()?.message ?? null;
+  const { rules, upTo, violations } = verdict();
+  return plain({
+    state,
+    position: player.position(),
+    shownUs: player.shownUs(),
+    edge: player.edge(),
+    rateUs: player.rateUs(),
+    slowBy: player.slowBy(),
+    fault,
+    ...player.view(),
+    checker: { rules, upTo, broken: violations.length },
+  });
+}
+
+/** Commands: what they change is current when their promise resolves; bad arguments reject it. */
+export function commandsOf({ player }: Pick<ApiParts, 'player'>) {
+  /** True when nobody asked for something else on the way. */
+  const current = async (): Promise<boolean> => {
+    const there = await player.settled();
+    await nextTask();
+    return there;
+  };
+  return {
+    async open(source: unknown): Promise<void> {
+      const { readRun } = await import('./console-runs.ts');
+      const { run, at } = must(readRun(source));
+      player.open(run, at ?? START);
+      await current();
+    },
+    async seek(at: number | Position): Promise<void> {
+      player.seek(must(readPosition(at)));
+      await current();
+    },
+    async step(grain: Grain, direction: 1 | -1): Promise<void> {
+      player.step(...must(readStep(grain, direction)));
+      if (await player.settled()) player.finishStep();
+      await current();
+    },
+    async play(rateUs?: number): Promise<void> {
+      if (rateUs !== undefined) player.setRate(must(readRate(rateUs)));
+      player.play();
+      await nextTask();
+    },
+    async pause(): Promise<void> {
+      player.pause();
+      await nextTask();
+    },
+    async intervene(intervention: unknown): Promise<string> {
+      const { readIntervention } = await import('./console-runs.ts');
+      return carriedOut(player, must(readIntervention(intervention, player.run())));
+    },
+    async undo(): Promise<boolean> {
+      const undone = player.undo();
+      await current();
+      return undone;
+    },
+  };
+}
+
+/** Does an act at its moment, and says what. */
+export async function carriedOut(player: RunPlayer, { act, at }: Intervening): Promise<string> {
+  if (at) player.seek(at);
+  if (!(await player.settled())) throw new Error(NOT_REACHED);
+  const says = player.carryOut(act);
+  await player.settled();
+  await nextTask();
+  return says;
+}
+
+const NOT_REACHED =
+  'The action was not applied, because another request interrupted the seek to its time.';
+
+/** Questions: answered at once, in plain data that nothing changes afterwards. */
+function questionsOf(parts: ApiParts) {
+  const { player, links, stats, verdict } = parts;
+  return {
+    run: () => plain(player.run()),
+    // Whole, so that `seek` takes it.
+    time: () => Math.floor(player.shownUs()),
+    position: () => player.position(),
+    state: () => stateOf(parts),
+    events: (query?: unknown): readonly EventRow[] => [...eventsOf(player, must(readQuery(query)))],
+    hash: () => player.hash(),
+    url: () => links.linkHere(),
+    frameStats: () => stats.report(),
+    violations: () => plain(verdict().violations),
+  };
+}
+
+/** Puts the API where scripts look for it. What stands there already, for those who came early, becomes it. */
+export function installConsole(target: { redoscope?: ConsoleApi }, parts: ApiParts): ApiHandle {
+  let list: () => readonly unknown[] = () => [];
+  let setReady = (): void => {};
+  const drawn = new Promise<void>((resolve) => {
+    setReady = resolve;
+  });
+  const api: ConsoleApi = {
+    ready: Promise.all([drawn, parts.loaded]).then(() => {}),
+    version: parts.version,
+    ...commandsOf(parts),
+    ...questionsOf(parts),
+    displayList: () => plain(list()),
+  };
+  target.redoscope = Object.assign(target.redoscope ?? {}, api);
+  return {
+    api,
+    setDisplayList: (supplied) => {
+      list = supplied;
+    },
+    setReady: () => setReady(),
+  };
+}

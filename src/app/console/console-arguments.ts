@@ -1,0 +1,91 @@
+import { isRecord } from '../../scenario/plain.ts';
+import { quoted } from '../../scenario/quoted.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { afterAll, type Position } from '../../sim/engine/time.ts';
+
+/**
+ * What people type into the developer console is checked like anything else from outside; by hand,
+ * since it answers at once and what checks links and files comes after the first picture.
+ */
+
+/** A value that was good, or an error whose message is the sentence. */
+export function must<T>(result: Result<T>): T {
+  if (!result.ok) throw new TypeError(result.problem);
+  return result.value;
+}
+
+const isWhole = (value: unknown, least: number): value is number =>
+  Number.isSafeInteger(value) && (value as number) >= least;
+
+const knows = (given: object, fields: readonly string[]): boolean =>
+  Object.keys(given).every((key) => fields.includes(key));
+
+/** A moment: microseconds, after every event of that microsecond, or an exact position. */
+export function readPosition(at: unknown): Result<Position> {
+  if (isWhole(at, 0)) return good(afterAll(at));
+  if (isRecord(at) && knows(at, ['timeUs', 'n'])) {
+    const { timeUs, n } = at;
+    if (isWhole(timeUs, 0) && isWhole(n, 0)) return good({ timeUs, n });
+  }
+  return bad(
+    `${quoted(at)} is not a valid time. Pass whole microseconds, such as 12850, or {timeUs: 12850, n: 3}.`,
+  );
+}
+
+export const grains = ['event', 'beat', 'commit'] as const;
+
+export function readStep(
+  grain: unknown,
+  direction: unknown,
+): Result<readonly [(typeof grains)[number], 1 | -1]> {
+  const known = grains.find((each) => each === grain);
+  if (!known)
+    return bad(`${quoted(grain)} is not a valid step size. Use one of: ${grains.join(', ')}.`);
+  if (direction !== 1 && direction !== -1) return bad('The direction must be 1 or -1.');
+  return good([known, direction]);
+}
+
+export function readRate(rate: unknown): Result<number> {
+  return typeof rate === 'number' && rate >= 1 && rate <= 1e9
+    ? good(rate)
+    : bad('The rate must be from 1 to 1,000,000,000 simulated microseconds per second.');
+}
+
+export interface CheckedEventQuery {
+  readonly from: Position | null;
+  readonly to: Position | null;
+  /** Type of message or timer, as `WRITE`; or of a note, as `commit-returned`. */
+  readonly type: string | null;
+  /** An actor that sent or received it. */
+  readonly actor: string | null;
+  readonly limit: number;
+}
+
+const MOST_EVENTS = 10_000;
+
+const QUERY = ['from', 'to', 'type', 'actor', 'limit'];
+
+export function readQuery(given: unknown = {}): Result<CheckedEventQuery> {
+  if (!isRecord(given))
+    return bad(`${quoted(given)} is not a valid filter. Pass {from, to, type, actor}.`);
+  const stranger = Object.keys(given).find((key) => !QUERY.includes(key));
+  if (stranger)
+    return bad(`Unknown filter field ${quoted(stranger)}. Use one of: ${QUERY.join(', ')}.`);
+  const { from, to, type = null, actor = null, limit = MOST_EVENTS } = given;
+  if (!isName(type) || !isName(actor)) return bad('The type and actor must be strings.');
+  if (!isWhole(limit, 1)) return bad('The limit must be a positive integer.');
+  const start = from === undefined ? good(null) : readStart(from);
+  const end = to === undefined ? good(null) : readPosition(to);
+  if (!start.ok) return start;
+  if (!end.ok) return end;
+  return good({ from: start.value, to: end.value, type, actor, limit });
+}
+
+const isName = (value: unknown): value is string | null =>
+  value === null || typeof value === 'string';
+
+/** As a beginning, a time alone means before every event of that microsecond. */
+function readStart(from: unknown): Result<Position> {
+  const position = readPosition(from);
+  return position.ok && typeof from === 'number' ? good({ timeUs: from, n: 0 }) : position;
+}

@@ -1,0 +1,52 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { QueryResult } from '../../sim/database/statements/statement.ts';
+import type { CheckedEventQuery } from './console-arguments.ts';
+
+/** One event as `events()` gives it: plain data. */
+export interface EventRow {
+  readonly count: number;
+  readonly timeUs: number;
+  readonly n: number;
+  readonly type: string;
+  readonly from: string;
+  readonly to: string;
+  readonly sentUs: number;
+  readonly timer: string | null;
+  readonly lost: string | null;
+  readonly accepted: boolean;
+  /** What was reported, each with its own fields. */
+  readonly notes: readonly { readonly type: string; readonly [field: string]: unknown }[];
+  /** What a statement answered, where this is its answer. */
+  readonly result: QueryResult | null;
+  readonly sent: number;
+}
+
+/** A copy of its own, which nothing changes afterwards. */
+export const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
+
+export function rowOf({ flight, ...event }: AuroraHappening): EventRow {
+  const { type, from, to, sentUs, timer, lost, message } = flight;
+  const { count, timeUs, n, accepted, notes, sent } = event;
+  return plain<EventRow>({
+    count,
+    timeUs,
+    n,
+    type,
+    from,
+    to,
+    sentUs,
+    timer,
+    lost,
+    accepted,
+    notes,
+    result: type === 'REPLY' ? message.result : null,
+    sent: sent.length,
+  });
+}
+
+export const matchesQuery = (
+  { flight, notes }: AuroraHappening,
+  { type, actor }: CheckedEventQuery,
+): boolean =>
+  (type === null || flight.type === type || notes.some((note) => note.type === type)) &&
+  (actor === null || flight.from === actor || flight.to === actor);

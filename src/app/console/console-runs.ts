@@ -1,0 +1,146 @@
+import { checkRun, type RawRun } from '../../scenario/check-run.ts';
+import { SINCE_ENGINE_5 } from '../../scenario/config-schema.ts';
+import { FILE_FORMAT, parseFile } from '../../scenario/files/file.ts';
+import { decodeLink, linkIn } from '../../scenario/links/link.ts';
+import { remarksOf } from '../../scenario/links/remarks.ts';
+import { openingOf } from '../../scenario/openings.ts';
+import { isRecord } from '../../scenario/plain.ts';
+import { DEFAULT_RUN, PRESETS, presetOf } from '../../scenario/presets.ts';
+import { quoted, shortList } from '../../scenario/quoted.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { settingsOf } from '../../sim/aurora/settings/config.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { afterAll, type Position } from '../../sim/engine/time.ts';
+import { readPosition } from './console-arguments.ts';
+
+/** Runs and acts as people give them to the developer console. Loaded when the first one is given. */
+
+/** A run opened by preset, link, file or value; with the moment a link names. */
+export interface Opened {
+  readonly run: Run;
+  readonly at: Position | null;
+  /** What could not be taken as it was, one sentence each. */
+  readonly remarks: readonly string[];
+}
+
+export function readRun(given: unknown): Result<Opened> {
+  if (typeof given === 'string') return fromText(given);
+  const source = plainOf(given);
+  if (!isRecord(source)) return bad(`${quoted(given)} is not a preset, link, or scenario.`);
+  if (source['format'] === FILE_FORMAT) {
+    return fromFile(JSON.stringify(source));
+  }
+  const raw = rawRun('scenario' in source ? source : { scenario: source });
+  const run = raw.ok ? checkRun(raw.value) : raw;
+  return run.ok ? good({ run: run.value.value, at: null, remarks: run.value.adjusted }) : run;
+}
+
+function fromFile(text: string): Result<Opened> {
+  const file = parseFile(text);
+  if (!file.ok) return file;
+  const { run, at, adjusted, madeWith } = file.value;
+  return good({ run, at, remarks: remarksOf(adjusted, madeWith) });
+}
+
+/** A value as data of its own; null for what is none, like an object that has itself in it. */
+function plainOf(value: unknown): unknown {
+  try {
+    return JSON.parse(JSON.stringify(value) ?? 'null');
+  } catch {
+    return null;
+  }
+}
+
+/** The text of a scenario file, or of a page with one in it, whatever an editor has put before it. */
+const IS_FILE = /^\s*(?:\{|<!doctype)/i;
+
+function fromText(text: string): Result<Opened> {
+  const opening = openingOf(text);
+  if (opening) return good({ ...opening, remarks: [] });
+  if (IS_FILE.test(text)) {
+    const file = fromFile(text.trimStart());
+    // A link may stand in data of somebody else's.
+    if (file.ok || linkIn(text) === '') return file;
+  }
+  if (!text.includes('#') && linkIn(text) === '') {
+    const known = shortList(PRESETS.map(({ id }) => id));
+    return bad(`${quoted(text)} is not a link or a preset. Available presets: ${known}.`);
+  }
+  const link = decodeLink(text);
+  if (!link.ok) return link;
+  const { run, at } = link.value.link;
+  return good({ run, at, remarks: remarksOf(link.value.adjusted, link.value.madeWith) });
+}
+
+/** A run as `run()` gives it, or parts of one, as a description to be checked. */
+function rawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
+  const { scenario, seed = DEFAULT_RUN.seed, interventions = [] } = source;
+  if (typeof seed !== 'number') return bad(`The seed ${quoted(seed)} is not a number.`);
+  if (!Array.isArray(interventions)) return bad('"interventions" must be an array.');
+  const given = isRecord(scenario) ? scenario : { id: scenario };
+  const { config, id, ...about } = given;
+  const { madeWith, changes } = engineAndChanges(config);
+  const acts = rawInterventions(interventions);
+  if (!acts.ok) return acts;
+  const named = typeof id === 'string' ? id : '';
+  const preset = presetOf(named);
+  return good({
+    preset: preset ? named : config === undefined ? named : DEFAULT_RUN.scenario.id,
+    own: preset ? about : { ...about, ...(named === '' ? {} : { id: named }) },
+    changes,
+    madeWith,
+    seed,
+    interventions: acts.value,
+  });
+}
+
+/** A configuration that says no engine although it is whole is what `run()` gave when there was no choice of them. */
+function engineAndChanges(config: unknown): Pick<RawRun, 'madeWith' | 'changes'> {
+  if (!isRecord(config)) return { madeWith: ENGINE_VERSION, changes: config ?? {} };
+  const { engine, ...changes } = config;
+  if (typeof engine === 'number') return { madeWith: engine, changes };
+  const isWhole = Object.keys(settingsOf(DEFAULT_RUN.scenario.config)).every(
+    (name) => name in config || name in SINCE_ENGINE_5,
+  );
+  return { madeWith: isWhole ? 2 : ENGINE_VERSION, changes: config };
+}
+
+function rawInterventions(given: readonly unknown[]): Result<RawRun['interventions']> {
+  const acts: RawRun['interventions'][number][] = [];
+  for (const act of given) {
+    const placed = rawIntervention(act);
+    if (!placed.ok) return placed;
+    acts.push(placed.value);
+  }
+  return good(acts);
+}
+
+function rawIntervention(given: unknown): Result<RawRun['interventions'][number]> {
+  if (!isRecord(given)) return bad(`${quoted(given)} is not a valid intervention. Pass {at, act}.`);
+  const position = readPosition(given['at']);
+  return position.ok ? good({ at: position.value, act: given['act'] }) : position;
+}
+
+/** One act, or an intervention with its place, for the run at hand. */
+export function readIntervention(given: unknown, run: Run): Result<Intervening> {
+  const plain = plainOf(given);
+  const placed = isRecord(plain) && 'act' in plain ? plain : { act: plain };
+  const { act, at } = placed as { readonly act: unknown; readonly at?: unknown };
+  const position = at === undefined ? good(null) : readPosition(at);
+  if (!position.ok) return position;
+  const { scenario, seed } = run;
+  const interventions = [{ at: afterAll(0), act }];
+  const raw = rawRun({ scenario, seed });
+  if (!raw.ok) return raw;
+  const whole = checkRun({ ...raw.value, interventions }, 'The action');
+  if (!whole.ok) return whole;
+  const [first] = whole.value.value.interventions;
+  return first ? good({ act: first.act, at: position.value }) : bad('No action was given.');
+}
+
+export interface Intervening {
+  readonly act: Act;
+  readonly at: Position | null;
+}

@@ -1,0 +1,182 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { NoteType } from '../../sim/aurora/notes/notes.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { behindIn } from '../../status/components/behind.ts';
+import {
+  isComing,
+  type Machine,
+  machineAnswers,
+  openReplicas,
+} from '../../status/components/machines.ts';
+import { isControlUp } from '../../status/components/services.ts';
+import type { Fork } from '../run/run-timeline.ts';
+
+/** How one group stands. */
+export interface Copies {
+  readonly id: GroupId;
+  readonly healthy: number;
+  readonly copies: number;
+  readonly writesOk: boolean;
+  readonly readsOk: boolean;
+  /** Which copies make a write durable, as text. */
+  readonly writeText: string;
+  /** The same quorum without the names of its members, to compare its shape. */
+  readonly writeShape: string;
+  /** Who holds its places. */
+  readonly members: string;
+}
+
+/** What a dry run looks at of one moment. */
+export interface DryRunReading {
+  /** Since the moment from which it was played. */
+  readonly afterUs: Micros;
+  readonly groups: readonly Copies[];
+  /** Who has the volume open for writing and can be reached; null while nobody is. */
+  readonly writer: string | null;
+  /** Copies that are to take somebody's place, and when the last of them will be filled, as far as is known. */
+  readonly copying: { readonly count: number; readonly doneAfterUs: Micros | null } | null;
+  /** Something that was begun is not over yet; copying is told apart, for its end can be known before. */
+  readonly busy: boolean;
+  /** Replicas that serve reads. */
+  readonly readers: number;
+  /** Machines that are gone, slow or cut off. */
+  readonly hostsAway: number;
+  readonly instancesAway: number;
+  readonly controlUp: boolean;
+  readonly restored: boolean;
+}
+
+/** After these, a cluster may stand otherwise than before. */
+const TELLING: ReadonlySet<string> = new Set<NoteType>([
+  ...(['node', 'instance', 'zone', 'partition', 'control', 'segment-state', 'patch'] as const),
+  'writer-patch',
+  ...(['failover', 'endpoint', 'volume-opened', 'fenced', 'recovery', 'reconnect'] as const),
+  ...(['suspected', 'host-chosen', 'membership', 'membership-adopted', 'hydrated'] as const),
+  ...([
+    'geometry',
+    'group-founded',
+    'geometry-learnt',
+    'restore-begun',
+    'volume-restored',
+  ] as const),
+  ...(['write-quorum-lost', 'write-quorum-regained'] as const),
+  ...(['read-quorum-lost', 'read-quorum-regained'] as const),
+]);
+
+/** A run played on from a moment, and what became of it. */
+export class DryRun {
+  readonly readings: DryRunReading[] = [];
+  /** When commits were answered, and how long they had waited for durability. */
+  readonly commits: { readonly afterUs: Micros; readonly waitedUs: Micros }[] = [];
+  readonly #fork: Fork;
+  readonly #fromUs: Micros;
+  events = 0;
+
+  constructor(fork: Fork) {
+    this.#fork = fork;
+    this.#fromUs = fork.position.timeUs;
+    this.look();
+  }
+
+  get afterUs(): Micros {
+    return this.#fork.position.timeUs - this.#fromUs;
+  }
+
+  /** Since the beginning; null when nothing will ever happen again. */
+  nextAfterUs(): Micros | null {
+    const next = this.#fork.nextUs();
+    return next === null ? null : next - this.#fromUs;
+  }
+
+  get last(): DryRunReading {
+    const last = this.readings.at(-1);
+    if (last === undefined) throw new Error('a run is looked at before it is played on');
+    return last;
+  }
+
+  step(): void {
+    const happening = this.#fork.step();
+    if (happening === null) return;
+    this.events++;
+    if (this.#hears(happening)) this.look();
+  }
+
+  #hears({ notes }: AuroraHappening): boolean {
+    let telling = false;
+    for (const fact of notes) {
+      if (fact.type === 'commit-returned')
+        this.commits.push({ afterUs: this.afterUs, waitedUs: fact.waitedUs });
+      telling ||= TELLING.has(fact.type);
+    }
+    return telling;
+  }
+
+  look(): void {
+    this.readings.push(readingOf(this.#fork.view(), this.afterUs));
+  }
+}
+
+function shapeOf(quorum: Quorum): string {
+  if ('k' in quorum) return `${quorum.k}/${quorum.of.length}`;
+  return 'and' in quorum ? `and(${quorum.and.map(shapeOf)})` : `or(${quorum.or.map(shapeOf)})`;
+}
+
+function readingOf(view: ClusterView, afterUs: Micros): DryRunReading {
+  const { instances, hosts, groups, restored } = view;
+  return {
+    afterUs,
+    groups: groups.map(({ id, healthy, copies, writesOk, readsOk, write, writeText, places }) => ({
+      id,
+      healthy,
+      copies,
+      writesOk,
+      readsOk,
+      writeText,
+      writeShape: shapeOf(write),
+      members: places.map(({ segment }) => segment).join(' '),
+    })),
+    writer: heardWriter(view),
+    copying: copyingIn(view, afterUs),
+    busy: isBusy(view),
+    readers: openReplicas(view).length,
+    hostsAway: hosts.filter(isAway).length,
+    instancesAway: instances.filter(isAway).length,
+    controlUp: isControlUp(view),
+    restored: restored?.state === 'open',
+  };
+}
+
+/** It does not run, or not as it should, or is not heard by all. */
+const isAway = (machine: Machine): boolean =>
+  !machineAnswers(machine) || machine.cutFrom.length > 0 || ('slow' in machine && machine.slow);
+
+/** Whoever takes writes: it is open, it is heard, and nobody has opened the volume since. */
+const heardWriter = ({ instances }: ClusterView): string | null =>
+  instances.find((each) => each.role === 'writer' && machineAnswers(each))?.id ?? null;
+
+function copyingIn(view: ClusterView, afterUs: Micros): DryRunReading['copying'] {
+  const coming = view.groups.flatMap(({ places }) =>
+    places.flatMap(({ replacement }) => replacement ?? []),
+  );
+  if (coming.length === 0) return null;
+  const fromUs = view.timeUs - afterUs;
+  const known = coming.flatMap(({ hydrated, doneAtUs }) =>
+    hydrated ? [view.timeUs] : (doneAtUs ?? []),
+  );
+  const doneAfterUs = known.length < coming.length ? null : Math.max(...known) - fromUs;
+  return { count: coming.length, doneAfterUs };
+}
+
+const isBusy = ({ instances, hosts, groups, control, endpoint, restored }: ClusterView): boolean =>
+  endpoint.moving ||
+  // Clients that still look for the writer hold nothing up.
+  (control.failover !== null && control.failover.phase !== 'reconnecting') ||
+  control.growing !== null ||
+  control.patching.length > 0 ||
+  (restored !== null && restored.state !== 'open') ||
+  instances.some((each) => isComing(each) || each.patch?.phase === 'waiting') ||
+  hosts.some((host) => isComing(host) || host.patching) ||
+  groups.some((group) => behindIn(group).length > 0);

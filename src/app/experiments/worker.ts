@@ -1,0 +1,12 @@
+/** A thread of its own for experiments, so that the page stays quick. */
+import '../../scenario/whole.ts';
+import type { PartsOrder } from '../../analysis/experiments/experiment.ts';
+import { carryOutParts } from '../../analysis/experiments/experiments.ts';
+
+interface Scope {
+  addEventListener(type: 'message', listener: (event: MessageEvent<PartsOrder>) => void): void;
+  postMessage(batch: unknown): void;
+}
+
+const scope = self as unknown as Scope;
+scope.addEventListener('message', ({ data }) => scope.postMessage(carryOutParts(data)));

@@ -1,0 +1,158 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { transactionAfter } from '../../sim/aurora/client/client-connection.ts';
+import { isGone, isToRetry } from '../../sim/aurora/client/client-reconnect.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Reply } from '../../sim/aurora/messages/messages.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import { clientOf } from '../../sim/database/statements/connections.ts';
+import type { QueryResult, Statement } from '../../sim/database/statements/statement.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { formatCount } from '../../text/format.ts';
+import type { Heard, ResultTable, SqlOutcome } from '../store/app-store.ts';
+import type { ReplicaWait } from '../store/sql-sessions.ts';
+import { failureWords, type OpenTransaction, openAfter } from './failure-words.ts';
+
+type SqlAct = Extract<Act, { readonly op: 'sql' }>;
+
+interface Submission {
+  readonly act: SqlAct;
+  readonly answers: Reply[];
+  readonly askedUs: Micros;
+  readonly waits: ReplicaWait[];
+}
+
+/** One connection as its client knows it. */
+interface Connection {
+  readonly queue: Submission[];
+  /** The instance that the last statement went to. */
+  asks: ActorId | null;
+  inTransaction: boolean;
+  /** Where its transaction is open. The client does not know of those that a deadlock or a definition has ended. */
+  open: OpenTransaction | null;
+  /** Its last answer had to wait for a page. */
+  fetched: boolean;
+}
+
+/**
+ * Finds the answers to what was submitted on console connections. A connection works in order, one
+ * answer for each statement, and gives a submission up at its first failure: so counting tells
+ * whose an answer is. What makes the client ask again, as a writer that is down, is no answer.
+ */
+export class ConnectionReader {
+  readonly #connections = new Map<ActorId, Connection>();
+  readonly #outcomes = new Map<Act, SqlOutcome>();
+
+  read({ accepted, flight, notes, sent, timeUs }: AuroraHappening): void {
+    const { message, from, to, type } = flight;
+    if (type === 'INTERVENTION') this.#submitted(message.intervention.act, timeUs);
+    if (type === 'REPLY' && accepted) this.#replied(to, from, message, timeUs);
+    for (const note of notes) {
+      this.#rolledBack(note);
+      this.#waited(note);
+    }
+    for (const each of sent) {
+      const asking = this.#connections.get(each.from);
+      if (asking && each.type === 'QUERY') asking.asks = each.to;
+      const answered = this.#connections.get(each.to);
+      if (answered && each.type === 'REPLY') answered.fetched = type === 'PAGE';
+    }
+  }
+
+  /** What came of a submission; null while it waits. */
+  outcome(act: Act): SqlOutcome | null {
+    return this.#outcomes.get(act) ?? null;
+  }
+
+  #submitted(act: Act, askedUs: Micros): void {
+    if (act.op !== 'sql') return;
+    const client = clientOf(act.session);
+    const known = this.#connections.get(client);
+    const connection = known ?? {
+      queue: [],
+      asks: null,
+      inTransaction: false,
+      open: null,
+      fetched: false,
+    };
+    connection.queue.push({ act, answers: [], askedUs, waits: [] });
+    this.#connections.set(client, connection);
+  }
+
+  /** Before engine 7, the reply to a deadlock victim does not have `endsTransaction`. */
+  #rolledBack(note: AuroraNote): void {
+    if (note.type !== 'deadlock') return;
+    const connection = this.#connections.get(clientOf(note.victim));
+    if (connection) connection.open = null;
+  }
+
+  #waited(note: AuroraNote): void {
+    if (note.type !== 'forward-answered' && note.type !== 'read-admitted') return;
+    const submission = this.#connections.get(clientOf(note.session))?.queue[0];
+    const statement = submission?.act.statements[submission.answers.length];
+    if (statement) submission.waits.push({ ...note, kind: statement.kind });
+  }
+
+  #replied(client: ActorId, from: ActorId, reply: Reply, timeUs: Micros): void {
+    const connection = this.#connections.get(client);
+    const submission = connection?.queue[0];
+    // Somebody who was given up may answer late.
+    if (!submission || (from !== connection.asks && from !== client)) return;
+    const { act, answers, askedUs, waits } = submission;
+    const { inTransaction, fetched } = connection;
+    const statement = act.statements[answers.length];
+    const current = statement ? { statement, endpoint: act.endpoint } : null;
+    const conversation = { current, inTransaction };
+    if (isGone(conversation, reply) || isToRetry(conversation, reply)) return;
+    connection.inTransaction = transactionAfter(conversation, reply);
+    const { open } = connection;
+    connection.open = openAfter(open, statement, reply, { endpoint: act.endpoint, instance: from });
+    answers.push(inTransaction ? reply : outsideTransaction(statement, reply));
+    if (answers.length < act.statements.length && reply.problem === null) return;
+    const txn = reply.commit?.txn ?? null;
+    const heard = {
+      from,
+      afterUs: timeUs - askedUs,
+      fetched,
+      txn,
+      ...(waits.length > 0 && { waits }),
+    };
+    const failure = { act, answers, from, before: open, after: connection.open };
+    this.#outcomes.set(
+      act,
+      reply.problem === null
+        ? outcomeOf(act, answers, heard)
+        : {
+            kind: 'problem',
+            sentence: failureWords(failure),
+            canForward: reply.canForward,
+          },
+    );
+    connection.queue.shift();
+  }
+}
+
+/** MySQL accepts a COMMIT outside a transaction. Calling it committed would mislead a user who retries after a lost connection. */
+function outsideTransaction(statement: Statement | undefined, reply: Reply): Reply {
+  if (statement?.kind !== 'commit' || reply.result?.kind !== 'done' || reply.commit !== null)
+    return reply;
+  return {
+    ...reply,
+    result: { ...reply.result, says: 'No transaction is open, so nothing was committed.' },
+  };
+}
+
+function outcomeOf({ statements }: SqlAct, answers: readonly Reply[], heard: Heard): SqlOutcome {
+  const tables = answers.flatMap(({ result }, i) =>
+    result ? [tableOf(result, statements[i]?.kind === 'explain')] : [],
+  );
+  return { kind: 'result', tables, heard, pages: [] };
+}
+
+/** An answer as a table, with a sentence that says how much of it there is. */
+function tableOf(result: QueryResult, explains: boolean): ResultTable {
+  if (result.kind === 'done') return { columns: [], rows: [], sentence: result.says, explains };
+  const { columns, rows } = result;
+  const sentence = formatCount(rows.length, 'row');
+  return { columns, rows, sentence, explains };
+}

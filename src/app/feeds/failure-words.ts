@@ -1,0 +1,59 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Reply } from '../../sim/aurora/messages/messages.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+
+/** Where a transaction began: the endpoint that was asked, and who answered there. */
+export interface OpenTransaction {
+  readonly endpoint: ActorId;
+  readonly instance: ActorId;
+}
+
+const ENDING = /^(?:commit|rollback)$|^(?:create|alter|drop|truncate)-/;
+
+/** A session's transaction after an answer. */
+export function openAfter(
+  open: OpenTransaction | null,
+  statement: Statement | undefined,
+  reply: Reply,
+  here: OpenTransaction,
+): OpenTransaction | null {
+  if (reply.lost || reply.endsTransaction || ENDING.test(statement?.kind ?? '')) return null;
+  return statement?.kind === 'begin' && reply.problem === null ? here : open;
+}
+
+interface Failure {
+  readonly act: Extract<Act, { readonly op: 'sql' }>;
+  /** The last of them is the failure. */
+  readonly answers: readonly Reply[];
+  readonly from: ActorId;
+  readonly before: OpenTransaction | null;
+  readonly after: OpenTransaction | null;
+}
+
+function causeOf({ act, from, before }: Failure, reply: Reply): string {
+  const hasMoved = before && before.endpoint !== act.endpoint && before.instance !== from;
+  if (reply.lost && hasMoved)
+    return `This session began its transaction on ${before.instance}, so the transaction does not exist on ${from}. Start it again.`;
+  if (before && reply.lost && reply.refused === 'not-serving')
+    return `The connection to ${before.instance} was lost, and the open transaction was rolled back. Start it again.`;
+  return reply.problem ?? '';
+}
+
+const doneWords = ({ result }: Reply): string =>
+  result?.kind === 'rows' ? 'A query succeeded.' : (result?.says ?? '');
+
+/** Why a submission failed; of a script also where, what was done before, and what is left open. */
+export function failureWords(failure: Failure): string {
+  const { act, answers, after } = failure;
+  const [at, all] = [answers.length, act.statements.length];
+  const last = answers.at(-1);
+  const cause = last ? causeOf(failure, last) : '';
+  if (all === 1) return cause;
+  return [
+    `Statement ${at} of ${all}: ${cause}`,
+    ...(at > 1 ? ['Earlier statements:', ...answers.slice(0, -1).map(doneWords)] : []),
+    ...(at < all ? ['The remaining statements did not run.'] : []),
+    ...(after ? ['The transaction is still open: end it with COMMIT or ROLLBACK.'] : []),
+  ].join(' ');
+}

@@ -1,0 +1,72 @@
+import type { Lsn } from '../../sim/database/ids.ts';
+import { type LookedAt, tellNewest } from '../../status/cluster/newest-write.ts';
+import { situationOf } from '../../status/cluster/situation.ts';
+import { newestGroup } from '../../status/components/groups.ts';
+import { spellCount } from '../../text/format.ts';
+import { FASTEST_US } from '../browser/focus.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { workloadOf } from '../run/workload.ts';
+import type { PresentSituation, ThingRef } from '../store/app-store.ts';
+
+/** So many events back an answer is looked for. */
+const FARTHEST = 500;
+
+/** Which it was to answer for a change. */
+function placeOf(player: RunPlayer, host: string, lsn: Lsn): LookedAt | null {
+  let place: number | null = null;
+  for (let count = player.count(); count > player.count() - FARTHEST; count--) {
+    const notes = player.happening(count)?.notes;
+    if (!notes) break;
+    for (const note of notes)
+      if (note.type === 'acked' && note.host === host && note.lsn === lsn) place = note.copies;
+  }
+  return place === null ? null : { host, place };
+}
+
+function lookedAt(player: RunPlayer, selection: ThingRef | null): LookedAt | null {
+  const { groups, hosts } = player.view();
+  const meter = groups[newestGroup(player.view()) ?? -1]?.meter;
+  const host = hosts.find(
+    ({ id, segments }) =>
+      id === selection?.id || segments.some((segment) => segment === selection?.id),
+  );
+  return meter && host ? placeOf(player, host.id, meter.lsn) : null;
+}
+
+/** Whether writes follow each other too closely to be told one by one: then the sentence stands still. */
+const isTooFast = (player: RunPlayer): boolean =>
+  player.plays() && player.rateUs() > FASTEST_US && workloadOf(player).on;
+
+function told(player: RunPlayer, selection: ThingRef | null, isFast: boolean): PresentSituation {
+  const view = player.view();
+  const situation = situationOf(view, player.run().scenario.config.detection);
+  if (situation) {
+    const { says, deed, awaits, isHalted } = situation;
+    const lacksCopies = view.groups.some(({ healthy, copies }) => healthy < copies);
+    // Writes that go on without some copies are worth watching: nobody waits for the others.
+    const why = isHalted || !lacksCopies ? situation.why : '';
+    return { says, why, deed, awaits, awaited: (isHalted && deed?.target) || null };
+  }
+  const says = isFast
+    ? `Writes continue. All ${spellCount(view.groups[0]?.copies ?? 0, 'segment')} are available.`
+    : tellNewest(view, lookedAt(player, selection));
+  return { says, why: '', deed: null, awaits: false, awaited: null };
+}
+
+/**
+ * Reads what the workbench says of the present moment: what everybody waits for, else how the newest write fares.
+ * The same object until something changes it.
+ */
+export function situationReader(
+  player: RunPlayer,
+): (selection: ThingRef | null) => PresentSituation {
+  let known: readonly unknown[] = [];
+  let situation: PresentSituation;
+  return (selection) => {
+    const isFast = isTooFast(player);
+    const now = [player.view(), selection, isFast];
+    if (now.some((part, i) => part !== known[i])) situation = told(player, selection, isFast);
+    known = now;
+    return situation;
+  };
+}

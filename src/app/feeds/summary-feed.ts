@@ -1,0 +1,164 @@
+import type { Told } from '../../sim/aurora/narration/told.ts';
+import type { Frames } from '../clock/frames.ts';
+import { faultSentence } from '../player/fault-sentence.ts';
+import type { CheckerVerdict } from '../reading/verdict.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { AppStore, EngineFault, Summary } from '../store/app-store.ts';
+import { passing } from './filter-match.ts';
+import { situationReader } from './present-situation.ts';
+import { EventTeller, type Narrate, type ToldWindow } from './telling.ts';
+
+/** React shows the run at most this often while it plays. */
+const PERIOD_MS = 100;
+/** The simple stage reads the run itself: there only what is said to screen readers waits for a summary. */
+const SIMPLE_PERIOD_MS = 1_000;
+
+export interface FeedParts {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  readonly frames: Frames;
+  verdict(): CheckerVerdict;
+}
+
+/** Copies what React shows of the player into the store: at once when it stands, ten times a second when it moves. */
+export class SummaryFeed {
+  readonly #parts: FeedParts;
+  readonly #listeners = new Set<() => void>();
+  readonly #situation: ReturnType<typeof situationReader>;
+  /** Words come after the first picture. */
+  #narrate: Narrate = () => [];
+  #teller: EventTeller;
+  #scenario: unknown;
+  #passes: (told: Told) => boolean;
+  /** What is told around the present moment, once somebody asks. */
+  #window: () => ToldWindow = () => ({ rows: [], clipped: false });
+  #lastMs = Number.NEGATIVE_INFINITY;
+
+  constructor(parts: FeedParts) {
+    this.#parts = parts;
+    this.#situation = situationReader(parts.player);
+    const { scenario } = parts.player.run();
+    this.#scenario = scenario;
+    this.#teller = new EventTeller(this.#narrate, parts.player);
+    const state = parts.store.getState();
+    this.#passes = passing(state.filter, state);
+    parts.player.subscribe(() => this.#moved());
+    parts.store.subscribe((now, before) => {
+      const same =
+        now.filter === before.filter &&
+        now.selection === before.selection &&
+        now.simple === before.simple &&
+        now.followedTxn === before.followedTxn;
+      if (same) return;
+      this.#passes = passing(now.filter, now);
+      this.refresh();
+    });
+    this.refresh();
+  }
+
+  /** From now on events are told. */
+  use(narrate: Narrate): void {
+    this.#narrate = narrate;
+    this.#teller = new EventTeller(narrate, this.#parts.player);
+    this.refresh();
+  }
+
+  get teller(): EventTeller {
+    return this.#teller;
+  }
+
+  /** Called after each refresh. */
+  onRefresh(listener: () => void): void {
+    this.#listeners.add(listener);
+  }
+
+  refresh(): void {
+    const { player, store, frames } = this.#parts;
+    this.#lastMs = frames.now();
+    const { scenario } = player.run();
+    if (scenario !== this.#scenario) {
+      this.#scenario = scenario;
+      this.#teller = new EventTeller(this.#narrate, player);
+    }
+    store.getState().setSummary(this.#summary());
+    for (const listener of this.#listeners) listener();
+  }
+
+  /** Time passing can wait for its turn; what a person did is shown at once. */
+  #moved(): void {
+    const { player, frames, store } = this.#parts;
+    const { simple, story, summary } = store.getState();
+    const { state, interventions, rateUs } = summary;
+    // What a step of the story waits for is seen as soon as on the workbench.
+    const periodMs = simple && story === null ? SIMPLE_PERIOD_MS : PERIOD_MS;
+    const done =
+      player.state() === 'paused' ||
+      player.state() !== state ||
+      player.run().interventions !== interventions ||
+      player.rateUs() !== rateUs;
+    if (done || frames.now() - this.#lastMs >= periodMs) this.refresh();
+  }
+
+  #summary(): Summary {
+    const { player, store, verdict } = this.#parts;
+    const { scenario, seed, interventions } = player.run();
+    const words = this.#words();
+    const window = this.#window;
+    return {
+      state: player.state(),
+      position: player.position(),
+      shownUs: player.shownUs(),
+      edge: player.edge(),
+      rateUs: player.rateUs(),
+      slowBy: player.slowBy(),
+      seeking: player.seeking(),
+      skipped: player.skipped(),
+      replays: player.replays(),
+      loop: player.loop(),
+      count: player.count(),
+      view: player.view(),
+      scenarioId: scenario.id,
+      seed,
+      interventions,
+      branches: player.branches(),
+      situation: this.#situation(store.getState().selection),
+      fault: faultOf(player),
+      ...words,
+      // Only somebody who looks at events has them put into words.
+      get told() {
+        return window().rows;
+      },
+      get toldClipped() {
+        return window().clipped;
+      },
+      checker: verdict(),
+    };
+  }
+
+  /** What is told; on a long way what was told before it: putting all that passes into words would take longer than the way. */
+  #words(): Pick<Summary, 'sentence' | 'undid'> {
+    const { player, store } = this.#parts;
+    if (player.state() === 'seeking')
+      return { sentence: store.getState().summary.sentence, undid: '' };
+    const [teller, passes] = [this.#teller, this.#passes];
+    let window: ToldWindow | null = null;
+    this.#window = () => {
+      window ??= teller.window(player, passes);
+      return window;
+    };
+    return {
+      sentence: this.#teller.lastBeat(player)?.sentence ?? '',
+      undid: this.#teller.undone(player)?.sentence ?? '',
+    };
+  }
+}
+
+function faultOf(player: RunPlayer): EngineFault | null {
+  const fault = player.fault();
+  if (!fault) return null;
+  const { scenario, seed } = player.run();
+  return {
+    sentence: faultSentence(fault),
+    details: `${scenario.id}, seed ${seed}, event ${player.count()}\n${fault.stack ?? fault.message}`,
+  };
+}

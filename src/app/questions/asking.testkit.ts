@@ -1,0 +1,41 @@
+import { vi } from 'vitest';
+import type { StopName } from '../../lessons/questions/names.ts';
+import type { Telling } from '../../lessons/questions/question.ts';
+import { testApp } from '../app.testkit.ts';
+
+/** Nobody waits longer for anything to happen. */
+const MOST_MS = 60_000;
+
+/** Asks a question as the page does, with a clock moved by hand; `reduced`: where nothing moves; `link`: one that tells of it. */
+export async function asked(name: StopName, reduced = false, link = '') {
+  const { app, frames } = await testApp({ reduced, hash: link });
+  const { player, store, asking, links } = app;
+  store.getState().setSimple(true);
+  /** Lets time run until the page stands still; how long that takes on the screen. */
+  const rest = (): number => {
+    const beganMs = frames.nowMs;
+    while (player.state() !== 'paused') {
+      if (frames.nowMs - beganMs > MOST_MS) throw new Error('it plays on and on');
+      frames.pass(16);
+    }
+    return frames.nowMs - beganMs;
+  };
+  if (link) await vi.waitUntil(() => asking.question);
+  else await asking.open(name);
+  const openedMs = rest();
+  const telling = (): Telling => {
+    const told = asking.telling();
+    if (!told) throw new Error('the question has nothing of its own to say');
+    return told;
+  };
+  /** Does what is proposed, and waits until it has been seen. */
+  const press = async (): Promise<number> => {
+    const { deed } = telling();
+    if (!deed) throw new Error('nothing is proposed');
+    await asking.press(deed);
+    return rest();
+  };
+  /** The same page, reloaded now. */
+  const reloaded = () => asked(name, reduced, links.linkHere().replace(/.*#/, '#'));
+  return { player, store, asking, reloaded, frames, openedMs, telling, press, rest };
+}

@@ -1,0 +1,303 @@
+import type { Height } from '../../lessons/questions/heights/height.ts';
+import type { StopName } from '../../lessons/questions/names.ts';
+import type { Deed, Moment, Opening, Question, Telling } from '../../lessons/questions/question.ts';
+import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../../scenario/first-run.ts';
+import { saysSame } from '../../scenario/plain.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Micros, Position } from '../../sim/engine/time.ts';
+import { newestGroup } from '../../status/components/groups.ts';
+import { TaleReader } from '../reading/tales.ts';
+import { happensByItself } from '../run/happens-by-itself.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { skipTo } from '../run/skip.ts';
+import type { AppStore } from '../store/app-store.ts';
+import { Waiting } from './waiting.ts';
+
+interface AskingParts {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  reducedMotion(): boolean;
+}
+
+/** A run as it was left. */
+interface Left {
+  readonly run: Run;
+  readonly at: Position;
+  readonly rateUs: Micros;
+  /** Where sliders stood. */
+  readonly chosen?: readonly number[];
+}
+
+const UNREADABLE = 'This question could not be loaded. Check your connection and try again.';
+
+/** Whether a deed does nothing but let time run. */
+const onlyWaits = ({ first, act, opens, returns }: Deed): boolean =>
+  !(first || act || opens || returns);
+
+/** What leads to the questions is itself loaded with the first. */
+const named = async (name: StopName): Promise<Question | null> =>
+  (await import('../../lessons/questions/load.ts')).loadQuestion(name);
+
+/** How many acts a run has from the question that it was begun with: they were there before anybody could do any. */
+function givenIn(run: Run, question: Question | null): number {
+  const { interventions } = run;
+  const given = question?.opening(run)?.run.interventions ?? [];
+  const own = given.findIndex((each, i) => !saysSame(each, interventions[i]));
+  return own < 0 ? given.length : own;
+}
+
+/** The first question has the run of the first visit. */
+const FIRST: Opening = { run: firstRun(), from: FIRST_MOMENT, rateUs: FIRST_RATE_US };
+
+/** Asks the twelve questions of the run that the page plays. Knows no page. */
+export class Asking {
+  readonly #parts: AskingParts;
+  readonly #tales: TaleReader;
+  readonly #waiting: Waiting;
+  readonly #left = new Map<StopName, Left>();
+  readonly #listeners = new Set<() => void>();
+  #moment: Moment | null = null;
+  #told: {
+    readonly moment: Moment;
+    readonly question: Question | null;
+    readonly told: Telling | null;
+  } | null = null;
+  /** A question that is on its way: what stands there stays until then. */
+  coming: Promise<unknown> | null = null;
+  /** How fast time runs in this question, unless something has to be waited for. */
+  #paceUs: Micros | null = null;
+  /** How many times something was asked. */
+  #turns = 0;
+  /** Another number whenever a link has brought its own run. */
+  adopted = 0;
+  /** Where somebody looks from who has left the question's own picture, and the question that waits. */
+  #look: { readonly height: Height; readonly waits: Question | null } | null = null;
+  /** The question that is asked now; null while the first or none is, or while another one comes. */
+  question: Question | null = null;
+
+  constructor(parts: AskingParts) {
+    this.#parts = parts;
+    this.#tales = new TaleReader(parts.player);
+    this.#waiting = new Waiting(parts, () => this.#paceUs);
+  }
+
+  /** Calls back whenever another question is asked, or something is chosen in it. */
+  subscribe(listener: () => void): void {
+    this.#listeners.add(listener);
+  }
+
+  /** Asks a question where it was left, or, the first time or `anew`, from its beginning. */
+  async open(name: StopName, anew = false): Promise<void> {
+    const { store } = this.#parts;
+    const turn = ++this.#turns;
+    const question = await this.#load(name);
+    // What was asked for last counts, whatever comes last.
+    if (question === undefined || turn !== this.#turns) return;
+    const { question: before, simple } = store.getState();
+    // Whoever comes back to the same one has kept it before they went.
+    if (simple && before !== name) this.keep();
+    const left = anew ? undefined : this.#left.get(name);
+    const opening = name === 'copies' ? FIRST : question?.opening();
+    this.question = null;
+    if (left) this.#openRun(left, question);
+    else if (opening) this.#begin(opening, question);
+    this.#ask(name, question, left?.chosen);
+    if (!left) await this.#play(opening);
+  }
+
+  /** Asks a question on its own stage. Whoever has come from it goes on where they are. */
+  async show(name: StopName): Promise<void> {
+    const { player, store } = this.#parts;
+    const question = await this.#load(name);
+    if (question === undefined) return;
+    const opening = name === 'copies' ? FIRST : question?.opening();
+    const isAsked = store.getState().question === name;
+    const isThere = isAsked && opening?.run.scenario.id === player.run().scenario.id;
+    store.getState().setSimple(true);
+    if (!isThere) await this.open(name, isAsked);
+  }
+
+  /** What is to be seen first; the first question plays on until somebody does something. */
+  async #play(opening: Opening | null | undefined): Promise<void> {
+    const { player, reducedMotion } = this.#parts;
+    if (opening?.until) await this.#waiting.until(opening.until);
+    else if (opening === FIRST && !reducedMotion()) player.play();
+  }
+
+  /** Remembers the run of the present question, to go on there. */
+  keep(): void {
+    const { player, store } = this.#parts;
+    const [run, at] = [player.run(), player.position()];
+    const rateUs = this.#paceUs ?? player.rateUs();
+    const { question, chosen } = store.getState();
+    this.#left.set(question, { run, at, rateUs, chosen });
+  }
+
+  /** Asks a question of the run that is there: a link has brought it. */
+  async adopt(name: StopName, chosen: readonly number[] = []): Promise<void> {
+    const turn = ++this.#turns;
+    this.adopted = turn;
+    const question = name === 'copies' ? null : await this.#load(name);
+    if (question === undefined || turn !== this.#turns) return;
+    const { player } = this.#parts;
+    this.#paceUs = question?.opening()?.rateUs ?? null;
+    player.give(givenIn(player.run(), question));
+    this.#ask(name, question, chosen);
+  }
+
+  /** Brings a question that is likely to be asked next. */
+  async prepare(name: StopName): Promise<void> {
+    await named(name).catch(() => {});
+  }
+
+  #ask(name: StopName, question: Question | null, chosen?: readonly number[]): void {
+    this.#look = null;
+    this.question = question;
+    this.#moment = null;
+    this.#parts.store.getState().ask(name, chosen);
+    this.#tell();
+  }
+
+  #tell(): void {
+    for (const listener of this.#listeners) listener();
+  }
+
+  /** Undefined, which is told, when it cannot be had. */
+  async #load(name: StopName): Promise<Question | null | undefined> {
+    try {
+      const coming = named(name);
+      this.coming = coming;
+      return await coming;
+    } catch {
+      this.#parts.store.getState().toast(UNREADABLE, { tone: 'problem' });
+      return undefined;
+    }
+  }
+
+  #begin({ run, from: at, rateUs }: Opening, question: Question | null): void {
+    this.#openRun({ run, at, rateUs }, question);
+  }
+
+  #openRun({ run, at, rateUs }: Left, question: Question | null): void {
+    const { player } = this.#parts;
+    this.#paceUs = rateUs;
+    player.pause();
+    player.setRate(rateUs);
+    player.open(run, at, null, givenIn(run, question));
+  }
+
+  /** The present moment; the same object until an event changes it. */
+  moment(): Moment {
+    const { player } = this.#parts;
+    const view = player.view();
+    const { write, page } = this.#tales.now();
+    const known = this.#moment;
+    if (known?.view === view && known.write === write && known.page === page) return known;
+    const group = view.groups[newestGroup(view) ?? 0] ?? view.groups[0];
+    if (!group) throw new Error('every volume has a group');
+    this.#moment = {
+      run: player.run(),
+      view,
+      group,
+      write,
+      page,
+      lost: this.#tales.lost(),
+      chosen: this.#parts.store.getState().chosen,
+      back: () => this.#tales.back(),
+      see: player.see,
+    };
+    return this.#moment;
+  }
+
+  /** What the question says of the present moment; to let time run is not proposed while it does. */
+  telling(): Telling | null {
+    const moment = this.moment();
+    const { question } = this;
+    // Most frames show the moment of the one before.
+    if (this.#told?.moment !== moment || this.#told.question !== question) {
+      this.#told = { moment, question, told: question?.tell(moment) ?? null };
+    }
+    const { told } = this.#told;
+    if (!told?.deed || !onlyWaits(told.deed) || !this.#parts.player.plays()) return told;
+    const { deed: _, ...rest } = told;
+    return rest;
+  }
+
+  /** The short address of a question in which nobody has done anything yet. */
+  address(): string | undefined {
+    const { player, store } = this.#parts;
+    const { question, simple, chosen } = store.getState();
+    const begun = this.question?.opening()?.run;
+    const isFresh =
+      question === 'answers' ||
+      (chosen.length === 0 && begun !== undefined && saysSame(player.run(), begun));
+    return simple && isFresh ? `#q=${question}` : undefined;
+  }
+
+  /** Moves a slider. */
+  choose(slider: number, step: number): void {
+    this.#parts.store.getState().choose(slider, step);
+    this.#moment = null;
+    this.#tell();
+  }
+
+  /** Does what the question proposes, and lets time run until it has been seen. */
+  async press({ first, act, opens, until, returns }: Deed): Promise<void> {
+    const { player } = this.#parts;
+    if (returns) this.#return();
+    if (opens?.until) this.#begin(opens, this.question);
+    // Where nothing is played, the run before can be had again as it stood.
+    else if (opens) player.beginAnew(opens.run, opens.from);
+    if (first) player.intervene(first);
+    const seen = until ?? opens?.until;
+    if (act && !seen) return this.#see(act);
+    if (act) player.intervene(act);
+    if (seen) await this.#waiting.until(seen);
+  }
+
+  /** Does something in the picture: what is proposed, or something else. */
+  async act(act: Act): Promise<void> {
+    const deed = this.telling()?.deed;
+    if (deed?.act && saysSame(deed.act, act)) return this.press(deed);
+    await this.#see(act);
+  }
+
+  /** Does something, and lets time run until what comes of it has been seen. */
+  async #see(act: Act): Promise<void> {
+    const { player } = this.#parts;
+    const { outcomeOf } = await import('../../lessons/questions/load.ts');
+    const until = outcomeOf(player.view(), act, this.#paceUs ?? player.rateUs());
+    player.intervene(act);
+    await this.#waiting.until(until);
+  }
+
+  /** Looks closer at a thing of this name, or from farther away; the question waits meanwhile. */
+  async zoom(by: 1 | -1, name: string | null): Promise<void> {
+    const { closer, farther, heightOf, lookFrom } = await import(
+      '../../lessons/questions/heights/looks.ts'
+    );
+    const moment = this.moment();
+    const height = this.#look?.height ?? heightOf(this.#parts.store.getState().question, moment);
+    const next = by === 1 ? closer(height, moment, name) : farther(height, moment);
+    if (!next) return;
+    this.#look = { height: next, waits: this.#look ? this.#look.waits : this.question };
+    this.question = lookFrom(next);
+    this.#tell();
+  }
+
+  /** Back to the picture of the question. */
+  #return(): void {
+    if (!this.#look) return;
+    this.question = this.#look.waits;
+    this.#look = null;
+    this.#tell();
+  }
+
+  /** Goes straight to what happens next by itself. */
+  skip = (): Promise<void> =>
+    skipTo(this.#parts.player, happensByItself, () => this.telling()?.awaits === true);
+
+  /** Whether time runs at the pace that each of several things takes: nothing of that may be left out. */
+  isPaced = (): boolean => this.#waiting.isPaced;
+}

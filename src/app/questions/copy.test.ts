@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import type { TextItem } from '../../graphics/scene/drawing/display.ts';
+import { encloses } from '../../graphics/scene/drawing/geometry.ts';
+import { measure } from '../../graphics/scene/measure.testkit.ts';
+import { illegibleIn } from '../../graphics/scene/texts.testkit.ts';
+import { questionRoom } from '../../graphics/scene/world/question-room.ts';
+import { copyPicture } from '../../lessons/questions/copy/copy-picture.ts';
+import { PRESETS } from '../../scenario/presets.ts';
+import { asked } from './asking.testkit.ts';
+
+const ROOMS = [
+  questionRoom(1_440, 900),
+  questionRoom(1_280, 720),
+  questionRoom(390, 844),
+  questionRoom(360, 640),
+];
+const LOOK = { theme: 'light', shownUs: 30_000, rateUs: 1_000, reducedMotion: false } as const;
+
+it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its pages', async (id) => {
+  const { asking, player } = await asked('own');
+  const scenario = PRESETS.find((preset) => preset.id === id);
+  if (!scenario) throw new Error(id);
+  player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 30_000, n: 0 });
+  await player.settled();
+  const moment = asking.moment();
+  const group = moment.view.groups.at(-1);
+  const segment = group?.segments.at(-1);
+  if (!group || !segment) throw new Error('every volume has a group');
+  const pages = Array.from(
+    { length: group.lastPage - group.firstPage + 1 },
+    (_, i) => group.firstPage + i,
+  );
+  for (const page of [null, ...pages])
+    for (const room of ROOMS) {
+      const draw = copyPicture(measure, () => ({ segment: segment.id, page }));
+      const { scene, places, says } = draw(moment, room, LOOK);
+      expect(illegibleIn(scene)).toEqual([]);
+      const texts = scene.actors.filter((item): item is TextItem => item.kind === 'text');
+      expect(Math.min(...texts.map(({ size }) => size))).toBeGreaterThanOrEqual(13);
+      const frame = places[segment.host];
+      const sheet = places[`page ${page ?? group.firstPage}`];
+      if (segment.kind === 'full') expect(frame && sheet && encloses(frame, sheet)).toBe(true);
+      expect(says).toContain(`on ${segment.host}`);
+    }
+});

@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { writerOf } from '../../status/components/machines.ts';
+import { asked } from './asking.testkit.ts';
+
+describe('a cluster of one’s own', () => {
+  it('says what everybody waits for, and the deed ends the wait', async () => {
+    const { asking, telling, press, rest, player } = await asked('own');
+    const act = async (does: Act): Promise<void> => {
+      await asking.act(does);
+      rest();
+    };
+    expect(telling()).toMatchObject({
+      says: 'The writer and all six storage nodes are up.',
+      awaits: false,
+    });
+    await act({ op: 'crash-zone', az: 'C' });
+    expect(telling().says).toBe('Writes continue with four segments.');
+    await act({ op: 'crash', target: 'B1' });
+    expect(telling()).toMatchObject({
+      says: 'Writes are blocked: the write quorum needs one more segment.',
+      deed: { words: 'Restart B1' },
+      awaits: false,
+    });
+    await act({ op: 'crash', target: 'W' });
+    for (let i = 0; i < 6 && telling().awaits; i++) {
+      await asking.skip();
+      rest();
+    }
+    expect(telling()).toMatchObject({
+      says: expect.stringMatching(/^R\d cannot recover yet: it needs a fourth segment\.$/),
+      deed: { words: 'Restart B1' },
+    });
+    await press();
+    for (let i = 0; i < 6 && telling().awaits; i++) {
+      await asking.skip();
+      rest();
+    }
+    expect(telling().says).toBe('Writes continue with four segments.');
+    expect(writerOf(player.view())?.id).not.toBe('W');
+    expect(asking.moment().lost).toBeNull();
+  });
+});

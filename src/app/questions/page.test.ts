@@ -1,0 +1,82 @@
+import { expect, it } from 'vitest';
+import type { Moment } from '../../lessons/questions/question.ts';
+import { copyView } from '../../sim/aurora/view/view-copy.ts';
+import { asked } from './asking.testkit.ts';
+
+const hostOf = ({ group }: Moment, segment: string): string | undefined =>
+  group.segments.find(({ id }) => id === segment)?.host;
+
+const BUILT = 'B1 reconstructed this page from its redo log.';
+
+it('builds a page from the log of one copy when somebody reads a row of it', async () => {
+  const { telling, press, openedMs, asking } = await asked('page');
+  expect(openedMs).toBeLessThan(5_000);
+  expect(telling().says).toBe('B1 has an old page and three newer redo records.');
+  expect(telling().deed?.words).toBe('Read row 1970 on R1');
+  const ms = await press();
+  expect(ms).toBeLessThan(5_000);
+  expect(ms).toBeGreaterThan(2_000);
+  expect(telling()).toMatchObject({ says: BUILT, answers: true });
+  expect(asking.moment().page).toMatchObject({ segment: '0/c', changes: 3 });
+  // Three more of its pages have changed.
+  for (let pages = 0; pages < 3; pages++) {
+    expect(await press()).toBeLessThan(5_000);
+    expect(telling()).toMatchObject({ says: BUILT, answers: true });
+  }
+  expect(telling().deed).toBeUndefined();
+});
+
+it('goes on without the copy that is asked first, and without the reader', async () => {
+  const { telling, press, rest, asking } = await asked('page');
+  const { says } = telling();
+  await asking.act({ op: 'crash', target: 'B1' });
+  rest();
+  expect(telling()).toMatchObject({
+    says: 'B1 is down. Its log and pages are still on disk.',
+    why: 'Five other storage nodes can reconstruct the same page from the same redo records.',
+  });
+  expect(await press()).toBeLessThan(5_000);
+  expect(telling().says).toBe('B2 reconstructed this page from its redo log.');
+  await asking.act({ op: 'crash', target: 'R1' });
+  rest();
+  expect(telling().says).toBe('R1 is down. It held only cached pages.');
+  expect(await press()).toBeLessThan(5_000);
+  expect(telling().deed?.words).toBe('Read another row');
+  expect(says).not.toBe(telling().says);
+});
+
+it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
+  const { telling, press, player, asking } = await asked('page');
+  player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
+  await player.settled();
+  await asking.adopt('page');
+  for (let pages = 0; telling().deed && pages < 6; pages++) {
+    const before = player.count();
+    expect(await press()).toBeLessThan(5_000);
+    const notes = [...asking.moment().back()]
+      .slice(0, player.count() - before)
+      .flatMap((happening) => happening.notes);
+    const base = notes.find((note) => note.type === 'page-base' && note.instance === 'R1');
+    if (base?.type !== 'page-base') throw new Error('nobody answered');
+    const host = hostOf(asking.moment(), base.segment);
+    const isBuilt = base.records.length > 0;
+    expect(telling()).toMatchObject({
+      says: isBuilt
+        ? `${host} reconstructed this page from its redo log.`
+        : `${host} already had the latest version of this page.`,
+      answers: true,
+    });
+    if (!isBuilt) continue;
+    const { page } = base;
+    const [made, others] = asking.moment().see((world) => {
+      const six = asking.moment().group.segments.map(({ id }) => copyView(world, id).page(page));
+      return [copyView(world, base.segment).page(page), six];
+    });
+    expect(made.later.length).toBeGreaterThan(0);
+    // It was made here: the others have the same old page and the same changes, and nobody put theirs together.
+    const same = others.filter((other) => other.made.lsn === other.stored.lsn);
+    expect(same.length).toBeGreaterThanOrEqual(4);
+    for (const { stored, later } of same)
+      expect({ stored, later }).toEqual({ stored: made.stored, later: made.later });
+  }
+});

@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { instanceIn } from '../../status/components/machines.ts';
+import { asked } from './asking.testkit.ts';
+
+type Asked = Awaited<ReturnType<typeof asked>>;
+
+/** Every commit up to now, with its time, the oldest first. */
+const commitsOf = ({ player }: Asked) =>
+  player
+    .happenings()
+    .flatMap(({ timeUs, notes }) =>
+      notes
+        .filter((note): note is NoteOf<'commit-returned'> => note.type === 'commit-returned')
+        .map(({ lsn, waitedUs }) => ({ timeUs, lsn, waitedUs })),
+    );
+
+/** How old the oldest committed change is that R1 does not show. */
+function missesUs(question: Asked): number {
+  const { player } = question;
+  const point = instanceIn(player.view(), 'R1')?.readPoint ?? 0;
+  const oldest = commitsOf(question).find(({ lsn }) => lsn > point);
+  return oldest ? player.view().timeUs - oldest.timeUs : 0;
+}
+
+const half = (all: readonly { readonly waitedUs: number }[]): number =>
+  all.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b)[Math.floor(all.length / 2)] ?? 0;
+
+describe('how far behind readers are', () => {
+  it('stands within five seconds, before its answer', async () => {
+    const { openedMs, telling } = await asked('reader');
+    expect(openedMs).toBeLessThan(5_000);
+    expect(telling().says).toBe('Read replica R1 shares the writer’s storage.');
+    expect(telling().answers).toBeUndefined();
+  });
+
+  it.each([114, 1, 2, 3])('no write waits for a slow reader (seed %i)', async (seed) => {
+    const question = await asked('reader');
+    const { player, telling, press } = question;
+    player.open({ ...player.run(), seed }, player.position());
+    expect(missesUs(question)).toBeLessThan(1_500);
+    const slowedUs = player.position().timeUs;
+
+    expect(await press()).toBeLessThan(5_000);
+    expect(telling()).toMatchObject({
+      says: 'Replica lag grows, and the writer does not wait.',
+      answers: true,
+    });
+    expect(missesUs(question)).toBeGreaterThan(1_500);
+    const commits = commitsOf(question);
+    const before = half(commits.filter(({ timeUs }) => timeUs <= slowedUs));
+    const since = half(commits.filter(({ timeUs }) => timeUs > slowedUs));
+    expect(since).toBeLessThan(1.3 * before);
+    expect(telling().why).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
+
+    expect(await press()).toBeLessThan(5_000);
+    // Something that was sent while it was slow may be long in coming.
+    if (telling().says === 'R1 is catching up.') await press();
+    expect(telling().says).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
+    expect(missesUs(question)).toBeLessThan(1_500);
+  });
+
+  it('a dead reader stops nobody, and comes back without a copy', async () => {
+    const question = await asked('reader');
+    const { asking, telling, press, rest } = question;
+    const written = commitsOf(question).length;
+    await asking.act({ op: 'crash', target: 'R1' });
+    rest();
+    expect(telling().says).toBe('R1 is down. Writes continue.');
+    expect(commitsOf(question).length).toBeGreaterThan(written);
+    expect(await press()).toBeLessThan(5_000);
+    expect(telling().says).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
+    expect(missesUs(question)).toBeLessThan(1_500);
+  });
+
+  it('may be hit again while time still runs', async () => {
+    const { asking, frames, player, rest } = await asked('reader');
+    await asking.act({ op: 'crash', target: 'W' });
+    frames.pass(16);
+    expect(player.awaits()).toBe(true);
+    await asking.act({ op: 'restore', target: 'W' });
+    rest();
+    expect(player.fault()).toBeNull();
+  });
+});

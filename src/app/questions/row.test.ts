@@ -1,0 +1,103 @@
+import { expect, it } from 'vitest';
+import { foundRow } from '../../lessons/questions/row/found.ts';
+import { copyView } from '../../sim/aurora/view/view-copy.ts';
+import { rowIn } from '../../sim/database/reads/tree.ts';
+import { asked } from './asking.testkit.ts';
+
+/** Asks the question, and types into its field as somebody does who reads it. */
+async function typing() {
+  const question = await asked('row');
+  const { asking, telling, rest } = question;
+  const type = async (text: string): Promise<number> => {
+    const field = telling().fields?.[0];
+    if (field?.kind !== 'text') throw new Error('there is nothing to type into');
+    await asking.press(field.deed(text));
+    return rest();
+  };
+  return { ...question, type, found: () => foundRow(asking.moment()) };
+}
+
+it('follows a row to its page, to the group of that page, and to six machines', async () => {
+  const { openedMs, telling, press, found } = await typing();
+  expect(openedMs).toBe(0);
+  expect(telling().says).toBe('Type a word to insert it as a row.');
+  expect(found()).toBeNull();
+  expect(await press()).toBeLessThan(5_000);
+  const row = found();
+  expect(row?.holders).toHaveLength(6);
+  const { no = 0 } = row?.leaf ?? {};
+  const { id, firstPage = 0, lastPage = 0 } = row?.group ?? {};
+  expect(firstPage <= no && no <= lastPage).toBe(true);
+  expect(telling()).toMatchObject({
+    says: `On page\u00a0${no}, in protection group ${id}, on six storage nodes.`,
+    why: expect.stringContaining(`PG ${id} holds pages ${firstPage} to ${lastPage}.`),
+    answers: true,
+  });
+});
+
+it('keeps whatever was typed as it was', async () => {
+  const { type, found, telling } = await typing();
+  const words = [
+    "it's",
+    '"; DROP TABLE orders',
+    '🦋🦋',
+    '',
+    ' ',
+    'Ärger',
+    'x'.repeat(40),
+    'tea',
+    'tea',
+  ];
+  for (const word of words) {
+    await type(word);
+    const row = found();
+    expect(row && rowIn(row.leaf, row.key)?.values[1]).toBe(word);
+    expect(telling().answers).toBe(true);
+  }
+});
+
+it('puts words of other letters on other pages, in other groups', async () => {
+  const { type, found } = await typing();
+  const groups = new Set<number | undefined>();
+  for (const word of ['apple pie', 'garden gate', 'moonlight', 'quilt']) {
+    await type(word);
+    groups.add(found()?.group.id);
+    const words = found()?.leaf.body.rows.map(({ values }) => String(values[1])) ?? [];
+    expect(words).toEqual(words.toSorted());
+  }
+  expect(groups.size).toBe(4);
+});
+
+it('says how many machines have it when one is dead', async () => {
+  const { type, asking, rest, telling } = await typing();
+  await asking.act({ op: 'crash', target: 'B1' });
+  rest();
+  await type('tea');
+  expect(telling().says).toMatch(/on five storage nodes\.$/);
+  expect(telling().why).toContain('B1 is down');
+});
+
+it.each([1, 2, 3])(
+  'finds the row in the copies that are said to have it, seed %i',
+  async (seed) => {
+    const { type, found, asking, player } = await typing();
+    player.open({ ...player.run(), seed }, player.position());
+    await type('kite');
+    const row = found();
+    expect(row?.holders).toHaveLength(6);
+    for (const { id } of row?.holders ?? []) {
+      const { later } = asking.moment().see((world) => copyView(world, id).page(row?.leaf.no ?? 0));
+      const keys = later.map(({ delta }) => (delta.kind === 'put-row' ? delta.row.key : null));
+      expect(keys).toContain(row?.key);
+    }
+  },
+);
+
+it('has nothing to say of its own while writes wait', async () => {
+  const { asking, rest } = await typing();
+  for (const target of ['A1', 'B1', 'C1']) {
+    await asking.act({ op: 'crash', target });
+    rest();
+  }
+  expect(asking.telling()).toBeNull();
+});

@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest';
+import { openTimeline } from '../../scenario/open.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { asked } from './asking.testkit.ts';
+
+const ASKS: Statement = {
+  kind: 'select',
+  table: { database: 'shop', table: 'orders' },
+  columns: 'all',
+  where: [{ column: 'id', is: '=', value: 7 }],
+  limit: null,
+};
+
+/** How many rows a client gets that asks whoever writes now for the new row. */
+function rowsAt(player: RunPlayer, endpoint: string): number | undefined {
+  const act = { op: 'sql', session: 102, endpoint, statements: [ASKS], text: '' } as const;
+  const { interventions, ...run } = player.run();
+  const timeline = openTimeline({
+    ...run,
+    interventions: [...interventions, { at: player.position(), act }],
+  });
+  for (let left = 5_000; left > 0; left--) {
+    const replied = timeline
+      .stepForward()
+      ?.notes.find((note) => note.type === 'replied' && note.session === 102);
+    if (replied?.type === 'replied') return replied.rows;
+  }
+  return undefined;
+}
+
+describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
+  it('loses a committed row, and the true rule keeps it', async () => {
+    const { telling, press, openedMs, player, asking, rest } = await asked('three');
+    expect(openedMs).toBeLessThan(5_000);
+    if (seed !== 114) {
+      const opening = asking.question?.opening();
+      if (!opening) throw new Error('it has a run of its own');
+      await asking.press({
+        words: '',
+        opens: { ...opening, run: { ...opening.run, seed } },
+      });
+      rest();
+    }
+    expect(telling()).toMatchObject({
+      says: 'With a write quorum of three, this row is committed.',
+      why: expect.stringContaining('on only three storage nodes'),
+    });
+    expect(telling().answers).toBeUndefined();
+    expect(player.view().groups[0]?.writeText).toBe('3/6 of abcdef');
+    expect(rowsAt(player, 'W')).toBe(1);
+
+    expect(await press()).toBeLessThan(5_000);
+    expect(telling()).toMatchObject({ says: 'A committed row was lost.', answers: true });
+    expect(rowsAt(player, 'R1')).toBe(0);
+
+    expect(await press()).toBeLessThan(5_000);
+    expect(telling().says).toBe('This commit had to wait for four acks.');
+    expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
+
+    expect(await press()).toBeLessThan(5_000);
+    expect(telling()).toMatchObject({ says: 'The committed row survived.', answers: true });
+    expect(rowsAt(player, 'R1')).toBe(1);
+  });
+});
+
+describe('whoever does something else', () => {
+  it('hears of no promise that was not kept', async () => {
+    const { telling, press, player, asking, rest } = await asked('three');
+    await press();
+    await press();
+    player.seek({ timeUs: 3_600, n: 0 });
+    expect(telling().says).toBe('The writer can reach three storage nodes.');
+    await asking.act({ op: 'crash', target: 'W' });
+    rest();
+    expect(telling().says).toBe('The writer is down. Will the row survive?');
+    await press();
+    expect(telling()).toMatchObject({
+      says: 'R1 can reach three storage nodes.',
+      deed: { words: 'Reconnect the network' },
+    });
+    await press();
+    expect(telling().says).toBe('No commit was lost.');
+  });
+
+  it('finds the row where the halves are joined in time', async () => {
+    const { telling, press, player, asking, rest } = await asked('three');
+    await asking.act({ op: 'crash', target: 'C2' });
+    rest();
+    await press();
+    expect(telling()).toMatchObject({
+      says: 'R1 can reach two storage nodes.',
+      deed: { words: 'Reconnect the network' },
+    });
+    await press();
+    expect(telling().says).toBe('The committed row survived.');
+    expect(rowsAt(player, 'R1')).toBe(1);
+  });
+
+  it('takes back no act that the question began with', async () => {
+    const { player, press } = await asked('three');
+    expect(player.canUndo()).toBe(false);
+    await press();
+    expect(player.canUndo()).toBe(true);
+    player.undo();
+    expect(player.canUndo()).toBe(false);
+    expect(player.run().interventions).toHaveLength(3);
+  });
+});

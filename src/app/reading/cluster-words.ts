@@ -1,0 +1,36 @@
+import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { isOff, type Machine, openReplicas } from '../../status/components/machines.ts';
+import { zoneCondition } from '../../status/components/zones.ts';
+
+export const copiesText = ({ id, healthy, copies }: GroupView): string =>
+  `PG ${id} has ${healthy} of ${copies} segments available`;
+
+/** The open replica furthest behind the writer. */
+export function slowestReplica(view: ClusterView): InstanceView | null {
+  let slowest: InstanceView | null = null;
+  for (const instance of openReplicas(view)) {
+    if (slowest === null || instance.lagUs > slowest.lagUs) slowest = instance;
+  }
+  return slowest;
+}
+
+const lagText = (us: number): string =>
+  us < 10_000 ? `${(us / 1_000).toFixed(1)} ms` : `${Math.round(us / 1_000)} ms`;
+
+export const lagSentence = ({ id, lagUs }: InstanceView): string =>
+  `Replica lag on ${id} is ${lagText(lagUs)}`;
+
+/** Everything that is down, zones by name and not by what they hold. */
+export function whatIsDown(view: ClusterView): readonly string[] {
+  const zones = view.zones
+    .filter((zone) => zoneCondition(view, zone).name === 'down')
+    .map(({ az }) => az);
+  const isAlone = (machine: Machine): boolean => isOff(machine) && !zones.includes(machine.az);
+  return [
+    ...zones.map((az) => `Availability Zone ${az}`),
+    ...view.instances
+      .filter(isAlone)
+      .map(({ id, role }) => (role === 'writer' ? 'the writer' : id)),
+    ...view.hosts.filter(isAlone).map(({ id }) => id),
+  ];
+}

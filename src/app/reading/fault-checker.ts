@@ -1,0 +1,86 @@
+import { openWorld } from '../../scenario/open.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { comparePositions, type Position, START } from '../../sim/engine/time.ts';
+import type { Checker } from '../../verify/checker.ts';
+import { OlderEngineFaults, olderEngineNotice } from '../../verify/older-engine-faults.ts';
+import { type CheckerVerdict, NOTHING_CHECKED } from './verdict.ts';
+
+/** Events between two looks at the wall clock. */
+const CHUNK = 64;
+
+type InvariantChecker = Pick<Checker, 'see' | 'rules' | 'violations'>;
+
+/**
+ * Replays the run behind the playhead and looks for the known faults of older engines. It starts over if the past
+ * changes. The invariant checker is optional, which keeps its code out of embeds and exported pages.
+ */
+export class FaultChecker {
+  readonly #createChecker: ((world: World) => InvariantChecker) | undefined;
+  #run: Run;
+  #world: World;
+  #checker: InvariantChecker | undefined;
+  #faults = new OlderEngineFaults();
+  #upTo: Position = START;
+
+  constructor(run: Run, createChecker?: (world: World) => InvariantChecker) {
+    this.#createChecker = createChecker;
+    this.#run = run;
+    this.#world = openWorld(run);
+    this.#checker = this.#createChecker?.(this.#world);
+  }
+
+  get verdict(): CheckerVerdict {
+    const { rules, violations } = this.#checker ?? NOTHING_CHECKED;
+    const { found } = this.#faults;
+    return {
+      rules,
+      violations,
+      olderEngineNotice: found && olderEngineNotice(found),
+      upTo: this.#upTo,
+    };
+  }
+
+  /** Looks on from where it was, up to a moment or until `late` says so. True when it has come there. */
+  follow(run: Run, upTo: Position, late: () => boolean): boolean {
+    this.#become(run, upTo);
+    const isThere = this.#seeUntil(upTo, late);
+    // Between the last event and the moment asked for nothing happens that could break a rule.
+    this.#upTo = isThere ? upTo : this.#world.position;
+    return isThere;
+  }
+
+  #seeUntil(upTo: Position, late: () => boolean): boolean {
+    for (let done = 1; this.#world.reaches(upTo); done++) {
+      const happening = this.#world.step();
+      if (happening === null) break;
+      this.#checker?.see(happening, this.#world);
+      this.#faults.see(happening, this.#world);
+      if (done % CHUNK === 0 && late()) return false;
+    }
+    return true;
+  }
+
+  #become(run: Run, upTo: Position): void {
+    const goesOn = this.#isPastOf(run) && comparePositions(this.#world.position, upTo) <= 0;
+    if (!goesOn) {
+      this.#world = openWorld(run);
+      this.#checker = this.#createChecker?.(this.#world);
+      this.#faults = new OlderEngineFaults();
+    } else if (run.interventions !== this.#run.interventions)
+      this.#world.reschedule(run.interventions);
+    this.#run = run;
+  }
+
+  /** Whether everything seen so far happens in this run as well. */
+  #isPastOf({ scenario, seed, interventions }: Run): boolean {
+    const old = this.#run;
+    if (scenario !== old.scenario || seed !== old.seed) return false;
+    if (interventions === old.interventions) return true;
+    const { applied, position } = this.#world;
+    for (let i = 0; i < applied; i++) if (interventions[i] !== old.interventions[i]) return false;
+    return comparePositions(position, interventions[applied]?.at ?? NEVER) <= 0;
+  }
+}
+
+const NEVER: Position = { timeUs: Number.POSITIVE_INFINITY, n: 0 };

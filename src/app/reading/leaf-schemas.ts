@@ -1,0 +1,47 @@
+import { newestPage } from '../../lessons/questions/newest-page.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { type World, writerIn } from '../../sim/aurora/view/view-actors.ts';
+import type { PageNo } from '../../sim/database/ids.ts';
+import { CATALOGUE } from '../../sim/database/pages/layout.ts';
+import { catalogueOf, type LeafBody } from '../../sim/database/pages/page.ts';
+import { cached } from '../../sim/database/pages/page-cache.ts';
+import type { GetPage } from '../../sim/database/reads/read-view.ts';
+import { versionOf } from '../../sim/database/statements/schema.ts';
+import type { Table } from '../../sim/database/statements/table.ts';
+
+/** How far a leaf has followed its table's ALTERs. */
+export interface LeafSchema {
+  readonly page: PageNo;
+  readonly table: Table;
+  readonly version: number;
+  /** Columns that its rows get only as they are read. */
+  readonly lacks: readonly string[];
+}
+
+/** The leaves of all tables that were ever altered, as the writer has them, or else storage. */
+export function leafSchemas(view: ClusterView, world: World): readonly LeafSchema[] {
+  const { cache } = writerIn(world).context.db;
+  const getPage: GetPage = (no) => cached(cache, no) ?? newestPage({ view }, world, no);
+  const catalogue = getPage(CATALOGUE);
+  if (catalogue === undefined) return [];
+  const tables = catalogueOf(catalogue).databases.flatMap((database) => database.tables);
+  return tables.flatMap((table) => (table.schema ? leavesOf(table, getPage) : []));
+}
+
+function leavesOf(table: Table, getPage: GetPage): readonly LeafSchema[] {
+  const leaves: LeafSchema[] = [];
+  // Each page once: copies that are behind may not make a tree together.
+  const pages = new Set([table.root]);
+  for (const page of pages) {
+    const body = getPage(page)?.body;
+    if (body?.kind === 'branch') for (const child of body.children) pages.add(child.page);
+    if (body?.kind === 'leaf')
+      leaves.push({ page, table, version: versionOf(body.schema), lacks: lackedBy(body, table) });
+  }
+  return leaves;
+}
+
+const lackedBy = ({ schema }: LeafBody, { columns }: Table): readonly string[] =>
+  columns
+    .slice(schema?.fill.length)
+    .flatMap(({ name, since }) => (since === undefined ? [] : name));

@@ -1,0 +1,106 @@
+import { lostCommit } from '../../analysis/history/commits/lost-commit.ts';
+import { type PageTale, pageAfterEvent } from '../../analysis/history/page-tale.ts';
+import { afterEvent, type WriteTale } from '../../analysis/history/write-tale.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { writerFrom } from '../../sim/aurora/narration/handover.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import { comparePositions, type Position } from '../../sim/engine/time.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+
+/** The newest write, and the newest page that was asked for. */
+export interface Tales {
+  readonly write: WriteTale | null;
+  readonly page: PageTale | null;
+}
+
+/** So many events back a write is looked for; one that waits may have begun long ago. */
+const FARTHEST = 3_000;
+
+/** Follows a run's writes and pages, event by event where time runs on. */
+export class TaleReader {
+  readonly #player: RunPlayer;
+  #run: unknown = null;
+  #count = 0;
+  #tales: Tales = { write: null, page: null };
+  /** Where the writes of late passed their stations, in order. */
+  #stations: readonly Position[] = [];
+
+  /** Who became the writer last, in which run, and how far it was looked for what it found. */
+  #opened: AuroraHappening | undefined;
+  #openedIn: unknown = null;
+  #sought = 0;
+  #found: { readonly count: number; readonly lost: Lsn | null } | null = null;
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+  }
+
+  /** As of the present position; the same object until an event changes something. */
+  now(): Tales {
+    const run = this.#player.run();
+    const count = this.#player.count();
+    if (run === this.#run && count === this.#count) return this.#tales;
+    const goesOn = run === this.#run && count > this.#count && count - this.#count < FARTHEST;
+    const from = goesOn ? this.#count : Math.max(0, count - FARTHEST);
+    if (!goesOn) this.#stations = [];
+    this.#tales = this.#told(goesOn ? this.#tales : { write: null, page: null }, from, count);
+    this.#run = run;
+    this.#count = count;
+    return this.#tales;
+  }
+
+  /** The last station that any write passed before the present position; null when none is known. */
+  stationBefore(): Position | null {
+    this.now();
+    const now = this.#player.position();
+    return this.#stations.findLast((at) => comparePositions(at, now) < 0) ?? null;
+  }
+
+  /** A committed change that whoever writes now did not find; null when nothing is lost. */
+  lost(): Lsn | null {
+    const player = this.#player;
+    const run = player.run();
+    const opened = player.landmarks().findLast((landmark) => writerFrom(landmark) !== null);
+    if (opened !== this.#opened || run !== this.#openedIn) {
+      this.#opened = opened;
+      this.#openedIn = run;
+      this.#found = null;
+      this.#sought = opened?.count ?? 0;
+    }
+    // What it found is known some time after it began to ask.
+    const count = player.count();
+    while (opened && !this.#found && this.#sought < count) {
+      const notes = player.happening(++this.#sought)?.notes;
+      if (notes?.some(({ type }) => type === 'recovery-points'))
+        this.#found = { count: this.#sought, lost: lostCommit(this.back(this.#sought)) };
+    }
+    return this.#found && this.#found.count <= count ? this.#found.lost : null;
+  }
+
+  /** What has happened, the newest first. */
+  *back(from = this.#player.count()): Iterable<AuroraHappening> {
+    for (let count = from; count > 0; count--) {
+      const happening = this.#player.happening(count);
+      if (happening === null) return;
+      yield happening;
+    }
+  }
+
+  #told({ write, page }: Tales, after: number, upTo: number): Tales {
+    let tales = { write, page };
+    const stations: Position[] = [];
+    for (let count = after + 1; count <= upTo; count++) {
+      const happening = this.#player.happening(count);
+      if (happening === null) continue;
+      const passed = tales.write?.passed;
+      tales = {
+        write: afterEvent(tales.write, happening),
+        page: pageAfterEvent(tales.page, happening),
+      };
+      const last = tales.write?.passed.at(-1);
+      if (last && tales.write?.passed !== passed) stations.push(last);
+    }
+    if (stations.length > 0) this.#stations = [...this.#stations, ...stations].slice(-FARTHEST);
+    return tales;
+  }
+}

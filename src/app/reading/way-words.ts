@@ -1,0 +1,14 @@
+import { clockText } from '../../sim/aurora/narration/clock-text.ts';
+import type { Seeking } from '../run/run-player.ts';
+
+/** What is said of a long way through a run, on every stage. */
+
+export const STOP_WAY = 'Stop here';
+
+/** Screen readers hear of a way that takes longer than this. */
+export const SAID_AFTER_MS = 1_000;
+
+export const wayWords = ({ toUs }: Seeking): string =>
+  toUs === null ? 'Searching for the next event' : `Going to ${clockText(toUs)}`;
+
+export const waySaid = (words: string): string => `${words}. Choose “${STOP_WAY}” to cancel.`;

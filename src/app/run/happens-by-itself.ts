@@ -1,0 +1,24 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { NoteType } from '../../sim/aurora/notes/notes.ts';
+import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
+
+/** What somebody waits for who has nothing to do: machines that come back, a new writer, a new copy. */
+const TURNS: readonly NoteType[] = [
+  ...(['epoch-raised', 'volume-opened', 'instance', 'node', 'zone', 'endpoint'] as const),
+  ...(['hydrated', 'write-quorum-regained', 'read-quorum-regained', 'group-founded'] as const),
+  'writer-patch',
+  'simulated-fault',
+];
+
+/** Whether an event changes how the cluster stands, or answers a statement that was typed. */
+export const happensByItself = ({ flight, notes }: AuroraHappening): boolean =>
+  notes.some(
+    (note) =>
+      TURNS.includes(note.type) ||
+      (note.type === 'reconnect' && note.state === 'found') ||
+      (note.type === 'segment-state' && note.state === 'complete'),
+  ) ||
+  // Whoever asks the wrong instance is told so, and asks the next.
+  (flight.type === 'REPLY' &&
+    (flight.message.session ?? 0) >= FIRST_CONSOLE_SESSION &&
+    (flight.message.refused === null || flight.message.refused === 'read-only'));

@@ -1,0 +1,56 @@
+import type { Run } from '../../scenario/run.ts';
+import type { Aurora, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import type { Micros, Position } from '../../sim/engine/time.ts';
+import type { Timeline } from '../../sim/engine/timeline.ts';
+
+/** A run that went another way from some moment on, for whoever wants to know what would happen. */
+export interface Fork {
+  readonly position: Position;
+  /** Time of the next event; null when nothing is due any more. */
+  nextUs(): Micros | null;
+  step(): AuroraHappening | null;
+  view(): ClusterView;
+}
+
+/** The engine's own timeline, seen through the Aurora model. */
+export interface RunTimeline extends Omit<Timeline<Aurora>, 'world'> {
+  /** Remembers this moment; what it returns comes back to it at once, as long as the past stays the same. */
+  mark(): () => void;
+  view(): ClusterView;
+  /** Reads of the present moment what its view does not tell. */
+  see<Seen>(look: (world: World) => Seen): Seen;
+  /** The same moment with another future. Nothing it does is felt here. */
+  fork(later: readonly Intervention[]): Fork;
+}
+
+export type OpenTimeline = (run: Run) => RunTimeline;
+
+/** Gives a timeline the ways to see its world. */
+export function overTimeline(
+  timeline: Timeline<Aurora>,
+  view: (world: World) => ClusterView,
+): RunTimeline {
+  const { world } = timeline;
+  return Object.assign(timeline, {
+    mark: () => {
+      const moment = world.save();
+      return () => world.restore(moment);
+    },
+    view: () => view(world),
+    see: <Seen>(look: (world: World) => Seen): Seen => look(world),
+    fork: (later: readonly Intervention[]) => {
+      const other = world.fork(later);
+      return {
+        get position() {
+          return other.position;
+        },
+        nextUs: () => other.nextUs(),
+        step: () => other.step(),
+        view: () => view(other),
+      };
+    },
+  });
+}

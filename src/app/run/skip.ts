@@ -1,0 +1,29 @@
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { afterAll, millis } from '../../sim/engine/time.ts';
+import type { RunPlayer } from './run-player.ts';
+
+/** After so much time it is asked again whether anything is still to come. Further ahead nothing is looked for. */
+const STRIDES_US = [2, 8, 32, 128, 512, 2_000, 8_000, 50_000].map(millis);
+
+/**
+ * Goes straight to the next event that `comes` describes, and to all that it brings about at once; no further than
+ * something is to come.
+ */
+export async function skipTo(
+  player: RunPlayer,
+  comes: (happening: AuroraHappening) => boolean,
+  isToCome: () => boolean,
+): Promise<void> {
+  for (const strideUs of STRIDES_US) {
+    const toUs = player.position().timeUs + strideUs;
+    let hasCome = false;
+    player.seekStop(toUs, (happening) => {
+      hasCome = comes(happening);
+      return hasCome;
+    });
+    if (!(await player.settled())) return;
+    if (hasCome || player.position().timeUs < toUs || !isToCome()) break;
+  }
+  // What an event brings about comes in later ones of the same microsecond.
+  player.seek(afterAll(player.position().timeUs));
+}

@@ -1,0 +1,56 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { type ConnectionSlice, connectionSlice } from './connection.ts';
+import { type EventsSlice, eventsSlice } from './event-filter.ts';
+import { type ForeseenSlice, foreseenSlice } from './foreseen.ts';
+import { type LookSlice, lookSlice } from './look.ts';
+import { type SettingsSlice, settingsSlice } from './settings.ts';
+import { type SqlSlice, sqlSlice } from './sql-sessions.ts';
+import type { SettingsStorage } from './storage.ts';
+import { type StorySlice, storySlice } from './story.ts';
+import { type SummarySlice, summarySlice } from './summary.ts';
+import { type ToastSlice, toastSlice } from './toasts.ts';
+
+/**
+ * Everything the page shows that is not the run itself, and the summary React reads of the run.
+ * Data and the actions that change it live side by side; nothing here touches the player.
+ */
+export type AppState = LookSlice &
+  SettingsSlice &
+  ToastSlice &
+  SqlSlice &
+  ConnectionSlice &
+  EventsSlice &
+  ForeseenSlice &
+  StorySlice &
+  SummarySlice;
+
+export type AppStore = StoreApi<AppState>;
+
+export function createAppStore(storage: SettingsStorage): AppStore {
+  return createStore<AppState>()((set, get) => ({
+    ...lookSlice(set, get),
+    ...settingsSlice(storage)(set, get),
+    ...toastSlice(set, get),
+    ...sqlSlice(set, get),
+    ...connectionSlice(set, get),
+    ...eventsSlice(set, get),
+    ...foreseenSlice(set, get),
+    ...storySlice(set, get),
+    ...summarySlice(set, get),
+  }));
+}
+
+export type { ThingKind, ThingRef } from '../../graphics/scene/drawing/picture.ts';
+export type { EventFilter, FilterChip, PauseReason } from './event-filter.ts';
+export type { Prospect } from './foreseen.ts';
+export type { DialogName, FleetForm, FleetScale } from './look.ts';
+export type {
+  Heard,
+  HistoryEntry,
+  ResultTable,
+  SqlOutcome,
+  SqlSession,
+} from './sql-sessions.ts';
+export type { Motion, ThemeSetting, Verbosity } from './storage.ts';
+export type { EngineFault, PresentSituation, Summary, ToldEvent } from './summary.ts';
+export type { Toast } from './toasts.ts';

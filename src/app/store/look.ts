@@ -1,0 +1,215 @@
+import type { ThingRef } from '../../graphics/scene/drawing/picture.ts';
+import type { StopName } from '../../lessons/questions/names.ts';
+import type { Scenario } from '../../scenario/run.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { TxnId } from '../../sim/database/ids.ts';
+import type { Slice } from './slice.ts';
+import type { ViewTab } from './views.ts';
+
+/** A picture that can be looked at more closely; the view in sight offers itself as one. */
+export interface Zoomable {
+  zoomIn(): void;
+  zoomOut(): void;
+  /** All of it, or as much as it shows by itself. */
+  fit(): void;
+  /** Brings a thing close; again, shows all. False where the picture does not have it. */
+  show?(selection: ThingRef): boolean;
+}
+
+/** What can be done next in a view. */
+export interface ViewDeed {
+  readonly words: string;
+  run(): void;
+}
+
+/** What the view in sight has to say first, below its picture. */
+interface ViewTelling {
+  readonly says: string;
+  readonly deed: ViewDeed | null;
+}
+
+/** Dialogs that exist; one is open at a time. */
+export type DialogName =
+  | 'help'
+  | 'settings'
+  | 'scenario'
+  | 'scenarios'
+  | 'share'
+  | 'about'
+  | 'history'
+  | 'raw-link'
+  | 'palette'
+  | 'chart';
+
+/** What can be taken away of a run: each has its tab in the dialog that shares. */
+export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page';
+
+/** A link that could not be opened: why, and the text as it came. */
+interface LinkProblem {
+  readonly sentence: string;
+  readonly raw: string;
+  /** A newer version of the page could open it. */
+  readonly newer: boolean;
+}
+
+/** The run's own volume, or so many groups by its rules. */
+export type FleetScale = 'live' | number;
+
+/** Hexagons, or storage nodes down and groups across. */
+export const FLEET_FORMS = ['comb', 'matrix'] as const;
+export type FleetForm = (typeof FLEET_FORMS)[number];
+
+/** How much of the volume the Fleet shows, and in which form. */
+export interface FleetSight {
+  readonly scale: FleetScale;
+  readonly form: FleetForm;
+}
+
+export const INITIAL_FLEET_SIGHT: FleetSight = { scale: 'live', form: 'comb' };
+
+/** What is looked at and how; never part of a run. */
+export interface LookSlice {
+  /** The simple stage is shown in place of all tools. */
+  readonly simple: boolean;
+  /** Which question it asks. */
+  readonly question: StopName;
+  /** Where its sliders stand; -1, or nothing, as it began. */
+  readonly chosen: readonly number[];
+  readonly selection: ThingRef | null;
+  readonly hover: ThingRef | null;
+  /** What is selected in order to see its statechart, until that is shown. */
+  readonly chartAsked: ThingRef | null;
+  readonly focusGroup: GroupId | 'all';
+  /** A person chose the group in focus; otherwise it is that of the newest write. */
+  readonly focusPinned: boolean;
+  readonly followedTxn: TxnId | null;
+  readonly tab: ViewTab;
+  readonly fleet: FleetSight;
+  /** What the laboratory is asked, as `asked.ts` reads it; '' before anybody asked. */
+  readonly lab: string;
+  /** The view is shown as a table of what it draws. */
+  readonly asTable: boolean;
+  /** What the marks of the view mean is told beside it. */
+  readonly legend: boolean;
+  /** What the run would cost is told in full below the charts. */
+  readonly bill: boolean;
+  /** The picture in sight, when it can be looked at more closely. */
+  readonly zoomable: Zoomable | null;
+  readonly viewTelling: ViewTelling | null;
+  /** Where the view in sight puts its figures and tools; null while Inspect shows something else. */
+  readonly viewPanel: HTMLElement | null;
+  /** What was selected when somebody turned to the laboratory, which is about other runs. */
+  readonly leftBehind: ThingRef | null;
+  readonly killMode: boolean;
+  readonly dialog: DialogName | null;
+  /** What the dialog that shares opens with. */
+  readonly shareTab: ShareTab;
+  /** The open action menu's subject. */
+  readonly menu: ThingRef | null;
+  readonly linkProblem: LinkProblem | null;
+  /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
+  readonly described: Scenario | null;
+  setSimple(on: boolean): void;
+  ask(question: StopName, chosen?: readonly number[]): void;
+  choose(slider: number, step: number): void;
+  select(selection: ThingRef | null): void;
+  /** Selects something and asks for its statechart; null once it is shown. */
+  askChart(subject: ThingRef | null): void;
+  setHover(hover: ThingRef | null): void;
+  /** Keeps a group in focus; null lets the focus go with the newest write again. */
+  setFocusGroup(group: GroupId | 'all' | null): void;
+  /** Moves the focus, unless a person has chosen one. */
+  leadFocus(group: GroupId): void;
+  follow(txn: TxnId | null): void;
+  setTab(tab: ViewTab): void;
+  setFleet(change: Partial<FleetSight>): void;
+  setLab(asked: string): void;
+  setAsTable(on: boolean): void;
+  setLegend(open: boolean): void;
+  setBill(open: boolean): void;
+  setZoomable(picture: Zoomable | null): void;
+  setViewTelling(telling: ViewTelling | null): void;
+  setViewPanel(place: HTMLElement | null): void;
+  setKillMode(on: boolean): void;
+  openDialog(dialog: DialogName | null): void;
+  share(tab: ShareTab): void;
+  openMenu(subject: ThingRef | null): void;
+  setLinkProblem(problem: LinkProblem | null): void;
+  setDescribed(scenario: Scenario | null): void;
+}
+
+/** The cluster is drawn: there are machines to press. */
+export const drawsCluster = ({ tab, asTable }: Pick<LookSlice, 'tab' | 'asTable'>): boolean =>
+  tab === 'cluster' && !asTable;
+
+/** A click kills: kill mode is on, and there is something to kill in sight. */
+export const killsHere = (state: Pick<LookSlice, 'tab' | 'asTable' | 'killMode'>): boolean =>
+  state.killMode && drawsCluster(state);
+
+const sameSelection = (a: ThingRef | null, b: ThingRef | null): boolean =>
+  a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
+
+export const lookSlice: Slice<LookSlice> = (set, get) => ({
+  simple: false,
+  question: 'copies',
+  chosen: [],
+  selection: null,
+  hover: null,
+  chartAsked: null,
+  focusGroup: 0,
+  focusPinned: false,
+  followedTxn: null,
+  tab: 'cluster',
+  fleet: INITIAL_FLEET_SIGHT,
+  lab: '',
+  asTable: false,
+  legend: false,
+  bill: false,
+  zoomable: null,
+  viewTelling: null,
+  viewPanel: null,
+  leftBehind: null,
+  killMode: false,
+  dialog: null,
+  shareTab: 'link',
+  menu: null,
+  linkProblem: null,
+  described: null,
+  setSimple: (simple) => set({ simple }),
+  ask: (question, chosen = []) => set({ question, chosen }),
+  choose: (slider, step) => set({ chosen: Object.assign([...get().chosen], { [slider]: step }) }),
+  select: (selection) => {
+    if (!sameSelection(selection, get().selection)) set({ selection });
+  },
+  askChart: (subject) => {
+    if (subject) get().select(subject);
+    set({ chartAsked: subject });
+  },
+  // Pointer moves are many and mostly stay on one thing: listeners hear only changes.
+  setHover: (hover) => {
+    if (!sameSelection(hover, get().hover)) set({ hover });
+  },
+  setFocusGroup: (group) =>
+    set(group === null ? { focusPinned: false } : { focusGroup: group, focusPinned: true }),
+  leadFocus: (focusGroup) => {
+    if (!get().focusPinned && get().focusGroup !== focusGroup) set({ focusGroup });
+  },
+  follow: (followedTxn) => set({ followedTxn }),
+  setTab: (tab) => set({ tab, leftBehind: tab === 'lab' ? get().selection : null }),
+  setFleet: (change) => set({ fleet: { ...get().fleet, ...change } }),
+  setLab: (lab) => set({ lab }),
+  setAsTable: (asTable) => set({ asTable }),
+  setLegend: (legend) => set({ legend }),
+  setBill: (bill) => set({ bill }),
+  setZoomable: (zoomable) => set({ zoomable }),
+  setViewTelling: (viewTelling) => set({ viewTelling }),
+  setViewPanel: (viewPanel) => set({ viewPanel }),
+  // Whoever wants to kill by a click needs something to click.
+  setKillMode: (killMode) =>
+    set(killMode ? { killMode, tab: 'cluster', asTable: false } : { killMode }),
+  openDialog: (dialog) => set({ dialog, shareTab: 'link' }),
+  share: (shareTab) => set({ dialog: 'share', shareTab }),
+  openMenu: (menu) => set({ menu }),
+  setLinkProblem: (linkProblem) => set({ linkProblem }),
+  setDescribed: (described) => set({ described }),
+});

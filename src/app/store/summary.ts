@@ -1,0 +1,120 @@
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import type { Told } from '../../sim/aurora/narration/told.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { type Position, START } from '../../sim/engine/time.ts';
+import type { Help } from '../../status/cluster/help.ts';
+import { type CheckerVerdict, NOTHING_CHECKED } from '../reading/verdict.ts';
+import type { PlayerState } from '../run/contract.ts';
+import type { Loop } from '../run/course.ts';
+import type { Branch, Seeking, Skipped } from '../run/run-player.ts';
+import type { Slice } from './slice.ts';
+
+/** One row of the Events panel: an account, and where it belongs. */
+export interface ToldEvent extends Told {
+  /** Unique within a run: event number, then row within the event. */
+  readonly key: string;
+  readonly position: Position;
+  readonly count: number;
+  /** After the present position: computed before, dimmed. */
+  readonly future: boolean;
+}
+
+/** A contradiction inside the engine, as the page reports it. */
+export interface EngineFault {
+  readonly sentence: string;
+  readonly details: string;
+}
+
+/** What the cluster does and waits for, as the workbench says it. */
+export interface PresentSituation {
+  readonly says: string;
+  /** One line more; empty where what happens is worth more. */
+  readonly why: string;
+  readonly deed: Help | null;
+  /** Time alone changes how the cluster stands. */
+  readonly awaits: boolean;
+  /** The machine or zone that everybody waits for; null while nobody has to. */
+  readonly awaited: string | null;
+}
+
+const NO_SITUATION: PresentSituation = {
+  says: '',
+  why: '',
+  deed: null,
+  awaits: false,
+  awaited: null,
+};
+
+/** What React shows of the player: a copy, at most ten times a second while playing. */
+export interface Summary {
+  readonly state: PlayerState;
+  readonly position: Position;
+  readonly shownUs: number;
+  readonly edge: Position;
+  readonly rateUs: number;
+  /** How many times slower than asked the simulation runs; 1 when it keeps up. */
+  readonly slowBy: number;
+  /** A long way under way, and how far it has come; null mostly. */
+  readonly seeking: Seeking | null;
+  /** What guided pace skipped last; null when nothing was since time began to run. */
+  readonly skipped: Skipped | null;
+  /** At the very end of a script: playing begins it anew. */
+  readonly replays: boolean;
+  readonly loop: Loop | null;
+  readonly count: number;
+  readonly view: ClusterView | null;
+  readonly scenarioId: string;
+  readonly seed: number;
+  readonly interventions: readonly Intervention[];
+  readonly branches: readonly Branch[];
+  /** What the cluster does and waits for, and what ends the wait. */
+  readonly situation: PresentSituation;
+  /** What just happened, in a sentence: the last beat at or before the position. */
+  readonly sentence: string;
+  /** What the last step back undid, in a sentence; empty after anything else. */
+  readonly undid: string;
+  /** The engine contradicted itself: our bug, with what a report needs. */
+  readonly fault: EngineFault | null;
+  /** Rows around the position that pass the filter, oldest first. */
+  readonly told: readonly ToldEvent[];
+  /** True when rows older than the window were not searched. */
+  readonly toldClipped: boolean;
+  /** Which rules of the protocol were checked, and which of them this run has broken: in a run without mutations, our bug. */
+  readonly checker: CheckerVerdict;
+}
+
+export interface SummarySlice {
+  readonly summary: Summary;
+  setSummary(summary: Summary): void;
+}
+
+const NO_SUMMARY: Summary = {
+  state: 'paused',
+  position: START,
+  shownUs: 0,
+  edge: START,
+  rateUs: 1_000,
+  slowBy: 1,
+  seeking: null,
+  skipped: null,
+  replays: false,
+  loop: null,
+  count: 0,
+  view: null,
+  scenarioId: '',
+  seed: 0,
+  interventions: [],
+  branches: [],
+  situation: NO_SITUATION,
+  sentence: '',
+  undid: '',
+  fault: null,
+  told: [],
+  toldClipped: false,
+  checker: NOTHING_CHECKED,
+};
+
+export const summarySlice: Slice<SummarySlice> = (set) => ({
+  summary: NO_SUMMARY,
+  setSummary: (summary) => set({ summary }),
+});

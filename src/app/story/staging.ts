@@ -1,0 +1,34 @@
+import type { StoryStep } from '../../lessons/step.ts';
+import type { StepWay } from '../../lessons/way.ts';
+import { saysSame } from '../../scenario/plain.ts';
+import type { Run } from '../../scenario/run.ts';
+import { settingsOf } from '../../sim/aurora/settings/config.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+
+/** A step that plays is over in about so many seconds, however long it takes in the run. */
+const STEP_SECONDS = 8;
+/** Simulated microseconds per second in which a single write can be followed. */
+const SLOW_US = 300;
+
+/** The protection group that a step is about: all of several, and null where it leaves that open. */
+export function groupOf({ focus, view }: StoryStep): number | 'all' | null {
+  const groups = new Set(
+    focus.flatMap((place) => /^(?:group:|segment:)(\d+)/.exec(place)?.[1] ?? []),
+  );
+  if (groups.size > 1) return view === 'log' ? 'all' : null;
+  const [group] = groups;
+  return group === undefined ? null : Number(group);
+}
+
+/** Links make scenarios of their own: what counts is what they say. */
+export const isSameWorld = (a: Run, b: Run): boolean =>
+  a.seed === b.seed &&
+  (a.scenario === b.scenario ||
+    saysSame(settingsOf(a.scenario.config), settingsOf(b.scenario.config)));
+
+/** How fast a step plays: one write slowly, a failover of seconds within a few. */
+export const rateFor = (way: StepWay): number =>
+  Math.max(SLOW_US, Math.round(lengthUs(way) / STEP_SECONDS));
+
+/** How much simulated time a step takes by itself. */
+export const lengthUs = ({ begin, end }: StepWay): Micros => end.at.timeUs - begin.at.timeUs;

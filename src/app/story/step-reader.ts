@@ -1,0 +1,24 @@
+import type { StoryStep } from '../../lessons/step.ts';
+import { watchStep } from '../../lessons/walk.ts';
+import { type Watch, watched } from '../../lessons/watch.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { comparePositions, type Position } from '../../sim/engine/time.ts';
+
+/** Reads a run and keeps what a step has to know of the events since it began. */
+export class StepReader {
+  readonly #since: Position;
+  #watch: Watch;
+
+  constructor(step: StoryStep, since: Position) {
+    this.#since = since;
+    this.#watch = watchStep(step);
+  }
+
+  get watch(): Watch {
+    return this.#watch;
+  }
+
+  read(happening: AuroraHappening): void {
+    if (comparePositions(happening, this.#since) > 0) this.#watch = watched(this.#watch, happening);
+  }
+}

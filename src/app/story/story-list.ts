@@ -1,0 +1,12 @@
+import type { AppStore } from '../store/app-store.ts';
+import type { StoryPage } from '../store/story.ts';
+import type { StoryShelf } from './story-shelf.ts';
+
+/** Opens one of the story's lists, which the workbench has, where somebody may be reading a step. */
+export function openStoryList(store: AppStore, story: StoryShelf, page: StoryPage): void {
+  story.close();
+  const { showPanel, setSimple, setStoryPage } = store.getState();
+  setSimple(false);
+  showPanel('story');
+  setStoryPage(page);
+}

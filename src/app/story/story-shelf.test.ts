@@ -1,0 +1,20 @@
+import { expect, it, vi } from 'vitest';
+import { testApp } from '../app.testkit.ts';
+
+vi.mock('../../lessons/chapters/chapters.ts', () => {
+  throw new Error('no connection');
+});
+
+const SAYS = 'The story could not be loaded. Check your connection and try again.';
+
+it('says that the story could not be loaded, anew each time it is tried', async () => {
+  const { app } = await testApp();
+  const place = { chapter: 's05', step: 'count' };
+  await Promise.all([app.story.open(place), app.story.adopt(place), app.story.take()]);
+  const [first] = app.store.getState().toasts;
+  expect(await app.story.take()).toBeNull();
+  const { toasts, story } = app.store.getState();
+  expect(story).toBeNull();
+  expect([first, ...toasts].map((toast) => toast?.text)).toEqual([SAYS, SAYS]);
+  expect(toasts[0]?.id).not.toBe(first?.id);
+});

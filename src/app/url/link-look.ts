@@ -1,0 +1,60 @@
+import { printPlace } from '../../lessons/place.ts';
+import { isFault } from '../../scenario/acts/acts.ts';
+import type { LinkUi } from '../../scenario/links/payload.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { AppState, AppStore } from '../store/app-store.ts';
+import { printSelection, readSelection } from '../store/selection-text.ts';
+import { PANELS } from '../store/storage.ts';
+import { isViewTab, type ViewTab } from '../store/views.ts';
+
+/** How the run is looked at, as a link tells it: only what is not as usual. */
+export function lookOf(state: AppState): LinkUi {
+  const { selection, focusGroup, focusPinned, tab, fleet, lab, story, simple } = state;
+  const { question, chosen } = state;
+  return {
+    ...(story ? { ch: printPlace(story) } : {}),
+    ...(simple && question !== 'copies' ? { q: question } : {}),
+    ...(simple && chosen.length > 0 ? { set: chosen.join() } : {}),
+    ...(selection ? { sel: printSelection(selection) } : {}),
+    ...(focusPinned ? { pg: focusGroup } : {}),
+    ...(tab === 'cluster' ? {} : { view: tab }),
+    ...(fleet.scale === 'live' ? {} : { fleet: fleet.scale }),
+    ...(fleet.form === 'comb' ? {} : { form: fleet.form }),
+    ...(tab === 'lab' && lab !== '' ? { lab } : {}),
+    ...panelOf(state),
+  };
+}
+
+/** The first panel is the usual one, and a step of the story brings its own. */
+function panelOf({ panel, simple, story }: AppState): LinkUi {
+  const isUsual = simple || story !== null || panel === undefined || panel === 'inspect';
+  return isUsual ? {} : { panel: panel ?? 'none' };
+}
+
+/** Where the sliders of a question stand, as a link tells it. */
+export const linkedSliders = ({ set }: LinkUi): readonly number[] =>
+  typeof set === 'string' ? set.split(',').map((step) => Number(step || -1)) : [];
+
+export const linkedView = ({ view }: LinkUi): ViewTab => (isViewTab(view) ? view : 'cluster');
+
+/** Has the page look at a run as its link says. */
+export function wearLook(
+  { sel, view, lab, pg, rate, theme, panel }: LinkUi,
+  { scenario, interventions }: Run,
+  { player, store }: { readonly player: RunPlayer; readonly store: AppStore },
+): void {
+  const { select, setFocusGroup, setLab, showPanel, wearTheme } = store.getState();
+  select(readSelection(sel));
+  // Whoever names a panel, or a thing, means it to be seen.
+  if (panel === 'none') showPanel(null);
+  else if (panel || sel) showPanel(PANELS.find((name) => name === panel) ?? 'inspect');
+  // A link that asks nothing of the laboratory means its usual question, not the one that it opens with unasked.
+  const isUsual = view === 'lab' && !interventions.some(({ act }) => isFault(act));
+  setLab(String(lab ?? (isUsual ? 'rules' : '')));
+  const { groups } = scenario.config;
+  const isKnown = typeof pg === 'number' && Number.isInteger(pg) && pg >= 0 && pg < groups;
+  setFocusGroup(pg === 'all' || isKnown ? pg : null);
+  if (typeof rate === 'number' && rate >= 1 && rate <= 1e9) player.setRate(rate);
+  wearTheme(theme);
+}

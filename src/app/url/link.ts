@@ -1,0 +1,292 @@
+import { printPlace, readPlace, type StoryPlace } from '../../lessons/place.ts';
+import { type StopName, stopNamed } from '../../lessons/questions/names.ts';
+import type {
+  decodeLink,
+  encodeLink,
+  engineNotice,
+  isFromNewer,
+  isPart,
+  linkIn,
+} from '../../scenario/links/link.ts';
+import type { LinkUi } from '../../scenario/links/payload.ts';
+import type { Run } from '../../scenario/run.ts';
+import { type Position, START } from '../../sim/engine/time.ts';
+import { describeOpened } from '../browser/description.ts';
+import type { readFleetSight } from '../browser/fleet-sight.ts';
+import type { Frames } from '../clock/frames.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { AppStore } from '../store/app-store.ts';
+import type { ViewTab } from '../store/views.ts';
+import { stepOfAddress } from '../story/story-link.ts';
+import type { StoryShelf } from '../story/story-shelf.ts';
+import { type Address, AddressBar } from './address-bar.ts';
+import { linkedSliders, linkedView, lookOf, wearLook } from './link-look.ts';
+
+/** What reads and writes links: a page that was not opened by one can do without for its first picture. */
+export interface LinkCodec {
+  readonly decodeLink: typeof decodeLink;
+  readonly encodeLink: typeof encodeLink;
+  readonly engineNotice: typeof engineNotice;
+  readonly isFromNewer: typeof isFromNewer;
+  readonly isPart: typeof isPart;
+  readonly linkIn: typeof linkIn;
+  readonly readFleetSight: typeof readFleetSight;
+}
+
+export interface LinkParts {
+  readonly player: RunPlayer;
+  readonly story: Pick<StoryShelf, 'open' | 'adopt' | 'close'>;
+  readonly asking: {
+    /** Asks a question from its beginning, or of the run that is there. */
+    open(question: StopName, anew: boolean): Promise<void>;
+    adopt(question: StopName, chosen: readonly number[]): Promise<void>;
+  };
+  readonly store: AppStore;
+  readonly frames: Frames;
+  readonly address: Address;
+}
+
+/** What a link carries beside the run. */
+export interface LinkIncludes {
+  /** View, selection, group in focus, and how the fleet is looked at. */
+  readonly look: boolean;
+  /** Speed. */
+  readonly rate: boolean;
+  readonly theme: boolean;
+}
+
+/** How somebody wants a link. */
+interface LinkWishes {
+  readonly title?: string;
+  readonly start?: 'paused' | 'playing' | 'beginning';
+  readonly include?: LinkIncludes;
+}
+
+/** A link, and whether it is on the clipboard. */
+export interface CopiedLink {
+  readonly link: string;
+  readonly copied: boolean;
+}
+
+interface Told {
+  readonly title: string;
+  readonly play: boolean;
+  readonly include: LinkIncludes;
+}
+
+const USUAL: LinkIncludes = { look: true, rate: true, theme: false };
+
+/** Says in one notice what a link or a file asked for and could not be had as it was. */
+export function tellAdjusted(store: AppStore, adjusted: readonly string[]): void {
+  const { toast } = store.getState();
+  const [only, ...others] = adjusted;
+  if (only === undefined) return;
+  const all = `${adjusted.length} settings were out of range and were adjusted.`;
+  if (others.length === 0) toast(only, { tone: 'problem' });
+  else toast(all, { tone: 'problem', details: adjusted });
+}
+
+/** Links tell by a parameter of their own which stage they were copied on: older pages pass it over. */
+const SIMPLE = '&simple=1';
+
+export const opensSimply = (fragment: string): boolean =>
+  /simple(=|%)(3D)*1|^\W*(23)?q(=|%)/i.test(fragment);
+
+const noSuchStep = (place: StoryPlace): string =>
+  `The story has no ${place.step ? 'step' : 'chapter'} “${printPlace(place)}”.`;
+
+const noSuchQuestion = (name: string): string =>
+  `There is no question “${name}”. Use #q=1 through #q=12.`;
+
+/** The whole run of an address that has only room for a part of it. */
+async function wholeRun(kept: unknown): Promise<Run | null> {
+  const { readRun } = await import('../console/console-runs.ts');
+  const read = readRun(kept);
+  return read.ok ? read.value.run : null;
+}
+
+/** Opens and makes links, and has the address bar tell the present moment. */
+export class LinkSync {
+  readonly #parts: LinkParts;
+  readonly #bar: AddressBar;
+  #codec: LinkCodec | null = null;
+
+  constructor(parts: LinkParts) {
+    this.#parts = parts;
+    this.#bar = new AddressBar(parts, {
+      present: () => this.#present(),
+      isPart: (fragment) => this.#codec?.isPart(fragment) ?? false,
+    });
+  }
+
+  /** From now on links can be opened and made, and the address follows the run. */
+  use(codec: LinkCodec): void {
+    const { address } = this.#parts;
+    this.#codec = codec;
+    address.onMove({
+      toLink: (fragment) => void this.went(fragment),
+      toView: (view) => this.#show(linkedView({ view })),
+    });
+    this.#bar.follow();
+  }
+
+  /** Opens what the address says. A link that cannot be read stays there, whatever was written meanwhile. */
+  async went(fragment: string): Promise<void> {
+    const kept = this.#parts.address.kept();
+    if (!this.open(fragment, kept ? await wholeRun(kept) : null)) this.#bar.keep(fragment);
+  }
+
+  /** Shows a view that the address is of already. */
+  #show(view: ViewTab): void {
+    this.#bar.view = view;
+    this.#parts.store.getState().setTab(view);
+  }
+
+  /**
+   * Opens a fragment or an address. False, with the reason in the store, when it cannot be read. A fragment that is
+   * somebody else's, like "#top", changes nothing. `whole`: the run that it tells a part of.
+   */
+  open(text: string, whole: Run | null = null): boolean {
+    const { player, store } = this.#parts;
+    const state = store.getState();
+    const codec = this.#codec;
+    if (!codec) return false;
+    const fragment = codec.linkIn(text);
+    if (fragment === '' && text.length > 1) return true;
+    const [, question] = /^#q=(.*)/.exec(fragment) ?? [];
+    if (question !== undefined) return this.#openQuestion(question, text);
+    const step = stepOfAddress(fragment);
+    if (step) {
+      state.setLinkProblem(null);
+      state.setSimple(false);
+      void this.#openStep(step, text);
+      return true;
+    }
+    const opened = codec.decodeLink(text);
+    if (!opened.ok) {
+      const newer = codec.isFromNewer(text);
+      state.setLinkProblem({ sentence: opened.problem, raw: text, newer });
+      return false;
+    }
+    const { link, madeWith } = opened.value;
+    const run = whole ?? link.run;
+    const adjusted = whole ? [] : opened.value.adjusted;
+    state.setLinkProblem(null);
+    this.#bar.tells(run, whole !== null);
+    player.open(run, link.at ?? START);
+    this.#look(link.ui, run);
+    describeOpened(store, run.scenario, link.at, link.ui);
+    // Last: a look that only the workbench has would lead there.
+    state.setSimple(opensSimply(fragment));
+    if (link.play) void this.#playOnceThere();
+    const notice = codec.engineNotice(madeWith);
+    const fleet = codec.readFleetSight(link.ui);
+    state.setFleet(fleet.sight);
+    tellAdjusted(store, [...adjusted, ...fleet.adjusted]);
+    if (notice !== null) state.toast(notice, { tone: 'problem' });
+    return true;
+  }
+
+  /** Has the page look at a run as a link says. */
+  #look(ui: LinkUi, run: Run): void {
+    const place = readPlace(ui['ch']);
+    if (place) void this.#adopt(place);
+    else this.#parts.story.close();
+    void this.#parts.asking.adopt(stopNamed(ui['q']) ?? 'copies', linkedSliders(ui));
+    this.#show(linkedView(ui));
+    wearLook(ui, run, this.#parts);
+  }
+
+  /** An address may name a question and nothing else: it is asked from its beginning. */
+  #openQuestion(name: string, raw: string): boolean {
+    const { store, asking, story } = this.#parts;
+    const { setLinkProblem, setPresenting, setSimple } = store.getState();
+    const question = stopNamed(name);
+    setLinkProblem(question ? null : { sentence: noSuchQuestion(name), raw, newer: false });
+    if (!question) return false;
+    story.close();
+    setSimple(true);
+    if (/[&?]hall\b/i.test(raw)) setPresenting(true);
+    void this.#bar.opens(() => asking.open(question, true));
+    return true;
+  }
+
+  /** Whether the story has a step is known once its chapters are there. */
+  async #openStep(step: StoryPlace, text: string): Promise<void> {
+    const { store, story } = this.#parts;
+    if (await this.#bar.opens(() => story.open(step))) return;
+    store.getState().setLinkProblem({ sentence: noSuchStep(step), raw: text, newer: false });
+    // Like any link that could not be opened it stays in the address, whatever was written there meanwhile.
+    this.#bar.keep(text.slice(text.indexOf('#')));
+  }
+
+  /** The run of the link is there in any case. */
+  async #adopt(step: StoryPlace): Promise<void> {
+    const { store, story } = this.#parts;
+    if (!(await story.adopt(step))) store.getState().toast(noSuchStep(step), { tone: 'problem' });
+  }
+
+  /** Leaves the address as it is while views are only leafed through. Returns what ends that. */
+  hold(): () => void {
+    return this.#bar.hold();
+  }
+
+  /** At once where the way is short. */
+  async #playOnceThere(): Promise<void> {
+    const { player } = this.#parts;
+    if (player.seeking() === null || (await player.settled())) player.play();
+  }
+
+  /** The link of the present moment, paused there; until the codec is there, of the page alone. */
+  linkHere({ title = '', start = 'paused', include = USUAL }: LinkWishes = {}): string {
+    const { address, player } = this.#parts;
+    const at = start === 'beginning' ? null : player.position();
+    return address.base() + this.#fragment(at, { title, play: start === 'playing', include });
+  }
+
+  /** Whether the run fits into a link. */
+  takesAll(): boolean {
+    return !this.#codec?.isPart(this.linkHere());
+  }
+
+  /** Copies the link of the present moment, or of a place with an address of its own, if the browser lets it. */
+  async copyHere(fragment?: string): Promise<CopiedLink> {
+    const link = fragment === undefined ? this.linkHere() : this.#parts.address.base() + fragment;
+    return { link, copied: await this.#parts.address.copy(link) };
+  }
+
+  /** Copies the link of another run, and says what came of it. */
+  async copyFragment(fragment: string): Promise<void> {
+    const { address, store } = this.#parts;
+    const link = address.base() + fragment;
+    if (await address.copy(link)) store.getState().toast('Link copied');
+    else
+      store.getState().toast('The link could not be copied.', { tone: 'problem', details: [link] });
+  }
+
+  /** Copies the link here, and says what came of it. Shows what there is when that is no whole link, or cannot be copied. */
+  async copyLinkHere(): Promise<void> {
+    const { store } = this.#parts;
+    if (this.takesAll() && (await this.copyHere()).copied) store.getState().toast('Link copied');
+    else store.getState().openDialog('share');
+  }
+
+  #fragment(at: Position | null, { title, play, include }: Told): string {
+    const { player } = this.#parts;
+    const ui: LinkUi = {
+      ...(include.look ? lookOf(this.#parts.store.getState()) : {}),
+      ...(include.rate ? { rate: player.rateUs() } : {}),
+      ...(include.theme ? { theme: this.#parts.store.getState().settings.theme } : {}),
+    };
+    if (!this.#codec) return '';
+    const link = this.#codec.encodeLink({ run: player.run(), at, play, title, ui });
+    return this.#parts.store.getState().simple ? link + SIMPLE : link;
+  }
+
+  #present(): string {
+    const { player } = this.#parts;
+    // What is waited for is over in a moment.
+    const play = player.state() === 'playing' && !player.awaits();
+    return this.#fragment(player.position(), { title: '', play, include: USUAL });
+  }
+}

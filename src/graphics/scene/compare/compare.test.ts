@@ -1,0 +1,243 @@
+import { describe, expect, it } from 'vitest';
+import { AuroraCommits } from '../../../analysis/history/commits/aurora-commits.ts';
+import { MirroredCommits } from '../../../analysis/history/commits/mirrored-commits.ts';
+import { openMirrored } from '../../../scenario/comparison/mirrored.ts';
+import { openTimeline } from '../../../scenario/open.ts';
+import { presetOf } from '../../../scenario/presets.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
+import type { Happening } from '../../../sim/engine/happening.ts';
+import type { System } from '../../../sim/engine/model.ts';
+import { afterAll, millis } from '../../../sim/engine/time.ts';
+import type { Timeline } from '../../../sim/engine/timeline.ts';
+import { baselineViewOf } from '../../../sim/mysql/view.ts';
+import type { PictureSize } from '../drawing/picture.ts';
+import { illegibleIn, itemsIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
+import { written } from '../written.testkit.ts';
+import { type ComparedMoment, type Shown, stoppedIn } from './moment.ts';
+import { type Both, pairAt, pairsUpTo } from './pairs.ts';
+import { comparisonOf } from './picture.ts';
+import { scoresAt, shiftsAt } from './scores.ts';
+import { auroraWaterfall, mirroredWaterfall } from './waterfall.ts';
+
+function runOf(acts: readonly (readonly [ms: number, act: Act])[], preset = 'first-write'): Run {
+  const interventions = acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
+  return { scenario: presetOf(preset)!, seed: 41, interventions };
+}
+
+function readTo<S extends System>(
+  timeline: Timeline<S>,
+  ms: number,
+  history: { read(happening: Happening<S>): void },
+): void {
+  timeline.seek(afterAll(millis(ms)));
+  for (let count = 1; count <= timeline.count; count++) history.read(timeline.happening(count)!);
+}
+
+// Both systems at a moment are the same however often they are asked for.
+const known = new Map<string, ReturnType<typeof computed>>();
+
+function momentAt(ms: number, acts: readonly (readonly [ms: number, act: Act])[] = []) {
+  const key = JSON.stringify([ms, acts]);
+  const found = known.get(key) ?? computed(ms, acts);
+  known.set(key, found);
+  return found;
+}
+
+/** Both systems at a moment, with the waterfalls of the latest transaction that both have answered. */
+function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]) {
+  const run = runOf(acts);
+  const [aurora, mysql] = [new AuroraCommits(), new MirroredCommits()];
+  const [cluster, pair] = [openTimeline(run), openMirrored(run)];
+  readTo(cluster, ms, aurora);
+  readTo(pair, ms, mysql);
+  const both = { aurora, mysql };
+  const view = viewOf(cluster.world);
+  const nowUs = millis(ms);
+  const found = pairAt(both, nowUs, null);
+  const moment: ComparedMoment = {
+    stopped: stoppedIn(view, baselineViewOf(pair.world)),
+    isBehind: false,
+    nothing: 'None yet.',
+    shown: found?.mysql
+      ? {
+          txn: found.aurora.txn,
+          mysqlTxn: found.mysql.txn,
+          text: found.mysql.text,
+          aurora: auroraWaterfall(
+            found.aurora,
+            aurora.recordOf(found.aurora.lsn),
+            view.groups[found.aurora.group!]!.segments,
+            nowUs,
+          ),
+          mysql: mirroredWaterfall(found.mysql),
+        }
+      : null,
+  };
+  return { both, moment, nowUs, view };
+}
+
+const drawn = (moment: ComparedMoment, size?: PictureSize) =>
+  comparisonOf(moment, null, roomOf(size));
+
+describe('the same transaction on both systems', () => {
+  it('waits for two messages on Aurora, and for twelve on the chain of mirrors', () => {
+    const { moment } = momentAt(300);
+    const { aurora, mysql } = moment.shown as Required<Shown> & { mysql: Shown['aurora'] };
+    expect(aurora.hops).toBe(2);
+    expect(mysql.hops).toBe(12);
+    expect(mysql.waitedUs).toBeGreaterThan(5 * aurora.waitedUs);
+    expect(aurora.quorum?.copies).toBe(4);
+  });
+
+  it('of the six copies one decides: the fourth to answer, at the very end of the wait', () => {
+    const { aurora } = momentAt(300).moment.shown!;
+    const critical = aurora.bars.filter((bar) => bar.critical);
+    expect(new Set(critical.map(({ lane }) => lane)).size).toBe(1);
+    expect(critical.at(-1)!.toUs).toBe(aurora.quorum!.atUs);
+    expect(critical[0]!.toUs).toBe(critical[1]!.fromUs);
+    const answers = aurora.bars.filter(({ kind }) => kind === 'back');
+    expect(answers.filter(({ toUs }) => toUs <= aurora.quorum!.atUs)).toHaveLength(4);
+  });
+
+  it('counts both ways also when the record is no longer kept', () => {
+    const commit = momentAt(300).both.aurora.all[0]!;
+    expect(auroraWaterfall(commit, null, [], millis(300)).hops).toBe(2);
+  });
+
+  it('no answer is drawn before it has come', () => {
+    const { both, view } = momentAt(300);
+    const commit = both.aurora.all.find(({ acks, quorumUs }) => acks[5]!.atUs > quorumUs!)!;
+    const record = both.aurora.recordOf(commit.lsn);
+    const { segments } = view.groups[commit.group!]!;
+    const at = (nowUs: number) => auroraWaterfall(commit, record, segments, nowUs).bars;
+    const answered = at(commit.returned.timeUs).filter(({ kind }) => kind === 'back');
+    expect(answered.length).toBeLessThan(6);
+    expect(at(millis(300)).filter(({ kind }) => kind === 'back')).toHaveLength(6);
+  });
+
+  it('is the one asked for, also before MySQL has answered it', () => {
+    const { both, nowUs } = momentAt(300);
+    const latest = both.aurora.all.at(-1)!;
+    expect(pairAt(both, nowUs, latest.txn)).toEqual({ aurora: latest, mysql: null });
+    const pairs = pairsUpTo(both, nowUs);
+    const early = pairs[3]!;
+    expect(pairAt(both, nowUs, early.aurora.txn)).toEqual(early);
+    expect(pairAt(both, millis(1), null)).toBeNull();
+    expect(pairsUpTo(both, millis(100)).length).toBeLessThan(pairs.length);
+  });
+});
+
+/** The same with older commits gone. */
+const trimmed = (mysql: MirroredCommits): Both['mysql'] => ({
+  all: mysql.all.slice(20),
+  isWhole: false,
+  recoveries: mysql.recoveries,
+  ofKey: (key) => mysql.ofKey(key),
+});
+
+describe('what both cost', () => {
+  it('counts what the instance writes for a commit, and what a commit waits', () => {
+    const { both, nowUs } = momentAt(500);
+    const { aurora, mysql } = scoresAt(both, nowUs);
+    expect(aurora.ios).toBeCloseTo(6, 0);
+    // The last boxcars are still on their way to two of the six.
+    expect(aurora.storedIos).toBeCloseTo(6, 0);
+    expect(aurora.storedIos).toBeLessThanOrEqual(aurora.ios!);
+    expect(mysql.storedIos! / mysql.ios!).toBeCloseTo(4, 1);
+    expect(mysql.bytes!).toBeGreaterThan(10 * aurora.bytes!);
+    expect(mysql.p50Us!).toBeGreaterThan(5 * aurora.p50Us!);
+    expect(aurora.p99Us!).toBeGreaterThan(aurora.p50Us!);
+    expect(aurora.recoveryUs).toBeNull();
+    // What has been written, over all that was answered: also where many commits share a write.
+    expect(mysql.ios).toBe(both.mysql.all.at(-1)!.written.ios / both.mysql.all.length);
+    const later = { aurora: both.aurora, mysql: trimmed(both.mysql) };
+    expect(scoresAt(later, nowUs).mysql.ios! / mysql.ios!).toBeCloseTo(1, 0);
+    expect([mysql.isPart, scoresAt(later, nowUs).mysql.isPart]).toEqual([false, true]);
+    // Both are counted over the stretch that is kept of the one that has less.
+    const since = later.mysql.all[0]!.queuedUs;
+    expect(scoresAt(later, nowUs).aurora.commits).toBe(
+      both.aurora.all.filter(({ queuedUs }) => queuedUs >= since).length,
+    );
+    const early = scoresAt(both, millis(2));
+    expect(early.mysql).toMatchObject({ commits: 0, ios: null, p50Us: null });
+  });
+
+  it('a slow disk is nothing to Aurora and everything to MySQL', () => {
+    const slow: Act = { op: 'slow', target: 'B1', on: true };
+    const { both, nowUs } = momentAt(800, [[300, slow]]);
+    const { aurora, mysql } = shiftsAt(both, millis(300), nowUs);
+    expect(aurora.sinceUs! / aurora.beforeUs!).toBeLessThan(1.2);
+    expect(mysql.sinceUs! / mysql.beforeUs!).toBeGreaterThan(2);
+  });
+});
+
+describe('the picture', () => {
+  it('has six trips above the clock and twelve hops below, each of which can be pointed at', () => {
+    const { spots, says } = drawn(momentAt(300).moment);
+    const hops = spots.filter(({ name }) => name.startsWith('MySQL'));
+    const trips = spots.filter((spot) => !hops.includes(spot));
+    expect([trips.length, hops.length]).toEqual([6, 12]);
+    for (const { y, h } of trips) expect(y + h).toBeLessThanOrEqual(hops[0]!.y + 0.01);
+    expect(says).toBe('One parallel round trip versus 12 sequential hops.');
+  });
+
+  it('has both on one clock', () => {
+    const { moment } = momentAt(300);
+    const { spots } = drawn(moment);
+    const bars = [...moment.shown!.mysql!.bars, ...moment.shown!.aurora.bars];
+    const [first, ...others] = spots.map(({ id, x }) => ({
+      x,
+      us: bars.find((bar) => bar.id === id)!.fromUs,
+    }));
+    const scales = others
+      .filter(({ us }) => us !== first!.us)
+      .map(({ x, us }) => (x - first!.x) / (us - first!.us));
+    expect(scales.length).toBeGreaterThan(10);
+    for (const scale of scales) expect(scale).toBeCloseTo(scales[0]!, 6);
+  });
+
+  it.each(SIZES)('can be read in $widthPx × $heightPx', (size) => {
+    for (const ms of [37, 100.5, 300])
+      expect(illegibleIn(drawn(momentAt(ms).moment, size).scene)).toEqual([]);
+  });
+
+  it('is as it was looked at', () => {
+    expect(written(drawn(momentAt(100.5).moment).scene)).toMatchSnapshot();
+  });
+
+  it('no two items have one name', () => {
+    const ids = itemsIn(drawn(momentAt(300).moment).scene).map(({ id }) => id);
+    expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
+  });
+
+  it.each<Act>([
+    { op: 'crash-zone', az: 'B' },
+    { op: 'crash-zone', az: 'C' },
+    { op: 'crash', target: 'B1' },
+    { op: 'crash', target: 'W' },
+    { op: 'slow', target: 'B1', on: true },
+  ])('says that one has stopped just when it answers nothing more: %o', (act) => {
+    const { moment } = momentAt(140, [[100, act]]);
+    const { both } = momentAt(220, [[100, act]]);
+    expect(moment.stopped).toEqual({
+      aurora: both.aurora.all.at(-1)!.returned.timeUs < millis(140),
+      mysql: both.mysql.all.at(-1)!.returnedUs < millis(140),
+    });
+    const { says, scene } = drawn(moment);
+    expect(says.includes('stopped')).toBe(wordsIn(scene).includes('stopped'));
+  });
+
+  it('says nothing of a MySQL that has not been computed so far', () => {
+    const { moment, view } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
+    expect(drawn({ ...moment, stopped: stoppedIn(view, null) }).says).toBe(
+      'Writes have stopped on Aurora.',
+    );
+  });
+
+  it('steps back while it is being computed', () => {
+    const { scene } = drawn({ ...momentAt(100.5).moment, isBehind: true });
+    expect(Math.max(...scene.actors.map(({ alpha = 1 }) => alpha))).toBe(0.5);
+  });
+});

@@ -1,0 +1,193 @@
+import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
+import type {
+  Hop,
+  MirroredCommit,
+  PathWrite,
+} from '../../../analysis/history/commits/mirrored-commits.ts';
+import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { lengthText } from '../metrics/axis-words.ts';
+
+/** A stretch of a commit's wait, in time since the commit began to wait. */
+export interface Bar {
+  readonly id: string;
+  /** The copy that it goes to or comes from; on a chain, which step it is. */
+  readonly lane: number;
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  /** Redo and binary log are drawn apart; `back` is an answer; `wait` is time in which nothing moves. */
+  readonly kind: 'redo' | 'binlog' | 'metadata' | 'back' | 'wait';
+  /** With it the writer has heard from a copy. */
+  readonly isAnswer?: boolean;
+  /** The commit would have been answered earlier had this been shorter. */
+  readonly critical: boolean;
+  readonly says: string;
+}
+
+/** What one commit waited for. */
+export interface Waterfall {
+  /** The places of the copies whose answers made the write quorum. */
+  readonly counted: readonly string[];
+  readonly bars: readonly Bar[];
+  /** From waiting to answered. */
+  readonly waitedUs: Micros;
+  /** Messages on the critical path: each follows the one before. */
+  readonly hops: number;
+  /** When the write quorum was complete, and how many copies that took; null on a chain of mirrors. */
+  readonly quorum: { readonly atUs: Micros; readonly copies: number } | null;
+}
+
+const between = (fromUs: Micros, toUs: Micros): string =>
+  `${lengthText(toUs - fromUs)}, from ${lengthText(fromUs)} to ${lengthText(toUs)}`;
+
+const ROUND_TRIP_HOPS = 2;
+
+interface Copy {
+  readonly id: string;
+  readonly host: string;
+  /** When the writer heard of it; null when it has not. */
+  readonly ackUs: Micros | null;
+}
+
+/** The group's members now, and, of those gone since, the ones that answered. */
+function copiesOf(
+  { acks, queuedUs }: CommitMetric,
+  segments: readonly SegmentView[],
+): readonly Copy[] {
+  const gone = acks.filter(({ segment }) => !segments.some(({ id }) => id === segment));
+  return [
+    ...segments.map(({ id, host }) => ({ id, host })),
+    ...gone.map(({ segment, host }) => ({ id: segment, host })),
+  ].map((copy) => {
+    const ack = acks.find(({ segment }) => segment === copy.id);
+    return { ...copy, ackUs: ack ? ack.atUs - queuedUs : null };
+  });
+}
+
+/** The fan-out of a commit on Aurora: six copies side by side, as far as they have come by now. */
+export function auroraWaterfall(
+  commit: CommitMetric,
+  record: LogEntry | null,
+  segments: readonly SegmentView[],
+  nowUs: Micros,
+): Waterfall {
+  const { queuedUs, quorumUs, waitedUs, acks } = commit;
+  const copies = copiesOf(commit, segments);
+  const deciding = acks.findIndex(({ seals }) => seals);
+  const sealedUs = quorumUs === null ? null : quorumUs - queuedUs;
+  const bars = copies.flatMap((copy, lane): readonly Bar[] => {
+    const { ackUs, id, host } = copy;
+    const isCritical = id === acks[deciding]?.segment;
+    const since = (us: Micros | null | undefined): Micros | null =>
+      us === null || us === undefined || us > nowUs ? null : Math.max(0, us - queuedUs);
+    const sentUs = since(record?.sentUs) ?? 0;
+    const storedUs = since(record?.stored.get(copy.id as SegmentView['id'])?.atUs);
+    const heardUs = ackUs !== null && queuedUs + ackUs <= nowUs ? ackUs : null;
+    const there = storedUs ?? heardUs;
+    const bar = (part: string, fromUs: Micros, toUs: Micros, says: string): Bar => ({
+      id: `${id} ${part}`,
+      lane,
+      fromUs,
+      toUs,
+      critical: isCritical,
+      isAnswer: toUs === heardUs,
+      kind: part === 'there' ? 'redo' : 'back',
+      says: `Aurora, ${says}: ${between(fromUs, toUs)}`,
+    });
+    if (there === null) return [];
+    // Under load a record is let go of before its commit is: then one bar stands for both ways.
+    const end = storedUs === null ? 'acknowledged' : 'written to disk';
+    const sent = bar(
+      'there',
+      Math.min(sentUs, there),
+      there,
+      `redo records sent to ${host} and ${end}`,
+    );
+    if (storedUs === null || heardUs === null) return [sent];
+    const rank = acks.findIndex(({ segment }) => segment === id) + 1;
+    return [sent, bar('back', storedUs, heardUs, `ack ${rank} of ${copies.length}, from ${host}`)];
+  });
+  const lane = copies.findIndex(({ id }) => id === acks[deciding]?.segment);
+  const early = sealedUs ?? waitedUs;
+  return {
+    counted: segments
+      .filter(({ id }) => acks.slice(0, deciding + 1).some(({ segment }) => segment === id))
+      .map(({ slot }) => slot),
+    bars: [...bars, ...waitOf(Math.max(lane, 0), early, waitedUs)],
+    waitedUs,
+    hops:
+      quorumUs !== null && quorumUs <= nowUs
+        ? ROUND_TRIP_HOPS
+        : bars.filter(({ critical }) => critical).length,
+    quorum: sealedUs === null ? null : { atUs: sealedUs, copies: deciding + 1 },
+  };
+}
+
+/** Durable in its own group, and waiting for records before it in others. */
+const waitOf = (lane: number, fromUs: Micros, toUs: Micros): readonly Bar[] =>
+  toUs <= fromUs
+    ? []
+    : [
+        {
+          id: 'earlier records',
+          lane,
+          fromUs,
+          toUs,
+          kind: 'wait',
+          critical: true,
+          says: `Aurora, waiting for earlier records in other protection groups: ${between(fromUs, toUs)}`,
+        },
+      ];
+
+const STEPS: readonly Hop['step'][] = [
+  'volume',
+  'mirror',
+  'to standby',
+  'standby volume',
+  'standby mirror',
+  'ack',
+];
+const DEEDS: Readonly<Record<Hop['step'], string>> = {
+  volume: 'sent to the EBS volume',
+  mirror: 'copied to the EBS mirror',
+  'to standby': 'sent to the standby in the other AZ',
+  'standby volume': 'sent to the standby’s EBS volume',
+  'standby mirror': 'copied to the standby’s EBS mirror',
+  ack: 'acknowledged by the standby',
+};
+
+/** The chain of a commit on mirrored MySQL: every step begins where the one before ends. */
+export function mirroredWaterfall(commit: MirroredCommit): Waterfall {
+  const { queuedUs, begunUs, path, waitedUs } = commit;
+  const bars = path.flatMap((write) => write.hops.map((hop) => barOf(write, hop, queuedUs)));
+  const ahead = begunUs - queuedUs;
+  const wait: readonly Bar[] =
+    ahead <= 0
+      ? []
+      : [
+          {
+            id: 'group ahead',
+            lane: 0,
+            fromUs: 0,
+            toUs: ahead,
+            kind: 'wait',
+            critical: true,
+            says: `MySQL, waiting for the previous group commit: ${between(0, ahead)}`,
+          },
+        ];
+  return { counted: [], bars: [...wait, ...bars], waitedUs, hops: bars.length, quorum: null };
+}
+
+function barOf({ block }: PathWrite, { step, fromUs, toUs }: Hop, queuedUs: Micros): Bar {
+  const [from, to] = [fromUs - queuedUs, toUs - queuedUs];
+  return {
+    id: `${block} ${step}`,
+    lane: STEPS.indexOf(step),
+    fromUs: from,
+    toUs: to,
+    kind: step === 'ack' ? 'back' : block === 'binlog' || block === 'metadata' ? block : 'redo',
+    critical: true,
+    says: `MySQL, ${block === 'redo' ? 'redo log' : block} ${DEEDS[step]}: ${between(from, to)}`,
+  };
+}

@@ -1,0 +1,66 @@
+import type { Deed } from '../../../scenario/acts/act-kind.ts';
+import type { Theme } from '../theme/palettes.ts';
+import type { Dirty, Measure, Rect, Scene } from './display.ts';
+
+export type ThingKind =
+  | 'node'
+  | 'instance'
+  | 'segment'
+  | 'group'
+  | 'record'
+  | 'transaction'
+  | 'zone'
+  | 'client'
+  | 'page'
+  /** Control plane, object store, restored volume: what stands beside the cluster. */
+  | 'service';
+
+/** What a person points at. Ids are text: `B2`, `W`, `0/c`, group `0`, record `1042`, zone `C`. */
+export interface ThingRef {
+  readonly kind: ThingKind;
+  readonly id: string;
+}
+
+/** Something at a place in a picture: it can be pointed at, and pressed. */
+export interface Spot extends Rect {
+  /** Unique within its picture. */
+  readonly id: string;
+  /** What it is, in words; where it can be pressed as a button, what that does. */
+  readonly name: string;
+  /** What is selected by it; null when it only tells something. */
+  readonly stands: ThingRef | null;
+  /** What pressing it does to the run, or why that cannot be done now; without it, it selects or tells. */
+  readonly deed?: Pick<Deed, 'act' | 'reason' | 'on'>;
+  /** Its button comes once somebody turns to the picture. */
+  readonly comesLater?: boolean;
+}
+
+export interface PictureSize {
+  readonly widthPx: number;
+  readonly heightPx: number;
+}
+
+/** What a picture is drawn for. */
+export interface Room extends PictureSize {
+  readonly theme: Theme;
+  readonly measure: Measure;
+}
+
+/** What is to be seen of a run at a moment: drawn, pointed at, and told. */
+export interface Picture<S extends Spot = Spot> {
+  readonly scene: Scene;
+  /** The layers in which it differs from the picture before it; where it does not say, all do. */
+  readonly dirty?: Dirty;
+  /** Later ones lie above earlier ones. */
+  readonly spots: readonly S[];
+  /** What those hear who do not see it. */
+  readonly says?: string;
+  /** What lies at a place where rectangles do not tell: asked before the spots. */
+  at?(px: number, py: number): S | null;
+}
+
+/** The topmost thing at a place. */
+export const spotAt = <S extends Spot>(picture: Picture<S>, px: number, py: number): S | null =>
+  picture.at?.(px, py) ??
+  picture.spots.findLast(({ x, y, w, h }) => px >= x && px < x + w && py >= y && py < y + h) ??
+  null;

@@ -1,0 +1,215 @@
+import { cumsum } from 'd3';
+import type { BrokenStory, StoryLine } from '../../../analysis/experiments/broken/broken-story.ts';
+import type { Point } from '../drawing/display.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
+import { outlinePath } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import { sheetsFor } from '../drawing/sheets.ts';
+import { drawPower } from '../machines/power.ts';
+import { faces } from '../theme/fonts.ts';
+
+/** A place on one of the tracks, and the sentence it stands for. */
+export interface StopSpot extends Spot {
+  readonly line: StoryLine;
+  /** The run that it leads to. */
+  readonly run: 'broken' | 'whole';
+}
+
+export interface BrokenPicture extends Picture {
+  readonly spots: readonly StopSpot[];
+}
+
+const MARGIN_PX = 16;
+/** What only one run does takes so much of an act's room, and the fork so much. */
+const EVENT = 0.4;
+const FORK = 0.7;
+const PIN_PX = 44;
+
+interface Stop {
+  readonly line: StoryLine;
+  readonly x: number;
+}
+
+/** The way of one run, or of both before they part. */
+interface Track {
+  readonly run: StopSpot['run'];
+  readonly y: number;
+  /** The room of an act, and how large its sign is. */
+  readonly stepPx: number;
+  readonly r: number;
+  readonly widthPx: number;
+}
+
+/** One track that parts where the two runs do: above with the rule in place, below with it broken. */
+export function brokenPicture(
+  { lines, partedUs }: BrokenStory,
+  cursor: string | null,
+  room: Room,
+): BrokenPicture {
+  const { ground, actors: pen, scene } = sheetsFor(room);
+  const { widthPx, heightPx } = room;
+  const { ink } = pen;
+  const endR = clamp(Math.min(widthPx / 22, heightPx / 12), 16, 44);
+  const endX = widthPx - MARGIN_PX - endR;
+  const told = lines.filter(
+    ({ kind, side }) => kind === 'act' || (kind === 'event' && side !== 'both'),
+  );
+  const common = told.filter(({ at, side }) => side === 'both' && at.timeUs < partedUs);
+  const parted = told.filter((line) => !common.includes(line));
+  const widths = [
+    ...common.map(() => 1),
+    FORK,
+    ...parted.map(({ kind }) => (kind === 'act' ? 1 : EVENT)),
+  ];
+  const ends = cumsum(widths);
+  const stepPx = (endX - endR - MARGIN_PX) / (ends.at(-1) ?? 1);
+  const middleOf = (i: number): number =>
+    MARGIN_PX + ((ends[i] ?? 0) - (widths[i] ?? 0) / 2) * stepPx;
+  const [fromX, toX] = [-0.5, 0.5].map((by) => middleOf(common.length) + by * FORK * stepPx);
+  const middle = heightPx / 2;
+  const apartPx = Math.min(heightPx * 0.27, middle - 72);
+  const sizes = { stepPx, widthPx, r: clamp(stepPx * 0.36, 6, 18) };
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ink.band });
+  ground.lines('common', 'ruler', [0, middle, fromX ?? 0, middle], {
+    stroke: ink.text,
+    width: 2.5,
+  });
+  const before = common.map((line, i) =>
+    drawAct(pen, { line, x: middleOf(i) }, { ...sizes, run: 'broken', y: middle }, i),
+  );
+  const stops = parted.map((line, i) => ({ line, x: middleOf(common.length + 1 + i) }));
+  const after = (['whole', 'broken'] as const).flatMap((run) => {
+    const track = { ...sizes, run, y: middle + (run === 'whole' ? -apartPx : apartPx) };
+    const bend = `C${toX} ${middle} ${fromX} ${track.y} ${toX} ${track.y}`;
+    const stroke = run === 'whole' ? ink.text : ink.failStroke;
+    ground.path(run, 'ruler', `M${fromX} ${middle}${bend}L${endX} ${track.y}`, [0, 0, 1], {
+      stroke,
+      width: 2.5,
+    });
+    const end = lines.find(({ kind }) => kind === (run === 'broken' ? 'loss' : 'kept'));
+    return [
+      ...drawStops(pen, stops, track),
+      ...(end ? [drawEnd(pen, { line: end, x: endX }, track, endR)] : []),
+    ];
+  });
+  const spots = [...before, ...after].sort((a, b) => a.x - b.x || a.y - b.y);
+  const here = spots.find(({ id }) => id === cursor);
+  if (here) pen.rect('cursor', 'frame', here, 6, { stroke: ink.focus, width: 2 });
+  return { scene, spots };
+}
+
+/** The acts, which are alike on both tracks, and what only this one does. */
+function drawStops(pen: Pen, stops: readonly Stop[], track: Track): readonly StopSpot[] {
+  const acts = stops.filter(({ line }) => line.kind === 'act');
+  const own = stops.filter(({ line }) => line.side === track.run);
+  return [
+    ...acts.map((stop, i) => drawAct(pen, stop, track, i)),
+    ...own.map((stop, i) => drawPin(pen, stop, track, i === 0)),
+  ];
+}
+
+/** Where acts crowd, their words stand in two rows. */
+function drawAct(
+  pen: Pen,
+  { line, x }: Stop,
+  { run, y, r, stepPx, widthPx }: Track,
+  nth: number,
+): StopSpot {
+  const { surface, failStroke, failText, redo, redoStroke, muted } = pen.ink;
+  const spot = spotOf(line, { x, y }, run, r);
+  pen.for(spot.id, 1, () => {
+    if (line.isFault) {
+      pen.circle('ring', 'mark', x, y, r, {
+        fill: surface,
+        stroke: failStroke,
+        width: 1.75,
+        dash: [4, 3],
+      });
+      drawPower(pen, { x, y }, r, true);
+    } else {
+      const box = rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
+      pen.rect('act', 'mark', box, 3, { fill: redo, stroke: redoStroke, width: 1.25 });
+    }
+    const isCrowded = stepPx < 84;
+    const face = isCrowded ? 'caption' : 'name';
+    const room = (isCrowded ? 2 : 1) * stepPx - 6;
+    const flag = line.flag ?? '';
+    const half = Math.min(room, pen.measure(flag, faces[face].font)) / 2 + 2;
+    pen.text(
+      'flag',
+      flag,
+      clamp(x, half, widthPx - half),
+      y + r + 20 + (isCrowded ? (nth % 2) * 16 : 0),
+      { face, fill: line.isFault ? failText : muted, align: 'center', room },
+    );
+  });
+  return spot;
+}
+
+/** The first of a run is where the difference begins: it is told. */
+function drawPin(
+  pen: Pen,
+  { line, x }: Stop,
+  { run, y, widthPx }: Track,
+  isFirst: boolean,
+): StopSpot {
+  const { surface, text, lineStrong } = pen.ink;
+  const top = y - (isFirst ? PIN_PX : PIN_PX / 2);
+  const spot = spotOf(line, { x, y: top }, run, 0);
+  const isLeft = x > widthPx / 2;
+  const room = (isLeft ? x : widthPx - x) - 14 - MARGIN_PX;
+  const how = { face: 'name', fill: text, room, align: isLeft ? 'right' : 'left' } as const;
+  pen.for(spot.id, 1, () => {
+    pen.lines('pin', 'ruler', [x, y, x, top], { stroke: lineStrong, width: 1.25 });
+    pen.circle('head', 'mark', x, top, isFirst ? 6 : 4, {
+      fill: isFirst ? text : surface,
+      stroke: text,
+      width: 1.5,
+    });
+    if (isFirst) pen.text('says', line.says, x + (isLeft ? -14 : 14), top + 4.5, how);
+  });
+  return spot;
+}
+
+/** A cross where something was lost, and a tick where nothing was. */
+function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): StopSpot {
+  const { failStroke, failText, ackStroke, ackText, surface } = pen.ink;
+  const isBroken = run === 'broken';
+  const stroke = isBroken ? failStroke : ackStroke;
+  const sign = isBroken ? [-1, -1, 1, 1, -1, 1, 1, -1] : [-1.1, 0, -0.3, 0.9, -0.3, 0.9, 1.2, -0.9];
+  pen.path(`${run} end`, 'seal', outlinePath(r), [x, y, 1], {
+    fill: surface,
+    stroke,
+    width: 2.5,
+    dash: isBroken ? [6, 4] : [],
+  });
+  const strokes = sign.map((by, k) => by * r * 0.3 + (k % 2 ? y : x));
+  pen.lines(`${run} sign`, 'mark', strokes, { stroke, width: r / 8 });
+  const how = {
+    face: r < 30 ? 'name' : 'plate',
+    fill: isBroken ? failText : ackText,
+    align: 'right',
+  } as const;
+  pen.text(
+    `${run} name`,
+    isBroken ? 'rule broken' : 'rule in place',
+    x + r,
+    y + Math.max(r + 26, 70),
+    how,
+  );
+  return spotOf(line, { x, y }, run, r);
+}
+
+function spotOf(line: StoryLine, { x, y }: Point, run: StopSpot['run'], r: number): StopSpot {
+  const half = Math.max(14, r + 4);
+  const id = `${run} ${line.at.timeUs} ${line.says}`;
+  return {
+    id,
+    name: line.says,
+    stands: null,
+    line,
+    run,
+    ...rect(x - half, y - half, 2 * half, 2 * half),
+  };
+}

@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+import type { CurvesReport } from '../../../analysis/experiments/curves/curves-report.ts';
+import { illegibleIn, roomOf } from '../texts.testkit.ts';
+import { curvesPicture } from './curves-picture.ts';
+import { textOfPoint } from './curves-words.ts';
+
+const reportOf = (
+  scale: CurvesReport['scale'],
+  steps: number[],
+  factors: number[],
+): CurvesReport => ({
+  answer: '',
+  kind: scale === 'log' ? 'calibrated' : 'simulated',
+  basis: '',
+  check: { verdict: 'none', says: '' },
+  xUnit: 'vCPUs',
+  yUnit: 'reads a second',
+  xLabel: 'vCPUs',
+  yLabel: 'reads a second',
+  scale,
+  curves: factors.map((factor, i) => ({
+    name: i === 0 ? 'Aurora' : 'Mirrored MySQL',
+    points: steps.map((x) => {
+      const value = x * factor;
+      const published = scale === 'log' ? { value, isDerived: x < 32 } : null;
+      return {
+        x,
+        simulated: value,
+        least: value,
+        most: value,
+        calculated: value,
+        published,
+        why: 'So',
+      };
+    }),
+  })),
+});
+
+const DOUBLING = reportOf('log', [2, 4, 8, 16, 32], [18_750]);
+const PARTING = reportOf('linear', [100, 1_000, 2_000, 4_000], [0.002, 0.02]);
+
+describe.each([
+  [320, 280],
+  [390, 280],
+  [900, 280],
+  [900, 540],
+])('a chart of %i × %i', (widthPx, heightPx) => {
+  it.each([DOUBLING, PARTING])('keeps its words apart, and reads each point: $scale', (report) => {
+    const { scene, spots } = curvesPicture(report, null, roomOf({ widthPx, heightPx }));
+    expect(illegibleIn(scene)).toEqual([]);
+    expect(spots).toHaveLength(report.curves.flatMap(({ points }) => points).length);
+    for (const { id, name } of spots) expect(textOfPoint(report, id)).toBe(name);
+  });
+});
+
+it('labels calibrated points, and only those', () => {
+  expect(textOfPoint(DOUBLING, 'Aurora, 16 vCPUs')).toContain('reads a second, calibrated');
+  expect(textOfPoint(PARTING, 'Aurora, 100 vCPUs')).not.toContain('calibrated');
+});
+
+it('calls published only what is', () => {
+  expect(textOfPoint(DOUBLING, 'Aurora, 16 vCPUs')).toContain('300,000 derived');
+  expect(textOfPoint(DOUBLING, 'Aurora, 32 vCPUs')).toContain('600,000 published');
+});

@@ -1,0 +1,176 @@
+import { scaleLinear, scaleLog } from 'd3';
+import type {
+  Curve,
+  CurvePoint,
+  CurvesReport,
+} from '../../../analysis/experiments/curves/curves-report.ts';
+import { formatNumber } from '../../../text/format.ts';
+import { rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
+import { axisFromZero } from '../metrics/axis-words.ts';
+import { faces } from '../theme/fonts.ts';
+import { curveFigure, pointName, pointText, publishedAs } from './curves-words.ts';
+
+const MARGIN_PX = 16;
+/** For the key and the unit above the chart, and for figures and unit below it. */
+const HEAD_PX = 72;
+const FOOT_PX = 48;
+const DIGIT_PX = 8;
+/** Between the outermost points and the ends of the lines of the grid. */
+const INSET_PX = 32;
+const SPOT_PX = 28;
+const APART_PX = 3;
+const LOW_PX = 340;
+
+interface Chart {
+  readonly pen: Pen;
+  readonly report: CurvesReport;
+  /** There is room for large figures. */
+  readonly isLarge: boolean;
+  x(value: number): number;
+  y(value: number): number;
+}
+
+const pointsOf = ({ curves }: CurvesReport) => curves.flatMap(({ points }) => points);
+
+/** Simulated curves, with published figures as rings; empty until there is a report. */
+export function curvesPicture(
+  report: CurvesReport | null,
+  cursor: string | null,
+  room: Room,
+): Picture {
+  const { ground, actors: pen, scene } = sheetsFor(room);
+  const { widthPx, heightPx } = room;
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: pen.ink.band });
+  if (report === null) return { scene, spots: [] };
+  const isLarge = widthPx >= NARROW_PX && heightPx >= LOW_PX;
+  const chart = { ...drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOT_PX), isLarge };
+  drawKey(chart);
+  const spots = report.curves.flatMap((curve, i) => drawCurve(chart, curve, i));
+  const chosen = spots.find(({ id }) => id === cursor);
+  if (chosen) pen.rect('cursor', 'frame', chosen, 6, { stroke: pen.ink.text, width: 2 });
+  return { scene, spots };
+}
+
+function upwardAxis(report: CurvesReport) {
+  const values = pointsOf(report).flatMap(({ least, most, published }) => [
+    least,
+    most,
+    published?.value ?? most,
+  ]);
+  if (report.scale === 'linear') return axisFromZero(values, 1, 5);
+  const domain = [Math.min(...values) / 1.4, Math.max(...values) * 1.2];
+  const ticks = scaleLog().domain(domain).ticks();
+  return { domain, ticks: ticks.filter((tick) => /^[125]0*$/.test(`${tick}`)) };
+}
+
+function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number) {
+  const { domain, ticks } = upwardAxis(report);
+  const left = MARGIN_PX + DIGIT_PX * formatNumber(ticks.at(-1) ?? 0).length + 8;
+  const steps = [...new Set(pointsOf(report).map(({ x }) => x))];
+  const scale = () => (report.scale === 'log' ? scaleLog() : scaleLinear());
+  const x = scale()
+    .domain([Math.min(...steps), Math.max(...steps)])
+    .range([left + INSET_PX, right - INSET_PX]);
+  const y = scale().domain(domain).range([bottom, HEAD_PX]);
+  const faint = { face: 'dense', fill: pen.ink.muted } as const;
+  for (const tick of ticks) {
+    const py = Math.round(y(tick)) + 0.5;
+    const line = tick === 0 ? { stroke: pen.ink.text, width: 1.5 } : { stroke: pen.ink.line };
+    pen.lines(`grid ${tick}`, 'ruler', [left, py, right, py], line);
+    pen.text(`y ${tick}`, formatNumber(tick), left - 8, py + 4, { ...faint, align: 'right' });
+  }
+  const centred = { ...faint, align: 'center' } as const;
+  for (const step of steps)
+    pen.text(`x ${step}`, formatNumber(step), x(step), bottom + 18, centred);
+  pen.text('x unit', report.xLabel, (left + right) / 2, bottom + 38, centred);
+  const yLabel = report.scale === 'log' ? `${report.yLabel} (log scale)` : report.yLabel;
+  pen.text('y unit', yLabel, MARGIN_PX, HEAD_PX - 26, faint);
+  return { pen, report, x, y };
+}
+
+function drawKey({ pen, report }: Chart): void {
+  const y = 20;
+  let x = MARGIN_PX + 6;
+  const name = (text: string): void => {
+    x +=
+      34 + pen.text(`key ${text} text`, text, x + 15, y + 4, { face: 'name', fill: pen.ink.text });
+  };
+  report.curves.forEach((curve, i) => {
+    drawMark(pen, `key ${curve.name}`, i, x, y);
+    name(report.curves.length > 1 ? curve.name : report.kind);
+  });
+  for (const isDerived of [false, true]) {
+    const figure = pointsOf(report).find(
+      ({ published }) => published?.isDerived === isDerived,
+    )?.published;
+    if (!figure) continue;
+    drawRing(pen, `key ${publishedAs(figure)}`, isDerived, x, y);
+    name(publishedAs(figure));
+  }
+}
+
+function drawCurve(chart: Chart, { name, points }: Curve, index: number): readonly Spot[] {
+  const { pen, report, x, y } = chart;
+  const stroke = index === 0 ? pen.ink.ackStroke : pen.ink.redoStroke;
+  const line = points.flatMap((point) => [x(point.x), y(point.simulated)]);
+  pen.poly(name, 'mark', line, { stroke, width: 3 });
+  return points.map((point) => {
+    const { simulated, least, most, published } = point;
+    const id = pointName(report, name, point);
+    const [px, py] = [x(point.x), y(simulated)];
+    pen.lines(`${id} seeds`, 'ruler', [px, y(least), px, y(most)], { stroke, width: 1.5 });
+    if (published) drawRing(pen, `${id} paper`, published.isDerived, px, y(published.value));
+    drawMark(pen, id, index, px, py);
+    drawFigures(chart, id, point);
+    const box = { x: px - SPOT_PX / 2, y: py - SPOT_PX / 2, w: SPOT_PX, h: SPOT_PX };
+    return { id, name: pointText(report, name, point), stands: null, ...box };
+  });
+}
+
+/** Above the mark, unless another curve is there. Of a mark and a ring apart from it, the lower has its figure below. */
+function drawFigures({ pen, report, isLarge, x, y }: Chart, id: string, point: CurvePoint): void {
+  const { simulated, published } = point;
+  // Curves rise to the right: that side of a figure is not free.
+  const [belowPx, asidePx] = isLarge ? [32, 12] : [25, 12];
+  const face = isLarge ? 'plate' : 'name';
+  const write = (name: string, value: number, isBelow: boolean, fill: string): void => {
+    const text = curveFigure(value);
+    // The first figure stays clear of the axis labels.
+    const minX =
+      x(report.curves[0]?.points[0]?.x ?? point.x) -
+      INSET_PX +
+      pen.measure(text, faces[face].font) / 2;
+    const px = Math.max(minX, x(point.x) - (isBelow ? 0 : asidePx));
+    pen.text(`${id} ${name}`, text, px, y(value) + (isBelow ? belowPx : -18), {
+      face,
+      fill,
+      align: 'center',
+    });
+  };
+  const abovePx = (value: number): number => y(simulated) - y(value);
+  const paperPx = published ? abovePx(published.value) : 0;
+  if (published && Math.abs(paperPx) > APART_PX)
+    write('paper text', published.value, paperPx < 0, pen.ink.muted);
+  const isCovered = pointsOf(report).some(
+    (other) =>
+      other.x === point.x &&
+      other.simulated > simulated &&
+      abovePx(other.simulated) < SPOT_PX + faces[face].size / 2,
+  );
+  if (!isCovered) write('text', simulated, paperPx > APART_PX, pen.ink.text);
+}
+
+/** Each curve has its shape, and its colour as in Compare. */
+function drawMark(pen: Pen, id: string, index: number, x: number, y: number): void {
+  const { ack, redo, redoStroke } = pen.ink;
+  if (index === 0) pen.circle(id, 'mark', x, y, 6, { fill: ack });
+  else pen.rect(id, 'mark', rect(x - 6, y - 6, 12, 12), 2, { fill: redo, stroke: redoStroke });
+}
+
+function drawRing(pen: Pen, id: string, isDerived: boolean, x: number, y: number): void {
+  const ink = isDerived ? { stroke: pen.ink.muted, dash: [2, 3] } : { stroke: pen.ink.text };
+  pen.circle(id, 'mark', x, y, 10, { ...ink, width: 1.5 });
+}

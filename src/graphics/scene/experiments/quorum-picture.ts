@@ -1,0 +1,139 @@
+import { scaleLog } from 'd3';
+import type { Loss } from '../../../analysis/experiments/quorum/group.ts';
+import type { Point } from '../drawing/display.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
+import { faces } from '../theme/fonts.ts';
+import { everyText, type RiskRow, riskText } from './quorum-words.ts';
+import { drawRuleMark } from './rule-mark.ts';
+
+const BELOW_PX = 64;
+const HOUR = 1 / (24 * 365.25);
+/** What is rarer stands at the end. */
+const LAST_YEARS = 1e13;
+const TICKS: readonly (readonly [years: number, wide: string, narrow: string])[] = [
+  [1 / 365.25, '1 day', '1 day'],
+  [1, '1 year', '1 yr'],
+  [1e3, '1,000 years', ''],
+  [1e6, '1 million years', '1M yr'],
+  [1e9, '1 billion', ''],
+  [1e12, '1 trillion', '1T yr'],
+];
+const LANDMARKS = [
+  [80, 'a lifetime'],
+  [1.38e10, 'age of the universe'],
+] as const;
+
+/** Where everything stands. */
+interface Stairs extends Room {
+  readonly y: number;
+  readonly r: number;
+  readonly isNarrow: boolean;
+  /** A rule has room for one line of words only. */
+  readonly isLow: boolean;
+  xOf(years: number): number;
+}
+
+interface Look {
+  readonly loss: Loss;
+  /** The rule that keys have gone to. */
+  readonly cursor: string | null;
+}
+
+/** How long it takes until a loss: each rule on a stem above its year, the longer the higher. */
+export function quorumPicture(
+  rows: readonly RiskRow[],
+  { loss, cursor }: Look,
+  room: Room,
+): Picture {
+  const { ground, actors: pen, scene } = sheetsFor(room);
+  const { widthPx, heightPx } = room;
+  const y = heightPx - BELOW_PX;
+  const stepPx = (y - 24) / Math.max(1, rows.length);
+  const r = clamp(stepPx * 0.47, 10, 44);
+  const xOf = scaleLog([HOUR, LAST_YEARS], [r + 12, widthPx - r - 12]).clamp(true);
+  const stairs = { ...room, y, r, xOf, isNarrow: widthPx < NARROW_PX, isLow: stepPx < 30 };
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.ink.band });
+  drawYears(ground, stairs);
+  const rising = rows.toSorted((a, b) => b.risks[loss].perYear - a.risks[loss].perYear);
+  const spots = rising.map((row, i): Spot => {
+    const { id, name, risks } = row;
+    const at = { x: xOf(1 / risks[loss].perYear), y: y - 16 - (i + 0.5) * stepPx };
+    ground.for(id, 1, () => drawStem(ground, row, loss, at, stairs));
+    pen.for(id, 1, () => drawRule(pen, row, loss, at, stairs));
+    if (cursor === id)
+      pen.circle('cursor', 'frame', at.x, at.y, r + 4, { stroke: pen.ink.focus, width: 2 });
+    const step = rect(0, at.y - stepPx / 2, widthPx, stepPx);
+    return { id, name: riskText(name, loss, risks[loss]), stands: null, ...step };
+  });
+  return { scene, spots };
+}
+
+function drawYears(pen: Pen, { y, widthPx, xOf, isNarrow }: Stairs): void {
+  const { text, muted } = pen.ink;
+  const how = { face: isNarrow ? 'dense' : 'client', align: 'center' } as const;
+  pen.lines('years', 'ruler', [0, y, widthPx, y], { stroke: text, width: 2 });
+  for (const [years, wide, narrow] of TICKS) {
+    const x = Math.round(xOf(years));
+    pen.lines(`tick ${wide}`, 'ruler', [x, y, x, y + 10], { stroke: text, width: 1.5 });
+    pen.text(wide, isNarrow ? narrow : wide, x, y + 28, { ...how, fill: text });
+  }
+  for (const [years, name] of LANDMARKS) {
+    const x = Math.round(xOf(years));
+    pen.lines(`tick ${name}`, 'ruler', [x, y + 32, x, y + 40], { stroke: muted, width: 1 });
+    pen.text(name, name, x, y + 54, { ...how, face: 'dense', fill: muted });
+  }
+}
+
+const isAurora = ({ id }: RiskRow): boolean => id === '4/6';
+
+/** Its foot stands at the computed figure, in a bar for what the simulation leaves open. */
+function drawStem(pen: Pen, row: RiskRow, loss: Loss, at: Point, { y, r, xOf }: Stairs): void {
+  const { ackStroke, lineStrong, muted } = pen.ink;
+  const { simulated } = row.risks[loss];
+  const stroke = isAurora(row) ? ackStroke : lineStrong;
+  pen.lines('stem', 'ruler', [at.x, at.y + r, at.x, y], {
+    stroke,
+    width: isAurora(row) ? 3 : 1.25,
+  });
+  pen.circle('foot', 'mark', at.x, y, 4.5, { fill: stroke });
+  if (!simulated) return;
+  const [from, to] = [xOf(1 / simulated.high), xOf(1 / simulated.low)];
+  const bar = [from, y - 10, to, y - 10, from, y - 14, from, y - 6, to, y - 14, to, y - 6];
+  pen.lines('simulated', 'ruler', bar, { stroke: muted, width: 1.5 });
+}
+
+/** Words stand left of it, where no stem passes, as long as there is room. */
+function drawRule(
+  pen: Pen,
+  row: RiskRow,
+  loss: Loss,
+  at: Point,
+  { r, isLow, widthPx }: Stairs,
+): void {
+  const { text, muted, ackText, band } = pen.ink;
+  pen.circle('behind', 'mark', at.x, at.y, r, { fill: band });
+  drawRuleMark(pen, row.copies, at, r);
+  const [large, small] = r < 30 ? [faces.name, faces.dense] : [faces.plate, faces.client];
+  const every = everyText(row.risks[loss]);
+  const years = isLow
+    ? `${row.name}: ${every || 'almost never'}`
+    : every || 'over 10 billion years';
+  const w = Math.max(pen.measure(years, large.font), pen.measure(row.name, small.font));
+  const isLeft = at.x - r - 10 - w > 4;
+  const x = isLeft ? at.x - r - 10 : at.x + r + 10;
+  const align = isLeft ? 'right' : 'left';
+  const y = isLow ? at.y + 5 : at.y - 2;
+  const paper = rect(x - 2, y - large.size, w + 4, isLow ? large.size + 4 : 2 * large.size + 6);
+  if (!isLeft) pen.rect('paper', 'label', paper, 2, { fill: band });
+  pen.text('years', years, x, y, {
+    face: large,
+    room: isLeft ? x : widthPx - x,
+    fill: isAurora(row) ? ackText : text,
+    align,
+  });
+  if (!isLow)
+    pen.text('name', row.name, x, at.y + small.size + 2, { face: small, fill: muted, align });
+}

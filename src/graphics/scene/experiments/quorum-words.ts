@@ -1,0 +1,123 @@
+import type { Loss } from '../../../analysis/experiments/quorum/group.ts';
+import type { Interval } from '../../../analysis/experiments/quorum/interval.ts';
+import type { SettingName, Unit } from '../../../analysis/experiments/quorum/quorum-settings.ts';
+import { formatCount, formatNumber, spellCount } from '../../../text/format.ts';
+
+/** How often a rule loses something in a fleet. */
+export interface Risk {
+  /** How often a year it comes to it; every single loss counted in `timesPerYear`. */
+  readonly perYear: number;
+  readonly timesPerYear: number;
+  readonly chance: number;
+  readonly lastsYears: number;
+  readonly simulated: Interval | null;
+}
+
+/** A rule, and what it risks. */
+export interface RiskRow {
+  readonly id: string;
+  readonly name: string;
+  /** Places of a group that have a copy, by their letters; none for another system. */
+  readonly copies: readonly string[];
+  readonly risks: Readonly<Record<Loss, Risk>>;
+  /** How many nodes are enough to lose the read quorum while a zone is down. */
+  readonly nodesBesideZone: number | null;
+}
+
+export const LOST: Readonly<Record<Loss, string>> = {
+  writes: 'writes stop',
+  reads: 'the read quorum is lost',
+  data: 'data is lost',
+};
+
+const MILLION = 1e6;
+const BILLION = 1e9;
+
+/** An amount with two digits that mean something: `2.3`, `34`, `1,300`, `4.1 million`. */
+export function roughText(value: number): string {
+  const rounded = Number(value.toPrecision(2));
+  if (rounded >= BILLION) return `${formatNumber(rounded / BILLION)} billion`;
+  if (rounded >= MILLION) return `${formatNumber(rounded / MILLION)} million`;
+  return formatNumber(rounded);
+}
+
+/** Above that, nobody can tell the difference. */
+export const MOST_YEARS = 1e10;
+const DAYS = 365.25;
+
+/** `31 times a year`, `once in 2.2 years`. */
+export const oftenText = (perYear: number): string => frequencyOf(perYear).long;
+
+function frequencyOf(perYear: number): { readonly long: string; readonly short: string } {
+  const times = (count: number, unit: string) =>
+    Number(count.toPrecision(2)) === 1
+      ? { long: `once ${unit}`, short: `once ${unit}` }
+      : { long: `${roughText(count)} times ${unit}`, short: `${roughText(count)} ${unit}` };
+  if (perYear >= 24 * DAYS) return times(perYear / 24 / DAYS, 'an hour');
+  if (perYear >= DAYS) return times(perYear / DAYS, 'a day');
+  if (perYear > 0.95) return times(perYear, 'a year');
+  if (perYear < 1 / MOST_YEARS) return { long: 'less than once in 10 billion years', short: '' };
+  const years = `${roughText(1 / perYear)} years`;
+  return { long: `once in ${years}`, short: years };
+}
+
+/** The same beside a mark: `31 a year`, `2.2 years`; nothing for what hardly ever happens. */
+export const everyText = ({ perYear }: Pick<Risk, 'perYear'>): string => frequencyOf(perYear).short;
+
+const SECONDS = 31_557_600;
+
+/** `10 s`, `56 min`, `3.2 days`. */
+export function lastingText(years: number): string {
+  const seconds = years * SECONDS;
+  if (seconds < 100) return `${roughText(seconds)} s`;
+  if (seconds < 100 * 60) return `${roughText(seconds / 60)} min`;
+  if (seconds < 100 * 3_600) return `${roughText(seconds / 3_600)} h`;
+  return `${roughText(seconds / 86_400)} days`;
+}
+
+/** A number of times a year; small ones keep what they are: `0.012`, `2.30e−13`. */
+export function timesText(value: number): string {
+  if (value === 0 || value >= 1e-4) return formatNumber(Number(value.toPrecision(3)));
+  // A line may break after a hyphen, and not after a minus.
+  return value.toExponential(2).replace('-', '−');
+}
+
+/** All about one mark of the picture. */
+export function riskText(name: string, loss: Loss, risk: Risk): string {
+  const { perYear, lastsYears, simulated } = risk;
+  const lasts = loss === 'data' ? '' : `, for about ${lastingText(lastsYears)} each time`;
+  const between = simulated
+    ? ` Simulated: ${timesText(simulated.low)} to ${timesText(simulated.high)} times a year.`
+    : '';
+  return `${name}: ${LOST[loss]} ${oftenText(perYear)}${lasts} (calculated).${between}`;
+}
+
+/** How often a weaker rule comes to a loss, and how the first one fares. */
+export function riskAnswer([first, ...others]: readonly RiskRow[], loss: Loss): string {
+  const weak = others.find(({ id }) => id === '2/3');
+  if (!first || !weak || weak.nodesBesideZone === null) return '';
+  const often = (row: RiskRow): string => oftenText(row.risks[loss].perYear);
+  const what =
+    loss === 'reads'
+      ? `losing an AZ and ${spellCount(weak.nodesBesideZone, 'more node')} breaks the read quorum`
+      : LOST[loss];
+  return `With ${weak.name}, ${what} ${often(weak)}. With ${first.name}: ${often(first)}.`;
+}
+
+const UNITS: Readonly<Record<Unit, string>> = {
+  s: 'second',
+  min: 'minute',
+  h: 'hour',
+  d: 'day',
+  y: 'year',
+};
+
+/** The value of a setting, in words. */
+export function settingText(
+  name: SettingName,
+  { count, unit }: { readonly count: number; readonly unit: Unit },
+): string {
+  const length = formatCount(count, UNITS[unit]);
+  if (name !== 'node' && name !== 'zone') return length;
+  return count === 1 ? `once a ${UNITS[unit]}` : `once in ${length}`;
+}

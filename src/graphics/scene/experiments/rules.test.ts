@@ -1,0 +1,129 @@
+import { describe, expect, it } from 'vitest';
+import type { Estimate, Figures } from '../../../analysis/experiments/rules/figures.ts';
+import { illegibleIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
+import { hangingIn, iciclesOf, type RuleRow } from './icicles.ts';
+import { rulesPicture } from './rules-picture.ts';
+import { verdictOf } from './rules-words.ts';
+
+const about = (value: number, off: number): Estimate => ({
+  value,
+  low: value - off,
+  high: value + off,
+});
+
+const figures = (changes: Partial<Figures> = {}): Figures => ({
+  runs: 300,
+  commits: 20_000,
+  p50Us: about(1_020, 10),
+  p99Us: about(1_580, 40),
+  p999Us: { value: null, low: 2_400, high: null },
+  writable: about(0.994, 0.003),
+  writableIn: [],
+  readable: { value: 1, low: 0.99, high: 1 },
+  lost: 0,
+  lossyRuns: 0,
+  ...changes,
+});
+
+const NAMES = ['4 of 6', '2 of 3', 'Full and tail', 'Mirrored MySQL'];
+
+const rows = (changes: Partial<RuleRow> = {}): readonly RuleRow[] =>
+  NAMES.map((name, i) => ({
+    id: String(i),
+    name,
+    copies: i === 3 ? [] : ['a', 'c', 'e'],
+    figures: figures({ lossyRuns: i }),
+    dots: Array.from({ length: 100 }, (_, part) => ({
+      part,
+      seed: part,
+      queuedUs: 0,
+      waitedUs: part > 97 ? null : 900 + part * part,
+    })),
+    worst: { seed: 1, queuedUs: 0, waitedUs: null },
+    standstills: [7, 8, 150].map((seed) => ({
+      seed,
+      fromUs: 5,
+      lengthUs: seed * 1_000 * (i + 1),
+      lost: seed === 7 ? i : 0,
+    })),
+    ...changes,
+  }));
+
+describe.each(SIZES)('the picture of four rules at $widthPx × $heightPx', (size) => {
+  it.each(['standstills', 'waits'] as const)(
+    'can be read, and has its %s where they can be pressed',
+    (hanging) => {
+      const { scene, spots, at } = rulesPicture(rows(), { hanging, cursor: null }, roomOf(size));
+      expect(illegibleIn(scene)).toEqual([]);
+      for (const { x, y, w, h, rule } of spots)
+        expect(at!(x + w / 2, y + h / 2)).toMatchObject({ rule });
+      expect(at!(size.widthPx / 2, -100)).toBeNull();
+    },
+  );
+});
+
+describe('icicles', () => {
+  it('hang on one scale, above the figure that the verdict has', () => {
+    const { spots, scene } = rulesPicture(
+      rows(),
+      { hanging: 'standstills', cursor: null },
+      roomOf(),
+    );
+    const lengths = spots.filter(({ example }) => example.seed === 150).map(({ h }) => h);
+    expect(lengths.map((h) => Math.round((h / lengths[0]!) * 100))).toEqual([100, 200, 300, 400]);
+    expect(verdictOf(rows(), () => true)).toContain('99.4%');
+    expect(wordsIn(scene).filter((words) => words.includes('99.4%'))).toHaveLength(4);
+  });
+
+  it('are the worst of the runs that share a place: one that lost a write, else the longest', () => {
+    const seeds = (row: RuleRow, places: number) =>
+      iciclesOf(row, 'standstills', places).icicles.map(({ example }) => example.seed);
+    const [safe, lossy] = rows();
+    expect([seeds(safe!, 300), seeds(safe!, 10), seeds(lossy!, 10)]).toEqual([
+      [7, 8, 150],
+      [8, 150],
+      [7, 150],
+    ]);
+  });
+
+  it('are waits where writes never stopped', () => {
+    expect([rows(), rows({ standstills: [] })].map(hangingIn)).toEqual(['standstills', 'waits']);
+  });
+});
+
+describe('the verdict', () => {
+  const judged = (...all: readonly Partial<Figures>[]) =>
+    all.map((changes, i) => ({ name: NAMES[i]!, figures: figures(changes) }));
+  const always = { writable: { value: 1, low: 0.99, high: 1 } };
+
+  it.each([
+    [
+      judged({ lossyRuns: 0 }, { lossyRuns: 12 }),
+      true,
+      'With 2 of 3, acknowledged commits were lost in 12 of 300 runs; with 4 of 6, none were lost.',
+    ],
+    [
+      judged({ lossyRuns: 0 }, { lossyRuns: 1, writable: about(0.98, 0.01) }),
+      true,
+      'With 4 of 6, writes were available 99.4% of the time; with 2 of 3, 98%. With 2 of 3, 1 run lost acknowledged commits.',
+    ],
+    [
+      judged({}, { writable: about(0.98, 0.03) }),
+      false,
+      'With 4 of 6, writes were available 99.4% of the time; with 2 of 3, 98%. This could be noise.',
+    ],
+    [
+      judged(always, { ...always, p50Us: about(950, 1) }),
+      false,
+      'Writes were always available. Median latency: 1.02 ms with 4 of 6 and 0.95 ms with 2 of 3.',
+    ],
+    [
+      judged({ ...always, commits: 0 }),
+      false,
+      'Writes were always available, but no client wrote.',
+    ],
+    [judged({}), false, 'With 4 of 6, writes were available 99.4% of the time.'],
+  ] as const)('%#: says what sets rules apart most', (rules, isApart, says) => {
+    expect(verdictOf(rules, () => isApart)).toBe(says);
+  });
+});

@@ -1,0 +1,375 @@
+/** What goes wrong, and what is done about it, can be told without colour and is where one looks for it. */
+import { describe, expect, it } from 'vitest';
+import type { ClusterView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
+import type { FailoverPhase, RecoveryPhase } from '../../sim/aurora/volume/view-change.ts';
+import type { DisplayItem } from './drawing/display.ts';
+import { DEFAULT_LOOK, type Look } from './drawing/look.ts';
+import {
+  membershipChange,
+  promoting,
+  recovering,
+  troubles,
+  withGroup,
+  withInstance,
+  zombie,
+} from './failures.testkit.ts';
+import { flight, restingView } from './fixtures.testkit.ts';
+import { layoutCluster, topologyOf } from './layout/layout.ts';
+import { measure } from './measure.testkit.ts';
+import { clusterScene } from './stage/cluster-scene.ts';
+import { routeOf } from './travel/routes.ts';
+
+const base = restingView();
+
+function draw(view: ClusterView, look: Look = DEFAULT_LOOK) {
+  const layout = layoutCluster(
+    topologyOf(view),
+    { widthPx: 1088, heightPx: 692 },
+    { coarse: false, focusGroup: look.focusGroup, selected: look.selection?.id ?? null },
+  );
+  return clusterScene(view, view.timeUs, layout, look, measure);
+}
+
+/** Items of one owner without colours, so that only form is left. */
+function formsOf(items: readonly DisplayItem[], owner: string): string {
+  const form = (item: DisplayItem): string =>
+    JSON.stringify(item, (key, value) => {
+      if (key === 'fill' || key === 'stroke') return value ? 'inked' : undefined;
+      return key === 'alpha' || key === 'id' ? undefined : value;
+    });
+  return items
+    .filter(({ of }) => of === owner)
+    .map(form)
+    .sort()
+    .join('\n');
+}
+
+function expectDistinct(shown: readonly (readonly [string, string])[]): void {
+  const seen = new Map<string, string>();
+  for (const [name, shape] of shown) {
+    expect(seen.get(shape), `${name} looks like`).toBeUndefined();
+    seen.set(shape, name);
+  }
+}
+
+const wordsOf = (items: readonly DisplayItem[], owner: string): readonly string[] =>
+  items.flatMap((item) => (item.kind === 'text' && item.of === owner ? [item.text] : []));
+
+const find = (items: readonly DisplayItem[], id: string): DisplayItem | undefined =>
+  items.find((item) => item.id === id);
+
+describe('without colour one can tell', () => {
+  it('the states of an instance', () => {
+    const states = ['open', 'recovering', 'attaching', 'restarting', 'down', 'fenced'] as const;
+    const shown = states.map((state) => {
+      const { actors } = draw(withInstance(base, 'R1', { state }));
+      return [state, formsOf(actors, 'R1')] as const;
+    });
+    const isolated = draw(withInstance(base, 'R1', { isolated: true })).actors;
+    const cut = draw(withInstance(base, 'R1', { cutFrom: ['control'] })).actors;
+    expectDistinct([
+      ...shown,
+      ['isolated', formsOf(isolated, 'R1')],
+      ['cut off', formsOf(cut, 'R1')],
+    ]);
+  });
+
+  it('the states of a copy', () => {
+    const patches: Readonly<Record<string, Partial<SegmentView>>> = {
+      complete: {},
+      'catching up': { state: 'catching up' },
+      hydrating: { state: 'hydrating', percent: 38 },
+      suspected: { state: 'suspected' },
+      retired: { state: 'retired' },
+      absent: { state: 'absent' },
+      damaged: { damage: [{ page: 7, state: 'found' }] },
+    };
+    expectDistinct(
+      Object.entries(patches).map(([name, patch]) => {
+        const view = withGroup(base, 0, ({ segments }) => ({
+          segments: segments.map((one) => (one.slot === 'a' ? { ...one, ...patch } : one)),
+        }));
+        const { actors } = draw(view);
+        return [name, `${formsOf(actors, '0/a')} ${formsOf(actors, 'A1')}`] as const;
+      }),
+    );
+  });
+
+  it('a host that is lost for good or patched from one that is down or restarting', () => {
+    const patches: Readonly<Record<string, Partial<HostView>>> = {
+      lost: { state: 'lost' },
+      down: { state: 'down' },
+      patched: { state: 'restarting', patching: true },
+      restarting: { state: 'restarting' },
+      'cut off': { cutFrom: ['control'] },
+    };
+    expectDistinct(
+      Object.entries(patches).map(([name, patch]) => {
+        const hosts = base.hosts.map((host) => (host.id === 'A1' ? { ...host, ...patch } : host));
+        return [name, formsOf(draw({ ...base, hosts }).actors, 'A1')] as const;
+      }),
+    );
+  });
+
+  it('a full copy from a tail, once they are told apart', () => {
+    const { actors } = draw(troubles());
+    expect(wordsOf(actors, '0/a')).toContain('F');
+    expect(wordsOf(actors, '0/b')).toContain('T');
+    expect(wordsOf(draw(base).actors, '0/a')).not.toContain('F');
+  });
+});
+
+describe('an instance that opens the volume', () => {
+  const at = (phase: RecoveryPhase) => {
+    const view = recovering();
+    const [writer] = view.instances;
+    const recovery = writer?.recovery ? { ...writer.recovery, phase } : null;
+    return draw(withInstance(view, 'W', { recovery }));
+  };
+
+  it.each([
+    ['claiming', 'raising the epoch'],
+    ['polling', 'finding the VCL'],
+    ['truncating', 'truncating the log'],
+    ['completing', 'filling gaps'],
+    ['opening', 'opening the volume'],
+  ] as const)('says that it is %s, and is not closed yet', (phase, word) => {
+    const { actors } = at(phase);
+    expect(wordsOf(actors, 'W')).toContain(word);
+    const capsule = find(actors, 'W.capsule');
+    expect(capsule?.kind === 'rect' && capsule.dash).toHaveLength(2);
+  });
+
+  it('shows who has answered: in the group, and by the way to each copy', () => {
+    const { actors, ground } = at('polling');
+    const filled = (slot: string) => {
+      const sector = find(actors, `0/${slot}.sector`);
+      return sector?.kind === 'path' && sector.fill !== undefined;
+    };
+    expect([...'abcdef'].map(filled)).toEqual([false, true, true, false, false, false]);
+    const width = (slot: string) => {
+      const wire = find(ground, `wire:0/${slot}.wire`);
+      return wire?.kind === 'poly' ? wire.width : 0;
+    };
+    expect([width('a'), width('b')]).toEqual([1.25, 2]);
+  });
+
+  it('closes the group at the read quorum', () => {
+    expect(wordsOf(at('polling').actors, 'W')).toEqual(expect.arrayContaining(['2', 'of 3']));
+    const outline = (focusGroup: number) => {
+      const item = find(draw(recovering(), { ...DEFAULT_LOOK, focusGroup }).actors, 'W.outline');
+      return item?.kind === 'path' ? item.width : 0;
+    };
+    expect(outline(0)).toBe(1.25);
+    expect(outline(1)).toBeGreaterThan(2);
+  });
+});
+
+describe('a failover', () => {
+  it.each([
+    ['detecting', 'detecting the failure'],
+    ['electing', 'choosing a new writer'],
+    ['recovering', 'waiting for recovery'],
+    ['reconnecting', 'updating the endpoint'],
+  ] as const)('that is %s is told by the control plane', (phase, words) => {
+    const view = promoting();
+    const failover = view.control.failover && {
+      ...view.control.failover,
+      phase: phase as FailoverPhase,
+    };
+    const { actors } = draw({ ...view, control: { ...view.control, failover } });
+    expect(wordsOf(actors, 'control')).toEqual([words]);
+  });
+
+  it('moves the group and the client to whoever takes over, and lets that wait', () => {
+    const view = promoting();
+    const { actors } = draw(view);
+    const [client, name] = [find(actors, 'clients.client'), find(actors, 'R1.name')];
+    const [x, at] = [client, name].map((item) => (item && 'x' in item ? item.x : 0));
+    expect(Math.abs(Number(x) - Number(at))).toBeLessThan(30);
+    expect(client?.kind === 'circle' && client.width).toBe(2.5);
+    const served = find(draw(zombie()).actors, 'clients.client');
+    expect(served?.kind === 'circle' && served.width).toBeUndefined();
+  });
+});
+
+describe('after a failover', () => {
+  const { actors, front } = draw(zombie());
+  it('the promoted replica is drawn as the writer, and what is left to undo is counted', () => {
+    const capsule = (id: string) => {
+      const item = find(actors, `${id}.capsule`);
+      return item?.kind === 'rect' && item.width;
+    };
+    expect([capsule('R1'), capsule('W')]).toEqual([2, 1.25]);
+    expect(wordsOf(actors, 'R1')).toContain('2 to roll back');
+    expect(find(actors, 'R1.icon-undo')).toBeDefined();
+  });
+  it('the old writer is marked as a zombie', () => {
+    expect(wordsOf(actors, 'W').some((words) => words.startsWith('zombie'))).toBe(true);
+    expect(find(actors, 'W.icon-ban')).toBeDefined();
+  });
+  it('a refusal carries its reason', () => {
+    const label = front.find((item) => item.kind === 'text' && item.text.startsWith('rejected'));
+    expect(label?.kind === 'text' && label.text).toBe('rejected: stale volume epoch');
+  });
+});
+
+describe('an instance', () => {
+  it('that cannot go on says so', () => {
+    const { actors } = draw(withInstance(base, 'W', { stalled: 'No LSN is left to give.' }));
+    expect(wordsOf(actors, 'W')).toContain('stalled');
+  });
+  it('tells of a read view that holds up what may be collected', () => {
+    const { actors } = draw(withInstance(base, 'R1', { oldestReadView: 600 }));
+    expect(wordsOf(actors, 'R1')).toContainEqual(expect.stringMatching(/at 600$/));
+  });
+});
+
+describe('redo that takes a change back', () => {
+  const sent = (undoes: number) => {
+    const toHost = base.groups[0]?.segments[0]?.host ?? '';
+    const redo = flight({ toHost, id: 7, kind: 'redo', from: 'W', to: '0/a', count: 1, undoes });
+    const scene = draw({ ...base, flights: [redo] });
+    return scene.front.find(({ id }) => id === '7.glyph')?.kind;
+  };
+
+  it('points back, in flight', () => {
+    expect([sent(0), sent(1)]).toEqual(['rect', 'poly']);
+  });
+
+  it('wears a barb on the ruler of each copy that has it', () => {
+    const ticks = (undoes: readonly number[]) => {
+      const view = withGroup(base, 0, (group) => ({
+        ...group,
+        segments: group.segments.map((each) => ({ ...each, undoes })),
+      }));
+      const lines = find(draw(view).actors, '0/a.records');
+      return lines?.kind === 'lines' ? lines.points.length : 0;
+    };
+    expect(ticks([1042])).toBe(ticks([]) + 4);
+  });
+});
+
+describe('cancelled numbers', () => {
+  const { actors } = draw(zombie());
+  it('are hatched on the copies that know, and only outlined where one still holds them', () => {
+    expect(find(actors, '0/a.cancelled-4-hatch')).toBeDefined();
+    expect(find(actors, '0/f.cancelled-4-hatch')).toBeUndefined();
+    const outline = find(actors, '0/f.cancelled-4-frame');
+    expect(outline?.kind === 'rect' && outline.dash).toEqual([2, 2]);
+  });
+  it('leave no mark where nothing was cancelled', () => {
+    expect(draw(base).actors.filter(({ id }) => id.includes('cancelled'))).toEqual([]);
+  });
+});
+
+describe('a change of members', () => {
+  const { actors } = draw(membershipChange());
+  it('shows both quorum sets as hexagons joined by "and", the old member dashed, the new one dotted', () => {
+    expect(wordsOf(actors, 'W')).toContain('and');
+    const dash = (id: string) => {
+      const item = find(actors, id);
+      return item?.kind === 'path' ? item.dash : undefined;
+    };
+    expect(dash('W.abcdef.old-f')).toEqual([5, 3]);
+    expect(dash('W.abcdeg.new-g')).toEqual([1, 3]);
+    expect(find(actors, 'W.abcdeg.letter-g')).toBeDefined();
+  });
+  it('shows four sets when a second member fails meanwhile', () => {
+    const look = { ...DEFAULT_LOOK, focusGroup: 1 };
+    const seals = draw(membershipChange(), look).actors.filter(({ id }) =>
+      /^W\.\w+\.outline$/.test(id),
+    );
+    expect(seals).toHaveLength(4);
+  });
+  it('says how much of the new copy there is', () => {
+    expect(wordsOf(actors, '0/g@C3')).toContain('38%');
+  });
+  it('draws what fills the new copy, from its source, for as long as it is filled', () => {
+    const { front } = draw(membershipChange());
+    expect(find(front, 'fill:0/g@C3.glyph')).toBeDefined();
+    expect(find(front, 'fill:0/g@C3.way')).toBeDefined();
+    expect(draw(base).front.filter(({ id }) => id.startsWith('fill:'))).toEqual([]);
+  });
+  it('is told by the control plane', () => {
+    expect(wordsOf(actors, 'control')).toEqual(['repairing PG 0: f → g, 38%']);
+  });
+});
+
+describe('what stands beside the cluster', () => {
+  it('is out of sight as long as there is nothing to tell', () => {
+    const usual = { backedUpTo: 1035, restorableToUs: base.timeUs, behind: 7 };
+    const { actors } = draw({ ...base, store: usual });
+    expect(actors.filter(({ of }) => ['control', 'S3', 'restored'].includes(of ?? ''))).toEqual([]);
+  });
+  it('is crossed out when it is down', () => {
+    const { actors } = draw(troubles());
+    expect(find(actors, 'control.off')).toBeDefined();
+    expect(wordsOf(actors, 'control')).toEqual(['control plane down']);
+  });
+  it('tells how far the backup is behind when that is much, and what was restored', () => {
+    const { actors } = draw(troubles());
+    expect(wordsOf(actors, 'S3')).toEqual(['S3 backup is 7 s behind']);
+    expect(wordsOf(actors, 'restored')).toEqual([expect.stringMatching(/^restored/)]);
+  });
+});
+
+describe('three of four', () => {
+  it('leaves the two places that count no more empty', () => {
+    const { actors } = draw(troubles(), { ...DEFAULT_LOOK, focusGroup: 1 });
+    const dotted = (slot: string) => {
+      const sector = find(actors, `1/${slot}.sector`);
+      return sector?.kind === 'path' && sector.dash !== undefined;
+    };
+    expect([...'abcdef'].map(dotted)).toEqual([false, false, false, false, true, true]);
+  });
+});
+
+describe('background traffic', () => {
+  const messages = [
+    flight({ id: 1, kind: 'backup', from: '0/a', fromHost: 'A1', to: 'S3', toHost: 'S3' }),
+    flight({ id: 2, kind: 'heartbeat', from: 'W', to: 'control' }),
+  ];
+  const view: ClusterView = {
+    ...base,
+    flights: messages,
+    store: { backedUpTo: 1035, restorableToUs: 0, behind: 7 },
+  };
+  const drawn = (look: Look, told = view) =>
+    new Set(
+      draw(told, look)
+        .front.filter(({ role }) => role === 'flight')
+        .map(({ of }) => of),
+    );
+  it('stays folded unless one looks at where it goes', () => {
+    expect(drawn(DEFAULT_LOOK)).toEqual(new Set());
+    const selection = { kind: 'service', id: 'S3' };
+    expect(drawn({ ...DEFAULT_LOOK, selection })).toEqual(new Set(['1']));
+  });
+  it('is shown to a control plane that has something to tell', () => {
+    const told: ClusterView = { ...view, control: { ...view.control, withoutZone: 'C' } };
+    expect(drawn(DEFAULT_LOOK, told)).toEqual(new Set(['2']));
+    expect(drawn({ ...DEFAULT_LOOK, lod: 1 }, told)).toEqual(new Set());
+  });
+  it('ends below the words that it is told to', () => {
+    const told = promoting();
+    const { actors } = draw(told);
+    const layout = layoutCluster(
+      topologyOf(told),
+      { widthPx: 1088, heightPx: 692 },
+      { coarse: false, focusGroup: 0 },
+    );
+    const ends = { from: 'R1', to: 'control', fromHost: 'R1', toHost: 'control' };
+    const [, y = 0] = routeOf(layout, ends).samples.slice(-2);
+    const words = find(actors, 'control.state');
+    expect(words && 'y' in words && words.y + 10).toBeLessThan(y);
+  });
+});
+
+describe('what everybody waits for', () => {
+  it.each(['B1', 'R1', 'C'])('has a ring around its sign of power: %s', (awaited) => {
+    const { ground, actors } = draw(base, { ...DEFAULT_LOOK, awaited });
+    const rings = [...ground, ...actors].filter(({ id }) => id.endsWith('.awaited'));
+    expect(rings.map(({ of }) => of)).toEqual([awaited]);
+  });
+});

@@ -1,0 +1,104 @@
+import type { Fleet } from '../../../analysis/history/fleet/fleet.ts';
+import type { Measure } from '../drawing/display.ts';
+import { Pen } from '../drawing/pen.ts';
+import type { Picture, PictureSize, Spot } from '../drawing/picture.ts';
+import { cellUnder } from './comb.ts';
+import { copyWords, fleetWords, groupWords } from './fleet-words.ts';
+import { drawHexagons } from './hexagons.ts';
+import { drawPointedAt } from './marks.ts';
+import { drawMatrix, matrixSpot } from './matrix.ts';
+import { type FleetCursor, type FleetLook, type FleetPlan, planFor } from './plan.ts';
+import { NAMED, sectorTowards } from './shapes.ts';
+import { drawSum } from './sum.ts';
+import { drawTexture } from './texture.ts';
+
+export interface FleetSketch extends Picture {
+  readonly plan: FleetPlan;
+  readonly says: string;
+  /** Which group, and which of its places, stands there. */
+  pointAt(px: number, py: number): FleetCursor | null;
+}
+
+/** The fleet as a honeycomb, as fine as the room allows, or as a matrix of nodes and groups. */
+export function fleetSketch(
+  fleet: Fleet,
+  look: FleetLook,
+  room: PictureSize,
+  measure: Measure,
+): FleetSketch {
+  const plan = planFor(fleet, look, room);
+  const pen = new Pen(plan.ink, measure);
+  const front = new Pen(plan.ink, measure);
+  const asMatrix = look.form === 'matrix';
+  if (asMatrix) drawMatrix(pen, plan);
+  else if (plan.detail === 'texture') drawTexture(pen, plan);
+  else drawHexagons(pen, plan);
+  if (!asMatrix) {
+    pen.for('sum', 1, () => drawSum(pen, plan));
+    drawPointedAt(front, plan);
+  }
+  if (fleet.extrapolated) drawExtrapolated(front, room);
+  const pointAt = (px: number, py: number): FleetCursor | null =>
+    asMatrix ? matrixSpot(plan, px, py) : combPoint(plan, px, py);
+  const at = (px: number, py: number): Spot | null => {
+    const cursor = pointAt(px, py);
+    return cursor && spotOf(plan, cursor, px, py);
+  };
+  const scene = {
+    width: room.widthPx,
+    height: room.heightPx,
+    background: plan.ink.stage,
+    ground: [],
+    actors: pen.items,
+    front: front.items,
+  };
+  return { scene, spots: [], plan, says: fleetWords(fleet), pointAt, at };
+}
+
+/** In the picture itself, so that no copy of it goes without. */
+function drawExtrapolated(pen: Pen, { heightPx }: PictureSize): void {
+  const { stage, warnText } = pen.ink;
+  pen.rect('extrapolated paper', 'label', { x: 0, y: heightPx - 22, w: 108, h: 22 }, 0, {
+    fill: stage,
+  });
+  pen.text('extrapolated', 'extrapolated', 16, heightPx - 5, { face: 'name', fill: warnText });
+}
+
+function combPoint({ comb, detail }: FleetPlan, px: number, py: number): FleetCursor | null {
+  const cell = cellUnder(comb, px, py);
+  if (cell === null) return null;
+  const [dx, dy] = [px - cell.x, py - cell.y];
+  const inHole = dx * dx + dy * dy < (comb.r * NAMED.hole * 0.85) ** 2;
+  const place = detail === 'texture' || inHole ? null : sectorTowards(dx, dy);
+  return { group: cell.at, place };
+}
+
+/** What is told and selected by a place of the picture. */
+function spotOf(plan: FleetPlan, at: FleetCursor, px: number, py: number): Spot {
+  const { fleet } = plan;
+  const copy = at.place === null ? null : fleet.copy(at.group, at.place);
+  return {
+    id: `${at.group}/${at.place ?? ''}`,
+    name: copy ? copyWords(fleet, at.group, copy) : groupWords(fleet, at.group),
+    stands: standsFor(fleet, at),
+    x: px,
+    y: py,
+    w: 1,
+    h: 1,
+  };
+}
+
+/** The group and place that a spot of the fleet is for, by its id. */
+export function cursorOf(id: string): FleetCursor {
+  const [group = '', place = ''] = id.split('/');
+  return { group: Number(group), place: place === '' ? null : Number(place) };
+}
+
+/** What the run knows by that name; null for what is laid out by rule. */
+export function standsFor(fleet: Fleet, { group, place }: FleetCursor): Spot['stands'] {
+  const live = fleet.detail(group);
+  if (live === null) return null;
+  const slot = place === null ? null : (fleet.copy(group, place)?.slot ?? null);
+  const held = live.places.find((each) => each.slot === slot);
+  return held ? { kind: 'segment', id: held.segment } : { kind: 'group', id: String(group) };
+}

@@ -1,0 +1,145 @@
+import type { Fleet, FleetCopy } from '../../../analysis/history/fleet/fleet.ts';
+import {
+  capitalize,
+  formatCount,
+  formatList,
+  formatNumber,
+  plural,
+  spellNumber,
+} from '../../../text/format.ts';
+
+import { ownersWords } from './owner-words.ts';
+
+/** Whether writes go on, in words, in the order of `HEALTHS`. */
+const HEALTH_WORDS = [
+  'the read quorum is lost',
+  'writes are blocked',
+  'writes continue',
+  'writes continue',
+  'writes continue',
+] as const;
+
+/** One group in a sentence: how it fares, whose its pages are, and how far it has come. */
+export function groupWords(fleet: Fleet, group: number): string {
+  const pages = fleet.pages(group);
+  const parts = [
+    fareWords(fleet, group),
+    ...(pages ? [ownersWords(pages)] : []),
+    farWords(fleet, group),
+  ];
+  return `PG ${group}: ${parts.join(' ')}`;
+}
+
+/** How many copies of a group answer and what follows from it. */
+function fareWords(fleet: Fleet, group: number): string {
+  const held = fleet.held[group] ?? 0;
+  const health = HEALTH_WORDS[fleet.health[group] ?? 0];
+  return `${held} of ${countedIn(fleet, group)} segments are available, so ${health}.`;
+}
+
+function farWords(fleet: Fleet, group: number): string {
+  const live = fleet.detail(group);
+  return live
+    ? `PGCL ${live.pgcl}, membership epoch ${live.membershipEpoch}.`
+    : 'Extrapolated, not simulated.';
+}
+
+function countedIn(fleet: Fleet, group: number): number {
+  const copies = [0, 1, 2, 3, 4, 5].map((k) => fleet.copy(group, k));
+  return copies.filter((copy) => copy !== null && copy.condition.name !== 'not counted').length;
+}
+
+/** One copy of a group in a sentence. */
+export function copyWords(fleet: Fleet, group: number, copy: FleetCopy): string {
+  return `PG ${group}, segment ${copy.slot} on ${copy.host.id}: ${stateWords(fleet, group, copy)}. ${fareWords(fleet, group)} ${farWords(fleet, group)}`;
+}
+
+/** The state of a copy, and who is on the way to take its place. */
+export function stateWords(
+  fleet: Fleet,
+  group: number,
+  { slot, condition, host }: FleetCopy,
+): string {
+  const place = fleet.detail(group)?.places.find((each) => each.slot === slot);
+  const coming = place?.replacement;
+  if (!coming) return condition.expert;
+  const filled = coming.hydrated ? 'fully copied' : `${coming.percent}% copied`;
+  if (coming.host === host.id) return `${filled}, replacing segment ${place?.member}`;
+  return `${condition.expert}; its replacement on ${coming.host} is ${filled}`;
+}
+
+interface Left {
+  readonly segments: number;
+  readonly least: number;
+  /** How many groups have how many copies left. */
+  readonly tally: readonly number[];
+  /** Why none of them answers already; null while one does. */
+  readonly away: string | null;
+}
+
+/** What the loss of a node, or of several, would leave. */
+export function lossWords(name: string, { segments, least, tally, away }: Left): string {
+  const held = formatCount(segments, 'segment');
+  const all = tally.reduce((sum, count) => sum + count, 0);
+  const few = tally[least] ?? 0;
+  const them = few === all ? '' : ` (${formatCount(few, 'has', 'have')} exactly ${least})`;
+  const left = `every protection group has at least ${least} of 6 segments${them}`;
+  return away === null
+    ? `Losing ${name} takes away ${held}. Then ${left}.`
+    : `${name} (${held}): ${away}. Now ${left}.`;
+}
+
+const WHOLE = HEALTH_WORDS.length - 1;
+const said = new WeakMap<Fleet, string>();
+
+/** What the fleet says first: what is away, and how far harm or healing has come. */
+export function fleetWords(fleet: Fleet): string {
+  const words = said.get(fleet) ?? `${awayWords(fleet)}${reachWords(fleet)}`;
+  said.set(fleet, words);
+  return words;
+}
+
+function awayWords({ hosts, extrapolated }: Fleet): string {
+  const away = hosts.filter((host) => host.away !== null);
+  const zones = [...new Set(away.map(({ az }) => az))].filter((az) =>
+    hosts.every((host) => host.az !== az || host.away !== null),
+  );
+  const single = away.filter(({ az }) => !zones.includes(az)).map(({ id }) => id);
+  const names = [
+    ...zones.map((az) => `AZ ${az}`),
+    ...(single.length + zones.length > 2 && single.length > 1
+      ? [`${spellNumber(single.length)} storage nodes`]
+      : single),
+  ];
+  if (names.length === 0) return '';
+
+  const starting = away.filter((host) => host.isRestarting);
+  // Nodes that the run does not have go with their zone.
+  const isStarting = away.every(
+    (host) =>
+      starting.includes(host) ||
+      (extrapolated && zones.includes(host.az) && starting.some(({ az }) => az === host.az)),
+  );
+  return `${capitalize(formatList(names))} ${plural(zones.length + single.length, 'is', 'are')} ${isStarting ? 'restarting' : 'unavailable'}. `;
+}
+
+function reachWords(fleet: Fleet): string {
+  const { size, writesOk, health } = fleet;
+  const count = (is: (group: number) => boolean): number =>
+    writesOk.reduce((sum, _, group) => sum + Number(is(group)), 0);
+  const some = (part: number): string => {
+    if (size === 1) return 'The protection group';
+    return part === size
+      ? `All ${formatNumber(size)} protection groups`
+      : `${formatNumber(part)} of ${formatNumber(size)} protection groups`;
+  };
+  const waiting = count((group) => writesOk[group] === 0);
+  if (waiting > 0) return `${some(waiting)} cannot accept writes.`;
+  const healing = count((group) => fleet.healing[group] !== 0);
+  if (healing > 0) return `${some(healing)} ${plural(healing, 'is', 'are')} being repaired.`;
+  const harmed = count((group) => health[group] !== WHOLE);
+  if (harmed === 0) return `${some(size)} ${plural(size, 'is', 'are')} healthy.`;
+  if (harmed === size)
+    return `${some(size)} ${plural(size, 'keeps its', 'keep their')} write quorum.`;
+  return `${some(harmed)} ${plural(harmed, 'is', 'are')} degraded, but writes continue.`;
+}

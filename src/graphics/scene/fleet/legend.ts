@@ -1,0 +1,93 @@
+import { COPY_CONDITIONS, type CopyCondition, isAway } from '../../../status/components/copies.ts';
+import { sectorPath } from '../drawing/hexagon.ts';
+import type { LegendEntry } from '../drawing/legend.ts';
+import { hatchPath } from '../drawing/sector-hatch.ts';
+import { sectorInk } from './hexagons.ts';
+import { tonesOf } from './plan.ts';
+import { brokenPath, CLOSED, NAMED } from './shapes.ts';
+import { drawSample } from './stripes.ts';
+
+/** One sector, large enough to tell its fill and its outline. */
+const SCALE = 0.24;
+/** The sector at the side: as wide as it is high. */
+const SLOT = 'b';
+const HEALTHY = 4;
+/** A group's outline. */
+const WHOLE = 0.1;
+
+const sector =
+  (condition: CopyCondition): LegendEntry['draw'] =>
+  (pen, { x, y }) => {
+    const at = [x + 16, y, SCALE] as const;
+    const ink = sectorInk(pen.ink, tonesOf(pen.ink), condition, HEALTHY, SCALE);
+    pen.path('sector', 'sector', sectorPath(SLOT, NAMED), at, ink);
+    if (isAway(condition))
+      pen.path('hatch', 'state', hatchPath(SLOT, NAMED, Math.round(5 / SCALE)), at, {
+        stroke: pen.ink.failStroke,
+        width: 1,
+      });
+  };
+
+/** What the marks of the fleet mean. */
+export const FLEET_LEGEND: readonly LegendEntry[] = [
+  {
+    name: 'Up to date',
+    says: 'a healthy segment, labeled with its storage node',
+    draw: sector(COPY_CONDITIONS.well),
+  },
+  {
+    name: 'Catching up',
+    says: 'reachable, but missing redo records that gossip will fill in',
+    draw: sector(COPY_CONDITIONS['catching up']),
+  },
+  {
+    name: 'Being repaired',
+    says: 'a replacement segment; it cannot serve reads until the copy is complete',
+    draw: sector(COPY_CONDITIONS.filling),
+  },
+  {
+    name: 'Suspect',
+    says: 'may have failed, so a replacement is being prepared',
+    draw: sector(COPY_CONDITIONS.suspected),
+  },
+  {
+    name: 'Down',
+    says: 'its storage node or Availability Zone is down',
+    draw: sector(COPY_CONDITIONS.down),
+  },
+  {
+    name: 'Partitioned',
+    says: 'its storage node is running, but unreachable',
+    draw: sector(COPY_CONDITIONS.isolated),
+  },
+  {
+    name: 'Closed outline',
+    says: 'the protection group has a write quorum',
+    draw: (pen, { x, y }) =>
+      pen.path('seal', 'seal', CLOSED, [x, y, WHOLE], { stroke: pen.ink.ackStroke, width: 2 }),
+  },
+  {
+    name: 'Broken outline',
+    says: 'the protection group has no write quorum, so its writes are blocked',
+    draw: (pen, { x, y }) =>
+      pen.path('open', 'seal', brokenPath(0b000111), [x, y, WHOLE], {
+        stroke: pen.ink.failStroke,
+        width: 2.5,
+      }),
+  },
+  {
+    name: 'Full-height stripes',
+    says: 'pages of the first database, one stripe per page',
+    draw: (pen, { x, y }) => drawSample(pen, 0, x, y),
+  },
+  {
+    name: 'Partial stripes',
+    says: 'pages of other databases, with a different shape for each of the first four',
+    draw: (pen, { x, y }) => drawSample(pen, 1, x, y),
+  },
+  {
+    name: 'Dashes',
+    says: 'system pages (undo, catalog and space maps); a gap is a free page',
+    draw: (pen, { x, y }) => drawSample(pen, 'system', x, y),
+  },
+];

@@ -1,0 +1,99 @@
+import type { Fleet } from '../../../analysis/history/fleet/fleet.ts';
+import { rect } from '../drawing/geometry.ts';
+import type { PictureSize } from '../drawing/picture.ts';
+import { mixed } from '../theme/colour.ts';
+import type { Theme } from '../theme/palettes.ts';
+import { type Shades, shades } from '../theme/shades.ts';
+import { type Comb, combIn, seenThrough } from './comb.ts';
+import { combAround } from './seating.ts';
+
+/** A group, and one of its places when that is meant. */
+export interface FleetCursor {
+  readonly group: number;
+  readonly place: number | null;
+}
+
+/** How the fleet is looked at. */
+export interface FleetLook {
+  readonly theme: Theme;
+  /** `comb`: hexagons. `matrix`: storage nodes down, groups across. */
+  readonly form: 'comb' | 'matrix';
+  readonly camera: { readonly k: number; readonly x: number; readonly y: number };
+  readonly cursor: FleetCursor | null;
+  /** Storage nodes whose segments are outlined. */
+  readonly hosts: ReadonlySet<string>;
+  readonly selected: { readonly kind: string; readonly id: string } | null;
+}
+
+/** How much a hexagon tells, by the room that it has. */
+type Detail = 'texture' | 'count' | 'names';
+
+const COUNT_R = 15;
+const NAMES_R = 48;
+/** Larger is not clearer. */
+const MOST_R = 190;
+const MARGIN = 16;
+
+const detailFor = (r: number): Detail =>
+  r < COUNT_R ? 'texture' : r < NAMES_R ? 'count' : 'names';
+
+/** More groups than anybody counts stand around their sum. */
+const MOST_COUNTED = 256;
+
+/** The honeycomb asked for last: seating thousands takes longer than a frame. */
+let last: { readonly key: string; readonly comb: Comb } | null = null;
+
+/** The honeycomb of a fleet in a room, before any camera. */
+export function combFor(size: number, { widthPx, heightPx }: PictureSize): Comb {
+  const key = `${size} ${widthPx} ${heightPx}`;
+  const room = rect(
+    MARGIN,
+    MARGIN,
+    Math.max(MARGIN, widthPx - 2 * MARGIN),
+    Math.max(MARGIN, heightPx - 2 * MARGIN),
+  );
+  if (last?.key !== key)
+    last = { key, comb: size > MOST_COUNTED ? combAround(size, room) : combIn(size, room, MOST_R) };
+  return last.comb;
+}
+
+/** How close a camera has to come for members to be named, at most. */
+export const mostZoom = (size: number, room: PictureSize): number =>
+  Math.max(2, 110 / Math.max(1, combFor(size, room).r));
+
+export interface FleetPlan {
+  readonly fleet: Fleet;
+  readonly look: FleetLook;
+  readonly room: PictureSize;
+  readonly ink: Shades;
+  readonly comb: Comb;
+  readonly detail: Detail;
+  readonly tones: Tones;
+}
+
+export function planFor(fleet: Fleet, look: FleetLook, room: PictureSize): FleetPlan {
+  const ink = shades(look.theme);
+  const comb = seenThrough(combFor(fleet.size, room), look.camera);
+  return { fleet, look, room, ink, comb, detail: detailFor(comb.r), tones: tonesOf(ink) };
+}
+
+/** Fills of sectors that answer, by the health of their group: pale at rest, ink where it lacks a copy, red where it waits. */
+export interface Tones {
+  /** In the order of `HEALTHS`, the worst first. */
+  readonly fill: readonly string[];
+  /** The same with names upon them. */
+  readonly tint: readonly string[];
+  readonly outline: readonly string[];
+  readonly text: readonly string[];
+}
+
+export function tonesOf(ink: Shades): Tones {
+  const { fail, failStroke, failText, text, lineStrong, raised, wire, muted } = ink;
+  const red = mixed(fail, ink.stage, ink.dark ? 0.55 : 0.72);
+  return {
+    fill: [fail, fail, text, text, wire],
+    tint: [red, red, text, text, raised],
+    outline: [failStroke, failStroke, lineStrong, lineStrong, ink.ghost],
+    text: [failText, failText, text, text, muted],
+  };
+}

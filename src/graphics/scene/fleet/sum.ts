@@ -1,0 +1,91 @@
+import { min } from 'd3';
+import type { Fleet } from '../../../analysis/history/fleet/fleet.ts';
+import { sectorCentre, sectorPath } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { hatchPath } from '../drawing/sector-hatch.ts';
+import { sized } from '../theme/fonts.ts';
+import type { FleetPlan } from './plan.ts';
+import { CLOSED, NAMED, UNIT } from './shapes.ts';
+
+/** For each of the six places: how many groups have one, in how many it answers, and in how many it heals. */
+function placesIn({ size, states, answering, healing }: Fleet) {
+  return [0, 1, 2, 3, 4, 5].map((k) => {
+    const place = { all: 0, answer: 0, heal: 0 };
+    for (let group = 0; group < size; group++) {
+      if (states[group * 6 + k] !== 0) place.all++;
+      place.answer += ((answering[group] ?? 0) >> k) & 1;
+      place.heal += ((healing[group] ?? 0) >> k) & 1;
+    }
+    return place;
+  });
+}
+
+/** A camera draws the same fleet many times. */
+const known = new WeakMap<Fleet, ReturnType<typeof placesIn>>();
+
+/** All groups as one large hexagon: a sector is full where it answers everywhere, and dead where it does nowhere. */
+export function drawSum(pen: Pen, { fleet, comb, look }: FleetPlan): void {
+  if (!comb.seats) return;
+  const { ink } = pen;
+  const { k, x: dx, y: dy } = look.camera;
+  const { free } = comb.seats;
+  const [x, y, r] = [free.x * k + dx, free.y * k + dy, free.r * k * 0.84];
+  const at = [x, y, r / UNIT] as const;
+  const places = known.get(fleet) ?? placesIn(fleet);
+  known.set(fleet, places);
+  pen.path('outline', 'seal', CLOSED, at, { stroke: ink.lineStrong, width: 1.25 });
+  places.forEach(({ all, answer, heal }, i) => {
+    const slot = 'abcdef'.charAt(i);
+    const d = sectorPath(slot, NAMED);
+    if (answer > 0)
+      pen.path(slot, 'sector', d, at, { fill: ink.text }, 0.35 + (0.65 * answer) / all);
+    else if (all > 0)
+      pen.path(
+        slot,
+        'state',
+        hatchPath(slot, NAMED, 6),
+        at,
+        { stroke: ink.failStroke, width: 1 },
+        0.4,
+      );
+    if (heal > 0)
+      pen.path(`${slot} heals`, 'sector', d, at, { fill: ink.page }, 0.3 + (0.7 * heal) / all);
+    const dashed = { stroke: ink.failStroke, width: 2.5, dash: [4, 3] };
+    if (answer < all) pen.path(`${slot} harmed`, 'state', d, at, dashed);
+    const middle = sectorCentre(slot, NAMED);
+    const how = {
+      face: 'name',
+      fill: answer > 0 ? ink.stage : ink.failText,
+      align: 'center',
+    } as const;
+    if (r > 60)
+      pen.text(
+        `${slot} zone`,
+        'AABBCC'.charAt(i),
+        x + middle.x * at[2],
+        y + middle.y * at[2] + 4.5,
+        how,
+      );
+  });
+  const least = min(fleet.held) ?? 0;
+  const isAlike = fleet.held.every((held) => held === least);
+  const size = Math.round(r * 0.42);
+  const centred = { fill: ink.text, align: 'center' } as const;
+  pen.text('least', String(least), x, y + size * (r > 60 ? 0.1 : 0.36), {
+    face: sized('ui', size, 700),
+    ...centred,
+  });
+  const small = {
+    ...centred,
+    face: sized('ui', Math.max(13, Math.round(r * 0.1)), 600),
+    fill: ink.muted,
+  };
+  if (r > 60)
+    pen.text(
+      'of',
+      isAlike ? 'per PG' : 'or more',
+      x,
+      y + size * 0.32 + small.face.size * 0.8,
+      small,
+    );
+}

@@ -1,0 +1,60 @@
+import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { SimpleLayout } from './layout.ts';
+import type { SimpleMoment } from './simple-moment.ts';
+import { drawLead, leadOf } from './writer.ts';
+
+const CHECK = 'M-3.6 0.2 -1 2.9 3.8 -2.3';
+const DOT_PX = 8;
+
+/** `UPDATE shop.orders SET …` by its first word and its table. */
+function shortened(statement: string): string {
+  const [verb = ''] = statement.split(' ');
+  const table = /(?:UPDATE|INTO|FROM)\s+(?:\w+\.)?(\w+)/i.exec(statement)?.[1] ?? '';
+  return `${verb} ${table} …`;
+}
+
+const tookUs = ({ sinceUs, passed }: WriteTale): number => (passed[4]?.timeUs ?? sinceUs) - sinceUs;
+
+const milliseconds = (us: number): string => `${(us / 1_000).toFixed(2)} ms`;
+
+/** What the client knows of its write: that it was asked for, that it waits, that it is there for good. */
+function drawNews(
+  pen: Pen,
+  write: WriteTale,
+  waits: boolean,
+  x: number,
+  y: number,
+  brief: boolean,
+): void {
+  const { ink } = pen;
+  const answered = write.passed.length === 5;
+  const face = brief ? 'dense' : 'client';
+  if (answered) {
+    const words = brief ? 'committed' : `committed in ${milliseconds(tookUs(write))}`;
+    pen.text('news', words, x, y, { face, fill: ink.ackText });
+  } else if (waits) pen.text('news', 'waiting', x, y, { face, fill: ink.redoText });
+  else pen.text('news', shortened(write.text), x, y, { face: 'figure', fill: ink.muted });
+}
+
+/** The client, and below it the instance that it talks to. */
+export function drawClient(pen: Pen, moment: SimpleMoment, layout: SimpleLayout): void {
+  const { ink } = pen;
+  const { client, writer, narrow, short } = layout;
+  const { x, y } = client;
+  const write = moment.page ? null : moment.write;
+  const waits = write !== null && moment.waits;
+  pen.lines('way', 'edge', [x, y + DOT_PX, x, writer.y], { stroke: ink.wire, width: 1.25 });
+  const answered = write?.passed.length === 5;
+  pen.circle('client', 'port', x, y, DOT_PX, {
+    fill: answered ? ink.ack : waits ? ink.stage : ink.lineStrong,
+    ...(waits ? { stroke: ink.redoStroke, width: 2.5 } : {}),
+  });
+  if (answered) pen.path('heard', 'mark', CHECK, [x, y, 1], { stroke: ink.onAck, width: 1.8 });
+  const face = narrow ? 'dense' : 'client';
+  const beside = { face, fill: ink.muted, align: 'right' } as const;
+  pen.text('client-name', 'client', x - 17, y + 5, beside);
+  if (write) drawNews(pen, write, waits, x + 17, y + 5, narrow || short);
+  const lead = leadOf(moment, layout, pen.measure);
+  if (lead) drawLead(pen, lead, layout);
+}

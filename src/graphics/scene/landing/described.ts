@@ -1,0 +1,16 @@
+import { conditionOf, hostIn } from '../../../status/components/machines.ts';
+import type { SimpleMoment } from './simple-moment.ts';
+import { tallyOf } from './tally.ts';
+
+/** What the six plates show, for those who do not see them. */
+export function described(moment: SimpleMoment, hosts: readonly string[]): string {
+  const { view, page } = moment;
+  const nodes = hosts.flatMap((id) => {
+    const host = hostIn(view, id);
+    return host ? `${id} ${conditionOf(host).expert}` : [];
+  });
+  const { acked, needed, durable, countsNodes } = tallyOf(moment);
+  const write = durable || countsNodes ? 'is durable' : `has ${acked} of ${needed} acks`;
+  const activity = page ? `${page.instance} reads page ${page.page}` : `The latest write ${write}`;
+  return `Storage nodes: ${nodes.join(', ')}. ${activity}.`;
+}

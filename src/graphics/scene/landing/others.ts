@@ -1,0 +1,66 @@
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { isOff, machineAnswers } from '../../../status/components/machines.ts';
+import type { Rect } from '../drawing/display.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { SimpleLayout, ZoneName } from './layout.ts';
+
+/** A storage node that has no copy of the group on the stage. */
+interface OtherHost {
+  readonly id: string;
+  /** It does not answer; hatched, if it has no power. */
+  readonly away: boolean;
+  readonly off: boolean;
+  readonly box: Rect;
+}
+
+const GAP_PX = 6;
+
+/** Beside the label of the zone, toward the middle; above the label of B, which is in the middle. */
+function boxOf({ az, x, y, box }: ZoneName, k: number, count: number, narrow: boolean): Rect {
+  const [w, h] = narrow ? [28, 24] : [40, 28];
+  const along = k * (w + GAP_PX);
+  const top = y - h / 2;
+  if (az === 'A') return { x: box.x + box.w + GAP_PX + along, y: top, w, h };
+  if (az === 'C') return { x: box.x - GAP_PX - along - w, y: top, w, h };
+  const left = x - (count * (w + GAP_PX) - GAP_PX) / 2;
+  return { x: left + along, y: box.y - h - GAP_PX * 2, w, h };
+}
+
+/** The nodes of each zone beyond `hosts`, which have copies. */
+export const otherHosts = (
+  { hosts: all }: ClusterView,
+  hosts: readonly string[],
+  { zones, narrow, short }: SimpleLayout,
+): readonly OtherHost[] =>
+  short
+    ? []
+    : zones.flatMap((zone) => {
+        const others = all.filter(({ id, az }) => az === zone.az && !hosts.includes(id));
+        return others.map((host, k) => ({
+          id: host.id,
+          away: !machineAnswers(host),
+          off: isOff(host),
+          box: boxOf(zone, k, others.length, narrow),
+        }));
+      });
+
+/** Small: they hold other parts of the volume. */
+export function drawOthers(pen: Pen, others: readonly OtherHost[], { narrow }: SimpleLayout): void {
+  const { ink } = pen;
+  for (const { id, away, off, box } of others) {
+    pen.for(id, 1, () => {
+      const edge = away
+        ? { stroke: ink.failStroke, width: 1.5, dash: [4, 3] }
+        : { stroke: ink.line, width: 1 };
+      pen.rect('plate', 'frame', box, 6, { fill: ink.surface, ...edge });
+      if (off) pen.hatch('down', box, 6, ink.fail, 0.4);
+      const face = narrow ? 'caption' : 'dense';
+      const fill = away ? ink.failText : ink.muted;
+      pen.text('name', id, box.x + box.w / 2, box.y + box.h / 2 + 4.5, {
+        face,
+        fill,
+        align: 'center',
+      });
+    });
+  }
+}

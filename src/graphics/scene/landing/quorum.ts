@@ -1,0 +1,116 @@
+import type { MeterView } from '../../../sim/aurora/view/view.ts';
+import { plural } from '../../../text/format.ts';
+import type { Ink } from '../drawing/display.ts';
+import { clamp } from '../drawing/geometry.ts';
+import { outlinePath, sectorCentre, sectorPath } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { hatchPath } from '../drawing/sector-hatch.ts';
+import type { FaceName } from '../theme/fonts.ts';
+import type { Shades } from '../theme/shades.ts';
+import type { SimpleLayout } from './layout.ts';
+import type { Tally } from './tally.ts';
+
+type SlotState = MeterView['slots'][number]['state'] | 'read';
+
+/** One place in the quorum. */
+export interface Seat {
+  readonly slot: string;
+  readonly name: string;
+  readonly state: SlotState;
+  /** It counts, even if it died afterwards. */
+  readonly acked: boolean;
+}
+
+/** What an answer is worth, from the outline of what is expected to the full colour of what has come. */
+function inkOf(state: SlotState, ink: Shades): Ink {
+  switch (state) {
+    case 'acked':
+      return { fill: ink.ack };
+    case 'read':
+      return { stroke: ink.pageStroke, width: 3 };
+    case 'stored':
+      return { stroke: ink.ackStroke, width: 2 };
+    case 'sent':
+      return { stroke: ink.redoStroke, width: 1.75 };
+    case 'down':
+      return { stroke: ink.failStroke, width: 1.5, dash: [5, 4] };
+    case 'missing':
+      return { stroke: ink.ghost, width: 1.25 };
+  }
+}
+
+const nameInk = (state: SlotState, ink: Shades): string =>
+  state === 'acked' ? ink.onAck : state === 'down' ? ink.failText : ink.faint;
+
+function countFace(r: number): FaceName {
+  if (r >= 120) return 'countStage';
+  if (r >= 90) return 'countHuge';
+  return r >= 66 ? 'countLarge' : 'count';
+}
+
+const unitFace = (r: number): FaceName => (r >= 120 ? 'clientName' : r >= 90 ? 'name' : 'caption');
+
+const holeShare = (r: number): number => (r < 64 ? 0.66 : r < 120 ? 0.54 : 0.5);
+
+/** The quorum: a sector for each copy that faces it, and how many have answered in the middle. */
+export function drawQuorum(
+  pen: Pen,
+  layout: SimpleLayout,
+  seats: readonly Seat[],
+  { acked, needed, durable, countsNodes }: Omit<Tally, 'slots'>,
+): void {
+  const { ink } = pen;
+  const { centre, r } = layout;
+  const { x, y } = centre;
+  const small = r < 90;
+  const shape = {
+    r: r - (small ? 6 : 8),
+    hole: holeShare(r),
+    gap: small ? 4 : 5,
+    pairGap: small ? 8 : 11,
+  };
+  pen.path('outline', 'seal', outlinePath(r + 1), [x, y, 1], {
+    fill: ink.surface,
+    stroke: durable ? ink.ackStroke : ink.lineStrong,
+    width: durable ? 4 : 1.25,
+  });
+  for (const { slot, name, state, acked: counts } of seats) {
+    pen.for(`seat:${slot}`, 1, () => {
+      pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], inkOf(state, ink));
+      if (state === 'down') {
+        if (counts)
+          pen.path('kept', 'sector', sectorPath(slot, shape), [x, y, 1], { fill: ink.ack }, 0.2);
+        const strokes = hatchPath(slot, shape, 7);
+        pen.path('hatch', 'state', strokes, [x, y, 1], { stroke: ink.failStroke, width: 1 }, 0.4);
+      }
+      if (small) return;
+      const at = sectorCentre(slot, shape);
+      const fill = nameInk(state, ink);
+      pen.text('name', name, x + at.x, y + at.y + 5, { face: 'name', fill, align: 'center' });
+    });
+  }
+  const isRead = seats.some(({ state }) => state === 'read');
+  const counted = countsNodes
+    ? [`${plural(acked, 'node')} up`, 'up']
+    : [`of ${needed} acks`, `of ${needed}`];
+  const pending = isRead ? ['node read', 'read'] : counted;
+  const face = unitFace(r);
+  const unit = durable ? 'durable' : pen.wording(pending, face, shape.r * shape.hole * 1.75);
+  drawCount(pen, layout, isRead ? 1 : acked, unit, durable);
+}
+
+function drawCount(
+  pen: Pen,
+  { centre: { x, y }, r }: SimpleLayout,
+  count: number,
+  unit: string,
+  durable: boolean,
+): void {
+  const { ink } = pen;
+  const [fill, muted] = durable ? [ink.ackText, ink.ackText] : [ink.text, ink.muted];
+  const baseline = y + r * (r < 90 ? 0.04 : 0.07);
+  pen.text('count', String(count), x, baseline, { face: countFace(r), fill, align: 'center' });
+  const face = unitFace(r);
+  const below = baseline + clamp(r * 0.16, 14, 22);
+  pen.text('needed', unit, x, below, { face, fill: muted, align: 'center' });
+}

@@ -1,0 +1,29 @@
+import type { PageTale } from '../../../analysis/history/page-tale.ts';
+import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import type { Lsn, Micros } from '../drawing/view-types.ts';
+import type { Theme } from '../theme/palettes.ts';
+
+/** What the simple stage shows: one protection group, the newest write to it, and a page when one is asked for. */
+export interface SimpleMoment {
+  readonly view: ClusterView;
+  readonly group: GroupView;
+  readonly write: WriteTale | null;
+  readonly page: PageTale | null;
+  /** How many copies have to answer for a change. */
+  readonly needed: number;
+  /** The newest write stands still: too few copies are left to answer for it. */
+  readonly waits: boolean;
+  /** The record that somebody wants to know more about. */
+  readonly asked: Lsn | null;
+  /** The user is stepping through the write, so the picture also shows its LSNs. */
+  readonly stepping?: boolean;
+}
+
+export interface SimpleLook {
+  readonly theme: Theme;
+  readonly shownUs: Micros;
+  /** How much simulated time passes in a second of the screen. */
+  readonly rateUs: Micros;
+  readonly reducedMotion: boolean;
+}

@@ -1,0 +1,116 @@
+import { describe, expect, it } from 'vitest';
+import { ALONE, beginPlaying } from '../../../app/player/begin-playing.ts';
+import { HandFrames } from '../../../app/player/player.testkit.ts';
+import { TaleReader } from '../../../app/reading/tales.ts';
+import { firstRun } from '../../../scenario/first-run.ts';
+import { presetOf } from '../../../scenario/presets.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { readMoment } from '../../../web/landing/read-moment.ts';
+import type { DisplayItem, Point, Rect, Scene } from '../drawing/display.ts';
+import { contains, inset, overlaps } from '../drawing/geometry.ts';
+import { measure } from '../measure.testkit.ts';
+import type { Theme } from '../theme/palettes.ts';
+import { changes, unlike, written } from '../written.testkit.ts';
+import { layoutSimple } from './layout.ts';
+import { drawPage } from './page.ts';
+import type { SimpleMoment } from './simple-moment.ts';
+import { createSimpleScene } from './simple-scene.ts';
+
+const PHONE = [390, 844] as const;
+const SCREEN = [1280, 720] as const;
+
+/** A run as it stands after so many milliseconds, with acts done one after another from 3 ms on. */
+function momentAt(
+  ms: number,
+  acts: readonly Act[] = [],
+  run: Run = firstRun(),
+  showsPage = false,
+): SimpleMoment {
+  const interventions = acts.map((act, i) => ({ at: { timeUs: millis(3) + i, n: 0 }, act }));
+  const { player } = beginPlaying(new HandFrames(), { ...run, interventions }, ALONE);
+  player.seek({ timeUs: millis(ms), n: 0 });
+  const tales = new TaleReader(player).now();
+  return readMoment(player.view(), tales, null, {
+    page: showsPage ? tales.page : null,
+    asked: null,
+  }).moment;
+}
+
+function sceneOf(
+  moment: SimpleMoment,
+  [widthPx, heightPx]: readonly [number, number],
+  theme: Theme = 'dark',
+): Scene {
+  const look = { theme, shownUs: moment.view.timeUs, rateUs: 500, reducedMotion: false };
+  return createSimpleScene(measure).frame(moment, layoutSimple(widthPx, heightPx), look, drawPage)
+    .scene;
+}
+
+const writing = momentAt(3.5);
+
+/** Every way in which a copy can be away. */
+const AWAY: readonly Act[] = [
+  { op: 'lose', target: 'A1' },
+  { op: 'patch', target: 'A2' },
+  { op: 'crash', target: 'B1' },
+  { op: 'isolate', target: 'B2', on: true },
+  { op: 'slow', target: 'C1', on: true },
+];
+
+const MOMENTS = {
+  'a page that is asked for': momentAt(9, [], firstRun(), true),
+  'copies that are away': momentAt(3.5, AWAY),
+  'a writer that is down': momentAt(3.5, [{ op: 'crash', target: 'W' }]),
+  'three copies': momentAt(3.5, [], {
+    ...firstRun(),
+    scenario: {
+      ...firstRun().scenario,
+      config: { ...firstRun().scenario.config, quorumModel: '2/3' },
+    },
+  }),
+  'more machines': momentAt(9, [{ op: 'crash', target: 'A4' }], {
+    ...firstRun(),
+    scenario: presetOf('busy') ?? firstRun().scenario,
+  }),
+};
+
+describe('the simple stage', () => {
+  it.each([[PHONE], [SCREEN]])('in the middle of a write at %j', (size) => {
+    expect(written(sceneOf(writing, size))).toMatchSnapshot();
+  });
+
+  it.each(Object.entries(MOMENTS))('with %s is otherwise', (_, moment) => {
+    expect(changes(sceneOf(writing, SCREEN), sceneOf(moment, SCREEN))).toMatchSnapshot();
+  });
+
+  it.each([[PHONE], [SCREEN]])(
+    'keeps each tag clear of the nodes and near its mark at %j',
+    (size) => {
+      const { plates, writer } = layoutSimple(size[0], size[1]);
+      const frames = Array.from(
+        { length: 16 },
+        (_, k) => sceneOf(momentAt(2.6 + k / 10), size).front,
+      );
+      for (const front of frames)
+        for (const tag of front.filter((item) => item.id.endsWith('.tag')) as (DisplayItem &
+          Rect)[]) {
+          expect([...plates, writer].filter((node) => overlaps(node, tag))).toEqual([]);
+          const mark = front.find((item) => item.of === tag.of && 'x' in item);
+          expect(mark !== tag && contains(inset(tag, -24), mark as Point)).toBe(true);
+        }
+      const texts = frames.flat().flatMap((item) => (item.kind === 'text' ? item.text : []));
+      expect(new Set(texts)).toEqual(new Set(['ack', 'redo record']));
+    },
+  );
+
+  it('says less of copies that are away on a phone', () => {
+    const away = MOMENTS['copies that are away'];
+    expect(changes(sceneOf(writing, PHONE), sceneOf(away, PHONE))).toMatchSnapshot();
+  });
+
+  it.each(Object.entries(MOMENTS))('with %s is the same on a light ground', (_, moment) => {
+    expect(unlike(sceneOf(moment, SCREEN), sceneOf(moment, SCREEN, 'light'))).toEqual([]);
+  });
+});

@@ -1,0 +1,177 @@
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import { conditionOf, hostIn, isOff, machineAnswers } from '../../../status/components/machines.ts';
+import type { DisplayItem, Measure, Rect, Scene } from '../drawing/display.ts';
+import { Pen } from '../drawing/pen.ts';
+import type { Lsn } from '../drawing/view-types.ts';
+import { shades } from '../theme/shades.ts';
+import { Tracer } from '../travel/route.ts';
+import { drawClient } from './client.ts';
+import { drawThirds } from './ground.ts';
+import { PLATE_SLOTS, type SimpleLayout } from './layout.ts';
+import { drawOthers, otherHosts } from './others.ts';
+import type { drawPage } from './page.ts';
+import { drawPlate, type PlateCopy, type PlateLabel } from './plate.ts';
+import { drawQuorum, type Seat } from './quorum.ts';
+import type { SimpleLook, SimpleMoment } from './simple-moment.ts';
+import { drawTags, lsnRange } from './tags.ts';
+import { type Tally, tallyOf } from './tally.ts';
+import { drawTravellers, drawWave, type Ways } from './travellers.ts';
+import { wiresOf } from './wires.ts';
+
+/** Records that have a place on every plate. */
+const PLACES = 12;
+
+/** The member of each place, in slot order. */
+export const membersInSlots = ({ group }: Pick<SimpleMoment, 'group'>): readonly SegmentView[] =>
+  PLATE_SLOTS.flatMap((slot) => group.segments.find((segment) => segment.slot === slot) ?? []);
+
+/** Whose copy stands at each place, in slot order; '' where a rule does with fewer copies. */
+export const hostsInSlots = ({ group }: Pick<SimpleMoment, 'group'>): readonly string[] =>
+  PLATE_SLOTS.map((slot) => group.segments.find((member) => member.slot === slot)?.host ?? '');
+
+/** The plate of a copy. */
+export function plateRect(
+  moment: Pick<SimpleMoment, 'group'>,
+  { plates }: SimpleLayout,
+  segment: string,
+): Rect | undefined {
+  const member = membersInSlots(moment).find(({ id }) => id === segment);
+  return member && plates[hostsInSlots(moment).indexOf(member.host)];
+}
+
+/** The newest records that any copy holds, oldest first. */
+export function newest(segments: readonly SegmentView[]): readonly Lsn[] {
+  const known = segments.flatMap(({ recent, ahead }) => [
+    ...recent,
+    ...ahead.flatMap(({ first, last }) => [first, last]),
+  ]);
+  return [...new Set(known)].sort((a, b) => a - b).slice(-PLACES);
+}
+
+/** One node is labeled as the example of its kind. During a step, the node that stored the write first shows LSNs. */
+function labelsOf(moment: SimpleMoment): ReadonlyMap<string | undefined, PlateLabel> {
+  const { write, stepping } = moment;
+  const segments = membersInSlots(moment);
+  const first = stepping ? segments.find(({ host }) => host === write?.storedBy) : undefined;
+  const example = [segments[0], segments.at(-1)].find((segment) => segment !== first);
+  const labels = new Map<string | undefined, PlateLabel>();
+  labels.set(example?.host, { kind: 'name', wordings: ['storage node'] });
+  if (first && write) {
+    const range = lsnRange(write);
+    const wordings = write.passed.length === 3 ? [`SCL ${first.scl}`] : [`LSN ${range}`, range];
+    labels.set(first.host, { kind: 'lsn', wordings });
+  }
+  return labels;
+}
+
+function copiesOf(moment: SimpleMoment, { slots }: Tally): readonly PlateCopy[] {
+  const { view, write, page, asked } = moment;
+  const labels = labelsOf(moment);
+  const segments = membersInSlots(moment);
+  const places = newest(segments);
+  const fresh = (!page && write?.records) || [];
+  return segments.map((segment) => {
+    const host = hostIn(view, segment.host);
+    const seat = slots.find(({ host }) => host === segment.host);
+    const away = host && !machineAnswers(host) ? conditionOf(host) : null;
+    const off = host !== undefined && isOff(host);
+    const acked = seat?.state === 'acked';
+    const label = labels.get(segment.host);
+    return { name: segment.host, away, off, segment, places, fresh, acked, asked, label };
+  });
+}
+
+function seatState({ page }: SimpleMoment, { slots }: Tally, copy: PlateCopy): Seat['state'] {
+  if (page?.segment === copy.segment.id) return 'read';
+  if (copy.away) return 'down';
+  return slots.find(({ host }) => host === copy.name)?.state ?? 'missing';
+}
+
+/** Machines, client and quorum: what an event may change. */
+export function actorItems(
+  moment: SimpleMoment,
+  layout: SimpleLayout,
+  ways: Ways,
+  pen: Pen,
+): readonly DisplayItem[] {
+  const tally = tallyOf(moment);
+  const copies = copiesOf(moment, tally);
+  const places = hostsInSlots(moment);
+  for (const copy of copies) {
+    const k = places.indexOf(copy.name);
+    const box = layout.plates[k];
+    const wire = ways.wires[k];
+    if (!box || !wire) continue;
+    const up = copy.away === null;
+    const stroke = { stroke: pen.ink.wire, width: 1.25, ...(up ? {} : { dash: [3, 5] }) };
+    pen.for(copy.name, 1, () => {
+      pen.poly('wire', 'edge', wire.samples, stroke);
+      drawPlate(pen, copy, box, layout);
+    });
+  }
+  drawOthers(pen, otherHosts(moment.view, places, layout), layout);
+  drawClient(pen, moment, layout);
+  const seats = copies.map((copy) => ({
+    slot: copy.segment.slot,
+    name: copy.name,
+    state: seatState(moment, tally, copy),
+    acked: copy.acked,
+  }));
+  drawQuorum(pen, layout, seats, tally);
+  return pen.items;
+}
+
+/** The ways that messages take in a picture of this layout. */
+export function waysOf(layout: SimpleLayout): Ways {
+  const { client, writer } = layout;
+  const way = new Tracer().to(client.x, client.y).to(client.x, writer.y).route();
+  return { wires: wiresOf(layout), client: way };
+}
+
+/**
+ * The simple stage, frame by frame: the ground is made for a layout, plates and quorum for an event, and only
+ * what moves for every frame.
+ */
+export function createSimpleScene(measure: Measure) {
+  let grounded: {
+    layout: SimpleLayout;
+    theme: string;
+    ground: readonly DisplayItem[];
+    ways: Ways;
+  } | null = null;
+  let acted: { moment: SimpleMoment; actors: readonly DisplayItem[] } | null = null;
+  return {
+    /** `withPage`: what draws a page, which is wanted long after the first picture. */
+    frame(
+      moment: SimpleMoment,
+      layout: SimpleLayout,
+      look: SimpleLook,
+      withPage?: typeof drawPage,
+    ) {
+      const ink = shades(look.theme);
+      const isFresh = grounded?.layout !== layout || grounded.theme !== look.theme;
+      if (grounded === null || isFresh) {
+        const pen = new Pen(ink, measure);
+        drawThirds(pen, layout);
+        grounded = { layout, theme: look.theme, ground: pen.items, ways: waysOf(layout) };
+        acted = null;
+      }
+      const { ground, ways } = grounded;
+      const isNew = acted?.moment !== moment;
+      if (acted === null || isNew) {
+        acted = { moment, actors: actorItems(moment, layout, ways, new Pen(ink, measure)) };
+      }
+      const pen = new Pen(ink, measure);
+      const hosts = hostsInSlots(moment);
+      drawWave(pen, moment, layout, look);
+      drawTravellers(pen, moment, hosts, ways, layout, look);
+      drawTags(pen, moment, hosts, ways, layout, look);
+      const { page, asked } = moment;
+      const plate = page && plateRect(moment, layout, page.segment);
+      if (page && plate) withPage?.(pen, page, layout, plate, asked);
+      const size = { width: layout.widthPx, height: layout.heightPx, background: ink.stage };
+      const scene: Scene = { ...size, ground, actors: acted.actors, front: pen.items };
+      return { scene, dirty: { ground: isFresh, actors: isFresh || isNew, front: true } };
+    },
+  };
+}

@@ -1,0 +1,82 @@
+import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import type { Point, Rect } from '../drawing/display.ts';
+import { bottom, clamp, overlaps, right } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { sized } from '../theme/fonts.ts';
+import type { SimpleLayout } from './layout.ts';
+import type { SimpleLook, SimpleMoment } from './simple-moment.ts';
+import { flightsShown, placeOn, type Ways, wayOf } from './travellers.ts';
+
+/** From the center of a mark to the edge of its tag. */
+const GAP_PX = 15;
+const DIRECTIONS = 24;
+
+/** `1007–1009`, or `1007` for a single record. */
+export const lsnRange = ({ records, commit }: WriteTale): string =>
+  [...new Set([records[0] ?? commit, commit])].join('–');
+
+function isFree(box: Rect, layout: SimpleLayout, taken: readonly Rect[]): boolean {
+  const { centre, r, widthPx } = layout;
+  const dx = clamp(centre.x, box.x, right(box)) - centre.x;
+  const dy = clamp(centre.y, box.y, bottom(box)) - centre.y;
+  const isOnScreen = box.x >= 0 && right(box) <= widthPx;
+  return isOnScreen && Math.hypot(dx, dy) > r && !taken.some((each) => overlaps(each, box));
+}
+
+/** Above a mark, in radians clockwise. The wires below the hexagon are steep, so there a tag would cover the trail. */
+const preferredAngle = ({ x, y }: Point, { centre, r }: SimpleLayout): number =>
+  y > centre.y + r / 2 ? (Math.sign(x - centre.x) * Math.PI) / 2 : 0;
+
+/** Places around a mark, the preferred one first. Small steps let a tag slide around obstacles instead of jumping. */
+const placesAround = (mark: Point, layout: SimpleLayout, w: number, h: number): readonly Rect[] =>
+  Array.from({ length: DIRECTIONS }, (_, k) => {
+    const turn = (Math.ceil(k / 2) * (k % 2 ? 2 : -2) * Math.PI) / DIRECTIONS;
+    const angle = preferredAngle(mark, layout) + turn;
+    const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
+    const edge = Math.max(Math.abs(dx), Math.abs(dy));
+    const [offsetX, offsetY] = [(dx / edge) * (w / 2 + GAP_PX), (dy / edge) * (h / 2 + GAP_PX)];
+    return { x: mark.x + offsetX - w / 2, y: mark.y + offsetY - h / 2, w, h };
+  });
+
+/** Names one redo record and one ack in flight. A tag stays with the oldest mark that has room for it. */
+export function drawTags(
+  pen: Pen,
+  moment: SimpleMoment,
+  hosts: readonly string[],
+  ways: Ways,
+  layout: SimpleLayout,
+  { shownUs }: SimpleLook,
+  obstacles: readonly Rect[] = [],
+): void {
+  const { write, stepping } = moment;
+  const { ink } = pen;
+  const face = sized('ui', layout.narrow ? 12 : 14, 600);
+  const { plates, writer, zones, client, widthPx } = layout;
+  const clientRow = { x: 0, y: 0, w: widthPx, h: client.y + 12 };
+  const taken = [...obstacles, ...plates, writer, clientRow, ...zones.map(({ box }) => box)];
+  const redo = stepping && write?.passed.length === 2 ? `LSN ${lsnRange(write)}` : 'redo record';
+  const tags = [
+    ['redo', redo, ink.redo, ink.redoText],
+    ['ack', 'ack', ink.ack, ink.ackText],
+  ] as const;
+  for (const [kind, text, color, fill] of tags) {
+    const [w, h] = [pen.measure(text, face.font) + face.size + 2, face.size + 10];
+    const flights = flightsShown(moment)
+      .filter((flight) => flight.kind === kind && flight.lost === null)
+      .sort((a, b) => a.sentUs - b.sentUs || b.dueUs - a.dueUs);
+    for (const flight of flights) {
+      const way = wayOf(flight, hosts, ways, layout);
+      const places = way ? placesAround(placeOn(way, flight, shownUs), layout, w, h) : [];
+      const box = places.find((place) => isFree(place, layout, taken));
+      if (!box) continue;
+      taken.push(box);
+      pen.for(String(flight.id), 1, () => {
+        pen.rect('tag', 'label', box, 6, { fill: ink.surface });
+        pen.rect('tag-tint', 'label', box, 6, { fill: color }, 0.17);
+        const baseline = box.y + h / 2 + face.size * 0.35;
+        pen.text('tag-text', text, box.x + w / 2, baseline, { face, fill, align: 'center' });
+      });
+      break;
+    }
+  }
+}

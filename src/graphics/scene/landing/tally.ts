@@ -1,0 +1,31 @@
+import type { MeterView } from '../../../sim/aurora/view/view.ts';
+import { hostIn, machineAnswers } from '../../../status/components/machines.ts';
+import type { SimpleMoment } from './simple-moment.ts';
+
+/** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
+export type Tally = Omit<MeterView, 'lsn'> & {
+  /** The last write is durable, but no new one can be: `acked` is the number of nodes that are up. */
+  readonly countsNodes?: true;
+};
+
+/** The meter follows the last record sent, so it still shows the previous write until a new one leaves the writer. */
+const isStale = ({ lsn, durable }: MeterView, { write, stepping }: SimpleMoment): boolean =>
+  write?.passed.length === 1 &&
+  lsn < (write.records[0] ?? Infinity) &&
+  (durable || stepping === true);
+
+export function tallyOf(moment: SimpleMoment): Tally {
+  const { view, group, page, needed } = moment;
+  const { meter, healthy, writesOk } = group;
+  if (!meter || page || isStale(meter, moment))
+    return { slots: [], acked: 0, needed, durable: false };
+  // An ack stays valid after its node fails, but the count must never exceed the nodes that are left.
+  if (writesOk) return { ...meter, acked: Math.min(meter.acked, healthy) };
+  if (meter.durable) return { ...meter, acked: healthy, durable: false, countsNodes: true };
+  const slots = meter.slots.filter(({ host }) => {
+    const node = hostIn(view, host);
+    return node && machineAnswers(node);
+  });
+  const acked = Math.min(healthy, slots.filter(({ state }) => state === 'acked').length);
+  return { slots, acked, needed, durable: false };
+}

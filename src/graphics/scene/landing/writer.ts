@@ -1,0 +1,77 @@
+import {
+  conditionOf,
+  instanceIn,
+  machineAnswers,
+  recoveringIn,
+  writerOf,
+} from '../../../status/components/machines.ts';
+import type { Measure, Rect } from '../drawing/display.ts';
+import { bottom } from '../drawing/geometry.ts';
+import { drawIcon } from '../drawing/icons.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { type Face, faces, sized } from '../theme/fonts.ts';
+import type { SimpleLayout } from './layout.ts';
+import type { SimpleMoment } from './simple-moment.ts';
+
+/** The instance between the client and storage: the writer, or the replica whose read is shown. */
+interface Lead {
+  readonly id: string;
+  readonly name: string;
+  /** Its state, its role or its VDL; may be empty. */
+  readonly detail: string;
+  readonly isWriter: boolean;
+  readonly away: boolean;
+  readonly room: Rect;
+  /** The width of its text and power icon. */
+  readonly contentPx: number;
+}
+
+/** A lower node has its name and detail on one line. */
+const TWO_LINES_PX = 42;
+const ICON_PX = 18;
+const DETAIL = sized('ui', 12, 600);
+
+const nameFace = ({ h }: Rect): Face => (h >= 52 ? faces.plate : faces.countSmall);
+
+export function leadOf(
+  { view, page, write, stepping }: SimpleMoment,
+  { writer: box }: SimpleLayout,
+  measure: Measure,
+): Lead | null {
+  const lead = page ? instanceIn(view, page.instance) : (recoveringIn(view) ?? writerOf(view));
+  if (!lead) return null;
+  const { id } = lead;
+  const away = !machineAnswers(lead);
+  const isWriter = lead.role !== 'replica';
+  const name = !isWriter ? id : id === 'W' ? 'Writer' : `Writer ${id}`;
+  const vdl = stepping && write && write.passed.length > 3 ? `VDL ${view.volume.vdl}` : '';
+  const detail = away ? conditionOf(lead).expert : isWriter ? vdl : 'read replica';
+  const [nameW, detailW] = [measure(name, nameFace(box).font), measure(detail, DETAIL.font)];
+  const textW = box.h < TWO_LINES_PX ? nameW + detailW + 6 : Math.max(nameW, detailW);
+  const contentPx = textW + ICON_PX + box.w / 10;
+  const w = Math.max(box.w, contentPx + 28);
+  const room = { ...box, x: box.x + (box.w - w) / 2, w };
+  return { id, name, detail, isWriter, away, room, contentPx };
+}
+
+export function drawLead(pen: Pen, lead: Lead, { centre, r }: SimpleLayout): void {
+  const { ink } = pen;
+  const { id, name, detail, isWriter, away, room, contentPx } = lead;
+  const solid = { stroke: isWriter ? ink.text : ink.lineStrong, width: isWriter ? 2.25 : 1.25 };
+  const edge = away ? { stroke: ink.failStroke, width: 2, dash: [6, 4] } : solid;
+  pen.lines('stem', 'edge', [centre.x, bottom(room), centre.x, centre.y - r], edge);
+  pen.for(id, 1, () =>
+    pen.rect('plate', 'frame', room, room.h / 2, { fill: ink.surface, ...edge }),
+  );
+  const face = nameFace(room);
+  const isStacked = detail !== '' && room.h >= TWO_LINES_PX;
+  const left = room.x + (room.w - contentPx) / 2;
+  const y = room.y + room.h / 2;
+  const nameY = isStacked ? y - 2 : y + face.size * 0.35;
+  const fill = away ? ink.failText : ink.text;
+  const nameW = pen.text('writer-name', name, left, nameY, { face, fill });
+  const [detailX, detailY] = isStacked ? [left, y + 14] : [left + nameW + 6, nameY];
+  const detailFill = away ? fill : isWriter ? ink.ackText : ink.muted;
+  pen.text('writer-detail', detail, detailX, detailY, { face: DETAIL, fill: detailFill });
+  drawIcon(pen, 'power', left + contentPx - ICON_PX / 2, y, ICON_PX, away ? fill : ink.faint);
+}

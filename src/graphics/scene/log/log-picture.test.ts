@@ -1,0 +1,113 @@
+import { describe, expect, it } from 'vitest';
+import { LogHistory } from '../../../analysis/history/log-history.ts';
+import { act, played } from '../../../analysis/history/messages/played.testkit.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import { type PictureSize, spotAt } from '../drawing/picture.ts';
+import { illegibleIn, itemsIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
+import { logPicture } from './log-picture.ts';
+import { cursorWords } from './log-words.ts';
+import type { LogLook } from './plan.ts';
+
+const LOOK: LogLook = {
+  group: 'all',
+  selected: null,
+  hovered: null,
+  columnPx: null,
+  back: 0,
+  cursor: null,
+};
+
+function logAt(
+  untilMs: number,
+  look: Partial<LogLook> = {},
+  interventions: readonly Intervention[] = [],
+  size?: PictureSize,
+) {
+  const { happenings, view } = played(untilMs, interventions);
+  const history = new LogHistory();
+  for (const happening of happenings) history.read(happening);
+  return logPicture(view, history.entries, { ...LOOK, ...look }, roomOf(size));
+}
+
+const named = ({ scene }: ReturnType<typeof logAt>, name: RegExp) =>
+  itemsIn(scene).filter(({ id }) => name.test(id));
+
+const RECOVERED = [act(20, { op: 'crash', target: 'W' }), act(40, { op: 'restore', target: 'W' })];
+
+describe('the log as rulers', () => {
+  it('has one column a record of the group and folds those of others', () => {
+    const { columns } = logAt(40, { group: 0 }).plan;
+    const own = columns.flatMap((column) => (column.kind === 'record' ? column.entry.group : []));
+    expect(own.length).toBeGreaterThan(3);
+    expect(new Set(own)).toEqual(new Set([0]));
+    for (const [i, column] of columns.entries())
+      if (column.kind === 'others') expect(columns[i + 1]?.kind).not.toBe('others');
+  });
+
+  it('has six rulers, also for all groups', () => {
+    const names = (group: LogLook['group']) =>
+      logAt(10, { group }).plan.rulers.map(({ name }) => name);
+    expect(names(0)).toEqual(['A1', 'A2', 'B1', 'B2', 'C1', 'C2']);
+    expect(names('all')).toHaveLength(6);
+  });
+
+  it('shows the newest records, and older ones when read further back', () => {
+    const now = logAt(300).plan;
+    expect(now.to).toBe(now.columns.length);
+    expect(now.from).toBeGreaterThan(0);
+    expect(logAt(300, { back: 10 }).plan.to).toBe(now.to - 10);
+  });
+
+  it('draws the line behind the last safe record and before the next', () => {
+    for (const untilMs of [1.2, 8, 20.4, 61]) {
+      const picture = logAt(untilMs);
+      const [line] = named(picture, /^safe$/);
+      const x = line?.kind === 'lines' ? line.points[0]! : Number.NaN;
+      for (const spot of picture.spots.filter(({ stands }) => stands?.kind === 'record'))
+        expect(spot.x < x).toBe(Number(spot.stands?.id) <= picture.plan.view.volume.vdl);
+    }
+  });
+
+  it.each(SIZES)('can be read in $widthPx × $heightPx', (size) => {
+    const down = [act(100, { op: 'crash', target: 'A1' })];
+    for (const group of [0, 'all'] as const) {
+      expect(illegibleIn(logAt(160, { group }, down, size).scene)).toEqual([]);
+      expect(illegibleIn(logAt(200, { group }, RECOVERED, size).scene)).toEqual([]);
+    }
+  });
+
+  it('marks a record that a copy misses, and later that gossip brought it', () => {
+    const dropped = [act(5, { op: 'drop-next', target: '0/e' })];
+    expect(named(logAt(40, { group: 0 }, dropped), /^0\/e\.missing/)).toHaveLength(1);
+    const mended = logAt(300, { group: 0, columnPx: 6 }, dropped);
+    expect(named(mended, /^0\/e\.missing/)).toEqual([]);
+    expect(named(mended, /^0\/e\.gossip/).length).toBeGreaterThan(0);
+  });
+
+  it('hatches what a recovery annulled, with its bounds', () => {
+    const { scene, plan } = logAt(200, {}, RECOVERED);
+    const [range] = plan.view.volume.ranges;
+    expect(plan.columns.filter(({ kind }) => kind === 'cancelled')).toHaveLength(1);
+    expect(wordsIn(scene)).toEqual(
+      expect.arrayContaining(['truncated', `${range!.above + 1}–${range!.upTo}`]),
+    );
+  });
+
+  it('says of a group that the volume has not grown to that it is not there', () => {
+    expect(logAt(5, { group: 9 }).says).toBe('PG 9 does not exist yet.');
+  });
+
+  it('brings a dead node back by its sign of power', () => {
+    const { spots } = logAt(20, { group: 0 }, [act(5, { op: 'crash', target: 'B1' })]);
+    const { deed } = spots.find(({ name }) => name === 'Restart B1')!;
+    expect(deed?.act).toEqual({ op: 'restore', target: 'B1' });
+  });
+
+  it('tells what lies under the pointer and under the cursor', () => {
+    const picture = logAt(40, { group: 0 });
+    const [first] = picture.spots;
+    expect(spotAt(picture, first!.x + 1, 200)?.name).toMatch(/^Redo record \d+, PG 0, page \d+/);
+    const at = picture.plan.columns.findIndex(({ kind }) => kind === 'record');
+    expect(cursorWords(picture.plan, 0, at)).toMatch(/^LSN \d+ on A1: acknowledged/);
+  });
+});

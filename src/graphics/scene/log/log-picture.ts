@@ -1,0 +1,154 @@
+import { groups as groupedBy } from 'd3';
+import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { isOff } from '../../../status/components/machines.ts';
+import { overlaps, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import { sheetsFor } from '../drawing/sheets.ts';
+import { faces } from '../theme/fonts.ts';
+import { drawLogRuler, everywhereIn, powerAt } from './draw-ruler.ts';
+import { recordWords, safeWords } from './log-words.ts';
+import { type LogLook, type LogPlan, logPlan } from './plan.ts';
+import { annulledIn, drawPoints } from './points.ts';
+import { type Capsule, capsulesOf, drawReaders, readerSpots } from './readers.ts';
+
+export interface LogPicture extends Picture {
+  readonly plan: LogPlan;
+  readonly says: string;
+}
+
+/** What is safe, as a line across the rulers of all copies. */
+export function logPicture(
+  view: ClusterView,
+  entries: readonly LogEntry[],
+  look: LogLook,
+  room: Room,
+): LogPicture {
+  const plan = logPlan(view, entries, look, room);
+  const { ground, actors, scene } = sheetsFor(room);
+  const capsules = capsulesOf(plan, actors);
+  drawZones(ground, plan);
+  drawAnnulled(ground, plan, capsules);
+  drawReaders(actors, plan, capsules);
+  const everywhere = everywhereIn(plan);
+  plan.rulers.forEach(({ name, segment }, row) => {
+    actors.for(segment?.id ?? name, 1, () => drawLogRuler(actors, plan, row, everywhere));
+  });
+  drawPoints(actors, plan);
+  drawCursor(actors, plan);
+  drawEmpty(actors, plan);
+  const spots = [...recordSpots(plan), ...readerSpots(plan, capsules), ...rulerSpots(plan)];
+  return { scene, plan, says: safeWords(plan), spots };
+}
+
+function drawZones(pen: Pen, { rulers, yOf, rowPx, widthPx }: LogPlan): void {
+  for (const [az, here] of groupedBy(rulers, (ruler) => ruler.az)) {
+    const y = yOf(rulers.findIndex((ruler) => ruler.az === az));
+    pen.rect(`zone ${az}`, 'band', rect(0, y, widthPx, here.length * rowPx), 0, {
+      fill: pen.ink.band,
+    });
+  }
+}
+
+function drawAnnulled(pen: Pen, plan: LogPlan, capsules: readonly Capsule[]): void {
+  const { ink } = pen;
+  const taken = capsules.map(({ x, w }) => rect(x, 0, w, 1));
+  for (const { lsns, ...box } of annulledIn(plan).toReversed()) {
+    pen.rect(`annulled ${lsns}`, 'state', box, 0, { fill: ink.stage });
+    pen.hatch(`annulled hatch ${lsns}`, box, 0, ink.fail, 0.3, 12);
+    const w = pen.measure(lsns, faces.figure.font);
+    const middle = box.x + box.w / 2;
+    // The readers stand where it ends: its name gives way to them.
+    const x = [middle, middle - w / 2, middle - w, middle - 2 * w].find(
+      (at) => at > w / 2 && !taken.some((other) => overlaps(other, rect(at - w / 2, 0, w, 1))),
+    );
+    if (x === undefined) continue;
+    taken.push(rect(x - w / 2, 0, w, 1));
+    const how = { fill: ink.failText, align: 'center' } as const;
+    pen.text(`annulled word ${lsns}`, 'truncated', x, box.y - 22, { ...how, face: 'name' });
+    pen.text(`annulled lsns ${lsns}`, lsns, x, box.y - 7, { ...how, face: 'figure' });
+  }
+}
+
+function drawCursor(pen: Pen, plan: LogPlan): void {
+  const { ink } = pen;
+  const { look, xOf, yOf, rowPx, columnPx, columns, from, to, top, bottom } = plan;
+  const strip = (lsn: number | null, name: string, stroke: string): void => {
+    const at = columns
+      .slice(from, to)
+      .findIndex((each) => each.kind === 'record' && each.entry.lsn === lsn);
+    if (at >= 0)
+      pen.rect(name, 'frame', rect(xOf(from + at), top, columnPx, bottom - top), 4, {
+        stroke,
+        width: 1.5,
+      });
+  };
+  strip(look.hovered, 'hovered', ink.lineStrong);
+  strip(look.selected, 'selected', ink.selected);
+  const { row = 0, column = -1 } = look.cursor ?? {};
+  if (column < from || column >= to) return;
+  const box = rect(xOf(column), yOf(row), xOf(column + 1) - xOf(column), rowPx);
+  pen.rect('cursor', 'frame', box, 4, { stroke: ink.focus, width: 2 });
+}
+
+/** Rulers without a record on them: what would come here. */
+function drawEmpty(pen: Pen, { columns, groups, left, right, yOf, rowPx }: LogPlan): void {
+  if (columns.some(({ kind }) => kind === 'record')) return;
+  const [group] = groups.length === 1 ? groups : [];
+  const lines = group
+    ? [
+        `PG ${group.id} has no redo records yet.`,
+        `Writes to pages ${group.firstPage}–${group.lastPage} appear here.`,
+      ]
+    : ['There are no redo records yet.', 'The next write appears here.'];
+  lines.forEach((text, row) => {
+    const how = {
+      face: 'client',
+      fill: pen.ink.muted,
+      align: 'center',
+      room: right - left,
+    } as const;
+    pen.text(`empty ${row}`, text, (left + right) / 2, yOf(row) + rowPx * 0.55, how);
+  });
+}
+
+function recordSpots(plan: LogPlan): readonly Spot[] {
+  const { columns, from, to, xOf, columnPx, top, heightPx } = plan;
+  return columns.slice(from, to).flatMap((column, i) => {
+    if (column.kind !== 'record') return [];
+    const id = String(column.entry.lsn);
+    return {
+      id: `record ${id}`,
+      // Only what is pointed at is ever asked.
+      get name() {
+        return recordWords(column.entry, plan);
+      },
+      stands: { kind: 'record', id } as const,
+      ...rect(xOf(from + i), top, columnPx, heightPx - top),
+    };
+  });
+}
+
+const FINGER_PX = 44;
+
+/** The name of a ruler selects its copy; the sign of power of a dead one brings its machine back. */
+const rulerSpots = (plan: LogPlan): readonly Spot[] =>
+  plan.rulers.flatMap(({ segment }, row): readonly Spot[] => {
+    if (!segment) return [];
+    const { id, host, member, scl } = segment;
+    const name = `Segment ${member} on ${host} is complete up to LSN ${scl} (its SCL).`;
+    const box = rect(0, plan.yOf(row), plan.left, plan.rowPx);
+    const ruler: Spot = { id, name, stands: { kind: 'segment', id }, ...box };
+    if (!isOff(segment)) return [ruler];
+    const { x, y } = powerAt(plan, row);
+    const h = Math.min(FINGER_PX, plan.rowPx);
+    const power: Spot = {
+      id: `power ${id}`,
+      name: `Restart ${host}`,
+      stands: { kind: 'node', id: host },
+      deed: { act: { op: 'restore', target: host }, reason: null, on: true },
+      ...rect(x - FINGER_PX / 2, y - h / 2, FINGER_PX, h),
+    };
+    return [ruler, power];
+  });

@@ -1,0 +1,55 @@
+import { min } from 'd3';
+import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import { recoveringIn } from '../../../status/components/machines.ts';
+import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
+
+import { rangeText } from '../drawing/amount-words.ts';
+import type { LogPlan } from './plan.ts';
+import { cellStateOf, recordAtWords } from './rows.ts';
+
+/** What the log says first: how far it is safe, and who has all of that. */
+export function safeWords({ safe, groups, view, look }: LogPlan): string {
+  if (groups.length === 0) return `PG ${look.group} does not exist yet.`;
+  if (safe === null) {
+    const id = recoveringIn(view)?.id;
+    return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;
+  }
+  const count = min(safe.copies, ({ length }) => length) ?? 0;
+  const isAlike = safe.copies.every(({ length }) => length === count);
+  const segments = capitalize(`${isAlike ? '' : 'at least '}${spellCount(count, 'segment')}`);
+  const which = groups.length === 1 ? ` of PG ${groups[0]?.id}` : ' of each PG';
+  const subject = view.groups.length === 1 ? segments : segments + which;
+  return `The durable LSN (VDL) is ${safe.lsn}. ${subject} ${plural(count, 'is', 'are')} complete up to it.`;
+}
+
+/** A record and who has it, in a sentence. */
+export function recordWords(entry: LogEntry, { view }: LogPlan): string {
+  const { lsn, group, page, cpl, volumeUs, durableUs, annulled } = entry;
+  const of = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
+  if (annulled) return `${of}: truncated by crash recovery.`;
+  const copies = view.groups[group]?.segments ?? [];
+  const has = copies.filter((copy) =>
+    ['stored', 'acknowledged'].includes(cellStateOf(copy, entry)),
+  );
+  const durable =
+    volumeUs !== null
+      ? 'durable'
+      : durableUs !== null
+        ? 'waiting for earlier records to become durable'
+        : 'not durable yet';
+  return `${of}: stored on ${has.length} of ${copies.length} segments, ${durable}.`;
+}
+
+/** What stands under the cursor, in words. */
+export function cursorWords(plan: LogPlan, row: number, column: number): string {
+  const at = plan.columns[column];
+  if (at === undefined) return '';
+  if (at.kind === 'others')
+    return `${formatCount(at.count, 'redo record')} of other protection groups, LSN ${rangeText(at.first, at.last, 1)}`;
+  if (at.kind === 'cancelled')
+    return `LSNs ${at.first} to ${at.last} were truncated by crash recovery`;
+  const { entry } = at;
+  const segment = plan.rulers[row]?.segmentOf(entry.group);
+  const here = segment && `LSN ${entry.lsn} on ${segment.host}: ${recordAtWords(segment, entry)}. `;
+  return `${here ?? ''}${recordWords(entry, plan)}`;
+}

@@ -1,0 +1,70 @@
+import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
+
+/** What the table of the log tells of each record. */
+export type LogRow = { readonly name: string; readonly more: string } & (
+  | { readonly kind: 'writer' }
+  | { readonly kind: 'copy'; readonly segment: SegmentView }
+);
+
+/** The writer, and the copies of the groups shown. */
+export const logRows = ({ groups }: ClusterView, group: number | 'all'): readonly LogRow[] => [
+  { kind: 'writer', name: 'Writer', more: '' },
+  ...groups
+    .filter(({ id }) => group === 'all' || id === group)
+    .flatMap(({ id, segments }) =>
+      segments.map((segment): LogRow => {
+        const more = `(${group === 'all' ? `PG ${id}, ` : ''}segment ${segment.member})`;
+        return { kind: 'copy', name: segment.host, more, segment };
+      }),
+    ),
+];
+
+/** Whether a copy has a record, and what is missing when it has not. */
+export type CellState =
+  | 'elsewhere'
+  | 'annulled'
+  | 'acknowledged'
+  | 'stored'
+  | 'gap'
+  | 'sent'
+  | 'waits';
+
+export function cellStateOf(segment: SegmentView, entry: LogEntry): CellState {
+  if (entry.group !== segment.group) return 'elsewhere';
+  if (entry.annulled) return 'annulled';
+  const { lsn } = entry;
+  const beyond = segment.ahead.some(({ first, last }) => lsn >= first && lsn <= last);
+  if (lsn <= segment.scl || beyond)
+    return segment.ackedScl >= lsn || entry.acked.has(segment.id) ? 'acknowledged' : 'stored';
+  if (entry.sentUs === null) return 'waits';
+  return segment.highest > lsn ? 'gap' : 'sent';
+}
+
+const SAID: Readonly<Record<CellState, string>> = {
+  elsewhere: 'in another protection group',
+  annulled: 'truncated by crash recovery',
+  acknowledged: 'acknowledged',
+  stored: 'stored',
+  gap: 'missing (a gap)',
+  sent: 'sent, not stored yet',
+  waits: 'not sent yet',
+};
+
+/** How a record stands at a copy, in words. */
+export function recordAtWords(segment: SegmentView, entry: LogEntry): string {
+  const how = entry.stored.get(segment.id)?.how;
+  const by =
+    how === 'gossip'
+      ? ', received by gossip'
+      : how === 'base page'
+        ? ', received as part of a page image'
+        : '';
+  return `${SAID[cellStateOf(segment, entry)]}${by}`;
+}
+
+/** One cell in words. */
+export function cellWords(row: LogRow, entry: LogEntry): string {
+  if (row.kind === 'copy') return recordAtWords(row.segment, entry);
+  return entry.sentUs === null ? 'waiting in a batch' : 'sent';
+}

@@ -1,0 +1,54 @@
+import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { Lsn } from '../drawing/view-types.ts';
+
+/** One copy's log; of several groups, that of the copies in the same place of each. */
+export interface Ruler {
+  readonly name: string;
+  readonly az: string;
+  /** The copy, where it is one. */
+  readonly segment: SegmentView | null;
+  /** Who keeps the records of a group on it. */
+  segmentOf(group: number): SegmentView | undefined;
+}
+
+/** The rulers of one group, or of all, zone by zone. */
+export function rulersOf(groups: readonly GroupView[]): readonly Ruler[] {
+  const [first] = groups;
+  const segments = (first?.segments ?? []).toSorted((a, b) => (a.slot < b.slot ? -1 : 1));
+  if (groups.length === 1)
+    return segments.map((segment) => ({
+      name: segment.host,
+      az: segment.az,
+      segment,
+      segmentOf: () => segment,
+    }));
+  const slots = new Map(segments.map(({ slot, az }) => [slot, az]));
+  return [...slots].map(([slot, az]) => ({
+    name: `${az} ${slot}`,
+    az,
+    segment: null,
+    segmentOf: (group) => groups[group]?.segments.find((each) => each.slot === slot),
+  }));
+}
+
+/** For each group, its copies that have all of its records up to an LSN. */
+export function completeTo(
+  lsn: Lsn,
+  groups: readonly GroupView[],
+  entries: readonly LogEntry[],
+): readonly (readonly SegmentView[])[] {
+  const last = new Map<number, Lsn>();
+  for (let i = entries.length - 1; i >= 0 && last.size < groups.length; i--) {
+    const entry = entries[i];
+    if (!entry || entry.annulled || last.has(entry.group)) continue;
+    // The one that is asked for may be older than all that are kept.
+    const at = entry.lsn > lsn ? entry.prevSegmentLsn : entry.lsn;
+    if (at <= lsn && (groups.length > 1 || entry.group === groups[0]?.id))
+      last.set(entry.group, at);
+  }
+  return groups.map(({ id, pgcl, segments }) => {
+    const needed = last.get(id) ?? Math.min(pgcl, lsn);
+    return segments.filter(({ scl }) => scl >= needed);
+  });
+}

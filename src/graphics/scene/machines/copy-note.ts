@@ -1,0 +1,43 @@
+import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import { copyCondition, isAway } from '../../../status/components/copies.ts';
+import { drawIcon } from '../drawing/icons.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { faces } from '../theme/fonts.ts';
+
+/** How a copy stands, in as few words as there are; its sign says the rest. */
+function wordsOf({ percent, damage, state }: SegmentView): string {
+  const [bad] = damage;
+  if (state === 'hydrating' && percent !== null) return `${percent}%`;
+  return bad ? `page ${bad.page}` : '';
+}
+
+const ICON_PX = 13;
+
+/**
+ * What is wrong with a copy or going on with it, at the end of its ruler, and whether it has pages where some have
+ * not. Returns the width it took. Its machine says for itself that it is away.
+ */
+export function drawNote(
+  pen: Pen,
+  view: ClusterView,
+  segment: SegmentView,
+  end: number,
+  y: number,
+  room: number,
+): number {
+  const { ink } = pen;
+  const condition = copyCondition(view, segment);
+  const { sign, tone } = condition;
+  let x = end;
+  if (view.volume.model === 'full-tail') {
+    const kind = segment.kind === 'full' ? 'F' : 'T';
+    x -= pen.text('kind', kind, x, y, { face: 'dense', fill: ink.pageText, align: 'right' }) + 5;
+  }
+  if (sign === null || isAway(condition) || condition.name === 'catching up') return end - x;
+  const fill = { warn: ink.warnText, fail: ink.failText, well: ink.muted }[tone];
+  const words = wordsOf(segment);
+  if (words && pen.measure(words, faces.dense.font) + ICON_PX + 4 <= room / 2)
+    x -= pen.text('state', words, x, y, { face: 'dense', fill, align: 'right' }) + 3;
+  drawIcon(pen, sign, x - ICON_PX / 2, y - 4.5, ICON_PX, fill);
+  return end - x + ICON_PX + 5;
+}

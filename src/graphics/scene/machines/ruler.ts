@@ -1,0 +1,174 @@
+import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { RangeView } from '../../../sim/aurora/volume/view-change.ts';
+import { hostIn, machineAnswers } from '../../../status/components/machines.ts';
+import type { Rect } from '../drawing/display.ts';
+import { bottom, clamp, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Lsn } from '../drawing/view-types.ts';
+import { drawRecord } from '../landing/plate.ts';
+import { annuls, drawAnnulled } from './annulled.ts';
+
+/** Places on a ruler of this length: the last is left free for what comes next. */
+const placesIn = (w: number): number => (w < 60 ? 8 : 12);
+
+/** The newest records of a group that any copy is known to hold, oldest first, and the group's tail. */
+export const groupWindow = (group: GroupView, count: number): readonly Lsn[] =>
+  knownLsns(group).slice(-count);
+
+const windows = new WeakMap<GroupView, readonly Lsn[]>();
+
+/** Worked out once for six rulers, so that a glance along them shows who is behind. */
+function knownLsns(group: GroupView): readonly Lsn[] {
+  const found = windows.get(group);
+  if (found) return found;
+  const seen = new Set<Lsn>(group.tail > 0 ? [group.tail] : []);
+  for (const { recent, ahead } of group.segments) {
+    for (const lsn of recent) seen.add(lsn);
+    for (const { first, last } of ahead) seen.add(first).add(last);
+  }
+  const fresh = [...seen].sort((a, b) => a - b);
+  windows.set(group, fresh);
+  return fresh;
+}
+
+/** Up to here a group is at rest: a quorum has said so, and every copy that answers has it. */
+export function settledIn(view: ClusterView, { pgcl, segments }: GroupView): Lsn {
+  const asked = segments.filter(({ state, host }) => {
+    const machine = hostIn(view, host);
+    return state === 'complete' && machine !== undefined && machineAnswers(machine);
+  });
+  return Math.min(pgcl, ...asked.map(({ scl }) => scl));
+}
+
+type Held = 'solid' | 'ahead' | 'missing';
+
+/** What a segment has of one record: in its unbroken chain, beyond a gap, or not at all. */
+export function heldBy(segment: SegmentView, lsn: Lsn): Held {
+  if (lsn <= segment.scl) return 'solid';
+  return segment.ahead.some(({ first, last }) => first <= lsn && lsn <= last) ? 'ahead' : 'missing';
+}
+
+interface Tick {
+  readonly lsn: Lsn;
+  readonly x: number;
+  readonly held: Held;
+  /** Missing although something later is held: a hole that a peer will have to fill. */
+  readonly gap: boolean;
+}
+
+export function rulerTicks(
+  segment: SegmentView,
+  group: GroupView,
+  x: number,
+  w: number,
+): readonly Tick[] {
+  const count = placesIn(w);
+  const lsns = groupWindow(group, count - 1);
+  const pitch = w / count;
+  const highest = lsns.reduce((top, lsn) => (heldBy(segment, lsn) === 'missing' ? top : lsn), 0);
+  return lsns.map((lsn, k) => {
+    const held = heldBy(segment, lsn);
+    return { lsn, x: x + (k + 0.4) * pitch, held, gap: held === 'missing' && lsn < highest };
+  });
+}
+
+/** A hole in the chain: a notch that points at the place. */
+function drawGap(pen: Pen, x: number, base: number, h: number): void {
+  pen.poly(`gap-${x}`, 'mark', [x - 3.5, base - h, x, base - 2, x + 3.5, base - h], {
+    stroke: pen.ink.failText,
+    width: 1.5,
+  });
+}
+
+const knows = ({ ranges }: SegmentView, { epoch }: RangeView): boolean =>
+  ranges.some((range) => range.epoch === epoch);
+
+/** A cancelled record is a tick only where it still lies: at a segment that has not heard of it. */
+const isAnnulled = (
+  { lsn, held }: Tick,
+  segment: SegmentView,
+  ranges: readonly RangeView[],
+): boolean =>
+  ranges.some((range) => annuls(range, lsn) && (held === 'missing' || knows(segment, range)));
+
+/** The cancelled numbers, between the last record kept and the first one issued after them. */
+function drawRange(
+  pen: Pen,
+  range: RangeView,
+  ticks: readonly Tick[],
+  segment: SegmentView,
+  box: Rect,
+): void {
+  const kept = ticks.findLast(({ lsn }) => lsn <= range.above);
+  const next = ticks.find(({ lsn }) => lsn > range.upTo);
+  const within = ticks.filter(({ lsn }) => annuls(range, lsn));
+  if (!kept || (!next && within.length === 0 && kept.lsn !== ticks.at(-1)?.lsn)) return;
+  const from = kept.x + 2.5;
+  const pitch = box.w / placesIn(box.w);
+  const to = next ? next.x - 2.5 : Math.min(box.x + box.w, from + pitch * (within.length || 1));
+  if (to - from < 2) return;
+  const area = rect(from, box.y, to - from, box.h);
+  drawAnnulled(pen, `cancelled-${range.epoch}`, area, knows(segment, range));
+}
+
+interface Told {
+  readonly ranges: readonly RangeView[];
+  /** What lies above it stands out. */
+  readonly settled: Lsn;
+  /** Its machine has no power: what is drawn lies on the disk. */
+  readonly gone: boolean;
+}
+
+/** Upright strokes, and at one that takes a change back a barb that points back. */
+const strokesOf = (
+  ticks: readonly Tick[],
+  { undoes }: SegmentView,
+  base: number,
+  h: number,
+): readonly number[] =>
+  ticks.flatMap(({ lsn, x }) => [
+    ...[x, base, x, base - h],
+    ...(undoes.includes(lsn) ? [x, base - h, x - 3, base - h + 3] : []),
+  ]);
+
+/**
+ * The log of a copy, earlier to later: a tick for each of the group's newest records that it has, and a bar for
+ * each that not everybody has yet, green once the writer knows of it. A notch is a hole.
+ */
+export function drawLog(
+  pen: Pen,
+  segment: SegmentView,
+  group: GroupView,
+  { x, y, w, h }: Rect,
+  { ranges, settled, gone }: Told,
+): void {
+  const { ink } = pen;
+  const base = y + h;
+  const all = rulerTicks(segment, group, x, w);
+  const ticks = all.filter((tick) => !isAnnulled(tick, segment, ranges));
+  const solid = ticks.filter(({ held }) => held === 'solid');
+  const isFresh = ({ lsn }: Tick): boolean => lsn > settled && !gone;
+  const upright = (some: readonly Tick[]) => strokesOf(some, segment, base, h * 0.63);
+  const line = { stroke: gone ? ink.ghost : ink.tick, width: 1.5 };
+  pen.lines('log', 'ruler', [x, base, x + w, base], line);
+  pen.lines('records', 'ruler', upright(solid.filter((tick) => !isFresh(tick))), line);
+  const ahead = ticks.filter(({ held }) => held === 'ahead');
+  pen.lines('behind-gap', 'ruler', upright(ahead), { ...line, dash: [2, 2] });
+  for (const tick of solid.filter(isFresh)) {
+    const bar = { x: tick.x, y: base - 1, w: clamp(w / 30, 3, 5), h };
+    drawRecord(pen, tick.lsn, bar, tick.lsn <= segment.ackedScl);
+  }
+  for (const { gap, x: at } of ticks) if (gap) drawGap(pen, at, base, h * 0.6);
+  for (const range of ranges) drawRange(pen, range, all, segment, rect(x, base - h, w, h));
+}
+
+/** Where the ruler of a copy is drawn in its place on a node: its foot is the line, its height that of a bar. */
+export function logIn(place: Rect, pad: number): Rect {
+  const h = clamp(place.h * 0.53, 7, 19);
+  return rect(
+    place.x + pad,
+    bottom(place) - Math.min(10, place.h * 0.28) - h,
+    place.w - 2 * pad,
+    h,
+  );
+}

@@ -1,0 +1,72 @@
+import type { CopiesSample } from '../../../analysis/history/metrics/copies-history.ts';
+import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { Mark2, Plot } from './plot.ts';
+import { samplesIn, type TimeRange } from './range.ts';
+
+/** How many copies a write, and a recovery, needs. */
+export interface Needs {
+  readonly write: number;
+  readonly read: number;
+}
+
+/** How many copies of the group that is worst off are well. */
+export function copiesPlot(
+  metrics: Metrics,
+  range: TimeRange,
+  nowUs: number,
+  { write, read }: Needs,
+): Plot {
+  const shown = samplesIn(metrics.copies, range);
+  const now = shown.findLast(({ at }) => at.timeUs <= nowUs) ?? shown[0];
+  const most = Math.max(6, ...shown.map(({ copies }) => copies));
+  const changes = shown.map(
+    ({ at, healthy }): Mark2 => [Math.max(range.fromUs, at.timeUs), healthy],
+  );
+  const line = changes.concat(changes.slice(-1).map(([, healthy]) => [range.knownUs, healthy]));
+  return {
+    id: 'copies',
+    name: 'Healthy segments',
+    finding: now ? findingOf(now, write) : 'No segment data in this time range',
+    figure: {
+      label: 'Healthy segments',
+      short: 'Segments',
+      value: now ? `${now.healthy} of ${now.copies}` : '–',
+    },
+    key: 'The line follows the protection group with the fewest healthy segments. Dashed lines mark the write and read quorums.',
+    holds: true,
+    panels: [
+      {
+        unit: '',
+        domain: [0, most + 0.6],
+        ticks: [0, 2, 4, 6].filter((tick) => tick <= most),
+        guides: [
+          { value: write, label: `write: ${write}` },
+          { value: read, label: `read: ${read}` },
+        ],
+        marks: [
+          {
+            kind: 'area',
+            ink: 'short of copies',
+            label: null,
+            stepped: true,
+            points: line.map(([timeUs, healthy]) => [timeUs, Math.min(healthy, write), write]),
+          },
+          { kind: 'line', ink: 'copies', label: null, stepped: true, points: line },
+        ],
+      },
+    ],
+    points: shown.map((sample) => ({
+      timeUs: Math.max(range.fromUs, sample.at.timeUs),
+      value: sample.healthy,
+      at: sample.at,
+      txn: null,
+      says: `${findingOf(sample, write)}. The write quorum is ${write} and the read quorum is ${read}`,
+    })),
+  };
+}
+
+function findingOf({ group, healthy, copies }: CopiesSample, write: number): string {
+  if (healthy === copies) return `All ${copies} segments of every protection group are healthy`;
+  const then = healthy >= write ? 'writes continue' : 'its writes are blocked';
+  return `PG ${group} has ${healthy} of ${copies} healthy segments, so ${then}`;
+}

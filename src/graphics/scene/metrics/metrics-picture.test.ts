@@ -1,0 +1,108 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { MetricsHistory } from '../../../analysis/history/metrics/metrics-history.ts';
+import { DEFAULT_RUN } from '../../../scenario/presets.ts';
+import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import type { Scene } from '../drawing/display.ts';
+import { illegibleIn, roomOf, SIZES } from '../texts.testkit.ts';
+import { written } from '../written.testkit.ts';
+import { billFinding } from './bill-words.ts';
+import { type Charted, chartSheet, type MetricsLook, metricsPicture } from './metrics-picture.ts';
+import type { Plot } from './plot.ts';
+import { plotsOf } from './plots.ts';
+import { timeRange } from './range.ts';
+
+const UNTIL_US = millis(60);
+const BILL = { finding: 'Aurora Standard is cheaper', origin: 'Prices: published' };
+
+const looking = (open: MetricsLook['open']): MetricsLook => ({
+  open,
+  reading: null,
+  selected: null,
+});
+
+describe('the charts as a display list', () => {
+  let plots: readonly Plot[];
+  let charted: Charted;
+  let draw: (widthPx: number, heightPx: number) => Scene;
+  beforeAll(() => {
+    const { config } = DEFAULT_RUN.scenario;
+    const world = new Kernel(auroraModel(config), 1, []);
+    const history = new MetricsHistory(config);
+    while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
+      const happening = world.step();
+      if (happening) history.read(happening);
+    }
+    const range = timeRange(history, { nowUs: UNTIL_US, edgeUs: UNTIL_US }, 'all');
+    const present = { nowUs: UNTIL_US, needs: { write: 4, read: 3 }, waiting: [] };
+    plots = plotsOf(history, range, present);
+    charted = { plots, range, nowUs: UNTIL_US };
+    draw = (widthPx, heightPx) =>
+      chartSheet({ ...charted, bill: BILL }, roomOf({ widthPx, heightPx })).scene;
+  });
+
+  it('has every chart with its finding, and every mark of each', () => {
+    const { actors } = draw(900, 700);
+    const words = actors.flatMap((item) => (item.kind === 'text' ? [item.text] : []));
+    for (const { name } of plots) expect(words.some((text) => text.startsWith(name))).toBe(true);
+    expect(words).toEqual(expect.arrayContaining(Object.values(BILL)));
+    const drawn = actors.filter(({ kind }) => kind === 'path').length;
+    const marks = plots
+      .flatMap(({ panels }) => panels.flatMap((panel) => panel.marks))
+      .filter(({ points }) => points.length > 0);
+    expect(drawn).toBe(marks.length);
+  });
+
+  it('gives every item a name of its own', () => {
+    const ids = draw(900, 700).actors.map(({ id }) => id);
+    expect(new Set(ids).size).toBe(ids.length);
+  });
+
+  it('draws no mark outside of the axes of its chart, and no chart outside of the picture', () => {
+    const { actors, width, height } = draw(900, 700);
+    for (const item of actors) {
+      if (item.kind !== 'path') continue;
+      const { clip } = item;
+      expect(clip).toBeDefined();
+      expect(clip!.x).toBeGreaterThanOrEqual(0);
+      expect(clip!.x + clip!.w).toBeLessThanOrEqual(width);
+      expect(clip!.y + clip!.h).toBeLessThanOrEqual(height);
+    }
+  });
+
+  it('is as it was looked at', () => {
+    expect(written(metricsPicture(charted, looking('answers'), roomOf()).scene)).toMatchSnapshot();
+  });
+
+  it.each(SIZES)('shows each chart whole, and all at once, in $widthPx × $heightPx', (size) => {
+    for (const open of [...plots.map(({ id }) => id), 'all'] as const) {
+      const { scene } = metricsPicture(charted, looking(open), roomOf(size));
+      expect(scene.height).toBeCloseTo(size.heightPx);
+      expect([open, illegibleIn(scene)]).toEqual([open, []]);
+    }
+  });
+
+  it.each(SIZES)('truncates no finding and no cost line in $widthPx × $heightPx', (size) => {
+    const bill = { ...BILL, finding: billFinding({ standard: 1_742, optimized: 1_774 }) };
+    const { actors } = metricsPicture({ ...charted, bill }, looking('all'), roomOf(size)).scene;
+    const lines = actors.flatMap((item) =>
+      item.kind === 'text' && /head 0|bill/.test(item.id) ? item.text : [],
+    );
+    expect(lines.join(' ')).toContain(bill.finding);
+    expect(lines.filter((text) => text.endsWith('…'))).toEqual([]);
+  });
+
+  it('reads a point of the large chart, and opens a small one', () => {
+    const { at } = metricsPicture(charted, looking('answers'), roomOf());
+    expect(at?.(500, 200)?.name).toMatch(/^At .*: Transaction \d+ committed in/);
+    expect(at?.(200, SIZES[0].heightPx - 20)).toMatchObject({ plot: 'copies', reading: null });
+  });
+
+  it.each([390, 688, 1_400])('in %i pixels of width is as high as it has to be', (widthPx) => {
+    const { height, actors } = draw(widthPx, 100);
+    expect(height).toBeGreaterThan(500);
+    const lowest = Math.max(...actors.map((item) => ('y' in item ? item.y : 0)));
+    expect(lowest).toBeLessThanOrEqual(height);
+  });
+});

@@ -1,0 +1,129 @@
+import { max, range } from 'd3';
+import { describe, expect, it } from 'vitest';
+import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
+import { LogHistory } from '../../analysis/history/log-history.ts';
+import { act, played } from '../../analysis/history/messages/played.testkit.ts';
+import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
+import { DEFAULT_RUN } from '../../scenario/presets.ts';
+import { fleetWords } from './fleet/fleet-words.ts';
+import { logPicture } from './log/log-picture.ts';
+import { answersPlot } from './metrics/answers.ts';
+import { timeRange } from './metrics/range.ts';
+import { diagramOf } from './spacetime/diagram.ts';
+import { roomOf } from './texts.testkit.ts';
+
+const TROUBLES = [
+  [],
+  [act(9, { op: 'crash', target: 'A1' })],
+  [act(9, { op: 'crash-zone', az: 'C' })],
+  [act(9, { op: 'slow', target: 'B1', on: true })],
+  [act(5, { op: 'drop-next', target: '0/e' })],
+  [act(9, { op: 'crash-zone', az: 'C' }), act(20, { op: 'crash', target: 'B1' })],
+];
+
+/** Every seed meets one kind of trouble, and is stopped at a moment of its own. */
+const RUNS = range(1, 61).map((seed) =>
+  played(40 + seed * 0.73, TROUBLES[seed % TROUBLES.length], seed),
+);
+
+const NUMBERS = 'no one two three four five six'.split(' ');
+const UNTOUCHED = { selected: null, cursor: null } as const;
+
+describe('what a view says first is what the run did, in sixty seeds', () => {
+  it('Log: so many copies have stored every record up to the line', () => {
+    for (const { happenings, view } of RUNS) {
+      const log = new LogHistory();
+      for (const happening of happenings) log.read(happening);
+      for (const { id, segments } of view.groups) {
+        const look = { ...UNTOUCHED, group: id, hovered: null, columnPx: null, back: 0 };
+        const { says } = logPicture(view, log.entries, look, roomOf());
+        const safe = log.entries.filter(({ group, lsn }) => group === id && lsn <= view.volume.vdl);
+        const have = segments.filter((copy) => safe.every(({ stored }) => stored.has(copy.id)));
+        expect(have.length).toBeGreaterThanOrEqual(4);
+        expect(says.toLowerCase()).toContain(
+          `(vdl) is ${view.volume.vdl}. ${NUMBERS[have.length]} segments of pg ${id} are complete`,
+        );
+      }
+    }
+  });
+
+  it('Space-time: the fourth answer came in the very microsecond, and before it a write waits', () => {
+    const said = RUNS.flatMap(({ history, view }) =>
+      view.groups.flatMap(({ id: group }) => {
+        const axis = { pxPerMs: 30, folds: true, endUs: null, nowUs: view.timeUs };
+        const look = {
+          ...UNTOUCHED,
+          ...axis,
+          group,
+          labels: 'usual',
+          pointed: null,
+          opened: null,
+        } as const;
+        const { says, plan } = diagramOf(view, history, look, roomOf());
+        if (!plan.write) return [];
+        const { lsn, durableUs } = plan.write.commit;
+        const answers = history.messages.filter(
+          ({ kind, from, last, lost }) =>
+            kind === 'ack' && from.startsWith(`${group}/`) && last! >= lsn && lost === null,
+        );
+        const heardBy = (us: number): number =>
+          new Set(answers.filter(({ dueUs }) => dueUs <= us).map(({ from }) => from)).size;
+        return {
+          says,
+          now: heardBy(view.timeUs),
+          around: [-1, 0].map((by) => heardBy(durableUs! + by)),
+        };
+      }),
+    );
+    const safe = said.filter(({ says }) =>
+      says.startsWith('The fourth ack completed the write quorum.'),
+    );
+    const waiting = said.filter(({ says }) => says.startsWith('This write is waiting'));
+    expect(safe.length).toBeGreaterThan(60);
+    for (const { says, around } of safe) {
+      const more = NUMBERS.findIndex((word) =>
+        new RegExp(`${word} acks? did not count`, 'i').test(says),
+      );
+      const [before, then] = around.map((heard) => heard - Math.max(0, more));
+      expect([says, before! < 4, then! >= 4]).toEqual([says, true, true]);
+    }
+    for (const { says, now } of waiting) expect(says).toContain(`: ${NUMBERS[now]} ack`);
+    for (const { says, now } of safe)
+      if (says.includes('arrived later'))
+        expect(says.toLowerCase()).toContain(`${NUMBERS[now - 4]} more arrived`);
+  });
+
+  it('Fleet: groups that cannot write are counted, and none is called whole with a copy away', () => {
+    const said = RUNS.map(({ view }, i) => {
+      const words = fleetWords(liveFleet(view));
+      const stuck = view.groups.filter(({ writesOk }) => !writesOk).length;
+      const [, count = '0'] =
+        /(\d+) (?:of \d+ )?protection groups cannot accept writes/.exec(words) ?? [];
+      expect(Number(count)).toBe(stuck);
+      const trouble = TROUBLES[(i + 1) % TROUBLES.length]!;
+      if (trouble.some(({ act }) => act.op.startsWith('crash')))
+        expect(words).not.toContain('healthy');
+      return words;
+    });
+    expect(new Set(said).size).toBeGreaterThan(3);
+  });
+
+  it('Metrics: no commit took longer than it says', () => {
+    const checked = RUNS.filter(({ happenings, history, view: { timeUs } }) => {
+      const metrics = new MetricsHistory(DEFAULT_RUN.scenario.config);
+      for (const happening of happenings) metrics.read(happening);
+      const all = timeRange(metrics, { nowUs: timeUs, edgeUs: timeUs }, 'all');
+      const { finding } = answersPlot(metrics, all, timeUs, []);
+      const [, figure, unit] =
+        /(?:Commits took|commits only|slow, taking up to) ([\d.]+) (ms|µs)/.exec(finding) ?? [];
+      if (!figure) return false;
+      const longestUs = max(
+        history.commits,
+        ({ closedUs, durableUs }) => (durableUs ?? 0) - closedUs,
+      );
+      expect((Number(figure) * (unit === 'ms' ? 1_000 : 1)) / longestUs!).toBeCloseTo(1, 1);
+      return true;
+    });
+    expect(checked).toHaveLength(RUNS.length);
+  });
+});

@@ -1,0 +1,93 @@
+import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Spot } from '../drawing/picture.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { eventSubject, messageSubject } from './hit.ts';
+import type { Lane } from './lanes.ts';
+import { eventWords, messageWords } from './message-words.ts';
+import type { SpacetimePlan } from './seen.ts';
+
+/** Something on a lane that the cursor can stand on: an end of a message, or a deed. */
+export interface CursorStop {
+  /** `m` and the order of a message, or `e` and the name of an event. */
+  readonly mark: string;
+  readonly lane: string;
+  readonly n: number;
+  readonly atUs: Micros;
+  readonly message: SentMessage | null;
+  readonly event: LocalEvent | null;
+}
+
+/** A lane by its name, or by that of somebody who stands on it. */
+export const laneOf = ({ lanes }: SpacetimePlan, name: string): Lane | null =>
+  lanes.all.find(({ id }) => id === name) ?? lanes.of(name);
+
+/** All that can be read on a lane, in order, seen or not. */
+export function stopsOf(plan: SpacetimePlan, lane: string): readonly CursorStop[] {
+  const { telling, lanes } = plan;
+  const stops = telling.messages.flatMap((message) => endsOn(plan, message, lane));
+  for (const event of telling.events)
+    if (lanes.of(event.actor)?.id === lane)
+      stops.push({
+        mark: `e${event.id}`,
+        lane,
+        n: event.n,
+        atUs: event.atUs,
+        message: null,
+        event,
+      });
+  return stops.sort((a, b) => a.n - b.n);
+}
+
+/** The ends of a message that lie on a lane. */
+function endsOn(
+  { lanes, look }: Pick<SpacetimePlan, 'lanes' | 'look'>,
+  message: SentMessage,
+  lane: string,
+): readonly CursorStop[] {
+  const from = lanes.of(message.from);
+  const to = lanes.of(message.to);
+  if (message.kind === 'heartbeat' || !from || !to || from === to) return [];
+  const { order, sentN, sentUs, arrivedN, dueUs } = message;
+  const stop = { mark: `m${order}`, lane, message, event: null };
+  if (from.id === lane) return [{ ...stop, n: sentN, atUs: sentUs }];
+  const here = to.id === lane && arrivedN !== null && dueUs <= look.nowUs;
+  return here ? [{ ...stop, n: arrivedN, atUs: dueUs }] : [];
+}
+
+/** What stands there, in a sentence. */
+export function stopWords(
+  { view, look, telling }: SpacetimePlan,
+  { message, event }: CursorStop,
+): string {
+  if (message) return messageWords(view, message, look.nowUs, telling.isSlow(message));
+  return event ? eventWords(view, event) : '';
+}
+
+/** What is selected by it. */
+export function stopStands({ message, event }: CursorStop): Spot['stands'] {
+  if (message) return messageSubject(message);
+  return event ? eventSubject(event) : null;
+}
+
+/** Draws a ring where the cursor stands. */
+export function drawLaneCursor(pen: Pen, plan: SpacetimePlan): void {
+  const { cursor } = plan.look;
+  const lane = cursor && laneOf(plan, cursor.lane);
+  const atUs = lane ? momentOf(plan, { lane: lane.id, mark: cursor.mark }) : null;
+  if (!lane || atUs === null) return;
+  const x = plan.xOf(atUs);
+  if (x > plan.leftPx)
+    pen.circle('cursor', 'frame', x, lane.y, 11, { stroke: pen.ink.focus, width: 2 });
+}
+
+/** When what the cursor stands on happened on its lane; null where it is not in the picture. */
+function momentOf(
+  plan: SpacetimePlan,
+  { lane, mark }: { readonly lane: string; readonly mark: string },
+): Micros | null {
+  const event = plan.events.find((seen) => `e${seen.event.id}` === mark);
+  if (event) return event.event.atUs;
+  const seen = plan.messages.find(({ message }) => `m${message.order}` === mark);
+  return (seen && endsOn(plan, seen.message, lane)[0]?.atUs) ?? null;
+}

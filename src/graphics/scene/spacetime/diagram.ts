@@ -1,0 +1,57 @@
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { rect } from '../drawing/geometry.ts';
+import type { Picture, Room } from '../drawing/picture.ts';
+import { sheetsFor } from '../drawing/sheets.ts';
+import { drawLaneCursor } from './cursor.ts';
+import { drawLaneFrame, drawLaneNames, drawTimes } from './frame.ts';
+import { laneSpots, thingAt } from './hit.ts';
+import { drawMarkLabels } from './labels.ts';
+import { drawMessages } from './lines.ts';
+import { drawLaneMarks, type Pill } from './marks.ts';
+import { drawOpened, pillAt } from './opened.ts';
+import { spacetimePlan } from './plan.ts';
+import { drawHeldReads, drawSails, drawWrite } from './sails.ts';
+import type { SpacetimeLook, SpacetimePlan, SpacetimeTelling } from './seen.ts';
+import { diagramWords } from './write-words.ts';
+
+export interface Diagram extends Picture {
+  readonly plan: SpacetimePlan;
+  readonly pills: readonly Pill[];
+  readonly says: string;
+}
+
+/** A run as a space-time diagram: who down, when across, every message a slanted line. */
+export function diagramOf(
+  view: ClusterView,
+  telling: SpacetimeTelling,
+  look: SpacetimeLook,
+  room: Room,
+): Diagram {
+  const plan = spacetimePlan(view, telling, look, room);
+  const { ground, actors, front, scene } = sheetsFor(room);
+  drawLaneFrame(ground, plan);
+  drawSails(actors, plan);
+  drawHeldReads(actors, plan);
+  drawMessages(actors, plan);
+  const pills = drawLaneMarks(actors, plan);
+  drawWrite(actors, plan);
+  drawMarkLabels(
+    actors,
+    plan,
+    pills.map(({ box }) => box),
+  );
+  drawTimes(actors, plan);
+  drawOpened(actors, plan, pills);
+  drawLaneCursor(actors, plan);
+  drawLaneNames(front, plan);
+  const scrolls = rect(plan.leftPx - 1, 0, room.widthPx, room.heightPx + 1);
+  const at = (px: number, py: number) => pillAt(plan, pills, px, py) ?? thingAt(plan, px, py);
+  return {
+    scene: { ...scene, scrolls },
+    plan,
+    pills,
+    says: diagramWords(plan),
+    spots: laneSpots(plan),
+    at,
+  };
+}

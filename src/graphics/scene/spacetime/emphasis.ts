@@ -1,0 +1,81 @@
+import type {
+  LocalDeed,
+  LocalEvent,
+  SentMessage,
+} from '../../../analysis/history/messages/message.ts';
+import type { FlightKind } from '../../../sim/aurora/view/view.ts';
+import type { ThingRef } from '../drawing/picture.ts';
+import type { SeenMessage, SpacetimePlan } from './seen.ts';
+
+/** What could not have affected what the picture is about. */
+const OUTSIDE = 0.4;
+
+const ROUTINE_DEEDS: ReadonlySet<LocalDeed> = new Set<LocalDeed>([
+  ...(['persist', 'close', 'queue', 'durable', 'return', 'apply', 'skip', 'read view'] as const),
+  ...(['coalesce', 'collect'] as const),
+]);
+const ROUTINE_KINDS: readonly FlightKind[] = [
+  'redo',
+  'ack',
+  'stream',
+  'query',
+  'reply',
+  'feedback',
+];
+
+/** Every write brings it about: it has no colour, unless it belongs to the write that is followed. */
+export const isRoutine = (mark: LocalEvent | SentMessage): boolean =>
+  'deed' in mark
+    ? ROUTINE_DEEDS.has(mark.deed)
+    : ROUTINE_KINDS.includes(mark.kind) && mark.lost === null;
+
+/** How strongly a message is drawn. */
+export const strengthOf = ({ cone }: SpacetimePlan, { message }: SeenMessage): number =>
+  cone === null || cone.messages.has(message.order) ? 1 : OUTSIDE;
+
+/** How strongly something that happened at one place is drawn. */
+export const eventStrength = ({ cone }: SpacetimePlan, { n, actor }: LocalEvent): number =>
+  cone === null || n <= (cone.until.get(actor) ?? -1) ? 1 : OUTSIDE;
+
+type Seen = Pick<SpacetimePlan, 'messages' | 'events'>;
+
+/** A mark by its name, if it is in the picture. */
+export function markNamed(
+  { messages, events }: Seen,
+  name: string | null,
+): LocalEvent | SentMessage | null {
+  if (name === null) return null;
+  const message = messages.find((seen) => `m${seen.message.order}` === name)?.message;
+  return message ?? events.find(({ event }) => `e${event.id}` === name)?.event ?? null;
+}
+
+/** The last in the picture that a thing has done or had, else that has come to it or carried it. */
+export function lastAbout(
+  { messages, events }: Seen,
+  thing: ThingRef | null,
+): LocalEvent | SentMessage | null {
+  if (thing === null) return null;
+  const { kind, id } = thing;
+  const isThing = (actors: readonly string[]): boolean =>
+    ['node', 'instance', 'segment'].includes(kind) && actors.includes(id);
+  const deed = events.findLast(({ event: { lsn, page }, lane }) =>
+    kind === 'record' || kind === 'page'
+      ? String(kind === 'page' ? page : lsn) === id
+      : isThing(lane.actors),
+  );
+  const message = messages.findLast(
+    (seen) => isThing(seen.to.actors) || carries(seen.message, thing),
+  );
+  return deed?.event ?? message?.message ?? null;
+}
+
+function carries({ first, last, page, txns }: SentMessage, { kind, id }: ThingRef): boolean {
+  switch (kind) {
+    case 'record':
+      return first !== null && last !== null && Number(id) >= first && Number(id) <= last;
+    case 'page':
+      return String(page) === id;
+    default:
+      return kind === 'transaction' && txns.includes(Number(id));
+  }
+}

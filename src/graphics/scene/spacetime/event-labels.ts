@@ -1,0 +1,33 @@
+import type { LocalDeed } from '../../../analysis/history/messages/message.ts';
+
+const LABELS: Readonly<Record<LocalDeed, string>> = {
+  persist: 'disk write',
+  gap: 'gap',
+  fill: 'gap filled',
+  coalesce: 'coalesce',
+  collect: 'garbage collection',
+  truncate: 'log truncated',
+  'new epoch': 'new epoch',
+  replay: 'redo applied',
+  close: 'MTR closed',
+  queue: 'commit queued',
+  durable: 'VDL advanced',
+  return: 'commit returned',
+  apply: 'redo applied',
+  skip: 'redo skipped',
+  'read view': 'read view',
+  'read held': 'read delayed',
+  'page in': 'page read',
+  stall: 'stalled',
+  recover: 'recovery',
+  open: 'volume open',
+  fenced: 'fenced',
+  failover: 'failover',
+  member: 'membership change',
+  'bad block': 'corrupt page',
+  down: 'down',
+  up: 'up',
+};
+
+/** The name of a kind of event in the diagram. */
+export const eventLabel = (kind: LocalDeed): string => LABELS[kind];

@@ -1,0 +1,81 @@
+import { bisector } from 'd3';
+import type { CommitLife } from '../../../analysis/history/commits/commits.ts';
+import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import type { FollowedWrite, SpacetimeLook, Trip } from './seen.ts';
+
+/**
+ * The commit that the picture is about: the one chosen; none where something else is; else the newest that is seen
+ * from its beginning to its safety, else the newest of which anything is seen.
+ */
+export function commitToFollow(
+  commits: readonly CommitLife[],
+  { group, selected, cursor }: SpacetimeLook,
+  chosen: LocalEvent | SentMessage | null,
+  { fromUs, toUs }: { readonly fromUs: Micros; readonly toUs: Micros },
+): CommitLife | null {
+  const seen = commits.filter(
+    (commit) =>
+      commit.closedUs <= toUs &&
+      (commit.durableUs ?? commit.brokenUs ?? toUs) >= fromUs &&
+      (group === 'all' || commit.group === group),
+  );
+  const isWhole = ({ closedUs, durableUs }: CommitLife): boolean =>
+    closedUs >= fromUs && durableUs !== null && durableUs <= toUs;
+  if (chosen === null) return seen.findLast(isWhole) ?? seen.at(-1) ?? null;
+  const atCursor = cursor && 'deed' in chosen && chosen.deed === 'return' ? chosen.lsn : null;
+  const id = Number(selected?.id);
+  const isMeant = ({ lsn, txn }: CommitLife): boolean =>
+    lsn === atCursor ||
+    (selected?.kind === 'record' && lsn === id) ||
+    (selected?.kind === 'transaction' && txn === id);
+  return seen.findLast(isMeant) ?? null;
+}
+
+const bySending = bisector((message: SentMessage) => message.sentUs);
+
+/** The messages by which a commit's record went to each copy and was answered. */
+export function followed(
+  commit: CommitLife,
+  messages: readonly SentMessage[],
+  { groups }: ClusterView,
+): FollowedWrite {
+  const { lsn, txn, instance, closedUs, acks } = commit;
+  const first = bySending.left(messages, closedUs);
+  const since = messages.slice(first);
+  const copies = groups[commit.group ?? -1]?.segments ?? [];
+  const trips = copies.flatMap(({ id, slot }): readonly Trip[] => {
+    const heard = acks.find(({ segment }) => segment === id);
+    const answers = since.filter(
+      ({ kind, from, last }) => kind === 'ack' && from === id && (last ?? 0) >= lsn,
+    );
+    const back = answers.find(({ dueUs }) => dueUs === heard?.atUs) ?? answers[0] ?? null;
+    const sent = since.filter((message) => message.to === id && carries(message, lsn));
+    const brought = sent.find(
+      (each) => each.lost === null && each.dueUs <= (back?.sentUs ?? each.dueUs),
+    );
+    const there = brought ?? sent[0] ?? null;
+    return there || back ? [{ there, back, slot, part: partOf(commit, heard) }] : [];
+  });
+  const reply = since.find(({ kind, txns }) => kind === 'reply' && txns.includes(txn)) ?? null;
+  const isQuery = ({ kind, from, to }: SentMessage): boolean =>
+    kind === 'query' && from === reply?.to && to === instance;
+  const query = reply && messages.findLast((message, i) => i < first && isQuery(message));
+  return { commit, trips, query: query ?? null, reply };
+}
+
+const carries = ({ kind, first, last }: SentMessage, lsn: number): boolean =>
+  kind === 'redo' && (first ?? 0) <= lsn && lsn <= (last ?? 0);
+
+function partOf(
+  { quorumUs, acks }: CommitLife,
+  heard: CommitLife['acks'][number] | undefined,
+): Trip['part'] {
+  if (quorumUs === null) return heard ? 'counted' : 'open';
+  if (!heard || heard.atUs > quorumUs) return 'late';
+  if (heard.seals) return 'decides';
+  // Two may come in one microsecond.
+  const deciding = acks.findIndex(({ seals }) => seals);
+  return deciding >= 0 && acks.indexOf(heard) > deciding ? 'late' : 'counted';
+}

@@ -1,0 +1,96 @@
+import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import { rect } from '../drawing/geometry.ts';
+import type { Spot } from '../drawing/picture.ts';
+import { lineOf, type MessageLine } from './lines.ts';
+import { LEAST_RUN, runsOf } from './marks.ts';
+import { actorWords, messageWords, runWords } from './message-words.ts';
+import type { SpacetimePlan } from './seen.ts';
+
+type Stands = Spot['stands'];
+
+/** What a message is about: the page it is after, its newest record, or whom it comes from. */
+export function messageSubject({ page, last, kind, from }: SentMessage): Stands {
+  if (page !== null) return { kind: 'page', id: String(page) };
+  const tellsRecords = kind !== 'recovery' && kind !== 'gossip';
+  return last !== null && tellsRecords ? { kind: 'record', id: String(last) } : actorStands(from);
+}
+
+export function eventSubject({ page, lsn, actor, deed }: LocalEvent): Stands {
+  if (page !== null) return { kind: 'page', id: String(page) };
+  return lsn !== null && deed !== 'gap' ? { kind: 'record', id: String(lsn) } : actorStands(actor);
+}
+
+function actorStands(actor: string): Stands {
+  if (actor.includes('/')) return { kind: 'segment', id: actor };
+  if (/^[WR]\d*$/.test(actor)) return { kind: 'instance', id: actor };
+  return /^[ABC]\d+$/.test(actor) ? { kind: 'node', id: actor } : null;
+}
+
+/** The names of the lanes. */
+export const laneSpots = ({ lanes, view, leftPx }: SpacetimePlan): readonly Spot[] =>
+  lanes.all
+    .filter(({ kind }) => kind !== 'clients')
+    .map(({ id, more, kind, y, stands }) => ({
+      id: `lane ${id}`,
+      name:
+        kind === 'others'
+          ? `Lane for everything else${more}`
+          : `Lane for ${kind === 'instance' ? id : actorWords(view, id)}${more}`,
+      stands,
+      ...rect(0, y - lanes.stepPx / 2, leftPx, lanes.stepPx),
+    }));
+
+const NEAR_PX = 6;
+
+/** What lies at a place: a mark on a lane, else the nearest line. */
+export const thingAt = (plan: SpacetimePlan, px: number, py: number): Spot | null =>
+  px < plan.leftPx ? null : (markAt(plan, px, py) ?? lineAt(plan, px, py));
+
+function markAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
+  const lane = plan.lanes.all.find(({ y }) => Math.abs(py - y) <= NEAR_PX);
+  if (lane === undefined) return null;
+  const isNear = ({ atUs }: LocalEvent): boolean => Math.abs(plan.xOf(atUs) - px) <= 4;
+  const run = runsOf(plan).findLast((each) => each.lane === lane && each.events.some(isNear));
+  const event = run?.events.findLast(isNear);
+  if (!run || !event) return null;
+  return {
+    id: `e${event.id}`,
+    name: runWords(plan.view, run.events.length >= LEAST_RUN ? run.events : [event]),
+    stands: eventSubject(event),
+    ...rect(px, py, 1, 1),
+  };
+}
+
+function lineAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
+  let nearest: SentMessage | null = null;
+  let leastPx = NEAR_PX;
+  for (const seen of plan.messages) {
+    const awayPx = distancePx(lineOf(plan, seen), px, py);
+    if (awayPx >= leastPx) continue;
+    leastPx = awayPx;
+    nearest = seen.message;
+  }
+  return nearest === null ? null : messageSpot(plan, nearest, px, py);
+}
+
+function messageSpot(
+  { view, look, telling }: SpacetimePlan,
+  message: SentMessage,
+  px: number,
+  py: number,
+): Spot {
+  return {
+    id: `m${message.order}`,
+    name: messageWords(view, message, look.nowUs, telling.isSlow(message)),
+    stands: messageSubject(message),
+    ...rect(px, py, 1, 1),
+  };
+}
+
+/** How far a point is from a line between two others. */
+function distancePx({ x0, y0, x1, y1 }: MessageLine, px: number, py: number): number {
+  const [dx, dy] = [x1 - x0, y1 - y0];
+  const along = ((px - x0) * dx + (py - y0) * dy) / Math.max(1, dx * dx + dy * dy);
+  const share = Math.max(0, Math.min(1, along));
+  return Math.hypot(px - (x0 + share * dx), py - (y0 + share * dy));
+}

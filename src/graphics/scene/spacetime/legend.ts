@@ -1,0 +1,66 @@
+import type { FlightKind } from '../../../sim/aurora/view/view.ts';
+import { drawGlyph, drawLoss, glyphs, tint } from '../drawing/glyphs.ts';
+import type { LegendEntry } from '../drawing/legend.ts';
+import { drawSeal } from '../drawing/seal.ts';
+
+const message =
+  (kind: FlightKind, dash: readonly number[] = []): LegendEntry['draw'] =>
+  (pen, { x, y }) => {
+    const { stroke } = tint(pen.ink, glyphs[kind].colour);
+    pen.lines('line', 'flight', [x - 16, y - 5, x + 10, y + 4], { stroke, width: 1.5, dash });
+    drawGlyph(pen, kind, x + 10, y + 4, { scale: 0.8 });
+  };
+
+/** What the marks of the space-time diagram mean. */
+export const SPACETIME_LEGEND: readonly LegendEntry[] = [
+  {
+    name: 'Redo records',
+    says: 'sent from the writer to a segment; the thick bar is the disk write',
+    draw: message('redo'),
+  },
+  { name: 'Acknowledgment', says: 'sent from a segment to the writer', draw: message('ack') },
+  {
+    name: 'Round trip',
+    says: 'shaded if it counted toward the write quorum, gray and dashed if it ended later',
+    draw: (pen, { x, y }) => {
+      const cloth = { fill: pen.ink.redo, fade: pen.ink.ack };
+      pen.poly('sail', 'edge', [x - 16, y + 8, x + 4, y - 8, x + 16, y + 8], cloth, true);
+    },
+  },
+  {
+    name: 'Durable',
+    says: 'the VDL reaches this write; green sectors are the segments that formed the quorum',
+    draw: (pen, middle) => drawSeal(pen, middle, 10, [...'abde']),
+  },
+  {
+    name: 'Page read',
+    says: 'an instance requests a page, and a segment returns it',
+    draw: message('page'),
+  },
+  {
+    name: 'Gossip',
+    says: 'segments compare logs and fill each other’s gaps',
+    draw: message('gossip', [1.5, 3]),
+  },
+  {
+    name: 'Lost message',
+    says: 'the cross marks where it was dropped',
+    draw: (pen, { x, y }) => drawLoss(pen, x, y, 1),
+  },
+  {
+    name: 'Delayed read',
+    says: 'a replica held a read until it had caught up with the writes that the session must see',
+    draw: (pen, { x, y }) =>
+      pen.lines('held', 'edge', [x - 14, y, x + 14, y], { stroke: pen.ink.page, width: 8 }, 0.7),
+  },
+  {
+    name: 'Down',
+    says: 'a storage node or instance is down for this interval',
+    draw: (pen, { x, y }) =>
+      pen.lines('down', 'state', [x - 16, y, x + 16, y], {
+        stroke: pen.ink.failStroke,
+        width: 1.75,
+        dash: [5, 4],
+      }),
+  },
+];

@@ -1,0 +1,112 @@
+import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { ClusterView, FlightKind } from '../../../sim/aurora/view/view.ts';
+import { formatCount } from '../../../text/format.ts';
+import { durationText, rangeText } from '../drawing/amount-words.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { eventLabel } from './event-labels.ts';
+
+const KINDS: Readonly<Record<FlightKind, string>> = {
+  query: 'Statement',
+  reply: 'Reply',
+  redo: 'Redo batch',
+  ack: 'Acknowledgment',
+  stream: 'Redo stream',
+  feedback: 'Replica feedback',
+  'page-request': 'Page request',
+  page: 'Page',
+  refusal: 'Rejection',
+  gossip: 'Gossip',
+  'gossip-fill': 'Gossip fill',
+  recovery: 'Recovery request',
+  'recovery-answer': 'Recovery response',
+  hydration: 'Repair data',
+  backup: 'Backup',
+  heartbeat: 'Heartbeat',
+  order: 'Control message',
+};
+
+export const kindWords = (kind: FlightKind): string => KINDS[kind];
+
+type Actors = Pick<ClusterView, 'groups' | 'instances'>;
+
+const SERVICES: Readonly<Record<string, string>> = {
+  control: 'the control plane',
+  S3: 'S3',
+  cluster: 'the cluster endpoint',
+  restored: 'the restored volume',
+};
+
+/** An actor as it is called on screen: `PG 0 segment c on B2`, `R1`, `app1`. */
+export function actorWords({ groups, instances }: Actors, actor: string): string {
+  if (actor === 'W' && instances.some(({ id, role }) => id === actor && role === 'writer'))
+    return 'the writer';
+  const [group, member] = actor.split('/');
+  if (member === undefined) return SERVICES[actor] ?? actor;
+  const segment = groups[Number(group)]?.segments.find(({ id }) => id === actor);
+  return `PG ${group} segment ${member.split('@')[0]}${segment ? ` on ${segment.host}` : ''}`;
+}
+
+const recordsText = (first: number | null, last: number | null, count: number): string =>
+  first === null || last === null
+    ? formatCount(count, 'record')
+    : `LSN ${rangeText(first, last, count)}`;
+
+/** What a message carries, in words; empty when that says nothing. */
+export function cargoWords({ kind, first, last, count, page, label }: SentMessage): string {
+  if (page !== null)
+    return `page ${page}${kind === 'page' && last !== null ? ` as of LSN ${last}` : ''}`;
+
+  if (count > 0) return recordsText(first, last, count);
+  // An ack for a batch names that batch, which can lie beyond a gap and so above the SCL.
+  if (kind === 'ack' || kind === 'gossip') return `SCL ${last}`;
+  if (kind === 'stream') return 'VDL update only';
+  return kind === 'query' || kind === 'reply' || kind === 'feedback' ? '' : label;
+}
+
+export type Fate = 'in flight' | 'arrived' | 'slow' | 'ignored' | 'lost';
+
+export function fateOf(message: SentMessage, nowUs: Micros, slow: boolean): Fate {
+  if (message.dueUs > nowUs) return 'in flight';
+  if (message.lost !== null) return 'lost';
+  if (message.unheard) return 'ignored';
+  return slow ? 'slow' : 'arrived';
+}
+
+/** A moment in milliseconds. */
+export const momentText = (us: Micros): string => `${(us / 1_000).toFixed(3)} ms`;
+
+/** A message in a sentence. */
+export function messageWords(
+  view: Actors,
+  message: SentMessage,
+  nowUs: Micros,
+  slow: boolean,
+): string {
+  const { kind, from, to, sentUs, dueUs, lost } = message;
+  const cargo = cargoWords(message);
+  const what = `${KINDS[kind]}${cargo ? ` (${cargo})` : ''}`;
+  const way = `${actorWords(view, from)} to ${actorWords(view, to)}`;
+  const took = durationText(dueUs - sentUs);
+  const ends = {
+    'in flight': 'still in flight',
+    arrived: `took ${took}`,
+    slow: `took ${took} (slow)`,
+    ignored: `took ${took} and was ignored`,
+    lost: `never arrived (${lost})`,
+  }[fateOf(message, nowUs, slow)];
+  return `${what} from ${way}: sent at ${momentText(sentUs)}, ${ends}.`;
+}
+
+/** What somebody did, in a sentence. */
+export const eventWords = (view: Actors, { actor, says, atUs }: LocalEvent): string =>
+  `At ${momentText(atUs)}, ${actorWords(view, actor)} ${says}.`;
+
+/** A run of deeds of one kind. */
+export function runWords(view: Actors, events: readonly LocalEvent[]): string {
+  const [first] = events;
+  const last = events.at(-1);
+  if (first === undefined || last === undefined) return '';
+  if (events.length === 1) return eventWords(view, first);
+  const span = last.atUs > first.atUs ? ` within ${durationText(last.atUs - first.atUs)}` : '';
+  return `${events.length} “${eventLabel(first.deed)}” events in a row${span}. ${eventWords(view, last)}`;
+}

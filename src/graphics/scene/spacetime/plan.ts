@@ -1,0 +1,116 @@
+import { bisector } from 'd3';
+import type { LocalEvent } from '../../../analysis/history/messages/message.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { clamp } from '../drawing/geometry.ts';
+import type { PictureSize } from '../drawing/picture.ts';
+import { NARROW_PX } from '../drawing/sheets.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { axisOf } from './axis.ts';
+import { lastAbout, markNamed } from './emphasis.ts';
+import { commitToFollow, followed } from './followed.ts';
+import { type Lanes, lanesOf } from './lanes.ts';
+import type {
+  SeenEvent,
+  SeenMessage,
+  SpacetimeLook,
+  SpacetimePlan,
+  SpacetimeTelling,
+} from './seen.ts';
+
+/** What is seen at once when nobody has chosen a scale: a write from its statement to its last answer. */
+const USUAL_MS = 2.5;
+export const LEAST_PX_PER_MS = 0.5;
+export const MOST_PX_PER_MS = 4_000;
+const TIMES_PX = 40;
+/** Free behind the present moment, for what has just arrived. */
+const AHEAD_PX = 40;
+
+export function spacetimePlan(
+  view: ClusterView,
+  telling: SpacetimeTelling,
+  look: SpacetimeLook,
+  { widthPx, heightPx }: PictureSize,
+): SpacetimePlan {
+  const narrow = widthPx < NARROW_PX;
+  const leftPx = narrow ? 58 : 92;
+  const bottomPx = heightPx - (narrow ? TIMES_PX * 0.65 : TIMES_PX);
+  const insidePx = Math.max(2 * AHEAD_PX, widthPx - leftPx);
+  const lanes = lanesFor(view, look.group, bottomPx);
+  const pxPerMs = look.pxPerMs ?? (insidePx - AHEAD_PX) / USUAL_MS;
+  const span = { fromUs: beginOf(telling), toUs: look.nowUs };
+  const axis = axisOf(telling.stirs, span, pxPerMs / 1_000, look.folds);
+  const mostPx = Math.max(0, axis.lengthPx + AHEAD_PX - insidePx);
+  const scrollPx = clamp(
+    look.endUs === null ? mostPx : axis.pxOf(look.endUs) - insidePx,
+    0,
+    mostPx,
+  );
+  const fromUs = axis.usAt(scrollPx);
+  const toUs = Math.min(look.nowUs, axis.usAt(scrollPx + insidePx));
+  const seen = {
+    messages: messagesIn(telling, lanes, fromUs, toUs),
+    events: eventsIn(telling, lanes, fromUs, toUs),
+  };
+  const chosen = markNamed(seen, look.cursor?.mark ?? null) ?? lastAbout(seen, look.selected);
+  const commit = commitToFollow(telling.commits, look, chosen, { fromUs, toUs });
+  const end =
+    commit && telling.events.findLast(({ deed, lsn }) => deed === 'return' && lsn === commit.lsn);
+  const tip = markNamed(seen, look.pointed) ?? (commit && !look.cursor ? end : chosen);
+  return {
+    ...{ view, telling, look, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
+    ...{ scrollPx, toUs, chosen, ...seen },
+    write: commit && followed(commit, telling.messages, view),
+    cone: tip ? telling.coneOf(tip) : null,
+    xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
+  };
+}
+
+/** A picture is drawn with every frame, and its view changes with events only. */
+const keptLanes = new WeakMap<ClusterView, { readonly key: string; readonly lanes: Lanes }>();
+
+function lanesFor(view: ClusterView, group: SpacetimeLook['group'], heightPx: number): Lanes {
+  const key = `${group} ${heightPx}`;
+  const known = keptLanes.get(view);
+  if (known?.key === key) return known.lanes;
+  const lanes = lanesOf(view, group, heightPx);
+  keptLanes.set(view, { key, lanes });
+  return lanes;
+}
+
+/** A breath before the first thing that is kept. */
+const beginOf = ({ stirs }: SpacetimeTelling): Micros => Math.max(0, (stirs[0]?.fromUs ?? 0) - 100);
+
+function messagesIn(
+  telling: SpacetimeTelling,
+  lanes: Lanes,
+  fromUs: Micros,
+  toUs: Micros,
+): readonly SeenMessage[] {
+  const seen: SeenMessage[] = [];
+  for (const message of telling.between(fromUs, toUs)) {
+    if (message.kind === 'heartbeat') continue;
+    const from = lanes.of(message.from);
+    const to = lanes.of(message.to);
+    if (from && to && from !== to) seen.push({ message, from, to });
+  }
+  return seen;
+}
+
+const byTime = bisector((event: LocalEvent) => event.atUs);
+
+function eventsIn(
+  { events }: SpacetimeTelling,
+  lanes: Lanes,
+  fromUs: Micros,
+  toUs: Micros,
+): readonly SeenEvent[] {
+  const seen: SeenEvent[] = [];
+  for (let i = byTime.left(events, fromUs); i < events.length; i++) {
+    const event = events[i];
+    if (event === undefined || event.atUs > toUs) break;
+    const lane = lanes.of(event.actor);
+    // What others do by themselves would only crowd their one lane, but for what concerns everybody.
+    if (lane && (lane.kind !== 'others' || event.deed === 'failover')) seen.push({ event, lane });
+  }
+  return seen;
+}

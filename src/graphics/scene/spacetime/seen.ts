@@ -1,0 +1,90 @@
+import type { CommitLife } from '../../../analysis/history/commits/commits.ts';
+import type { Cone } from '../../../analysis/history/messages/causal-cone.ts';
+import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { MessageHistory } from '../../../analysis/history/messages/message-history.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { LabelDensity } from '../drawing/labels.ts';
+import type { PictureSize, ThingRef } from '../drawing/picture.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import type { Axis } from './axis.ts';
+import type { Lane, Lanes } from './lanes.ts';
+
+/** What was said and done: what the picture is made of. */
+export type SpacetimeTelling = Pick<
+  MessageHistory,
+  'messages' | 'events' | 'commits' | 'outages' | 'stirs' | 'between' | 'isSlow' | 'coneOf'
+>;
+
+/** How the diagram is looked at. */
+export interface SpacetimeLook {
+  readonly labels: LabelDensity;
+  readonly group: number | 'all';
+  /** What is pointed at elsewhere on the page, else what is selected. */
+  readonly selected: ThingRef | null;
+  /** The mark under the pointer: `m` and the order of a message, or `e` and the name of an event. */
+  readonly pointed: string | null;
+  readonly cursor: { readonly lane: string; readonly mark: string } | null;
+  /** Null lets the picture choose: a write is seen whole. */
+  readonly pxPerMs: number | null;
+  /** Idle time is cut short. */
+  readonly folds: boolean;
+  /** The moment at the right edge; null follows the present. */
+  readonly endUs: Micros | null;
+  readonly nowUs: Micros;
+  /** The run of deeds that is told one by one, by the name of its first; null for none. */
+  readonly opened: string | null;
+}
+
+/** A commit record's way to one copy, and that of its answer. */
+export interface Trip {
+  readonly there: SentMessage | null;
+  readonly back: SentMessage | null;
+  readonly slot: string;
+  /** `late`: the write quorum was complete without it. */
+  readonly part: 'open' | 'counted' | 'decides' | 'late';
+}
+
+/** The write that the picture is about. */
+export interface FollowedWrite {
+  readonly commit: CommitLife;
+  readonly trips: readonly Trip[];
+  readonly query: SentMessage | null;
+  readonly reply: SentMessage | null;
+}
+
+/** Where everything in the diagram stands, and what of it can be seen. */
+export interface SpacetimePlan extends PictureSize {
+  readonly view: ClusterView;
+  readonly telling: SpacetimeTelling;
+  readonly look: SpacetimeLook;
+  readonly lanes: Lanes;
+  readonly axis: Axis;
+  /** Where lanes begin, and below which there is only time. */
+  readonly leftPx: number;
+  readonly bottomPx: number;
+  readonly narrow: boolean;
+  /** How much of the axis lies left of the picture. */
+  readonly scrollPx: number;
+  /** The last moment in the picture. */
+  readonly toUs: Micros;
+  readonly messages: readonly SeenMessage[];
+  readonly events: readonly SeenEvent[];
+  readonly write: FollowedWrite | null;
+  /** What the cursor stands on, or else what is selected. */
+  readonly chosen: LocalEvent | SentMessage | null;
+  /** What could have affected what is pointed at, chosen, or the write: it is in ink. */
+  readonly cone: Cone | null;
+  /** Where a moment stands in the picture. */
+  xOf(us: Micros): number;
+}
+
+export interface SeenMessage {
+  readonly message: SentMessage;
+  readonly from: Lane;
+  readonly to: Lane;
+}
+
+export interface SeenEvent {
+  readonly event: LocalEvent;
+  readonly lane: Lane;
+}

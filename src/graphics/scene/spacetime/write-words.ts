@@ -1,0 +1,88 @@
+import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import { nth } from '../../../status/components/words.ts';
+import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { durationText } from '../drawing/amount-words.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { isRoutine } from './emphasis.ts';
+import { actorWords, kindWords } from './message-words.ts';
+import type { FollowedWrite, SpacetimePlan } from './seen.ts';
+
+/** What the diagram says first: of its write, else of what is chosen, else of the last thing out of the ordinary. */
+export function diagramWords(plan: SpacetimePlan): string {
+  const { write, chosen, events, messages, telling } = plan;
+  if (write) return writeWords(write);
+  const mark = chosen ?? events.findLast(({ event }) => !isRoutine(event))?.event;
+  if (mark) return markWords(plan, mark);
+  if (telling.stirs.length === 0) return 'Nothing has happened yet.';
+  const count = messages.length;
+  return `This time range has ${spellCount(count, 'message')} and no commits on these segments.`;
+}
+
+function markWords({ view, lanes }: SpacetimePlan, mark: LocalEvent | SentMessage): string {
+  const who = (actor: string): string => {
+    const lane = lanes.of(actor);
+    if (actor === 'W') return 'the writer';
+    return lane?.kind === 'member' ? lane.name : actorWords(view, actor);
+  };
+  if ('deed' in mark) return capitalize(`${who(mark.actor)} ${mark.says}.`);
+  return `${kindWords(mark.kind)} from ${who(mark.from)} to ${who(mark.to)}.`;
+}
+
+const answers = (count: number): string => spellCount(count, 'ack');
+
+function writeWords({ commit, trips }: FollowedWrite): string {
+  const { quorumUs, durableUs, brokenUs, acks } = commit;
+  if (brokenUs !== null) return 'The writer stopped before this write was durable.';
+  if (quorumUs === null && durableUs === null)
+    return `This write is waiting for a write quorum: ${answers(acks.length)} so far.`;
+  const deciding = acks.findIndex(({ seals }) => seals);
+  const count = deciding + 1 || acks.filter(({ atUs }) => atUs <= (quorumUs ?? atUs)).length;
+  if (durableUs === null)
+    return `This write has ${answers(count)}, but earlier writes are not durable yet.`;
+  if (durableUs !== quorumUs)
+    return `This write had ${answers(count)}, then waited for earlier writes to be durable.`;
+  if (deciding < 0) return `This write is durable with ${answers(count)}.`;
+  return `The ${nth(count)} ack completed the write quorum.${restWords({ commit, trips }, count)}`;
+}
+
+/** What became of the answers that were not among so many. */
+function restWords(
+  { commit, trips }: Pick<FollowedWrite, 'commit' | 'trips'>,
+  count: number,
+): string {
+  const late = trips.filter(({ part }) => part === 'late');
+  // A copy with a gap answers too, but not for this record.
+  const early = late.filter(
+    ({ back }) => back?.lost === null && back.dueUs < (commit.quorumUs ?? 0),
+  );
+  if (early.length > 0)
+    return ` ${capitalize(answers(early.length))} did not count because of a gap.`;
+  if (late.length === 0) return '';
+  if (commit.acks.length === count + late.length)
+    return ` ${capitalize(spellNumber(late.length))} more arrived later.`;
+  return ` The other ${spellNumber(late.length)} ${plural(late.length, 'is', 'are')} not needed.`;
+}
+
+/** Where the time of a safe write went, along the trip that decided; together it is the whole wait. */
+export function waitParts({
+  commit,
+  trips,
+}: FollowedWrite): readonly (readonly [string, Micros])[] {
+  const { there, back } = trips.find(({ part }) => part === 'decides') ?? {};
+  if (!there || !back || there.lost !== null || commit.durableUs === null) return [];
+  const parts = [
+    ['Batching', there.sentUs - commit.closedUs],
+    ['Network, outbound', there.dueUs - there.sentUs],
+    ['Disk write', back.sentUs - there.dueUs],
+    ['Network, return', back.dueUs - back.sentUs],
+    ['Waiting for earlier writes', commit.durableUs - back.dueUs],
+  ] as const;
+  return parts.filter(([, us]) => us > 0);
+}
+
+/** How a write stands, in a few words. */
+export function stateWords({ commit }: FollowedWrite): string {
+  const { durableUs, brokenUs, closedUs } = commit;
+  if (durableUs !== null) return `durable after ${durationText(durableUs - closedUs)}`;
+  return brokenUs === null ? 'not durable yet' : 'writer stopped';
+}

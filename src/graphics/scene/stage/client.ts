@@ -1,0 +1,33 @@
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { instanceIn, machineAnswers } from '../../../status/components/machines.ts';
+import { bottom } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { type ClusterLayout, type InstancePlace, leadIn } from '../layout/layout-types.ts';
+
+/** Whether clients get no answer for longer than a write takes. */
+function waits(view: ClusterView, lead: InstancePlace | undefined): boolean {
+  if (view.clients.every(({ waitingSinceUs }) => waitingSinceUs === null)) return false;
+  const instance = instanceIn(view, lead?.id ?? null);
+  if (!instance || !machineAnswers(instance) || instance.stalled !== null) return true;
+  return view.groups.some(({ writesOk }) => !writesOk);
+}
+
+/** Who asks, above whoever answers: an open ring while it waits; and below, what the group hangs by. */
+export function drawClient(pen: Pen, view: ClusterView, layout: ClusterLayout): void {
+  const { ink } = pen;
+  const { client, hexagon } = layout;
+  const { x, y, r } = client;
+  const lead = leadIn(layout);
+  const isWaiting = waits(view, lead);
+  const look = isWaiting
+    ? { fill: ink.surface, stroke: ink.redoStroke, width: 2.5 }
+    : { fill: ink.lineStrong };
+  pen.for('clients', 1, () => {
+    if (lead)
+      pen.lines('way', 'edge', [x, y + r, x, lead.rect.y], { stroke: ink.lineStrong, width: 1.25 });
+    pen.circle('client', 'port', x, y, r, look);
+  });
+  if (!lead) return;
+  const stem = [hexagon.x, bottom(lead.rect), hexagon.x, hexagon.y - hexagon.r - 1];
+  pen.for(lead.id, 1, () => pen.lines('stem', 'edge', stem, { stroke: ink.text, width: 2 }));
+}

@@ -1,0 +1,217 @@
+/**
+ * The cluster as a picture: a pure function of a view, a time and a way of looking. Ground and actors
+ * follow the view; only the front follows the time between two events.
+ */
+import type { ClusterView, RebuildView } from '../../../sim/aurora/view/view.ts';
+import { dimmed, litOwners } from '../drawing/attention.ts';
+import type {
+  DisplayItem,
+  LayerName,
+  Measure,
+  PaintPatch,
+  Rect,
+  Scene,
+} from '../drawing/display.ts';
+import type { Look } from '../drawing/look.ts';
+import { Pen } from '../drawing/pen.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import type { ClusterLayout } from '../layout/layout-types.ts';
+import { shades } from '../theme/shades.ts';
+import { drawFlightLabels } from '../travel/flight-labels.ts';
+import { drawFlights } from '../travel/flights.ts';
+import { drawHydration } from '../travel/hydration.ts';
+import { areaAround, type Parcel, patchesBetween, unchanged } from '../travel/parcels.ts';
+import { drawRebuild } from '../travel/rebuild-scene.ts';
+import { drawStreams } from '../travel/streams.ts';
+import { actorsOf, FRAMES } from './actors.ts';
+import { drawLights } from './lights.ts';
+import { drawZoneGround, groundInputs } from './zones.ts';
+
+type Items = readonly DisplayItem[];
+
+function groundItems(
+  view: ClusterView,
+  layout: ClusterLayout,
+  look: Look,
+  measure: Measure,
+): Items {
+  const pen = new Pen(shades(look.theme), measure);
+  drawZoneGround(pen, view, layout, look);
+  return dimmed(pen.items, litOwners(view, look), look, pen.ink);
+}
+
+/** The actors one by one: what an event changes is mostly one of them. */
+function actorParcels(
+  view: ClusterView,
+  layout: ClusterLayout,
+  look: Look,
+  measure: Measure,
+  before: readonly Parcel[],
+): readonly Parcel[] {
+  const ink = shades(look.theme);
+  const lit = litOwners(view, look);
+  return actorsOf(view, layout, look).map(({ node, box, inputs, draw }, k) => {
+    // What is dimmed follows from messages too, which are no input of anything.
+    const known = lit ? null : inputs;
+    const same = known && unchanged(before[k], node, known);
+    if (same) return same;
+    const pen = new Pen(ink, measure);
+    draw(pen);
+    const items = node === FRAMES ? pen.items : dimmed(pen.items, lit, look, ink);
+    return { node, area: areaAround(box), items, inputs: known };
+  });
+}
+
+const itemsOf = (parcels: readonly Parcel[]): Items => parcels.flatMap(({ items }) => items);
+
+/** The rebuild to show: the followed one, else the one that began last. One at a time. */
+export function featured(view: ClusterView, look: Look): RebuildView | null {
+  const { followedRead } = look;
+  const own = view.rebuilds.find(
+    ({ instance, page }) => instance === followedRead?.instance && page === followedRead.page,
+  );
+  return own ?? view.rebuilds[view.rebuilds.length - 1] ?? null;
+}
+
+function frontItems(
+  view: ClusterView,
+  shownUs: Micros,
+  layout: ClusterLayout,
+  look: Look,
+  measure: Measure,
+): Items {
+  const pen = new Pen(shades(look.theme), measure);
+  drawLights(pen, view, shownUs, layout, look);
+  drawHydration(pen, view, layout, look);
+  const rebuild = featured(view, look);
+  const drama = (): readonly Rect[] => {
+    if (!rebuild) return [];
+    const area = drawRebuild(pen, rebuild, layout, shownUs, look.followedRead !== null);
+    return area ? [area] : [];
+  };
+  if (look.lod >= 2) {
+    drawStreams(pen, view, layout, look);
+    drama();
+    return pen.items;
+  }
+  const bundles = drawFlights(pen, view, shownUs, layout, look);
+  drawFlightLabels(pen, bundles, layout, look, drama());
+  return pen.items;
+}
+
+const sceneOf = (layout: ClusterLayout, look: Look) => ({
+  width: layout.viewport.widthPx,
+  height: layout.viewport.heightPx,
+  background: shades(look.theme).stage,
+});
+
+/** The whole picture of a moment. `measure` gives the width of a text in a CSS font. */
+export function clusterScene(
+  view: ClusterView,
+  shownUs: Micros,
+  layout: ClusterLayout,
+  look: Look,
+  measure: Measure,
+): Scene {
+  return {
+    ...sceneOf(layout, look),
+    ground: groundItems(view, layout, look, measure),
+    actors: itemsOf(actorParcels(view, layout, look, measure, [])),
+    front: frontItems(view, shownUs, layout, look, measure),
+  };
+}
+
+/** Which layers differ from the frame before; `patches` when it is only parts of the actors. */
+export interface LayerChanges extends Readonly<Record<LayerName, boolean>> {
+  readonly patches: readonly PaintPatch[] | null;
+}
+
+export interface ClusterFrame {
+  readonly scene: Scene;
+  readonly dirty: LayerChanges;
+}
+
+interface Kept {
+  readonly view: ClusterView;
+  readonly layout: ClusterLayout;
+  readonly look: Look;
+  readonly ground: Items;
+  /** What the ground was drawn from. */
+  readonly grounds: string;
+  readonly parcels: readonly Parcel[];
+  readonly actors: Items;
+}
+
+/** The layers below the front, taken over from the frame before as far as they are the same. */
+function below(
+  view: ClusterView,
+  layout: ClusterLayout,
+  look: Look,
+  measure: Measure,
+  last: Kept | null,
+): { readonly kept: Kept; readonly dirty: Omit<LayerChanges, 'front'> } {
+  const seenAlike = last !== null && last.layout === layout && sameLook(last.look, look);
+  if (seenAlike && last.view === view && samePointed(last.look, look)) {
+    return { kept: { ...last, look }, dirty: { ground: false, actors: false, patches: null } };
+  }
+  const lit = litOwners(view, look) ?? [];
+  const grounds = `${groundInputs(view, look)} ${[...lit].join()}`;
+  const grounded = seenAlike && last.grounds === grounds;
+  const ground = grounded ? last.ground : groundItems(view, layout, look, measure);
+  const parcels = actorParcels(view, layout, look, measure, seenAlike ? last.parcels : []);
+  if (!seenAlike) {
+    const kept = { view, layout, look, ground, grounds, parcels, actors: itemsOf(parcels) };
+    return { kept, dirty: { ground: true, actors: true, patches: null } };
+  }
+  const patches = patchesBetween(last.parcels, parcels);
+  const still = patches !== null && patches.length === 0;
+  return {
+    kept: {
+      view,
+      layout,
+      look,
+      parcels,
+      ground,
+      grounds,
+      actors: still ? last.actors : itemsOf(parcels),
+    },
+    dirty: { ground: !grounded, actors: !still, patches },
+  };
+}
+
+/**
+ * The same picture frame by frame: between two events only the front is made anew, and at an event
+ * only what it changed is to be painted. `forget` when fonts have arrived.
+ */
+export function createSceneBuilder(measure: Measure) {
+  let last: Kept | null = null;
+  return {
+    frame(view: ClusterView, shownUs: Micros, layout: ClusterLayout, look: Look): ClusterFrame {
+      const { kept, dirty } = below(view, layout, look, measure, last);
+      last = kept;
+      const { ground, actors } = kept;
+      const front = frontItems(view, shownUs, layout, look, measure);
+      const scene = { ...sceneOf(layout, look), ground, actors, front };
+      return { scene, dirty: { ...dirty, front: true } };
+    },
+    forget(): void {
+      last = null;
+    },
+  };
+}
+
+const samePointed = (a: Look, b: Look): boolean =>
+  a.selection === b.selection && a.hover === b.hover;
+
+/** Whether two ways of looking give the same ground and actors, but for what is pointed at. */
+function sameLook(a: Look, b: Look): boolean {
+  return (
+    a === b ||
+    (a.theme === b.theme &&
+      a.focusGroup === b.focusGroup &&
+      a.followedTxn === b.followedTxn &&
+      a.awaited === b.awaited &&
+      a.followedRead === b.followedRead &&
+      a.moreContrast === b.moreContrast)
+  );
+}

@@ -1,0 +1,60 @@
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { inset } from '../drawing/geometry.ts';
+import type { Look } from '../drawing/look.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { type ClusterLayout, leadIn } from '../layout/layout-types.ts';
+import { wireOf } from '../travel/routes.ts';
+
+/** How much of the light of the last event is left: it fades in simulated time, and stays while that stands. */
+export const breath = (view: ClusterView, shownUs: Micros, breathUs: Micros): number =>
+  Math.max(0, 1 - Math.max(0, shownUs - view.timeUs) / Math.max(1, breathUs));
+
+/** The way an acknowledgement came stays lit after it has landed. */
+function lightAck(pen: Pen, view: ClusterView, layout: ClusterLayout, id: string): void {
+  const lead = leadIn(layout);
+  const segment = view.groups.flatMap(({ segments }) => segments).find((s) => s.id === id);
+  if (!lead || !segment || !layout.hosts.has(segment.host)) return;
+  const { samples } = wireOf(layout, lead.id, segment.id, segment.host);
+  const stroke = { stroke: pen.ink.ackStroke, width: 2 };
+  pen.for(id, 1, () => pen.poly('lit-wire', 'light', samples, stroke));
+}
+
+/** A node, by its own name or that of its only copy; of several, the copy's place in it. */
+function machineOutline({ hosts, copies }: ClusterLayout, id: string) {
+  const copy = copies.get(id as never);
+  const node =
+    hosts.get(id) ?? [...hosts.values()].find((each) => each.copies.includes(copy as never));
+  if (!node) return null;
+  const isShared = copy !== undefined && node.copies.length > 1;
+  return isShared ? ([inset(copy.rect, 4, 1), 4] as const) : ([node.rect, 10] as const);
+}
+
+function lightOne(pen: Pen, view: ClusterView, layout: ClusterLayout, id: string): void {
+  const { ink } = pen;
+  if (id === 'commits') {
+    const { x, y, r } = layout.client;
+    pen.circle('commits', 'light', x, y, r, { fill: ink.ack });
+  } else if (id.startsWith('acked:')) lightAck(pen, view, layout, id.slice('acked:'.length));
+  else {
+    const place = layout.instances.get(id);
+    const outline = place ? ([place.rect, place.rect.h / 2] as const) : machineOutline(layout, id);
+    if (!outline) return;
+    const stroke = { stroke: ink.text, width: 1.5 };
+    pen.for(id, 1, () => pen.rect('lit', 'light', ...outline, stroke));
+  }
+}
+
+/** What the last event changed, lit for a breath. */
+export function drawLights(
+  pen: Pen,
+  view: ClusterView,
+  shownUs: Micros,
+  layout: ClusterLayout,
+  look: Look,
+): void {
+  const strength = breath(view, shownUs, look.breathUs);
+  if (strength === 0) return;
+  for (const id of look.changed)
+    pen.for(pen.owner, strength * 0.7, () => lightOne(pen, view, layout, id));
+}

@@ -1,0 +1,45 @@
+import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
+import type { DisplayItem, Point, Scene } from '../drawing/display.ts';
+import { centre, rect } from '../drawing/geometry.ts';
+import type { Spot, ThingRef } from '../drawing/picture.ts';
+
+/** How far from its middle a message can still be pointed at. */
+const REACH_PX = 14;
+
+/** Where the glyph of a message is; null for its tail and label. */
+function placeOf(item: DisplayItem): Point | null {
+  if (item.role !== 'flight') return null;
+  switch (item.kind) {
+    case 'rect':
+      return centre(item);
+    case 'circle':
+    case 'path':
+      return item;
+    case 'poly':
+      return item.closed ? { x: item.points[0] ?? 0, y: item.points[3] ?? 0 } : null;
+    default:
+      return null;
+  }
+}
+
+/** What a message is about: the page it is after, or its newest record. */
+function subjectOf({ page, last }: FlightView): ThingRef | null {
+  if (page !== null) return { kind: 'page', id: String(page) };
+  return last === null ? null : { kind: 'record', id: String(last) };
+}
+
+/** The message nearest to a point of the stage, if one is near enough to be meant. */
+export function messageAt(scene: Scene, view: ClusterView, px: number, py: number): Spot | null {
+  let nearest: Spot | null = null;
+  let leastPx = REACH_PX;
+  for (const item of scene.front) {
+    const at = placeOf(item);
+    const flight = at && view.flights.find(({ id }) => String(id) === item.of);
+    const awayPx = at ? Math.hypot(at.x - px, at.y - py) : leastPx;
+    if (!at || !flight || awayPx >= leastPx) continue;
+    leastPx = awayPx;
+    const { id, kind } = flight;
+    nearest = { id: String(id), name: kind, stands: subjectOf(flight), ...rect(at.x, at.y, 1, 1) };
+  }
+  return nearest;
+}

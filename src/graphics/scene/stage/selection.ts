@@ -1,0 +1,120 @@
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import type { Rect } from '../drawing/display.ts';
+import { inset } from '../drawing/geometry.ts';
+import { outlinePath, sectorPath } from '../drawing/hexagon.ts';
+import type { Look } from '../drawing/look.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { type ClusterLayout, leadIn } from '../layout/layout-types.ts';
+import { meteredGroup } from '../machines/quorum-readings.ts';
+import { wireOf } from '../travel/routes.ts';
+import { shapeOf } from '../world/copies.ts';
+
+type Pointed = NonNullable<Look['selection']>;
+
+/** The outline of a thing: its box, and how round that is. */
+type Outline = readonly [box: Rect, radius: number];
+
+const PLATE_R = 10;
+
+const nodeOf = (layout: ClusterLayout, id: string): readonly Outline[] => {
+  const place = layout.hosts.get(id as never);
+  return place ? [[place.rect, PLATE_R]] : [];
+};
+
+const instanceOf = (layout: ClusterLayout, id: string): readonly Outline[] => {
+  const place = layout.instances.get(id) ?? layout.stacks.find(({ hidden }) => hidden.includes(id));
+  return place ? [[place.rect, place.rect.h / 2]] : [];
+};
+
+/** A copy that shares its node has a place of its own; all others are shown by their node. */
+function copyOf(view: ClusterView, layout: ClusterLayout, id: string): readonly Outline[] {
+  const host = view.hosts.find(({ segments }) => segments.includes(id as never));
+  const place = layout.copies.get(id as never);
+  const isShared = (layout.hosts.get(host?.id ?? ('' as never))?.copies.length ?? 0) > 1;
+  return place && isShared ? [[place.rect, 4]] : nodeOf(layout, host?.id ?? '');
+}
+
+const copiesOf = (view: ClusterView, layout: ClusterLayout, group: GroupView | undefined) =>
+  (group?.segments ?? []).flatMap(({ id }) => copyOf(view, layout, id));
+
+/** The outlines of what is pointed at; a page has one for each copy of its group and for all who have it. */
+function outlinesOf(
+  view: ClusterView,
+  layout: ClusterLayout,
+  { kind, id }: Pointed,
+): readonly Outline[] {
+  switch (kind) {
+    case 'node':
+    case 'host':
+      return nodeOf(layout, id);
+    case 'instance':
+      return instanceOf(layout, id);
+    case 'segment':
+      return copyOf(view, layout, id);
+    case 'group':
+      return copiesOf(view, layout, view.groups[Number(id)]);
+    case 'page': {
+      const page = Number(id);
+      const group = view.groups.find((each) => each.firstPage <= page && page <= each.lastPage);
+      const readers = view.instances.filter(({ cache }) =>
+        cache.some((held) => held.page === page),
+      );
+      return [
+        ...copiesOf(view, layout, group),
+        ...readers.flatMap((reader) => instanceOf(layout, reader.id)),
+      ];
+    }
+    case 'zone':
+      return layout.zones.filter(({ az }) => az === id).map(({ header }) => [inset(header, 2), 8]);
+    case 'service':
+      return layout.services.filter((place) => place.id === id).map((place) => [place.rect, 8]);
+    case 'client': {
+      const { x, y, r } = layout.client;
+      return [[{ x: x - r - 4, y: y - r - 4, w: 2 * r + 8, h: 2 * r + 8 }, r + 4]];
+    }
+    default:
+      return [];
+  }
+}
+
+/** Where a node's copy is in the group at hand, and its wire there. */
+function drawSeat(
+  pen: Pen,
+  view: ClusterView,
+  layout: ClusterLayout,
+  look: Look,
+  id: string,
+): void {
+  const group = meteredGroup(view, look.focusGroup);
+  const copy = group?.segments.find((each) => each.host === id || each.id === id);
+  const lead = leadIn(layout);
+  if (!copy || !lead || !layout.hosts.has(copy.host)) return;
+  const stroke = { stroke: pen.ink.selected, width: 2 };
+  const { samples } = wireOf(layout, lead.id, copy.id, copy.host);
+  pen.poly('selected-wire', 'mark', samples, stroke);
+  const isOne = group !== null && 'k' in group.write;
+  if (!isOne) return;
+  const { x, y, r } = layout.hexagon;
+  const d = sectorPath(copy.slot, shapeOf(r));
+  pen.path('selected-sector', 'mark', d, [x, y, 1], { stroke: pen.ink.selected, width: 3.5 });
+}
+
+/** Frames what is selected and, finer, what is hovered. */
+export function drawFrames(pen: Pen, view: ClusterView, layout: ClusterLayout, look: Look): void {
+  const { selection, hover } = look;
+  const frame = (name: string, pointed: Pointed, width: number): void => {
+    outlinesOf(view, layout, pointed).forEach(([box, r], k) => {
+      pen.rect(`${name}-${k}`, 'mark', box, r, { stroke: pen.ink.selected, width });
+    });
+  };
+  if (hover) frame('hover', hover, 1.5);
+  if (!selection) return;
+  frame('selected', selection, 3);
+  if (selection.kind === 'node' || selection.kind === 'segment')
+    drawSeat(pen, view, layout, look, selection.id);
+  if (selection.kind !== 'group') return;
+  const { x, y, r } = layout.hexagon;
+  if (meteredGroup(view, look.focusGroup)?.id !== Number(selection.id)) return;
+  const stroke = { stroke: pen.ink.selected, width: 3 };
+  pen.path('selected-group', 'mark', outlinePath(r + 1), [x, y, 1], stroke);
+}

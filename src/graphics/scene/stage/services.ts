@@ -1,0 +1,56 @@
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { centre, rect, right } from '../drawing/geometry.ts';
+import { drawIcon, type OwnIcon } from '../drawing/icons.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { ServicePlace } from '../layout/layout-types.ts';
+import { newsOf } from '../layout/service-news.ts';
+import { faces } from '../theme/fonts.ts';
+
+/** What each is called while it has nothing to tell, and its icon. */
+const SERVICES: Readonly<Record<string, readonly [name: string, icon: OwnIcon]>> = {
+  control: [
+    'control plane',
+    [
+      'hub',
+      'M12 3v6M12 15v6M4 8l5.2 2.6M14.8 13.4 20 16M20 8l-5.2 2.6M9.2 13.4 4 16M12 9a3 3 0 1 0 0 6a3 3 0 1 0 0-6',
+    ],
+  ],
+  S3: [
+    'S3',
+    ['bucket', 'M4 6c0-1.7 16-1.7 16 0M4 6c0 1.7 16 1.7 16 0M4 6l2 14c.3 1.4 11.7 1.4 12 0L20 6'],
+  ],
+  restored: [
+    'restored volume',
+    ['history', 'M4 12a8 8 0 1 0 2.6-5.9L4 8.5M4 4v4.5h4.5M12 8v4.5l3 2'],
+  ],
+};
+
+const ICON_PX = 16;
+
+/** What stands beside the cluster, in its words while it has something to tell. */
+export function drawService(pen: Pen, view: ClusterView, place: ServicePlace): void {
+  pen.for(place.id, 1, () => drawMark(pen, view, place));
+}
+
+function drawMark(pen: Pen, view: ClusterView, { id, rect: box }: ServicePlace): void {
+  const [name, icon] = SERVICES[id] ?? [id, ['', ''] as const];
+  const news = newsOf(view, id);
+  const { ink } = pen;
+  const isDown = news?.tone === 'fail';
+  const fill = isDown ? ink.failText : news ? ink.text : ink.muted;
+  const end = right(box) - 8;
+  const words = news?.words ?? [name];
+  const room = end - box.x - ICON_PX - 6;
+  const fits = words.find((each) => pen.measure(each, faces.dense.font) <= room);
+  const y = centre(box).y;
+  const how = { face: 'dense', fill, align: 'right' } as const;
+  const w = (fits ? pen.measure(fits, faces.dense.font) + 6 : 0) + ICON_PX + 12;
+  // The hatching of a zone that is gone runs around it.
+  const ground = rect(fits ? end + 6 - w : centre(box).x - w / 2, y - 15, w, 30);
+  pen.rect('ground', 'band', ground, 0, { fill: ink.band });
+  const took = fits ? pen.text('state', fits, end, y + 5, how) + 6 : 0;
+  const x = fits ? end - took - ICON_PX / 2 : centre(box).x;
+  drawIcon(pen, icon, x, y, ICON_PX, fill);
+  if (isDown)
+    pen.lines('off', 'state', [x - 8, y + 8, x + 8, y - 8], { stroke: ink.failText, width: 2 });
+}

@@ -1,0 +1,57 @@
+import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import { hostIn, instanceIn, isOff, isUp } from '../../../status/components/machines.ts';
+import type { Look } from '../drawing/look.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { type ClusterLayout, leadIn } from '../layout/layout-types.ts';
+import { meteredGroup } from '../machines/quorum-readings.ts';
+import { routeOf, wireOf } from '../travel/routes.ts';
+
+/** Who has answered whoever opens the volume. */
+const answeredIn = ({ recovery }: InstanceView): ReadonlySet<string> =>
+  new Set(recovery?.groups.flatMap(({ answered }) => answered));
+
+/** From the group at hand to each of its copies: green who has answered a recovery, dotted who cannot. */
+function drawCopyWires(
+  pen: Pen,
+  view: ClusterView,
+  lead: InstanceView,
+  layout: ClusterLayout,
+  look: Look,
+): void {
+  const { ink } = pen;
+  const answered = answeredIn(lead);
+  for (const { id, host } of meteredGroup(view, look.focusGroup)?.segments ?? []) {
+    if (!layout.hosts.has(host)) continue;
+    const { samples } = wireOf(layout, lead.id, id, host);
+    const machine = hostIn(view, host);
+    const stroke =
+      !machine || isOff(machine)
+        ? { stroke: ink.lineStrong, width: 1.25, dash: [2, 6] }
+        : answered.has(id)
+          ? { stroke: ink.ackStroke, width: 2 }
+          : { stroke: ink.lineStrong, width: 1.25 };
+    pen.for(`wire:${id}`, 0.85, () => pen.poly('wire', 'edge', samples, stroke));
+  }
+}
+
+/** Where records will fly: from the group at hand to its copies, and from whoever writes to those who read. */
+export function drawWires(pen: Pen, view: ClusterView, layout: ClusterLayout, look: Look): void {
+  const lead = leadIn(layout);
+  const writer = instanceIn(view, lead?.id ?? null);
+  if (!writer) return;
+  drawCopyWires(pen, view, writer, layout, look);
+  if (!isUp(writer)) return;
+  for (const reader of view.instances) {
+    const { id, role } = reader;
+    if (id === writer.id || role !== 'replica' || isOff(reader)) continue;
+    if (!layout.instances.has(id)) continue;
+    const { samples } = routeOf(layout, {
+      from: writer.id,
+      to: id,
+      fromHost: writer.id,
+      toHost: id,
+    });
+    const stroke = { stroke: pen.ink.lineStrong, width: 1.25 };
+    pen.for(`wire:${id}`, 0.85, () => pen.poly('wire', 'edge', samples, stroke));
+  }
+}

@@ -1,0 +1,118 @@
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { isZoneDown, type ZoneCondition, zoneCondition } from '../../../status/components/zones.ts';
+import { bottom, centre, rect, right } from '../drawing/geometry.ts';
+import { drawIcon } from '../drawing/icons.ts';
+import type { Look } from '../drawing/look.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { ClusterLayout, ZonePlace } from '../layout/layout-types.ts';
+import { drawAwaited, drawPower } from '../machines/power.ts';
+import { meteredGroup } from '../machines/quorum-readings.ts';
+import { drawWires } from './wires.ts';
+
+const HATCH_PX = 17;
+const SIGN_PX = 13;
+
+/** A zone: a column down to the foot. One that is gone is hatched, but for its name. */
+function drawBand(pen: Pen, { band, header }: ZonePlace, down: boolean): void {
+  const { ink } = pen;
+  pen.rect('band', 'band', band, 0, { fill: ink.band });
+  if (!down) return;
+  pen.hatch('down', band, 0, ink.failStroke, 0.24, HATCH_PX);
+  const ground = rect(header.x + 6, header.y + 7, header.w - 10, header.h - 14);
+  pen.rect('name-ground', 'band', ground, 0, { fill: ink.band });
+}
+
+/** Its name and its sign of power, and how it stands where that needs words. */
+function drawName(
+  pen: Pen,
+  place: ZonePlace,
+  condition: ZoneCondition,
+  look: Look,
+  narrow: boolean,
+): void {
+  const { ink } = pen;
+  const { az, band, header } = place;
+  const isDown = condition.name === 'down';
+  const [word, letter] = narrow
+    ? (['dense', 'name'] as const)
+    : (['client', 'clientName'] as const);
+  const x = band.x + (narrow ? 8 : 16);
+  const y = centre(header).y + 5;
+  const faint = isDown ? ink.failText : ink.muted;
+  const took = pen.text('word', 'AZ', x, y, { face: word, fill: faint }) + 4;
+  const fill = isDown ? ink.failText : ink.text;
+  const end = x + took + pen.text('name', az, x + took, y, { face: letter, fill });
+  const power = { x: right(header) - header.h / 2, y: y - 5 };
+  drawPower(pen, power, narrow ? 15 : 17, isDown);
+  if (look.awaited === az) drawAwaited(pen, power, 17);
+  // Its nodes say which of them are.
+  if (!isDown && condition.name !== 'partly down')
+    drawState(pen, place, condition, narrow ? end + 9 : right(header), y);
+}
+
+/** A phone has room for the sign alone, between name and power. */
+function drawState(
+  pen: Pen,
+  { band, header }: ZonePlace,
+  { sign, tone, expert }: ZoneCondition,
+  x: number,
+  y: number,
+): void {
+  if (sign === null) return;
+  const fill = tone === 'fail' ? pen.ink.failText : pen.ink.warnText;
+  drawIcon(pen, sign, x, y - 5, SIGN_PX, fill);
+  if (x < right(header)) return;
+  pen.text('state', expert, x + 10, y, { face: 'dense', fill, room: right(band) - x - 18 });
+}
+
+/** Steps of one shade each, so that none is seen. */
+const FADE_STEPS = 12;
+
+/** The zones run out at the foot. */
+function drawFade(pen: Pen, { viewport, hosts }: ClusterLayout): void {
+  const { widthPx, heightPx } = viewport;
+  const top = Math.max(0, ...[...hosts.values()].map((host) => bottom(host.rect))) + 8;
+  const step = (heightPx - top) / FADE_STEPS;
+  if (step < 1) return;
+  for (let k = 0; k < FADE_STEPS; k++) {
+    const y = Math.round(top + k * step);
+    const strip = rect(0, y, widthPx, Math.round(top + (k + 1) * step) - y);
+    pen.rect(`fade-${k}`, 'band', strip, 0, { fill: pen.ink.stage }, (k + 1) / FADE_STEPS);
+  }
+}
+
+/** The ground: zones, names and wires. It changes with the state of zones and nodes, not with time. */
+export function drawZoneGround(
+  pen: Pen,
+  view: ClusterView,
+  layout: ClusterLayout,
+  look: Look,
+): void {
+  for (const place of layout.zones)
+    pen.for(place.az, 1, () => drawBand(pen, place, isZoneDown(view, place.az)));
+  drawFade(pen, layout);
+  for (const zone of view.zones) {
+    const place = layout.zones.find(({ az }) => az === zone.az);
+    if (!place) continue;
+    const condition = zoneCondition(view, zone);
+    pen.for(zone.az, 1, () => drawName(pen, place, condition, look, layout.narrow));
+  }
+  drawWires(pen, view, layout, look);
+}
+
+/** All that the ground depends on: while this is the same, so is the ground. */
+export function groundInputs(view: ClusterView, look: Look): string {
+  const { zones, hosts, instances } = view;
+  const group = meteredGroup(view, look.focusGroup);
+  return [
+    look.awaited,
+    ...zones.map(({ state }) => state),
+    ...hosts.map(({ state, isolated }) => `${state}${isolated}`),
+    ...instances.map(({ state, role, recovery }) => {
+      const answered = recovery?.groups.flatMap((each) => each.answered) ?? [];
+      return `${state} ${role} ${answered.join(' ')}`;
+    }),
+    group?.id,
+    group?.segments.length,
+  ].join();
+}

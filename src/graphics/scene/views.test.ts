@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest';
+import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
+import { LogHistory } from '../../analysis/history/log-history.ts';
+import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
+import { DEFAULT_RUN } from '../../scenario/presets.ts';
+import { auroraModel } from '../../sim/aurora/aurora.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { Kernel } from '../../sim/engine/kernel/kernel.ts';
+import { millis } from '../../sim/engine/time.ts';
+import type { Scene } from './drawing/display.ts';
+import { fleetSketch } from './fleet/fleet-sketch.ts';
+import { logPicture } from './log/log-picture.ts';
+import { measure } from './measure.testkit.ts';
+import { diagramOf } from './spacetime/diagram.ts';
+import { roomOf, SIZES } from './texts.testkit.ts';
+import { written } from './written.testkit.ts';
+
+const ROOMS = [SIZES[0], SIZES[2]] as const;
+
+/** A node down and a record lost, in the middle of a write. */
+const TROUBLE: readonly Intervention[] = [
+  { at: { timeUs: millis(6), n: 0 }, act: { op: 'crash', target: 'C1' } },
+  { at: { timeUs: millis(8), n: 0 }, act: { op: 'drop-next', target: '1/d' } },
+];
+
+const log = new LogHistory();
+const messages = new MessageHistory();
+const world = new Kernel(auroraModel(DEFAULT_RUN.scenario.config), 1, TROUBLE);
+while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(14)) {
+  const happening = world.step();
+  if (happening === null) break;
+  log.read(happening);
+  messages.read(happening);
+}
+const view = viewOf(world);
+const looked = {
+  labels: 'usual',
+  group: 1,
+  selected: null,
+  hovered: null,
+  cursor: null,
+} as const;
+
+type Room = (typeof ROOMS)[number];
+const SCENES: Readonly<Record<string, (room: Room) => Scene>> = {
+  log: (room) =>
+    logPicture(view, log.entries, { ...looked, columnPx: null, back: 0 }, roomOf(room)).scene,
+  'space-time': (room) => {
+    const look = {
+      ...looked,
+      pxPerMs: null,
+      folds: true,
+      endUs: null,
+      nowUs: millis(14),
+      pointed: null,
+      opened: null,
+    };
+    return diagramOf(view, messages, look, roomOf(room)).scene;
+  },
+  fleet: (room) => {
+    const camera = { k: 1, x: 0, y: 0 };
+    const look = { theme: 'dark', form: 'comb', camera, cursor: null, selected: null } as const;
+    return fleetSketch(liveFleet(view), { ...look, hosts: new Set() }, room, measure).scene;
+  },
+};
+
+describe.each(Object.entries(SCENES))('the display list of the %s view', (_, sceneIn) => {
+  it.each(ROOMS)('at $widthPx × $heightPx is as it was looked at', (room) => {
+    expect(written(sceneIn(room))).toMatchSnapshot();
+  });
+
+  it('is the same for the same moment, however often it is drawn', () => {
+    for (const room of ROOMS) expect(sceneIn(room)).toEqual(sceneIn(room));
+  });
+});

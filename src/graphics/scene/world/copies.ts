@@ -1,0 +1,197 @@
+import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import { hostIn, isOff } from '../../../status/components/machines.ts';
+import type { Ink, Point, Rect } from '../drawing/display.ts';
+import {
+  type HexagonShape,
+  outlinePath,
+  sectorCentre,
+  sectorCorners,
+  sectorPath,
+} from '../drawing/hexagon.ts';
+import { drawIcon } from '../drawing/icons.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { hatchPath } from '../drawing/sector-hatch.ts';
+import { sized } from '../theme/fonts.ts';
+import type { Shades } from '../theme/shades.ts';
+
+/** Where a group of six copies stands: a hexagon, by its middle and a corner. */
+export interface Hexagon extends Point {
+  readonly r: number;
+}
+
+/** What a copy is at this moment; a number is the share of it that has arrived. */
+export type CopyLook =
+  | 'safe'
+  | 'stored'
+  | 'sent'
+  | 'waits'
+  | 'rest'
+  | 'full'
+  | 'change'
+  | 'page'
+  | 'empty'
+  | 'dead'
+  | number;
+
+export interface Copy {
+  /** Whose its marks are; its machine's where that is not drawn as well. */
+  readonly id?: string;
+  readonly slot: string;
+  /** The machine that it is on. */
+  readonly host: string;
+  readonly look: CopyLook;
+}
+
+/** The six copies of a group; those without power look dead, whatever they would look like. */
+export const copiesOf = (
+  { view, group }: { readonly view: ClusterView; readonly group: GroupView },
+  lookOf: (segment: SegmentView) => CopyLook = () => 'rest',
+): readonly Copy[] =>
+  group.segments.slice(0, 6).map((segment) => {
+    const { slot, host } = segment;
+    const machine = hostIn(view, host);
+    return { slot, host, look: machine && isOff(machine) ? 'dead' : lookOf(segment) };
+  });
+
+/** The number that answers the question, and what it counts. */
+export interface Middle {
+  readonly big: string;
+  readonly small?: string;
+  /** The size of the number; it grows with the hexagon where that is not said. */
+  readonly bigPx?: number;
+  /** Four have answered. */
+  readonly sealed?: boolean;
+  /** Each copy shows that it can be switched off and on. */
+  readonly power?: boolean;
+}
+
+/** Below this a sector has no room for a name. */
+const NAMED_R = 84;
+
+/** How a copy is filled and outlined. */
+export function inkOf(look: CopyLook, ink: Shades): Ink {
+  if (typeof look === 'number') return { fill: ink.surface, stroke: ink.pageStroke, width: 2 };
+  const inks: Readonly<Record<Exclude<CopyLook, number>, Ink>> = {
+    safe: { fill: ink.ack },
+    stored: { stroke: ink.ackStroke, width: 2 },
+    sent: { stroke: ink.redoStroke, width: 1.75 },
+    waits: { stroke: ink.lineStrong, width: 1.5 },
+    rest: { fill: ink.raised, stroke: ink.lineStrong, width: 1.25 },
+    full: { fill: ink.text },
+    change: { fill: ink.redo, stroke: ink.redoStroke, width: 1.25 },
+    page: { fill: ink.page },
+    empty: { stroke: ink.lineStrong, width: 1.75, dash: [1, 5] },
+    dead: { stroke: ink.failStroke, width: 1.75, dash: [5, 4] },
+  };
+  return inks[look];
+}
+
+function nameInk(look: CopyLook, ink: Shades): string {
+  // What has arrived lies beneath the name from then on.
+  if (typeof look === 'number') return look > 0.75 ? ink.onPage : ink.text;
+  switch (look) {
+    case 'safe':
+      return ink.onAck;
+    case 'page':
+      return ink.onPage;
+    case 'full':
+      return ink.stage;
+    case 'change':
+      return ink.onRedo;
+    case 'dead':
+      return ink.failText;
+    default:
+      return ink.muted;
+  }
+}
+
+/** How the six copies part a hexagon of this size. */
+export const shapeOf = (r: number): HexagonShape => ({
+  r: r * 0.94,
+  hole: 0.5,
+  gap: Math.max(2, r * 0.037),
+  pairGap: Math.max(3, r * 0.081),
+});
+
+/** The part of a sector that has arrived, from the inside out. */
+function partOf(shape: HexagonShape, share: number): HexagonShape {
+  const r = shape.r * (shape.hole + (1 - shape.hole) * share);
+  return { ...shape, r, hole: (shape.r * shape.hole) / r };
+}
+
+/** One copy in its place. */
+export function drawCopy(
+  pen: Pen,
+  { x, y, r }: Hexagon,
+  { slot, host, look }: Copy,
+  power = false,
+  shape = shapeOf(r),
+): void {
+  const { ink } = pen;
+  pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], inkOf(look, ink));
+  if (typeof look === 'number' && look > 0) {
+    const part = sectorPath(slot, partOf(shape, look));
+    pen.path('arrived', 'sector', part, [x, y, 1], { fill: ink.page });
+  }
+  if (look === 'dead') {
+    const strokes = hatchPath(slot, shape, 7);
+    pen.path('hatch', 'state', strokes, [x, y, 1], { stroke: ink.failStroke, width: 1 }, 0.4);
+  }
+  if (r < NAMED_R) return;
+  const at = sectorCentre(slot, shape);
+  const size = Math.max(13, Math.round(r * 0.1));
+  const fill = nameInk(look, ink);
+  const up = power ? size * 0.7 : 0;
+  pen.text('name', host, x + at.x, y + at.y + size * 0.36 - up, {
+    face: sized('ui', size, 650),
+    fill,
+    align: 'center',
+  });
+  if (power) drawIcon(pen, 'power', x + at.x, y + at.y + size * 0.75, size, fill);
+}
+
+/** Six copies, each in its place: zone A at the left, B below, C at the right; in the middle the number that answers. */
+export function drawCopies(
+  pen: Pen,
+  place: Hexagon,
+  copies: readonly Copy[],
+  { big, small, bigPx, sealed = false, power = false }: Middle,
+): void {
+  const { ink } = pen;
+  const { x, y, r } = place;
+  pen.path('outline', 'seal', outlinePath(r + 1), [x, y, 1], {
+    fill: ink.surface,
+    stroke: sealed ? ink.ackStroke : ink.lineStrong,
+    width: sealed ? Math.max(2, r * 0.03) : 1.25,
+  });
+  for (const copy of copies)
+    pen.for(copy.id ?? copy.host, 1, () => drawCopy(pen, place, copy, power));
+  const fill = sealed ? ink.ackText : ink.text;
+  const size = bigPx ?? Math.round(r * (/%|.../.test(big) ? 0.29 : 0.46));
+  const under = Math.max(13, Math.round(r * 0.115));
+  // The word has a least size: in a small hexagon both stand higher, so that it keeps off the copies.
+  const up = small === undefined ? size * 0.36 : size * 0.2 - (under - r * 0.115) * 1.2;
+  pen.text('count', big, x, y + up, { face: sized('ui', size, 700), fill, align: 'center' });
+  if (small === undefined) return;
+  pen.text('counted', small, x, y + up + under * 1.45, {
+    face: sized('ui', under, 600),
+    fill: sealed ? ink.ackText : ink.muted,
+    align: 'center',
+  });
+}
+
+/** The box around one copy. */
+export function copyRect({ x, y, r }: Hexagon, slot: string): Rect {
+  const corners = sectorCorners(slot, shapeOf(r));
+  const [xs, ys] = [corners.map((corner) => corner.x), corners.map((corner) => corner.y)];
+  const [left, top] = [Math.min(...xs), Math.min(...ys)];
+  return { x: x + left, y: y + top, w: Math.max(...xs) - left, h: Math.max(...ys) - top };
+}
+
+/** Where all six are. */
+export const hexagonRect = ({ x, y, r }: Hexagon): Rect => ({
+  x: x - r * 0.866,
+  y: y - r,
+  w: 2 * r * 0.866,
+  h: 2 * r,
+});

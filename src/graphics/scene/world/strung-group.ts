@@ -1,0 +1,215 @@
+import type {
+  ClusterView,
+  FlightView,
+  GroupView,
+  InstanceView,
+} from '../../../sim/aurora/view/view.ts';
+import {
+  isOff,
+  machineAnswers,
+  recoveringIn,
+  writerOf,
+} from '../../../status/components/machines.ts';
+import type { DisplayItem, Rect } from '../drawing/display.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { drawThirds } from '../landing/ground.ts';
+import type { SimpleLook } from '../landing/simple-moment.ts';
+import { drawFlight, type Way } from '../landing/travellers.ts';
+import type { Route } from '../travel/route.ts';
+import {
+  type Copy,
+  copyRect,
+  drawCopies,
+  type Hexagon,
+  hexagonRect,
+  type Middle,
+} from './copies.ts';
+import { drawInstance } from './instance.ts';
+import { boxAround, type QuestionRoom } from './question-room.ts';
+import { stringsOf } from './strings.ts';
+
+/** A group that hangs from whoever writes, the other instances beside it, and clients above. */
+export interface StrungGroup {
+  readonly hexagon: Hexagon;
+  /** Whoever the group hangs from, and the others, each with its place. */
+  readonly seats: readonly { readonly instance: InstanceView; readonly box: Rect }[];
+  /** The ways from the first seat to the copies, in slot order. */
+  readonly strings: readonly Route[];
+  readonly clientsY: number;
+}
+
+/** Whoever opens the volume has it from the first step; until somebody does, it is still the old writer's. */
+const leadOf = (view: ClusterView): InstanceView | undefined =>
+  recoveringIn(view) ?? writerOf(view);
+
+/** Middle and radius of the hexagon, as it was drawn. */
+interface Drawn {
+  readonly cy: number;
+  readonly r: number;
+  /** Where the other instances stand on phones. */
+  readonly besideY?: number;
+}
+
+/** Gives everything its place. */
+export function strungGroup(
+  view: ClusterView,
+  room: QuestionRoom,
+  { cy, r, besideY = 124 }: Drawn = room.narrow ? { cy: 352, r: 92 } : { cy: 434, r: 152 },
+): StrungGroup {
+  const { narrow, k, at } = room;
+  const size = (px: number): number => px * k;
+  const [cx, leadY] = narrow ? [195, 162] : [720, 186];
+  const hexagon = { ...at(cx, cy), r: size(r) };
+  const lead = leadOf(view);
+  const others = view.instances.filter((each) => each !== lead);
+  const places = narrow
+    ? [[cx + 130, besideY] as const, [cx - 130, besideY] as const]
+    : [[cx + 300, 150] as const, [cx - 300, 150] as const];
+  const box = (x: number, y: number, isLong: boolean): Rect => {
+    const [w, h] = narrow ? [isLong ? 104 : 76, 36] : [isLong ? 148 : 112, 52];
+    return boxAround(at(x, y), Math.max(isLong ? 96 : 60, size(w)), Math.max(28, size(h)));
+  };
+  const seats = [
+    ...(lead ? [{ instance: lead, box: box(cx, leadY, true) }] : []),
+    ...others.flatMap((instance, i) => {
+      const place = places[i];
+      return place ? [{ instance, box: box(place[0], place[1], instance.id === 'W') }] : [];
+    }),
+  ];
+  const from = at(cx, leadY + (narrow ? 18 : 26));
+  const strings = stringsOf(hexagon, from, narrow ? k * 0.56 : k);
+  return { hexagon, seats, strings, clientsY: at(0, narrow ? 88 : 102).y };
+}
+
+/** Where its parts stand, for whoever moves between pictures. */
+export const placesOf = (
+  { hexagon, seats }: StrungGroup,
+  copies: readonly Copy[],
+): Readonly<Record<string, Rect>> => ({
+  group: hexagonRect(hexagon),
+  ...Object.fromEntries(copies.map(({ host, slot }) => [host, copyRect(hexagon, slot)])),
+  ...Object.fromEntries(seats.map(({ instance, box }) => [instance.id, box])),
+});
+
+/** Zones lie around the group. */
+export function drawGround(pen: Pen, { hexagon }: StrungGroup, { narrow }: QuestionRoom): void {
+  drawThirds(pen, { centre: hexagon, narrow, zones: [], short: true });
+}
+
+function drawClients(
+  pen: Pen,
+  { seats, clientsY: y }: StrungGroup,
+  room: QuestionRoom,
+  types: boolean,
+): void {
+  const { ink } = pen;
+  const [lead] = seats;
+  if (!lead) return;
+  const { instance, box } = lead;
+  const x = box.x + box.w / 2;
+  const isServed = machineAnswers(instance);
+  const r = room.narrow ? 6 : 8;
+  const apart = (room.narrow ? 26 : 44) * room.k;
+  for (const i of types ? [0] : [-1, 0, 1]) {
+    const at = x + i * apart;
+    if (isServed) {
+      const way = [at, y + r, x + i * apart * 0.3, box.y];
+      pen.lines(`client-${i}.way`, 'edge', way, { stroke: ink.wire, width: 1.25 });
+    }
+    const ink_ = isServed
+      ? { fill: ink.lineStrong }
+      : { fill: ink.stage, stroke: ink.redoStroke, width: 2.5 };
+    pen.for(`client-${i}`, 1, () => pen.circle('dot', 'port', at, y, r, ink_));
+  }
+  if (types) return;
+  const words = isServed ? 'clients' : 'clients waiting';
+  const how = { face: 'client', fill: ink.muted, align: 'right' } as const;
+  pen.text('clients', words, x - apart - r - 10, y + 5, how);
+}
+
+/** The label of an instance. The original writer is named by its role, so its label changes after a failover. */
+export function instanceName({ id }: Pick<InstanceView, 'id'>, writes: boolean): string {
+  if (id !== 'W') return id;
+  return writes ? 'Writer' : 'Old writer';
+}
+
+/** What is to be seen of a group and its instances. */
+interface Strung {
+  readonly copies: readonly Copy[];
+  readonly middle: Middle;
+  /** All that can be switched off has the sign of it. */
+  readonly power?: boolean;
+  /** The only client is the reader. */
+  readonly types?: boolean;
+}
+
+/** Instances, clients, strings and copies as they are at one moment. */
+export function actorsOf(
+  pen: Pen,
+  group: StrungGroup,
+  room: QuestionRoom,
+  { copies, middle, power = false, types = false }: Strung,
+): readonly DisplayItem[] {
+  const { ink } = pen;
+  const { seats, strings, hexagon } = group;
+  const [lead] = seats;
+  if (lead && !isOff(lead.instance)) {
+    copies.forEach(({ look, host }, i) => {
+      const samples = strings[i]?.samples ?? [];
+      const stroke =
+        look === 'safe'
+          ? { stroke: ink.ackStroke, width: 2 }
+          : look === 'dead'
+            ? { stroke: ink.ghost, width: 1.25, dash: [2, 5] }
+            : { stroke: ink.lineStrong, width: 1.25 };
+      pen.for(host, 1, () => pen.poly('string', 'edge', samples, stroke));
+    });
+  }
+  drawClients(pen, group, room, types);
+  seats.forEach(({ instance, box }, i) => {
+    const look = {
+      name: instanceName(instance, i === 0),
+      writes: i === 0,
+      dead: isOff(instance),
+      opens: instance.state === 'recovering',
+      power,
+    };
+    pen.for(instance.id, 1, () => drawInstance(pen, box, look));
+  });
+  drawCopies(pen, hexagon, copies, { ...middle, power });
+  return pen.items;
+}
+
+const DOWN: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
+const UP: readonly FlightView['kind'][] = ['ack', 'page', 'refusal', 'recovery-answer'];
+
+/** By which string a message goes; null for those that are not shown. */
+function wayOf(
+  { kind, fromHost, toHost, from, to }: FlightView,
+  { strings, seats: [lead] }: StrungGroup,
+  hosts: readonly string[],
+): Way | null {
+  const isDown = DOWN.includes(kind) && from === lead?.instance.id;
+  const isUp = UP.includes(kind) && to === lead?.instance.id;
+  const route = strings[hosts.indexOf(isDown ? toHost : fromHost)];
+  return route && (isDown || isUp) ? { route, back: isUp } : null;
+}
+
+/** What travels between whoever writes and the copies. */
+export function drawStrung(
+  pen: Pen,
+  view: ClusterView,
+  group: StrungGroup,
+  hosts: readonly string[],
+  look: SimpleLook,
+  scale: number,
+): void {
+  for (const flight of view.flights) {
+    const way = wayOf(flight, group, hosts);
+    if (way) drawFlight(pen, flight, way, look, scale);
+  }
+}
+
+/** Who has each of the six places, in slot order. */
+export const hostsOf = ({ segments }: GroupView): readonly string[] =>
+  segments.slice(0, 6).map(({ host }) => host);

@@ -1,0 +1,152 @@
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import type { Rect } from '../drawing/display.ts';
+import { outlinePath } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { ROOT_3 } from '../fleet/comb.ts';
+import { CLOSED, COUNTED, sectorsPath, UNIT } from '../fleet/shapes.ts';
+import {
+  type CopyLook,
+  copiesOf,
+  copyRect,
+  drawCopies,
+  type Hexagon,
+  hexagonRect,
+  inkOf,
+} from './copies.ts';
+import { type Honeycomb, honeycombIn } from './honeycomb.ts';
+import type { QuestionRoom } from './question-room.ts';
+import { seatsIn } from './seats.ts';
+
+/** One group of the run, and where it stands. */
+interface Seated {
+  readonly group: GroupView;
+  readonly at: Hexagon;
+}
+
+/** A volume: one of its groups large, the others around it, and room for those to come. */
+export interface Volume {
+  readonly comb: Honeycomb;
+  readonly large: Seated;
+  readonly others: readonly Seated[];
+  /** Where the next group will be. */
+  readonly next: Hexagon | undefined;
+}
+
+/** What there is to be shown of it. */
+export interface VolumeParts {
+  readonly view: ClusterView;
+  /** The group that is held large. */
+  readonly large: GroupView;
+  /** So many groups there may be. */
+  readonly most: number;
+}
+
+export function volumeIn({ view, large, most }: VolumeParts, room: QuestionRoom): Volume {
+  const comb = honeycombIn(room, most - 1);
+  const others = view.groups.filter((group) => group !== large);
+  const seats = seatsIn(comb, room, others.length + 1);
+  return {
+    comb,
+    large: { group: large, at: comb.large },
+    others: seats.flatMap((at, i) => {
+      const group = others[i];
+      return group ? [{ group, at }] : [];
+    }),
+    next: seats[others.length],
+  };
+}
+
+/** How much of its place a small hexagon takes. */
+const SHARE = 0.8;
+
+/** Room for groups: thousands of hexagons in one woven area. */
+export function drawRoom(pen: Pen, { comb }: Volume): void {
+  const { large, r, area, over, gap } = comb;
+  const nothing = { fill: pen.ink.stage };
+  const [tileW, tileH] = [ROOT_3 * r, 3 * r];
+  // A tile has one whole hexagon, and the quarters of four others.
+  const middles = [0, 1].flatMap((x) => [-0.5, 2.5].map((y) => [x * tileW, y * r] as const));
+  const [across, side] = [(tileW / 2) * SHARE, r * SHARE].map((px) => px.toFixed(3));
+  const half = ((r * SHARE) / 2).toFixed(3);
+  const around = `l${across} ${half}v${side}l-${across} ${half}l-${across} -${half}v-${side}z`;
+  const d = [[tileW / 2, r] as const, ...middles]
+    .map(([x, y]) => `M${x.toFixed(3)} ${(y - r * SHARE).toFixed(3)}${around}`)
+    .join('');
+  const at = { x: large.x - tileW / 2, y: large.y - r };
+  pen.weave('room', 'band', area, { at, tileW, tileH, parts: [{ d, fill: pen.ink.line }] });
+  over.forEach((rest, i) => {
+    pen.rect(`over ${i}`, 'band', rest, 0, nothing);
+  });
+  pen.poly('gap', 'band', gap, nothing, true);
+}
+
+/** Smaller ones show no copies. */
+const COPIES_R = 11;
+
+/** Whether all pages of a group are taken, or it has been added last, to be filled. */
+export type GroupLook = Extract<CopyLook, 'full' | 'change' | 'rest'>;
+
+/** A group beside the large one; too small for its copies, it is red where writes wait. */
+function drawSmall(pen: Pen, { group, at }: Seated, view: ClusterView, look: GroupLook): void {
+  const { ink } = pen;
+  const { x, y, r } = at;
+  const well = inkOf(look, ink);
+  clear(pen, at);
+  if (r < COPIES_R) {
+    const how = group.writesOk ? well : { fill: ink.fail };
+    pen.path('all', 'sector', outlinePath(r * 0.9), [x, y, 1], how);
+    return;
+  }
+  const place = [x, y, r / UNIT] as const;
+  const copies = copiesOf({ view, group }, () => look);
+  const alive = copies.reduce((bits, copy, i) => bits | (copy.look === 'dead' ? 0 : 1 << i), 0);
+  const stroke = group.writesOk ? ink.lineStrong : ink.failStroke;
+  pen.path('outline', 'seal', CLOSED, place, { fill: ink.surface, stroke, width: 1.25 });
+  pen.path('alive', 'sector', sectorsPath(alive, COUNTED), place, well);
+  if (alive === ALL) return;
+  const dead = { stroke: ink.failStroke, width: 1.25 };
+  pen.path('dead', 'sector', sectorsPath(ALL - alive, COUNTED), place, dead);
+}
+
+const ALL = 63;
+
+const clear = (pen: Pen, { x, y, r }: Hexagon): void =>
+  pen.path('place', 'band', outlinePath(r * 1.2), [x, y, 1], { fill: pen.ink.stage });
+
+/** Six machines are asked to carry one more group. */
+function drawComing(pen: Pen, at: Hexagon): void {
+  const stroke = { stroke: pen.ink.redoStroke, width: 1.75, dash: [1, 4] };
+  clear(pen, at);
+  pen.path('coming', 'seal', outlinePath(at.r * 0.95), [at.x, at.y, 1], stroke);
+}
+
+/** The groups that there are; `looks`: how each is, by its number. */
+export function drawGroups(
+  pen: Pen,
+  { large, others, next }: Volume,
+  view: ClusterView,
+  looks: readonly GroupLook[],
+): void {
+  const lookOf = ({ group }: Seated): GroupLook => looks[group.id] ?? 'rest';
+  const copies = copiesOf({ view, group: large.group }, () => lookOf(large));
+  drawCopies(pen, large.at, copies, { big: '10', small: 'GB' });
+  for (const each of others)
+    pen.for(`group:${each.group.id}`, 1, () => drawSmall(pen, each, view, lookOf(each)));
+  if (view.control.growing && next) drawComing(pen, next);
+}
+
+/** Where everything is, for whoever moves between pictures. */
+export const volumePlaces = (
+  { large, others }: Volume,
+  view: ClusterView,
+): Readonly<Record<string, Rect>> => ({
+  ...Object.fromEntries(others.map(({ group, at }) => [`group:${group.id}`, hexagonRect(at)])),
+  [`group:${large.group.id}`]: hexagonRect(large.at),
+  group: hexagonRect(large.at),
+  ...Object.fromEntries(
+    copiesOf({ view, group: large.group }, () => 'full').map(({ host, slot }) => [
+      host,
+      copyRect(large.at, slot),
+    ]),
+  ),
+});

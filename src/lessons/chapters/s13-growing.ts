@@ -1,0 +1,151 @@
+import { sql, you } from '../../scenario/demonstrations/demonstration.ts';
+import { rowsFor, THREE_DATABASES } from '../../scenario/demonstrations/demonstrations-volume.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { quiet } from '../openings.ts';
+import type { Chapter } from '../step.ts';
+
+const { databases } = THREE_DATABASES;
+
+/** A small volume, so that one can fill it. */
+const SMALL = { groups: 2, pagesPerGroup: 12, maxGroups: 16, cachePages: 48 };
+
+/** The third database, its table, and its first rows. */
+const addBank = (): readonly Act[] => [
+  sql(
+    you(4),
+    'cluster',
+    { kind: 'create-database', name: 'bank', ifMissing: false },
+    ...databases.slice(2).flatMap(({ tables }) => tables.map(({ create }) => create)),
+  ),
+  rowsFor(you(4), 'bank', 'accounts', 1, 12),
+];
+
+export const GROWING: Chapter = {
+  id: 's13',
+  title: 'Growing the volume',
+  minutes: 2,
+  asks: 'Where do a new database’s pages go, and what happens when the volume is full?',
+  opening: quiet({
+    ...SMALL,
+    volume: { databases: databases.slice(0, 2) },
+  }),
+  corrections: ['2', '17', '19'],
+  steps: [
+    {
+      id: 'mixed',
+      title: 'Two databases, one volume',
+      say: 'A [[volume]] is made up of 10 GB [[protection groups (PGs)|PG]], each stored on six nodes. This one has two groups, and it holds the [[pages|page]] of two databases, shop and blog. In the Fleet view, select each group in turn. Which database’s pages are in which group?',
+      view: 'fleet',
+      focus: ['group:0', 'group:1'],
+      deed: {
+        says: 'Select both protection groups',
+        acts: [],
+        looks: ['group:0', 'group:1'],
+        plays: false,
+      },
+      until: { looked: ['group'], different: 2 },
+      hint: 'Click each protection group, or move to it with the arrow keys and press Enter.',
+      out: 'Both databases have pages in both groups. Storage sees only page numbers, and only the database instances know which database a page belongs to. The page number determines the protection group (see chapter 3), and each group is stored on six nodes, two per Availability Zone (AZ).',
+      claims: [{ ask: 'groups', atLeast: 2 }, { not: { ask: 'groups', atLeast: 3 } }],
+      notes:
+        'Ask what a storage node would need to know to keep databases apart, and where it would get that information.',
+    },
+    {
+      id: 'another',
+      title: 'Add a database',
+      say: 'Create a third database, bank, with an accounts table, and insert a dozen rows. The writer needs free pages for them.',
+      view: 'fleet',
+      focus: ['group:0', 'group:1'],
+      predict: {
+        asks: 'Where do the new database’s pages go?',
+        choices: [
+          {
+            says: 'Into a protection group of its own',
+            feedback:
+              'A protection group is 10 GB on each of six nodes, far too much for a dozen rows. Groups divide up the volume, not the databases.',
+          },
+          {
+            says: 'Wherever the volume has free pages',
+            right: true,
+            feedback:
+              'All databases share one volume. A new table takes free pages, next to those of other databases.',
+          },
+          {
+            says: 'Onto the least loaded nodes',
+            feedback:
+              'Aurora can move a segment off a hot node (SIGMOD 2017, §2.3). But a page’s protection group is fixed by its page number.',
+          },
+        ],
+      },
+      deed: { says: 'Create the bank database and insert rows', acts: addBank(), plays: true },
+      until: {
+        all: [
+          { noted: { type: 'statement', text: 'CREATE DATABASE bank' } },
+          { noted: { type: 'commit-returned' }, times: 12 },
+        ],
+      },
+      hint: 'In the SQL panel, run CREATE DATABASE bank, then create a table in it and insert rows.',
+      out: 'The new pages sit among the existing ones, and no protection group was added. A common misconception is that databases are assigned to shards, each stored on three nodes. Pages are placed without regard to their database, and every group has six segments (Aurora User Guide, June 2023; SIGMOD 2017, §2.2).',
+      claims: [
+        { not: { noted: { type: 'group-founded' } } },
+        { not: { noted: { type: 'statement-failed' } } },
+        { not: { ask: 'groups', atLeast: 3 } },
+      ],
+      notes:
+        'SIGMOD 2017, §7.1, describes customers with tens of thousands of tenants and over 150,000 tables in one cluster.',
+    },
+    {
+      id: 'grow',
+      title: 'Add a protection group',
+      say: 'A volume grows one [[protection group|PG]] at a time. Add one manually and watch. The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
+      view: 'fleet',
+      focus: ['group:1'],
+      deed: { says: 'Add a protection group', acts: [{ op: 'grow' }], plays: true },
+      until: { noted: { type: 'geometry-learnt' } },
+      hint: 'Select a protection group, press M for its actions, and choose “Grow the volume by one PG”.',
+      out: 'PG {group} now has six segments on six nodes. No data moved, because pages never change groups when the volume grows. An instance that sends a request with an older geometry epoch is rejected, and must fetch the new layout.',
+      figures: { group: { of: { type: 'group-founded' }, field: 'group', as: 'name' } },
+      claims: [
+        { noted: { type: 'growth-placed' } },
+        { noted: { type: 'group-founded', segments: 6 } },
+        { ask: 'groups', atLeast: 3 },
+        { not: { noted: { type: 'copied' } } },
+      ],
+      notes:
+        'A protection group here holds 12 pages instead of 10 GB, so that you can watch it fill up.',
+    },
+    {
+      id: 'fill',
+      title: 'Automatic growth',
+      say: 'Normally the volume grows automatically. Insert rows into all three databases until the first two protection groups are full, and watch where the redo records go next.',
+      view: 'fleet',
+      focus: ['group:2'],
+      deed: {
+        says: 'Fill the volume',
+        acts: [0, 1, 2].flatMap((n) => [
+          rowsFor(you(1), 'shop', 'orders', 5_000 + 100 * n),
+          rowsFor(you(2), 'blog', 'posts', 5_000 + 100 * n),
+          rowsFor(you(3), 'bank', 'accounts', 5_000 + 100 * n),
+        ]),
+        plays: true,
+      },
+      until: {
+        all: [
+          { noted: { type: 'batch-sent', group: 2 } },
+          { noted: { type: 'growth-asked' } },
+          { ask: 'groups', atLeast: 4 },
+        ],
+      },
+      hint: 'Press B a few times for bursts of writes, and let the simulation run.',
+      out: 'New pages went to PG 2, and the writer requested the next protection group while commits continued. Sources quote different maximum volume sizes, such as “over 100 TB”, because the limit has grown with engine versions: 64 TB (SIGMOD 2017), 128 TiB (Aurora User Guide, June 2023), and 256 TiB (AWS re:Invent 2025).',
+      claims: [
+        { noted: { type: 'growth-asked' } },
+        { noted: { type: 'commit-returned' } },
+        { not: { noted: { type: 'statement-failed' } } },
+        { noted: { type: 'group-founded' } },
+      ],
+      notes:
+        'A 256 TiB volume has 26,215 protection groups, and the storage fleet must place six segments for each.',
+    },
+  ],
+};

@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest';
+import { CAPTION_TERMS } from '../../text/terms.ts';
+import { CHAPTERS } from '../chapters/chapters.ts';
+import { stopNamed } from '../questions/names.ts';
+import { anchorOf, GLOSSARY, isTerm } from './glossary.ts';
+
+const STEPS = CHAPTERS.flatMap(({ id, steps }) => steps.map((step) => `#ch=${id}.${step.id}`));
+
+describe.each(Object.entries(GLOSSARY))('the entry "%s"', (_, entry) => {
+  it('is two sentences that spell out its abbreviation', () => {
+    expect(entry.says.split(/(?<=\.”?) (?=[A-Z])/)).toHaveLength(2);
+    if ('acronym' in entry && /^\w+$/.test(entry.acronym))
+      expect(entry.says).toContain(`(${entry.acronym})`);
+  });
+
+  it('uses no abbreviation that it does not spell out', () => {
+    const used = entry.says.match(/\b(?:LSN|SCL|PGCL|VCL|VDL|MTR|PG|AZ)\b/g) ?? [];
+    const spelledOut = (name: string) =>
+      entry.says.includes(`(${name})`) ||
+      (name === 'LSN' && /log sequence number|LSN \(/.test(entry.says));
+    expect(used.filter((name) => !spelledOut(name))).toEqual([]);
+  });
+
+  it('links to an existing question or step', () => {
+    const isQuestion = stopNamed(entry.showMe.replace('#q=', '')) !== null;
+    expect(isQuestion || STEPS.includes(entry.showMe)).toBe(true);
+  });
+});
+
+it('defines every term that captions mark', () => {
+  expect(CAPTION_TERMS.filter((term) => !isTerm(term))).toEqual([]);
+});
+
+it('gives every term its own anchor', () => {
+  const keys = Object.keys(GLOSSARY).filter(isTerm);
+  expect(new Set(keys.map(anchorOf)).size).toBe(keys.length);
+});

@@ -1,0 +1,116 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { askedProblems } from '../../analysis/experiments/asked-problems.ts';
+import { openedApp, testApp } from '../../app/app.testkit.ts';
+import { decodeLink } from '../../scenario/links/link.ts';
+import { type Opening, openingOf } from '../../scenario/openings.ts';
+import type { LogRecord } from '../../sim/aurora/volume/record.ts';
+import { afterAll, millis } from '../../sim/engine/time.ts';
+import { printPlace } from '../place.ts';
+import { SYSTEM_COMPARISONS } from './comparisons.ts';
+import { PAPER_GUIDE } from './guide.ts';
+import { sectionAnchor } from './papers.ts';
+import { ONLINE_DDL, ZERO_DOWNTIME_PATCH } from './scripts.ts';
+
+/** The section of each paper that introduces each figure and table. */
+const EXHIBIT_SECTIONS: Readonly<Record<number, Readonly<Record<string, string>>>> = {
+  2017: {
+    ...{ 'Figure 1': '1', 'Figure 2': '3.1', 'Figure 3': '3.2', 'Figure 4': '3.3' },
+    ...{ 'Figure 5': '5', 'Figure 6': '6.1.1', 'Figure 7': '6.1.1', 'Figure 12': '7.4' },
+    ...{ 'Table 1': '3.2', 'Table 3': '6.1.3', 'Table 4': '6.1.4' },
+  },
+  2018: {
+    ...{ 'Figure 1': '1', 'Figure 2': '2.1', 'Figure 3': '2.3', 'Figure 4': '2.4' },
+    'Figure 5': '4.1',
+  },
+};
+
+const SOURCES = readFileSync('docs/sources.md', 'utf8');
+const ids = [...PAPER_GUIDE, ...SYSTEM_COMPARISONS].map(({ id }) => id);
+
+describe('the guide to the papers', () => {
+  it('has unique anchors, and one for each section', () => {
+    expect(ids).toEqual([...new Set(ids)]);
+    for (const { paper, section } of PAPER_GUIDE)
+      expect(ids).toContain(sectionAnchor(paper, section));
+  });
+
+  it.each([2017, 2018])('lists each exhibit of %i under its section', (year) => {
+    const listed = PAPER_GUIDE.filter(({ paper }) => paper === year).flatMap(
+      ({ section, exhibits = [] }) => exhibits.map((exhibit) => `${exhibit} §${section}`),
+    );
+    const expected = Object.entries(EXHIBIT_SECTIONS[year] ?? {}).map((pair) => pair.join(' §'));
+    expect(new Set(listed)).toEqual(new Set(expected));
+  });
+
+  it('covers exactly the sections that docs/sources.md lists, in order', () => {
+    const cited = [...SOURCES.matchAll(/^### SIGMOD'(\d\d) §([\d.]+)$/gm)].map(
+      ([, year, section]) => `20${year} §${section}`,
+    );
+    const covered = new Set(PAPER_GUIDE.map(({ paper, section }) => `${paper} §${section}`));
+    expect([...covered]).toEqual(cited);
+  });
+
+  it('cites other systems only from docs/sources.md', () => {
+    const urls = SYSTEM_COMPARISONS.flatMap(({ sources }) => sources.map(({ url }) => url));
+    expect(urls.filter((url) => !SOURCES.includes(url))).toEqual([]);
+  });
+
+  it.each(PAPER_GUIDE)('$id opens the run that it names', async ({ fragment, target }) => {
+    // Simulating up to each start time would take seconds, so the time is checked in the link instead.
+    const hash = fragment.replace(/&t=[^&]*/, '');
+    const { store, player, asking } = (await openedApp({ hash })).app;
+    if ('question' in target) {
+      await vi.waitUntil(() => target.question === 'copies' || asking.question, 30_000);
+      expect(store.getState()).toMatchObject({ simple: true, question: target.question });
+    } else if ('step' in target) {
+      const place = await vi.waitUntil(() => store.getState().story, 30_000);
+      expect(printPlace(place)).toBe(target.step);
+    } else if ('lab' in target) {
+      expect(store.getState()).toMatchObject({ simple: false, tab: 'lab', lab: target.lab });
+      expect(askedProblems(target.lab)).toEqual([]);
+    } else {
+      const { scenario, view = 'cluster', speedMs = 1 } = target;
+      const opening = typeof scenario === 'string' ? openingOf(scenario) : scenario;
+      expect(player.run()).toEqual(opening?.run);
+      expect(player.rateUs()).toBe(millis(speedMs));
+      expect(decodeLink(fragment)).toMatchObject({ value: { link: { at: opening?.at } } });
+      expect(store.getState()).toMatchObject({ simple: false, tab: view });
+    }
+    expect(store.getState().linkProblem).toBeNull();
+    expect(store.getState().toasts.filter(({ tone }) => tone === 'problem')).toEqual([]);
+  });
+});
+
+it('shows the description of a scenario that a row opens', async () => {
+  const row = PAPER_GUIDE.find(({ id }) => id === 'sigmod18-2-3');
+  const { store } = (await openedApp({ hash: row?.fragment ?? '' })).app;
+  expect(store.getState().described?.id).toBe('figure-3-counted');
+});
+
+describe('the runs that only the guide uses', () => {
+  async function playedTo({ run }: Opening, untilMs: number) {
+    const { app, api } = await testApp();
+    app.player.open(run, afterAll(millis(untilMs)));
+    await app.player.settled();
+    return api.events().flatMap(({ notes }) => notes);
+  }
+
+  it('add a column, and upgrade only the page that is written', async () => {
+    const notes = await playedTo(ONLINE_DDL, 30);
+    const changes = notes.flatMap((note) =>
+      note.type === 'mtr-closed'
+        ? (note['records'] as readonly LogRecord[]).map(({ delta }) => delta.kind)
+        : [],
+    );
+    expect(changes.filter((kind) => kind === 'add-columns')).toHaveLength(1);
+    expect(changes.filter((kind) => kind === 'upgrade-leaf')).toHaveLength(1);
+    expect(notes).toContainEqual(expect.objectContaining({ type: 'replied', rows: 120 }));
+  });
+
+  it('patch the writer and keep its sessions', async () => {
+    const notes = await playedTo(ZERO_DOWNTIME_PATCH, 250);
+    const done = { type: 'writer-patch', state: 'done', sessions: 4 };
+    expect(notes).toContainEqual(expect.objectContaining(done));
+  });
+});

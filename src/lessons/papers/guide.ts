@@ -1,0 +1,47 @@
+/**
+ * The guide to the papers: every section, figure and table that Redoscope can run, with the address of its run.
+ * `papers.html` is generated from it, and Search lists its rows.
+ */
+
+import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
+import { openingOf } from '../../scenario/openings.ts';
+import { millis } from '../../sim/engine/time.ts';
+import { type PaperYear, sectionAnchor } from './papers.ts';
+import type { Claim, RunTarget } from './row.ts';
+import { CLAIMS_2017 } from './sigmod-2017.ts';
+import { CLAIMS_2018 } from './sigmod-2018.ts';
+
+export interface GuideRow extends Claim {
+  /** Its anchor in `papers.html`. */
+  readonly id: string;
+  readonly paper: PaperYear;
+  /** The app's address for its run, such as `#q=mysql`. */
+  readonly fragment: string;
+}
+
+function fragmentOf(target: RunTarget): string {
+  if ('question' in target) return `#q=${target.question}`;
+  if ('step' in target) return `#ch=${target.step}`;
+  if ('lab' in target) return encodeLink({ ...DEFAULT_LINK, ui: { view: 'lab', lab: target.lab } });
+  const { scenario, view, speedMs, paused } = target;
+  const opening = typeof scenario === 'string' ? openingOf(scenario) : scenario;
+  if (!opening) throw new Error(`There is no scenario "${scenario}".`);
+  const ui = { ...(view && { view }), ...(speedMs && { rate: millis(speedMs) }) };
+  return encodeLink({ ...DEFAULT_LINK, ...opening, play: !paused, ui });
+}
+
+const rowsOf = (paper: PaperYear, claims: readonly Claim[]): readonly GuideRow[] =>
+  claims.map((claim) => ({
+    ...claim,
+    id: sectionAnchor(paper, claim.section) + (claim.name ? `-${claim.name}` : ''),
+    paper,
+    // Compressing a link takes time, and Search needs only the one that the user picks.
+    get fragment() {
+      return fragmentOf(claim.target);
+    },
+  }));
+
+export const PAPER_GUIDE: readonly GuideRow[] = [
+  ...rowsOf(2017, CLAIMS_2017),
+  ...rowsOf(2018, CLAIMS_2018),
+];

@@ -1,0 +1,296 @@
+import { NETWORK_ACTS } from '../../scenario/acts/network.ts';
+import { BY_HAND, insert, load, sql, you } from '../../scenario/demonstrations/demonstration.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { crashAll, insertOrder, keepApart } from '../deeds.ts';
+import { prepared, type Timed } from '../openings.ts';
+import type { Puzzle } from './puzzle.ts';
+
+/** Every act by which something gets through or does not. */
+const ON_THE_NETWORK = Object.keys(NETWORK_ACTS) as readonly Act['op'][];
+
+/** One group on a few nodes, and nothing that happens unasked. */
+const ONE_GROUP = {
+  ...BY_HAND,
+  replicas: 0,
+  groups: 1,
+  maxGroups: 1,
+  pagesPerGroup: 31,
+  hostsPerZone: 2,
+  backupEveryUs: 0,
+  scrubEveryUs: 0,
+};
+
+const at = (ms: number, acts: readonly Timed[number][1][]): Timed => acts.map((act) => [ms, act]);
+
+const slow = (...targets: readonly string[]): readonly Timed[number][1][] =>
+  targets.map((target) => ({ op: 'slow', target, on: true }));
+
+const STOP_COMMITS: Puzzle = {
+  id: 'stop-commits',
+  title: 'Stop all commits',
+  goal: 'Stall all commits for at least half a second by killing as few storage nodes as you can. Three are enough.',
+  opening: prepared({ ...BY_HAND, workload: load(200, { readPermille: 0 }) }, [], 50),
+  solved: { ask: 'commit-waits', atLeastUs: 500_000 },
+  rules: [
+    {
+      id: 'nodes-only',
+      says: 'You may only kill individual storage nodes, not Availability Zones or instances.',
+      only: [{ ops: ['crash'], to: 'node' }],
+    },
+    { id: 'three', says: 'Kill at most three nodes.', atMost: 3, of: [{ ops: ['crash'] }] },
+  ],
+  hints: [
+    'A commit waits when its protection group cannot reach a write quorum (4 of 6). Which nodes hold segments of the same group?',
+    'Select a node: the Inspect panel lists its protection groups under Details. Find three nodes that share a group.',
+    'Kill A1, B1, and C1. That leaves PG 0 and PG 2 with three segments each, and every later commit waits for them.',
+  ],
+  solution: at(60, crashAll(['A1', 'B1', 'C1'])),
+  nearMisses: [
+    { acts: at(60, crashAll(['A1', 'B2', 'C3'])), breaks: null },
+    { acts: at(60, crashAll(['A1', 'B2', 'C3', 'C1'])), breaks: 'three' },
+    { acts: at(60, crashAll(['W'])), breaks: 'nodes-only' },
+    { acts: [[60, { op: 'crash-zone', az: 'C' }]], breaks: 'nodes-only' },
+  ],
+};
+
+const WITHOUT_THE_ZONE: Puzzle = {
+  id: 'without-the-zone',
+  title: 'Recover from AZ+1',
+  goal: 'Availability Zone C is down, and node B1 has been destroyed. Commit a row without restarting AZ C.',
+  opening: prepared(
+    { ...ONE_GROUP, hostsPerZone: 3, copyMbps: 1_000_000 },
+    [
+      [100, { op: 'crash-zone', az: 'C' }],
+      [120, { op: 'lose', target: 'B1' }],
+    ],
+    150,
+  ),
+  solved: {
+    all: [{ noted: { type: 'commit-returned' } }, { ask: 'writes', group: 0, are: 'possible' }],
+  },
+  rules: [
+    {
+      id: 'zone-stays-down',
+      says: 'Every node in Availability Zone C must stay down.',
+      never: { any: ['C1', 'C2', 'C3'].map((id) => ({ ask: 'node', id, is: 'up' }) as const) },
+    },
+  ],
+  hints: [
+    'Three segments remain: a read quorum, but not a write quorum. What can be rebuilt from a read quorum?',
+    'A lost segment can be rebuilt on another node in the same Availability Zone. AZ B has a spare node.',
+    'Select node B1, press M for its actions, and choose “Replace B1 (repair)”. When the new segment on B3 has caught up, write a row.',
+  ],
+  solution: [
+    [200, { op: 'replace', target: '0/c', reason: 'suspected' }],
+    [300, insertOrder(7, 'tea')],
+  ],
+  nearMisses: [
+    { acts: [[200, { op: 'restore-zone', az: 'C' }]], breaks: 'zone-stays-down' },
+    {
+      acts: [
+        [200, { op: 'restore', target: 'B1' }],
+        [300, insertOrder(7, 'tea')],
+      ],
+      breaks: null,
+    },
+  ],
+};
+
+const A_LATE_REPLICA: Puzzle = {
+  id: 'late-replica',
+  title: 'A lagging replica',
+  goal: 'Push R1’s replica lag above 100 ms without touching any replica. All latencies in this puzzle are 20 times higher than usual.',
+  opening: prepared(
+    { ...BY_HAND, replicas: 1, latencyPermille: 20_000, workload: load(100) },
+    [],
+    200,
+  ),
+  solved: { ask: 'lag', instance: 'R1', atLeastUs: 100_000 },
+  rules: [
+    {
+      id: 'no-replica',
+      says: 'Do not kill, restart, or slow down a replica, or interfere with its network links.',
+      atMost: 0,
+      of: [{ ops: ['crash', 'restore', 'slow', ...ON_THE_NETWORK], to: 'replica' }],
+    },
+    {
+      id: 'one-writer',
+      says: 'Do not promote a replica.',
+      atMost: 0,
+      of: [{ ops: ['promote'] }],
+    },
+  ],
+  hints: [
+    'A replica shows a change only after it learns that the change is durable. Where does it learn that?',
+    'Replicas do not learn the VDL from storage. Killing or slowing storage nodes delays commits, but adds no replica lag.',
+    'Slow down the writer. Its redo stream then reaches R1 late, so R1 falls behind.',
+  ],
+  solution: at(250, slow('W')),
+  nearMisses: [
+    { acts: at(250, crashAll(['A1', 'B1', 'C1'])), breaks: null },
+    { acts: at(250, slow('A1', 'B1', 'C1')), breaks: null },
+    { acts: at(250, slow('R1')), breaks: 'no-replica' },
+    { acts: at(250, keepApart(['W'], ['R1'])), breaks: 'no-replica' },
+  ],
+};
+
+const THREE_RECORDS: Puzzle = {
+  id: 'three-records',
+  title: 'Exactly three records',
+  goal: 'Kill the writer so that crash recovery truncates exactly three redo records.',
+  opening: prepared(ONE_GROUP, [], 5),
+  solved: { noted: { type: 'recovery-points', annulled: 3 } },
+  rules: [
+    {
+      id: 'nodes-stay',
+      says: 'All storage nodes and Availability Zones must stay up.',
+      atMost: 0,
+      of: [
+        { ops: ['crash', 'lose'], to: 'node' },
+        { ops: ['crash-zone', 'extended-loss', 'patch'] },
+      ],
+    },
+    {
+      id: 'one-crash',
+      says: 'Kill the writer only once.',
+      atMost: 1,
+      of: [{ ops: ['crash'], to: 'instance' }],
+    },
+  ],
+  hints: [
+    'Inserting one row produces three redo records. Recovery keeps a record only if no earlier record is missing.',
+    'Leave a gap that no segment can fill: drop the first row’s records on their way to all six segments.',
+    'Select each of the six nodes and press D. Write two rows, then kill the writer immediately.',
+  ],
+  solution: [
+    ...at(
+      10,
+      [...'abcdef'].map((slot) => ({ op: 'drop-next', target: `0/${slot}` })),
+    ),
+    [10, insertOrder(7, 'tea')],
+    [12, sql(you(2), 'cluster', insert(8, 'pot'))],
+    [15, { op: 'crash', target: 'W' }],
+    [20, { op: 'restore', target: 'W' }],
+  ],
+  nearMisses: [
+    {
+      acts: [
+        [10, insertOrder(7, 'tea')],
+        [10.5, { op: 'crash', target: 'W' }],
+        [20, { op: 'restore', target: 'W' }],
+      ],
+      breaks: null,
+    },
+    { acts: at(10, crashAll(['A1'])), breaks: 'nodes-stay' },
+  ],
+};
+
+const TWO_SLOW_NODES: Puzzle = {
+  id: 'two-slow-nodes',
+  title: 'Two slow nodes',
+  goal: 'Node C1 is down. Slow down two other nodes at the same time, and keep p99 commit latency under 5 ms for 300 commits.',
+  opening: prepared(
+    { ...BY_HAND, replicas: 0, workload: load(400, { readPermille: 0 }) },
+    at(10, crashAll(['C1'])),
+    50,
+  ),
+  solved: {
+    all: [
+      { noted: { type: 'commit-returned' }, times: 300 },
+      {
+        few: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
+        among: { type: 'commit-returned' },
+        permille: 10,
+      },
+    ],
+  },
+  rules: [
+    {
+      id: 'slow-only',
+      says: 'You may only slow down storage nodes.',
+      only: [{ ops: ['slow'], to: 'node' }],
+    },
+    {
+      id: 'two-slow',
+      says: 'Slow down both nodes within the first 50 ms, and keep them slow.',
+      never: {
+        all: [{ ask: 'clock', atLeastUs: 100_000 }, { not: { ask: 'slow-nodes', atLeast: 2 } }],
+      },
+    },
+  ],
+  hints: [
+    'A commit waits for its fourth ack. With C1 down, how many fast segments does each protection group have?',
+    'A protection group that has lost C1 can tolerate one slow segment, but not two. Pick nodes that share no group.',
+    'Slow down A1 and A3. No protection group has a segment on both, so every group keeps at least four fast segments.',
+  ],
+  solution: at(60, slow('A1', 'A3')),
+  nearMisses: [
+    { acts: at(60, slow('A1', 'B1')), breaks: null },
+    { acts: [], breaks: 'two-slow' },
+    { acts: at(60, [{ op: 'restore', target: 'C1' }]), breaks: 'slow-only' },
+  ],
+};
+
+/** All nodes but those of zone C. */
+const FAR = ['A1', 'A2', 'B1', 'B2'];
+
+const WITHOUT_THE_WRITER: Puzzle = {
+  id: 'without-the-writer',
+  title: 'Catch up without a writer',
+  goal: 'The writer is down. Node C1 missed two rows and cannot reach any node outside its Availability Zone. Bring its segment up to date anyway.',
+  opening: prepared(
+    ONE_GROUP,
+    [
+      ...at(1, keepApart(['C1'], FAR)),
+      ...at(5, crashAll(['C1', 'C2'])),
+      [10, insertOrder(7, 'tea')],
+      [12, sql(you(2), 'cluster', insert(8, 'pot'))],
+      [30, { op: 'crash', target: 'W' }],
+    ],
+    50,
+  ),
+  solved: { ask: 'complete', segment: '0/e' },
+  rules: [
+    {
+      id: 'writer-off',
+      says: 'The writer must stay down.',
+      never: { not: { ask: 'instance', id: 'W', is: 'down' } },
+    },
+    {
+      id: 'no-other-writer',
+      says: 'Do not promote another instance.',
+      atMost: 0,
+      of: [{ ops: ['promote'] }],
+    },
+    {
+      id: 'network-stays',
+      says: 'Do not change the network.',
+      atMost: 0,
+      of: [{ ops: ON_THE_NETWORK }],
+    },
+  ],
+  hints: [
+    'Where does a segment get missing records: from the writer, or from its peers?',
+    'Segments fill their gaps by gossip. C1 can reach only one peer, so that peer must get the rows first.',
+    'Restart C2 and C1. C2 gets the rows from AZs A and B by gossip, and C1 then gets them from C2.',
+  ],
+  solution: at(60, [
+    { op: 'restore', target: 'C2' },
+    { op: 'restore', target: 'C1' },
+  ]),
+  nearMisses: [
+    { acts: at(60, [{ op: 'restore', target: 'C1' }]), breaks: null },
+    { acts: at(60, [{ op: 'restore', target: 'W' }]), breaks: 'writer-off' },
+    { acts: at(60, keepApart(['C1'], FAR, false)), breaks: 'network-stays' },
+  ],
+};
+
+/** The puzzles, in the order in which they are offered. */
+export const PUZZLES: readonly Puzzle[] = [
+  STOP_COMMITS,
+  WITHOUT_THE_ZONE,
+  A_LATE_REPLICA,
+  THREE_RECORDS,
+  TWO_SLOW_NODES,
+  WITHOUT_THE_WRITER,
+];

@@ -1,0 +1,108 @@
+import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { type Copy, drawCopies, hexagonRect } from '../../../graphics/scene/world/copies.ts';
+import { drawFrame, drawName } from '../../../graphics/scene/world/copy-frame.ts';
+import { drawRecords, drawRuler } from '../../../graphics/scene/world/log-ruler.ts';
+import { drawPage, outlineOf } from '../../../graphics/scene/world/page-rows.ts';
+import { drawSheet } from '../../../graphics/scene/world/sheet.ts';
+import { hostIn, isOff } from '../../../status/components/machines.ts';
+import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
+import { layered } from '../layered.ts';
+import { machineSpots } from '../machine-spots.ts';
+import type { DrawMoment, Moment } from '../question.ts';
+import { type CopyLayout, drawWays, layoutOf, type Sight } from './layout.ts';
+import { drawPages, pagePlaces, placeOfPage } from './pages.ts';
+import { drawMoving, drawReader } from './reader.ts';
+
+export type { Sight } from './layout.ts';
+
+/** One page as it is made of the old one and of the log. */
+function drawMade(pen: Pen, layout: CopyLayout): void {
+  const { shown, sheet } = layout;
+  for (const page of shown) {
+    if (page.is === 'made') {
+      const behind = { ...sheet, x: sheet.x - sheet.w * 0.034, y: sheet.y - sheet.h * 0.032 };
+      pen.for('stored', 0.8, () => drawSheet(pen, behind, outlineOf(pen, 'stored', 1)));
+    }
+    drawWays(pen, layout, ({ isApplied }) => isApplied);
+    pen.for(placeOfPage(page.no), 1, () => drawPage(pen, sheet, page));
+  }
+}
+
+/** Which of the six it is, and how the others are. */
+const sixOf = ({ view }: Moment, { six, segment }: CopyLayout): readonly Copy[] =>
+  six.segments.slice(0, 6).map(({ id, slot, host }) => {
+    const machine = hostIn(view, host);
+    const isDead = machine !== undefined && isOff(machine);
+    // They belong to the group here: the machine with this name is the frame around all.
+    return { slot, host: slot, look: isDead ? 'dead' : id === segment.id ? 'page' : 'waits' };
+  });
+
+function drawActors(pen: Pen, layout: CopyLayout, moment: Moment): void {
+  const { segment, ruler, copy, sight, group, pages, shown } = layout;
+  const host = hostIn(moment.view, segment.host);
+  drawRuler(pen, ruler);
+  drawName(pen, layout, segment.host, host !== undefined && isOff(host));
+  pen.for('group', 1, () => drawCopies(pen, group, sixOf(moment, layout), { big: '' }));
+  drawReader(pen, layout);
+  if (sight.page === null) drawPages(pen, shown, pagePlaces(copy.pages, pages));
+  else drawMade(pen, layout);
+  // Of all pages, those with rows are enough: each change of a row has others that serve it.
+  const changes = shown.flatMap((page) =>
+    sight.page === null && !page.hasRows ? [] : page.changes,
+  );
+  // A replica reads as of its own read point, so the finished page may leave out the newest records.
+  const isFinished = sight.page !== null && shown[0]?.is === 'made' && layout.rebuild === null;
+  const placed = changes.map(({ lsn, isApplied }) => ({
+    lsn,
+    at: copy.placeOf(lsn),
+    isUnused: isFinished && !isApplied,
+  }));
+  drawRecords(
+    pen,
+    ruler,
+    placed.toSorted((a, b) => a.at - b.at),
+  );
+}
+
+/** The reader, as far as it is shown. */
+const readerPlace = ({ asks, reader }: CopyLayout): Readonly<Record<string, Rect>> =>
+  asks && reader ? { [asks.id]: reader } : {};
+
+function placesOf(layout: CopyLayout): Readonly<Record<string, Rect>> {
+  const { segment, frame, group, sheet, copy, sight, pages } = layout;
+  return {
+    [segment.host]: frame,
+    group: hexagonRect(group),
+    ...(sight.page === null ? pagePlaces(copy.pages, pages) : { [placeOfPage(sight.page)]: sheet }),
+    ...readerPlace(layout),
+  };
+}
+
+function described({ segment, copy, sight, asks, shown: [page] }: CopyLayout): string {
+  const log = `The segment on ${segment.host} has a log of ${formatCount(copy.records, 'redo record')}`;
+  if (sight.page === null || !page) return `${log} and ${formatCount(copy.pages.length, 'page')}.`;
+  const rows = page.lines.map(({ key, text, was }) =>
+    was === null ? `${key} ${text}` : `${key} ${text} (was ${was})`,
+  );
+  const newer = page.changes.filter(({ isApplied }) => !isApplied).length;
+  const pending = `${capitalize(spellCount(newer, 'record is', 'records are'))} waiting to be applied to page ${page.no}.`;
+  const reader = asks ? ` The page is for ${asks.id}.` : '';
+  return `${log}. ${pending}${reader} Its contents: ${rows.join('; ') || 'empty'}.`;
+}
+
+/**
+ * One copy of any group: its log as a ruler, and above it one of its pages as it is made of that log, or all of them.
+ * The changes that came after the stored page stand on the ruler; those that were applied lead to their rows.
+ */
+export const copyPicture = (measure: Measure, sightOf: (moment: Moment) => Sight): DrawMoment =>
+  layered<CopyLayout>(measure, {
+    layout: (moment, room) => layoutOf(moment, room, sightOf(moment)),
+    ground: (pen, layout, room) => drawFrame(pen, layout, room, layout.segment.host),
+    actors: drawActors,
+    front: drawMoving,
+    places: placesOf,
+    spots: (layout, { view }) =>
+      machineSpots(view, { [layout.segment.host]: layout.name, ...readerPlace(layout) }),
+    says: (_, layout) => described(layout),
+  });

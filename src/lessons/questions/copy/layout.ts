@@ -1,0 +1,107 @@
+import { centre, right } from '../../../graphics/scene/drawing/geometry.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { changeWays, drawChange } from '../../../graphics/scene/world/change-way.ts';
+import { type CopyFrame, copyFrame } from '../../../graphics/scene/world/copy-frame.ts';
+import {
+  barOf,
+  type LogRuler,
+  logRuler,
+  recordX,
+} from '../../../graphics/scene/world/log-ruler.ts';
+import { halfOf, lineRects, linesIn } from '../../../graphics/scene/world/page-rows.ts';
+import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type {
+  GroupView,
+  InstanceView,
+  RebuildView,
+  SegmentView,
+} from '../../../sim/aurora/view/view.ts';
+import { type CopyView, copyView } from '../../../sim/aurora/view/view-copy.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import type { PageNo } from '../../../sim/database/ids.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import { instanceIn } from '../../../status/components/machines.ts';
+import type { Moment } from '../question.ts';
+import { type Change, type PageWords, pageWords } from './page-lines.ts';
+import { ROWS } from './pages.ts';
+
+/** Which copy is shown, and what of it. */
+export interface Sight {
+  readonly segment: SegmentId;
+  /** One page with its rows; null for all of them. */
+  readonly page: PageNo | null;
+  /** Whoever reads that page, if that matters. */
+  readonly reader?: ActorId;
+}
+
+/** One copy, and where everything of it stands. */
+export interface CopyLayout extends CopyFrame {
+  readonly sight: Sight;
+  readonly six: GroupView;
+  readonly segment: SegmentView;
+  readonly copy: CopyView;
+  readonly ruler: LogRuler;
+  /** The page that is looked at, or all. */
+  readonly shown: readonly PageWords[];
+  readonly rebuild: RebuildView | null;
+  readonly asks: InstanceView | null;
+}
+
+export function layoutOf(moment: Moment, room: QuestionRoom, sight: Sight): CopyLayout {
+  const { view, see } = moment;
+  const six = view.groups.find(({ segments }) => segments.some(({ id }) => id === sight.segment));
+  const segment = six?.segments.find(({ id }) => id === sight.segment);
+  if (!six || !segment) throw new Error(`no copy is called ${sight.segment}`);
+  const place = copyFrame(room, sight.reader !== undefined);
+  const copy = see((world) => copyView(world, sight.segment));
+  const rebuild =
+    view.rebuilds.find((each) => each.segment === sight.segment && each.page === sight.page) ??
+    null;
+  const most = sight.page === null ? ROWS : linesIn(place.sheet);
+  const pages = sight.page === null ? copy.pages : [sight.page];
+  const shown = pages.map((no) => pageWords(copy.page(no), rebuild !== null, most));
+  const first = sight.page === null ? undefined : shown[0]?.changes[0];
+  return {
+    ...place,
+    sight,
+    six,
+    segment,
+    copy,
+    ruler: logRuler({
+      y: place.logY,
+      left: place.frame.x,
+      right: right(place.frame),
+      records: copy.records,
+      ahead: copy.ahead,
+      k: room.narrow ? room.k * 0.62 : room.k,
+      fits: room.narrow ? 14 : 22,
+      since: first ? copy.placeOf(first.lsn) : copy.records,
+    }),
+    shown,
+    rebuild,
+    asks: sight.reader === undefined ? null : (instanceIn(view, sight.reader) ?? null),
+  };
+}
+
+/** Draws changes of the page on their way to their rows. */
+export function drawWays(
+  pen: Pen,
+  { ruler, sheet, shown: [page], copy }: CopyLayout,
+  isDrawn: (change: Change) => boolean,
+  share = 1,
+): void {
+  if (!page) return;
+  const places = lineRects(sheet, page.lines.length);
+  const { w, h } = barOf(ruler);
+  const seen = page.changes.flatMap((change) => {
+    const row = places[change.line ?? -1];
+    const from = { x: recordX(ruler, copy.placeOf(change.lsn)), y: ruler.y - h };
+    return row ? [{ change, from, rowY: centre(row).y }] : [];
+  });
+  const size = { halfFrom: w / 2, halfRow: places[0] ? halfOf(places[0]) : 0 };
+  changeWays(seen, sheet).forEach((way, i) => {
+    const change = seen[i]?.change;
+    if (!change || !isDrawn(change)) return;
+    pen.for(`change-${change.lsn}`, 1, () => drawChange(pen, way, sheet, size, share));
+  });
+}

@@ -1,0 +1,138 @@
+import type { PageLine, PageLook } from '../../../graphics/scene/world/page-rows.ts';
+import type { CopiedPage } from '../../../sim/aurora/view/view-copy.ts';
+import type { Lsn, PageNo, Row } from '../../../sim/database/ids.ts';
+import { applyDelta } from '../../../sim/database/pages/delta.ts';
+import { pagesIn } from '../../../sim/database/pages/layout.ts';
+import type { Page } from '../../../sim/database/pages/page.ts';
+import { plural } from '../../../text/format.ts';
+
+/** A record of a page, and the line that it wrote; null where nothing of that is to be seen. */
+export interface Change {
+  readonly lsn: Lsn;
+  readonly line: number | null;
+  /** It is on the page that was made; until then the log alone has it. */
+  readonly isApplied: boolean;
+}
+
+/** A page in words, and which change wrote what. */
+export interface PageWords extends PageLook {
+  readonly no: PageNo;
+  /** It belongs to a table, and no other part of the database. */
+  readonly hasRows: boolean;
+  readonly changes: readonly Change[];
+}
+
+interface Line {
+  /** The same line has the same one before and after a change. */
+  readonly id: string;
+  readonly key: string;
+  readonly text: string;
+  readonly isGone: boolean;
+}
+
+const rowText = ({ key, values }: Row): string =>
+  values
+    .filter((value) => value !== key)
+    .map((value) => value ?? '·')
+    .join(' ');
+
+/** What a page keeps, line by line. */
+function linesOf({ body }: Page): readonly Line[] {
+  const line = (id: string, key: string, text: string, isGone = false): Line => ({
+    ...{ id, key, text, isGone },
+  });
+  switch (body.kind) {
+    case 'leaf':
+      return body.rows.map((row) => {
+        const key = String(row.key);
+        return line(key, key, rowText(row), row.deleted);
+      });
+    case 'branch':
+      return body.children.map(({ from, page }) => {
+        const key = String(from ?? 'first');
+        return line(key, key, `page ${page}`);
+      });
+    case 'undo':
+      return [
+        ...body.entries.map(({ key, before }, i) =>
+          line(`entry ${i}`, String(key), before ? `was ${rowText(before)}` : 'did not exist'),
+        ),
+        ...body.ends.map(({ txn, outcome }) =>
+          line(`end ${txn}`, `${txn}`, outcome === 'committed' ? 'committed' : 'rolled back'),
+        ),
+      ];
+    case 'catalogue':
+      return body.databases.map(({ name, tables }) =>
+        line(name, name, tables.map((table) => table.name).join(', ')),
+      );
+    case 'space': {
+      const used = pagesIn(body.used).length;
+      return [line('taken', String(used), plural(used, 'page in use', 'pages in use'))];
+    }
+    case 'free':
+      return [];
+  }
+}
+
+const TITLES: Readonly<Record<Page['body']['kind'], string>> = {
+  leaf: '',
+  branch: ': index',
+  undo: ': undo log',
+  catalogue: ': catalog',
+  space: ': space map',
+  free: ': empty',
+};
+
+const isSame = (a: Line | undefined, b: Line): boolean =>
+  a !== undefined && a.text === b.text && a.isGone === b.isGone;
+
+/** The line that each record wrote, in order; of several, the first. */
+function writtenBy({ stored, later }: CopiedPage): readonly (string | null)[] {
+  let page = stored;
+  return later.map(({ lsn, delta }) => {
+    const before = new Map(linesOf(page).map((line) => [line.id, line]));
+    page = applyDelta(page, page.no, lsn, delta);
+    if (delta.kind === 'put-row') return String(delta.row.key);
+    return linesOf(page).find((line) => !isSame(before.get(line.id), line))?.id ?? null;
+  });
+}
+
+/** Where not all have room, those that changed, and else the last. */
+function chosen(
+  lines: readonly Line[],
+  written: readonly (string | null)[],
+  most: number,
+): readonly Line[] {
+  if (lines.length <= most) return lines;
+  const rank = (line: Line, i: number): number =>
+    (written.includes(line.id) ? lines.length : 0) + i;
+  const ranks = lines.map(rank).toSorted((a, b) => b - a);
+  return lines.filter((line, i) => rank(line, i) >= (ranks[most - 1] ?? 0));
+}
+
+/** A page as it is to be read, with `most` lines. */
+export function pageWords(page: CopiedPage, isAsked: boolean, most: number): PageWords {
+  const { no, stored, later, made } = page;
+  const before = new Map(linesOf(stored).map((line) => [line.id, line]));
+  const written = writtenBy(page);
+  const lines = chosen(linesOf(made), written, most);
+  const changes = later.map(({ lsn }, i): Change => {
+    const line = lines.findIndex(({ id }) => id === written[i]);
+    return { lsn, line: line < 0 ? null : line, isApplied: lsn <= made.lsn };
+  });
+  return {
+    no,
+    hasRows: made.body.kind === 'leaf',
+    title: `page ${no}${TITLES[made.body.kind]}`,
+    lines: lines.map((line, i): PageLine => {
+      const old = before.get(line.id);
+      return {
+        ...line,
+        isNew: changes.some((change) => change.isApplied && change.line === i),
+        was: old && old.text !== line.text ? old.text : null,
+      };
+    }),
+    is: made.lsn > stored.lsn ? 'made' : isAsked ? 'asked' : 'stored',
+    changes,
+  };
+}

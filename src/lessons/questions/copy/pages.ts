@@ -1,0 +1,70 @@
+import type { Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { outlineOf } from '../../../graphics/scene/world/page-rows.ts';
+import { boxAround } from '../../../graphics/scene/world/question-room.ts';
+import { drawSheet } from '../../../graphics/scene/world/sheet.ts';
+import type { PageNo } from '../../../sim/database/ids.ts';
+import type { PageWords } from './page-lines.ts';
+
+/** What a page is called among the places of a picture. */
+export const placeOfPage = (no: PageNo): string => `page ${no}`;
+
+/** All pages of a copy, in rows of as many as leave them largest. */
+export function pagePlaces(
+  pages: readonly PageNo[],
+  { x, y, w, h }: Rect,
+): Readonly<Record<string, Rect>> {
+  const columns = Math.max(1, Math.ceil(Math.sqrt((pages.length * w) / h)));
+  const cell = { w: w / columns, h: h / Math.max(1, Math.ceil(pages.length / columns)) };
+  const sheetW = Math.min(cell.w * 0.8, cell.h * 0.92);
+  const places = pages.map((no, i) => {
+    const middle = {
+      x: x + ((i % columns) + 0.5) * cell.w,
+      y: y + (Math.floor(i / columns) + 0.5) * cell.h,
+    };
+    return [placeOfPage(no), boxAround(middle, sheetW, cell.h * 0.86)] as const;
+  });
+  return Object.fromEntries(places);
+}
+
+/** Above the first row there is room for the number. */
+const HEAD_PX = 22;
+/** A smaller one has no room for it beside its folded corner. */
+const NUMBERED_PX = 34;
+/** As many as a leaf has. */
+export const ROWS = 8;
+
+/** Each with its number and a line for each row; in colour what the log has newer. */
+export function drawPages(
+  pen: Pen,
+  pages: readonly PageWords[],
+  places: Readonly<Record<string, Rect>>,
+): void {
+  const { ink } = pen;
+  for (const { no, lines, is, changes } of pages) {
+    const name = placeOfPage(no);
+    const place = places[name];
+    if (!place) continue;
+    const { x, y, w, h } = place;
+    const hasNumber = w >= NUMBERED_PX;
+    const head = hasNumber ? HEAD_PX : h * 0.3;
+    const pitch = (h - head - 4) / ROWS;
+    const row = (at: number): readonly number[] => {
+      const rowY = y + head + (at + 0.5) * pitch;
+      return [x + w * 0.12, rowY, x + w * 0.88, rowY];
+    };
+    const newer = new Set(changes.flatMap(({ line }) => line ?? []));
+    const older = lines.flatMap((_, at) => (newer.has(at) ? [] : row(at)));
+    const width = Math.max(2, pitch * 0.6);
+    pen.for(name, lines.length > 0 ? 1 : 0.45, () => {
+      drawSheet(pen, place, outlineOf(pen, is, 0.5));
+      const fill = is === 'stored' ? ink.muted : ink.pageText;
+      const face = sized('ui', 13, 600);
+      if (hasNumber) pen.text('number', String(no), x + w * 0.12, y + 16, { face, fill });
+      const thin = Math.min(2, pitch * 0.4);
+      pen.lines('older', 'detail', older, { stroke: ink.line, width: thin });
+      pen.lines('newer', 'mark', [...newer].flatMap(row), { stroke: ink.redo, width });
+    });
+  }
+}

@@ -1,0 +1,56 @@
+import { bottom, centre, right } from '../../../graphics/scene/drawing/geometry.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import type { SimpleLook } from '../../../graphics/scene/landing/simple-moment.ts';
+import { drawFlight } from '../../../graphics/scene/landing/travellers.ts';
+import { rebuildMoment } from '../../../graphics/scene/travel/rebuild-motion.ts';
+import { type Route, Tracer } from '../../../graphics/scene/travel/route.ts';
+import { drawInstance } from '../../../graphics/scene/world/instance.ts';
+import { isOff } from '../../../status/components/machines.ts';
+import type { Moment } from '../question.ts';
+import { type CopyLayout, drawWays } from './layout.ts';
+
+/** From whoever asks to the page. */
+function wayOf({ sheet, reader, frame }: CopyLayout): Route {
+  const x = reader ? centre(reader).x : right(sheet) + sheet.w * 0.1;
+  const end = { x: right(sheet) - sheet.w * 0.06, y: sheet.y + sheet.h * 0.09 };
+  const corner = { x, y: end.y };
+  return new Tracer()
+    .to(x, reader ? bottom(reader) : frame.y)
+    .curve(corner, corner, end.x, end.y)
+    .route();
+}
+
+/** Whoever reads the page, at the door of the machine that has it. */
+export function drawReader(pen: Pen, layout: CopyLayout): void {
+  const { asks, reader } = layout;
+  if (!asks || !reader) return;
+  const dead = isOff(asks);
+  const writes = asks.role === 'writer';
+  const role = writes ? 'writer' : 'replica';
+  pen.for(asks.id, 1, () => {
+    const stroke = { stroke: pen.ink.wire, width: 1.5 };
+    if (!dead) pen.poly('way', 'edge', wayOf(layout).samples, stroke);
+    drawInstance(pen, reader, { name: `${role} ${asks.id}`, writes, dead, strung: false });
+  });
+}
+
+/** The next change, as far as it has come to its row. */
+function drawNext(pen: Pen, layout: CopyLayout, { shownUs }: SimpleLook): void {
+  const { rebuild, shown } = layout;
+  const next = shown[0]?.changes.find(({ isApplied }) => !isApplied);
+  if (!rebuild || !next) return;
+  const { settling } = rebuildMoment(rebuild, shownUs);
+  if (settling > 0) drawWays(pen, layout, (change) => change === next, settling);
+}
+
+/** The next change on its way to its row, the question for the page, and the page on its way to whoever asked. */
+export function drawMoving(pen: Pen, layout: CopyLayout, { view }: Moment, look: SimpleLook): void {
+  const { segment, page } = layout.sight;
+  drawNext(pen, layout, look);
+  const route = wayOf(layout);
+  for (const flight of view.flights) {
+    if (flight.page === null || flight.page !== page) continue;
+    const back = flight.from === segment;
+    if (back || flight.to === segment) drawFlight(pen, flight, { route, back }, look, 1.6);
+  }
+}

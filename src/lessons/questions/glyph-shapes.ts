@@ -1,0 +1,125 @@
+import { outlinePath, sectorPath } from '../../graphics/scene/drawing/hexagon.ts';
+import type { QuestionName } from './names.ts';
+
+/** What a part of a small picture is: the colours and strokes that the large ones have. */
+export type Ink = 'line' | 'full' | 'dead' | 'empty' | 'change' | 'trips' | 'page';
+type Part = readonly [ink: Ink, path: string, transform?: string];
+
+interface Glyph {
+  /** Where it begins: it is drawn around (0, 0), from -40 to 40. */
+  readonly left: number;
+  readonly parts: readonly Part[];
+}
+
+export const copies = (slots: string, r = 31): string =>
+  [...slots].map((slot) => sectorPath(slot, { r, hole: 0.46, gap: 2, pairGap: 3.6 })).join('');
+
+export const box = (x: number, y: number, w: number, h: number): string =>
+  `M${x} ${y}h${w}v${h}h${-w}z`;
+
+/** Where the six small squares lie that travel, and what the groups of a volume that grows are. */
+const SENT = [
+  [-13.5, -23.5],
+  [13.5, -23.5],
+  [27, 0],
+  [13.5, 23.5],
+  [-13.5, 23.5],
+  [-27, 0],
+] as const;
+const COMB: readonly (readonly [Ink, at: string])[] = [
+  ['full', '0 0'],
+  ['full', '10.2 -17.8'],
+  ['change', '20.5 0'],
+  ['full', '10.2 17.8'],
+  ['full', '-10.2 17.8'],
+  ['line', '-20.5 0'],
+  ['line', '-10.2 -17.8'],
+];
+
+/** One small picture for each question, of the same shapes as its large one. */
+export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
+  copies: {
+    left: -27,
+    parts: [
+      ['full', copies('acdf')],
+      ['dead', copies('be')],
+    ],
+  },
+  write: {
+    left: -31,
+    parts: [
+      ['line', outlinePath(11)],
+      ['change', SENT.map(([x, y]) => box(x - 4, y - 4, 8, 8)).join('')],
+    ],
+  },
+  page: {
+    left: -21,
+    parts: [
+      ['line', 'M-21 -28h31l11 11v45h-42z'],
+      ['change', box(-15, -8, 30, 7) + box(-15, 10, 30, 7)],
+    ],
+  },
+  reader: {
+    left: -34,
+    parts: [
+      ['line', 'M-34 14h68M-28 14v-9M-16 14v-9M-4 14v-9M-4 -18v14M24 -18v14'],
+      ['change', [5.5, 13.5, 21.5].map((x) => box(x, -1, 5, 15)).join('')],
+    ],
+  },
+  writer: {
+    left: -20,
+    parts: [
+      ['dead', 'M-11.5 -31h23a8.5 8.5 0 0 1 0 17h-23a8.5 8.5 0 0 1 0 -17z'],
+      ['full', copies('abcdef', 19), 'translate(0 13)'],
+    ],
+  },
+  zone: {
+    left: -27,
+    parts: [
+      ['full', copies('abc')],
+      ['dead', copies('def')],
+    ],
+  },
+  repair: {
+    left: -35,
+    parts: [
+      ['full', copies('abcdf', 18), 'translate(-19)'],
+      ['dead', copies('e', 18), 'translate(-19)'],
+      ['full', copies('acdef', 18), 'translate(19)'],
+      ['page', copies('b', 18), 'translate(19)'],
+    ],
+  },
+  growth: {
+    left: -30,
+    parts: COMB.map(([ink, at]) => [ink, outlinePath(10.4), `translate(${at})`]),
+  },
+  row: {
+    left: -27,
+    parts: [
+      ['line', outlinePath(31) + outlinePath(19)],
+      ['change', outlinePath(8)],
+    ],
+  },
+  mysql: {
+    left: -34,
+    parts: [
+      ['line', 'M-34 0h68M-30 0C-30 -34 -8 -34 -8 0'],
+      ['trips', `M-30 0${'c0 17 15 17 15 0'.repeat(4)}`],
+    ],
+  },
+  odds: {
+    left: -34,
+    parts: [
+      ['line', 'M-34 20h68M-22 20V2M26 20V2'],
+      ['dead', outlinePath(11), 'translate(-22 -9)'],
+      ['full', outlinePath(11), 'translate(26 -9)'],
+    ],
+  },
+  three: {
+    left: -37,
+    parts: [
+      ['full', copies('abc'), 'translate(-7) rotate(-6)'],
+      ['empty', copies('def'), 'translate(7) rotate(6)'],
+    ],
+  },
+};

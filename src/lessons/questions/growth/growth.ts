@@ -1,0 +1,131 @@
+import '../../../scenario/whole.ts';
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import { playsBy } from '../../../sim/aurora/settings/engine-version.ts';
+import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
+import { millis, START, seconds } from '../../../sim/engine/time.ts';
+import { isOff, machineAnswers, writerOf } from '../../../status/components/machines.ts';
+import { formatCount, formatNumber } from '../../../text/format.ts';
+import type { Deed, Moment, Opening, Question, Telling } from '../question.ts';
+import { commits } from '../until.ts';
+import { VOLUME_LIMIT, volumePicture } from '../volume-picture.ts';
+import { fillAt } from '../write-at.ts';
+
+/** A group of so few pages is filled while one looks. */
+const PAGES = 8;
+/** The first group has no room for more. */
+const FIRST_ROWS = 12;
+/** Enough for about ten groups: so many statements, each of so many rows. */
+const MANY = { times: 10, rows: 24 } as const;
+/** More than the last page has room for. */
+const FEW = { times: 1, rows: 4 } as const;
+const GROUP_GB = 10;
+
+const volume = {
+  databases: DEFAULT_VOLUME.databases.map(({ name, tables }) => ({
+    name,
+    tables: tables.map(({ create, rows }) => ({ create, rows: rows.slice(0, FIRST_ROWS) })),
+  })),
+};
+
+/** One group, filled to its last page, and nobody who writes. */
+const opening = (): Opening => ({
+  run: {
+    scenario: {
+      ...SIX_COPIES,
+      config: {
+        ...SIX_COPIES.config,
+        pagesPerGroup: PAGES,
+        maxGroups: VOLUME_LIMIT.groups,
+        volume,
+        workload: { ...SIX_COPIES.config.workload, on: false },
+      },
+    },
+    seed: 1,
+    interventions: [],
+  },
+  from: START,
+  rateUs: 1_800,
+});
+
+/** Writes rows until all of them are safe; `rateUs`: so that it takes some seconds. */
+function fill(
+  { run }: Moment,
+  writer: string,
+  { times, rows }: { readonly times: number; readonly rows: number },
+  rateUs?: number,
+): Omit<Deed, 'words'> {
+  const first = 5_000 + 300 * run.interventions.length;
+  // The writer knows it is safe, and its answer is on the way to the client.
+  const answered = { ...commits(times, millis(200)), lingersUs: 700 };
+  const until = rateUs === undefined ? answered : { ...answered, rateUs };
+  return { act: fillAt(writer, first, times, rows), until };
+}
+
+/** A group is founded when all of its machines are there. */
+const isFounded = ({ notes }: AuroraHappening): boolean =>
+  notes.some(({ type }) => type === 'group-founded');
+
+/** Rows are being written. */
+function underWay({ view, run }: Moment): Telling {
+  const dead = view.hosts.find(isOff);
+  const growsOnQuorum = playsBy(run.scenario.config.engine, 'a write quorum founds a group');
+  if (view.control.growing && dead && growsOnQuorum) {
+    return {
+      says: `The new protection group waits for ${dead.id}.`,
+      why: 'After a short timeout, a write quorum of its segments is enough.',
+    };
+  }
+  if (view.control.growing && dead) {
+    return {
+      says: 'The new protection group cannot be created yet.',
+      why: `It needs six storage nodes, and ${dead.id} is down. The write waits too.`,
+      deed: {
+        words: `Restart ${dead.id}`,
+        act: { op: 'restore', target: dead.id },
+        until: { comes: isFounded, withinUs: seconds(10), rateUs: seconds(1), lingersUs: 1_000 },
+      },
+    };
+  }
+  return view.groups.length === 1
+    ? {
+        says: 'No page is free, so the write waits for a new protection group.',
+        why: 'Aurora creates its six segments, two in each Availability Zone.',
+      }
+    : {
+        says: 'When one protection group is full, Aurora adds another.',
+        why: 'The volume grows automatically, with no downtime.',
+      };
+}
+
+function tell(moment: Moment): Telling | null {
+  const { view } = moment;
+  const writer = writerOf(view);
+  if (!writer || !machineAnswers(writer) || view.groups.some(({ writesOk }) => !writesOk))
+    return null;
+  if (view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null)) return underWay(moment);
+  const { length } = view.groups;
+  if (length === 1) {
+    return {
+      says: `This volume’s only protection group is full: ${GROUP_GB} GB.`,
+      why: `In this simulation, ${PAGES} pages stand for ${GROUP_GB} GB. Where do new rows go?`,
+      deed: { words: 'Insert more rows', ...fill(moment, writer.id, FEW) },
+    };
+  }
+  return {
+    says:
+      length === 2
+        ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
+        : `${formatCount(length, 'protection group')} hold up to ${formatNumber(length * GROUP_GB)} GB.`,
+    why: `Each has its own six segments. Existing data does not move. The gray grid shows the ${VOLUME_LIMIT.size} limit: ${formatNumber(VOLUME_LIMIT.groups)} groups.`,
+    deed: { words: 'Keep inserting', ...fill(moment, writer.id, MANY, 12_000) },
+    answers: true,
+  };
+}
+
+/** How does the volume grow? */
+export const growth: Question = {
+  opening,
+  tell,
+  picture: (measure) => volumePicture(measure, ({ view, group }) => view.groups[0] ?? group),
+};

@@ -1,0 +1,76 @@
+import type { Measure } from '../../../graphics/scene/drawing/display.ts';
+import { spellCount } from '../../../text/format.ts';
+import { copyPicture } from '../copy/copy-picture.ts';
+import { own, tellCluster } from '../own/own.ts';
+import type { DrawMoment, Moment, Question, Telling } from '../question.ts';
+import { volumePicture } from '../volume-picture.ts';
+import { groupOf, type Height } from './height.ts';
+
+export { closer, farther, heightOf } from './height.ts';
+
+const BACK = { words: 'Back to the question', returns: true } as const;
+
+function told(height: Height, moment: Moment): Telling {
+  const { view } = moment;
+  const segment = view.groups
+    .flatMap((group) => group.segments)
+    .find((each) => 'segment' in height && each.id === height.segment);
+  const host = segment?.host ?? '';
+  switch (height.is) {
+    case 'volume':
+      return {
+        says: `This volume has ${spellCount(view.groups.length, 'protection group')}.`,
+        why: 'A protection group keeps six copies of 10 GB of the volume.',
+      };
+    case 'group':
+      return tellCluster(
+        inGroup(height.group, moment),
+        'Zoom in on a node to see its segment, or use its power icon to kill it.',
+      );
+    case 'copy':
+      return {
+        says: `${host}’s segment holds a redo log and the pages built from it.`,
+        why: `It has every redo record of its protection group up to LSN ${segment?.scl ?? 0}, which is its SCL.`,
+      };
+    case 'page':
+      return {
+        says: `This is page ${height.page} on ${host}.`,
+        why: 'Amber marks redo records that are newer than the page on disk.',
+      };
+  }
+}
+
+/** The same moment, looked at for another group. */
+const inGroup = (id: number, moment: Moment): Moment => {
+  const group = groupOf(moment, id);
+  return group === moment.group ? moment : { ...moment, group };
+};
+
+function drawn(height: Height, measure: Measure): DrawMoment {
+  switch (height.is) {
+    case 'volume':
+      return volumePicture(measure);
+    case 'group': {
+      const draw = own.picture(measure);
+      let known: { readonly moment: Moment; readonly looked: Moment } | null = null;
+      return (moment, room, look) => {
+        if (known?.moment !== moment) known = { moment, looked: inGroup(height.group, moment) };
+        return draw(known.looked, room, look);
+      };
+    }
+    case 'copy':
+      return copyPicture(measure, () => ({ segment: height.segment, page: null }));
+    case 'page':
+      return copyPicture(measure, () => ({ segment: height.segment, page: height.page }));
+  }
+}
+
+/** Any run, looked at from some height. */
+export const lookFrom = (height: Height): Question => ({
+  opening: () => null,
+  tell: (moment) => {
+    const { says, why } = told(height, moment);
+    return { says, why, deed: BACK };
+  },
+  picture: (measure) => drawn(height, measure),
+});

@@ -1,0 +1,90 @@
+import type { DisplayItem, Measure, Rect } from '../../graphics/scene/drawing/display.ts';
+import { Pen } from '../../graphics/scene/drawing/pen.ts';
+import type { Spot } from '../../graphics/scene/drawing/picture.ts';
+import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
+import { shades } from '../../graphics/scene/theme/shades.ts';
+import type { QuestionRoom } from '../../graphics/scene/world/question-room.ts';
+import type { DrawMoment, Moment, WorldPicture } from './question.ts';
+
+/** The parts of a picture, each made only when what it depends on has changed. */
+interface Parts<Layout> {
+  /** Where everything stands at this moment. */
+  layout(moment: Moment, room: QuestionRoom): Layout;
+  /** What stays as long as nothing moves to another place. */
+  ground(pen: Pen, layout: Layout, room: QuestionRoom): void;
+  /** What an event may change. */
+  actors(pen: Pen, layout: Layout, moment: Moment, room: QuestionRoom): void;
+  /** What moves with time. */
+  front(pen: Pen, layout: Layout, moment: Moment, look: SimpleLook): void;
+  spots(layout: Layout, moment: Moment, room: QuestionRoom): readonly Spot[];
+  places(layout: Layout, moment: Moment): Readonly<Record<string, Rect>>;
+  /** For those who do not see it. */
+  says(moment: Moment, layout: Layout): string;
+}
+
+interface Made<Layout> extends Pick<WorldPicture, 'spots' | 'says' | 'places'> {
+  readonly moment: Moment;
+  readonly room: QuestionRoom;
+  readonly theme: SimpleLook['theme'];
+  readonly layout: Layout;
+  readonly ground: readonly DisplayItem[];
+  readonly actors: readonly DisplayItem[];
+}
+
+/** Draws a picture in three layers, bottom first. */
+export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMoment {
+  let made: Made<Layout> | null = null;
+  const make = (moment: Moment, room: QuestionRoom, look: SimpleLook): Made<Layout> => {
+    const { theme } = look;
+    const ink = shades(theme);
+    const layout = parts.layout(moment, room);
+    const isSame = made?.room === room && made.theme === theme;
+    const ground = new Pen(ink, measure);
+    parts.ground(ground, layout, room);
+    const actors = new Pen(ink, measure);
+    parts.actors(actors, layout, moment, room);
+    return {
+      moment,
+      room,
+      theme,
+      layout,
+      // Most events leave it as it was, and what is the same object is not painted again.
+      ground: made && isSame && areAlike(made.ground, ground.items) ? made.ground : ground.items,
+      actors: actors.items,
+      spots: parts.spots(layout, moment, room),
+      places: parts.places(layout, moment),
+      says: parts.says(moment, layout),
+    };
+  };
+  return (moment, room, look) => {
+    const before = made;
+    if (before?.moment !== moment || before.room !== room || before.theme !== look.theme) {
+      made = make(moment, room, look);
+    }
+    const now = made ?? make(moment, room, look);
+    const ink = shades(look.theme);
+    const front = new Pen(ink, measure);
+    parts.front(front, now.layout, moment, look);
+    const { ground, actors, spots, places, says } = now;
+    const size = { width: room.widthPx, height: room.heightPx, background: ink.stage };
+    return {
+      scene: { ...size, ground, actors, front: front.items },
+      dirty: { ground: ground !== before?.ground, actors: actors !== before?.actors, front: true },
+      spots,
+      places,
+      says: says ?? '',
+    };
+  };
+}
+
+/** What is the same object is not looked into. */
+function areAlike(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
+  const entries = Object.entries(a);
+  const others = new Map(Object.entries(b));
+  return (
+    entries.length === others.size &&
+    entries.every(([name, value]) => areAlike(value, others.get(name)))
+  );
+}

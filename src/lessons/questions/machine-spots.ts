@@ -1,0 +1,40 @@
+import type { Rect } from '../../graphics/scene/drawing/display.ts';
+import type { Spot, ThingKind } from '../../graphics/scene/drawing/picture.ts';
+import { press } from '../../scenario/acts/press.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { hostIn, instanceIn, writerOf } from '../../status/components/machines.ts';
+import { zoneIn } from '../../status/components/zones.ts';
+import { machineName } from './describe-machines.ts';
+
+/** Fingers need so much. */
+const LEAST_PX = 44;
+
+const large = ({ x, y, w, h }: Rect): Rect => {
+  const [dx, dy] = [Math.max(0, LEAST_PX - w) / 2, Math.max(0, LEAST_PX - h) / 2];
+  return { x: x - dx, y: y - dy, w: w + 2 * dx, h: h + 2 * dy };
+};
+
+/** What has power; null for all else that has a place. */
+function kindOf(view: ClusterView, id: string): ThingKind | null {
+  if (zoneIn(view, id)) return 'zone';
+  if (instanceIn(view, id)) return 'instance';
+  return hostIn(view, id) ? 'node' : null;
+}
+
+function nameOf(view: ClusterView, kind: ThingKind, id: string): string {
+  if (kind === 'zone') return `Availability Zone ${id}`;
+  return id === 'W' && writerOf(view)?.id !== id ? 'the old writer' : machineName(id);
+}
+
+/** Everything in a picture that has power can be killed and brought back where it stands. */
+export const machineSpots = (
+  view: ClusterView,
+  places: Readonly<Record<string, Rect>>,
+): readonly Spot[] =>
+  Object.entries(places).flatMap(([id, rect]) => {
+    const kind = kindOf(view, id);
+    if (kind === null) return [];
+    const deed = press(view, id);
+    const name = `${deed.on ? 'Restart' : 'Kill'} ${nameOf(view, kind, id)}`;
+    return [{ id, name, stands: { kind, id }, deed, comesLater: true, ...large(rect) }];
+  });

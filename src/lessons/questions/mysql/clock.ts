@@ -1,0 +1,105 @@
+import type { Point } from '../../../graphics/scene/drawing/display.ts';
+import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+
+/** One clock for both ways: above it what goes side by side, below it what goes one after another. */
+export interface Clock {
+  readonly k: number;
+  readonly narrow: boolean;
+  readonly axisY: number;
+  readonly startX: number;
+  readonly endX: number;
+  /** How high and how deep a way may swing. */
+  readonly highPx: number;
+  readonly deepPx: number;
+  /** Where figures end, above and below. */
+  readonly auroraY: number;
+  readonly mysqlY: number;
+  readonly figuresPx: number;
+  readonly lettersPx: number;
+  readonly markR: number;
+  /** So many microseconds are as long as the clock. */
+  readonly lengthUs: number;
+}
+
+const WIDE = {
+  axisY: 318,
+  from: 96,
+  to: 1_344,
+  high: 226,
+  deep: 104,
+  auroraY: 176,
+  mysqlY: 562,
+  figures: 72,
+  letters: 17,
+  mark: 26,
+} as const;
+
+const PHONE = {
+  axisY: 258,
+  from: 24,
+  to: 366,
+  high: 130,
+  deep: 64,
+  auroraY: 112,
+  mysqlY: 428,
+  figures: 34,
+  letters: 14,
+  mark: 15,
+} as const;
+
+export function clockIn({ narrow, k, at }: QuestionRoom, lengthUs: number): Clock {
+  const drawn = narrow ? PHONE : WIDE;
+  return {
+    k,
+    narrow,
+    axisY: at(0, drawn.axisY).y,
+    startX: at(drawn.from, 0).x,
+    endX: at(drawn.to, 0).x,
+    highPx: drawn.high * k,
+    deepPx: drawn.deep * k,
+    auroraY: at(0, drawn.auroraY).y,
+    mysqlY: at(0, drawn.mysqlY).y,
+    figuresPx: Math.round(drawn.figures * k),
+    lettersPx: Math.max(13, Math.round(drawn.letters * k)),
+    markR: Math.max(15, drawn.mark * k),
+    lengthUs,
+  };
+}
+
+export const xAt = ({ startX, endX, lengthUs }: Clock, us: number): number =>
+  startX + ((endX - startX) * us) / lengthUs;
+
+/** A way through time that swings up or down from the clock and comes back to it. */
+export interface Swing {
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly side: 'up' | 'down';
+}
+
+function swingPx(clock: Clock, { fromUs, toUs, side }: Swing): number {
+  const w = xAt(clock, toUs) - xAt(clock, fromUs);
+  const { highPx, deepPx, k } = clock;
+  return side === 'up' ? -Math.min(highPx, 36 * k + w * 0.62) : Math.min(deepPx, 22 * k + w * 0.5);
+}
+
+/** Where somebody is on their way at a time: right above or below it. */
+export function pointAt(clock: Clock, swing: Swing, us: number): Point {
+  const part = Math.min(1, Math.max(0, (us - swing.fromUs) / (swing.toUs - swing.fromUs)));
+  const x = xAt(clock, swing.fromUs + (swing.toUs - swing.fromUs) * part);
+  return { x, y: clock.axisY + swingPx(clock, swing) * 2 * Math.sqrt(part * (1 - part)) };
+}
+
+const STEPS = 28;
+
+/** The way so far: all numbers of its points. */
+export function wayUpTo(clock: Clock, swing: Swing, us: number): readonly number[] {
+  const { fromUs, toUs } = swing;
+  const part = Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
+  // Even steps of the angle: the ends are the steepest.
+  const whole = Math.acos(1 - 2 * part);
+  return Array.from({ length: STEPS + 1 }, (_, i) => {
+    const share = (1 - Math.cos((whole * i) / STEPS)) / 2;
+    const { x, y } = pointAt(clock, swing, fromUs + (toUs - fromUs) * share);
+    return [x, y];
+  }).flat();
+}

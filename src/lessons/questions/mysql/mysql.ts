@@ -1,0 +1,123 @@
+import { PUBLISHED } from '../../../scenario/comparison/compare.ts';
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { type Micros, millis, START } from '../../../sim/engine/time.ts';
+import type { Deed, Moment, Opening, Question, Telling } from '../question.ts';
+import { writeAt } from '../write-at.ts';
+import { mysqlPicture } from './picture.ts';
+import { newestWrite, type Race, raceAt, raceOf } from './race.ts';
+
+const RATE_US = 2_000;
+/** With a slow disk it takes MySQL so much longer. */
+const SLOW_RATE_US = 8_000;
+/** One that both systems have: the first disk of the second zone. */
+const SLOWED = 'B1';
+
+/** Nobody writes but the reader; others read meanwhile. */
+const opening = (): Opening => ({
+  run: {
+    scenario: {
+      ...SIX_COPIES,
+      config: {
+        ...SIX_COPIES.config,
+        maxGroups: 1,
+        workload: {
+          ...SIX_COPIES.config.workload,
+          perSecond: 1_000,
+          readPermille: 1_000,
+          skewPermille: 0,
+        },
+      },
+    },
+    seed: 97,
+    interventions: [],
+  },
+  from: { timeUs: 5_000, n: 0 },
+  rateUs: RATE_US,
+});
+
+/** Writes a row on both, and waits for the slower one. */
+function write(moment: Moment, words: string, rateUs: number, first?: Act): Deed {
+  const { act } = writeAt('W', moment.run);
+  if (!act) throw new Error('a write is an act');
+  const [{ timeUs, n } = START] = moment.back();
+  const at = { timeUs, n };
+  const acts = first ? [first, act] : [act];
+  const { run } = moment;
+  const next = {
+    ...run,
+    interventions: [...run.interventions, ...acts.map((each) => ({ at, act: each }))],
+  };
+  let doneUs: Micros | null = null;
+  return {
+    words,
+    act,
+    ...(first ? { first } : {}),
+    until: {
+      comes: ({ timeUs: nowUs }) => {
+        // The first that is heard of is the act itself.
+        doneUs ??= nowUs;
+        const race = raceOf(next, { at, act });
+        return race !== null && nowUs > doneUs + race.startsUs + race.mysql.waitedUs;
+      },
+      withinUs: millis(100),
+      rateUs,
+    },
+  };
+}
+
+const msText = (us: number): string => (us / 1_000).toFixed(1);
+const times = Math.round(PUBLISHED.aurora.transactions / PUBLISHED.mysql.transactions);
+
+function decided({ aurora, mysql }: Race, moment: Moment, isSlow: boolean): Telling {
+  if (isSlow) {
+    return {
+      says: `With one slow disk, Aurora takes ${msText(aurora.waitedUs)} ms and MySQL ${msText(mysql.waitedUs)} ms.`,
+      why: `Aurora waits only for the four fastest acks. AWS measured ${times} times as many transactions (SIGMOD 2017, Table 1).`,
+      answers: true,
+    };
+  }
+  return {
+    says: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
+    why: 'MySQL writes its redo log through a chain of mirrors, then its binlog through the same chain.',
+    deed: write(moment, 'Slow down one disk', SLOW_RATE_US, {
+      op: 'slow',
+      target: SLOWED,
+      on: true,
+    }),
+    answers: true,
+  };
+}
+
+function tell(moment: Moment): Telling | null {
+  const { run, view } = moment;
+  const begun = raceAt(moment);
+  if (!begun) {
+    if (newestWrite(moment)) return null;
+    return {
+      says: 'Two databases commit the same update.',
+      why: 'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. Which commits first?',
+      deed: write(moment, 'Update a row', RATE_US),
+    };
+  }
+  const { race } = begun;
+  const sinceUs = view.timeUs - begun.beganUs;
+  if (sinceUs < race.aurora.waitedUs) {
+    return {
+      says: 'Both are writing the update.',
+      why: 'Neither commits until the write is durable.',
+    };
+  }
+  if (sinceUs < race.mysql.waitedUs) {
+    return {
+      says: 'Aurora has committed. MySQL is still waiting.',
+      why: 'Each hop starts only when the previous one ends.',
+    };
+  }
+  const before = run.interventions.slice(0, run.interventions.indexOf(begun.write));
+  const isSlow = before.some(({ act }) => act.op === 'slow' && act.on);
+  return decided(race, moment, isSlow);
+}
+
+/** Why is Aurora faster than mirrored MySQL? */
+export const mysql: Question = { opening, tell, picture: mysqlPicture };

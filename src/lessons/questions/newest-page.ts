@@ -1,0 +1,24 @@
+import type { GroupView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { copyView } from '../../sim/aurora/view/view-copy.ts';
+import { applyDelta } from '../../sim/database/pages/delta.ts';
+import type { Page } from '../../sim/database/pages/page.ts';
+import type { Moment } from './question.ts';
+
+/** The group that a page belongs to: its number tells. */
+export const groupOfPage = ({ view }: Pick<Moment, 'view'>, no: number): GroupView | undefined =>
+  view.groups.find(({ firstPage, lastPage }) => no >= firstPage && no <= lastPage);
+
+/** A page as the copy would make it that has most of the log. */
+export function newestPage(
+  moment: Pick<Moment, 'view'>,
+  world: World,
+  no: number,
+): Page | undefined {
+  const copies = groupOfPage(moment, no)?.segments.filter(({ kind }) => kind === 'full') ?? [];
+  const [first, ...others] = copies;
+  if (!first) return undefined;
+  const best = others.reduce((most, each) => (each.scl > most.scl ? each : most), first);
+  const { stored, later } = copyView(world, best.id).page(no);
+  return later.reduce<Page>((page, { lsn, delta }) => applyDelta(page, no, lsn, delta), stored);
+}

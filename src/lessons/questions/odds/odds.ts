@@ -1,0 +1,66 @@
+import {
+  MOST_YEARS,
+  oftenText,
+  roughText,
+} from '../../../graphics/scene/experiments/quorum-words.ts';
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { START } from '../../../sim/engine/time.ts';
+import { formatNumber } from '../../../text/format.ts';
+import type { Moment, Opening, Question, Telling } from '../question.ts';
+import { hasSix, oddsPicture } from './picture.ts';
+import { askedFor, risksFor, slidersFor, wordsOf } from './risks.ts';
+
+const GROUP_TB = 0.01;
+
+/** Nothing has to happen in it: what it tells is how many copies there are. */
+const under = (quorumModel: '2/3' | '4/6'): Opening => ({
+  run: {
+    scenario: { ...SIX_COPIES, config: { ...SIX_COPIES.config, quorumModel } },
+    seed: 1,
+    interventions: [],
+  },
+  from: START,
+  rateUs: 1_000,
+});
+
+/** What the figures rest on, beside what can be chosen. */
+function assumptions(chosen: readonly number[]): string {
+  const { groups, down, repair } = askedFor(chosen);
+  return [
+    `These figures are computed, not measured, for ${formatNumber(Number(groups))} protection groups of 10 GB.`,
+    `A failed node loses its segment, and the repair takes ${wordsOf('repair', repair)} (SIGMOD 2017, §2.2).`,
+    `A failed AZ returns after ${wordsOf('down', down)} with its data.`,
+    'Failures are assumed to be independent. Real failures can be correlated, so the real risk is higher.',
+  ].join(' ');
+}
+
+/** How many times safer six copies are, at least: one digit means something. */
+function timesSafer(chosen: readonly number[]): string {
+  const { three, six } = risksFor(chosen);
+  const times = Math.min(1 / six, MOST_YEARS) * three;
+  const digit = 10 ** Math.floor(Math.log10(times));
+  return roughText(Math.floor(times / digit) * digit);
+}
+
+function tell(moment: Moment): Telling {
+  const { chosen } = moment;
+  const common = { fields: slidersFor(chosen), assumes: assumptions(chosen) };
+  if (!hasSix(moment)) {
+    const terabytes = Number(askedFor(chosen).groups) * GROUP_TB;
+    return {
+      ...common,
+      says: `With three copies, data is lost ${oftenText(risksFor(chosen).three)}.`,
+      why: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
+      deed: { words: 'Add three copies', opens: under('4/6') },
+    };
+  }
+  return {
+    ...common,
+    says: `Six copies are over ${timesSafer(chosen)} times safer than three.`,
+    why: `Assuming independent failures and repair in ${wordsOf('repair', askedFor(chosen).repair)}.`,
+    answers: true,
+  };
+}
+
+/** How likely is data loss? */
+export const odds: Question = { opening: () => under('2/3'), tell, picture: oddsPicture };

@@ -1,0 +1,189 @@
+import type { Measure, Point, Rect } from '../../../graphics/scene/drawing/display.ts';
+import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
+import { outlinePath } from '../../../graphics/scene/drawing/hexagon.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import {
+  everyText,
+  MOST_YEARS,
+  oftenText,
+} from '../../../graphics/scene/experiments/quorum-words.ts';
+import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import {
+  type Copy,
+  copyRect,
+  drawCopies,
+  type Hexagon,
+  hexagonRect,
+} from '../../../graphics/scene/world/copies.ts';
+import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { layered } from '../layered.ts';
+import type { DrawMoment, Moment } from '../question.ts';
+import { risksFor } from './risks.ts';
+
+/** Larger ones name their copies, and these are nobody's in particular. */
+const MOST_R = 83;
+const LANDMARKS: readonly (readonly [years: number, name: string])[] = [
+  [1, '1 year'],
+  [4_500, 'first pyramids'],
+  [66e6, 'last dinosaurs'],
+  [4.5e9, 'age of Earth'],
+];
+/** The ruler has a stroke for each ten times longer, from a tenth of a year on. */
+const DECADES = [-1, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
+
+/** So many copies, and when they are expected to lose something. */
+interface Fate {
+  readonly name: string;
+  readonly copies: readonly Copy[];
+  readonly perYear: number;
+  readonly hexagon: Hexagon;
+  /** Where on the ruler. */
+  readonly at: Point;
+}
+
+interface Years {
+  readonly fates: readonly Fate[];
+  readonly ruler: Rect;
+  readonly k: number;
+  /** Where on the ruler so many years are. */
+  x(years: number): number;
+}
+
+/** All six places are taken; with three copies, each zone has one. */
+export const hasSix = ({ run }: Pick<Moment, 'run'>): boolean =>
+  run.scenario.config.quorumModel !== '2/3';
+
+const copiesOf = (name: string, slots: string): readonly Copy[] =>
+  [...slots].map((slot) => ({ slot, host: `${name}:${slot}`, look: 'full' }));
+
+function layout(moment: Moment, room: QuestionRoom): Years {
+  const { narrow, k, at, widthPx } = room;
+  const [from, decade, y, top] = narrow ? [34, 31.5, 372, 216] : [150, 112, 508, 286];
+  const x = (years: number): number => at(from + decade * Math.log10(years), 0).x;
+  const r = Math.min(MOST_R, (narrow ? 52 : 100) * k);
+  const fate = (name: string, slots: string, perYear: number): Fate => {
+    // What is rarer than the ruler is long stands just beyond its last name.
+    const on = x(Math.min(1 / perYear, 1.4 * MOST_YEARS));
+    const hexagon = { x: clamp(on, r + 16, widthPx - r - 16), y: at(0, top).y, r };
+    return { name, copies: copiesOf(name, slots), perYear, hexagon, at: { x: on, y: at(0, y).y } };
+  };
+  const { three, six } = risksFor(moment.chosen);
+  const fates = hasSix(moment)
+    ? [fate('three', 'ace', three), fate('group', 'abcdef', six)]
+    : [fate('group', 'ace', three)];
+  return { fates, ruler: { x: 0, y: at(0, y).y, w: widthPx, h: 40 * k }, k, x };
+}
+
+function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: QuestionRoom): void {
+  const { ink } = pen;
+  const { y, w } = ruler;
+  pen.rect('years', 'band', { x: 0, y: 0, w, h: heightPx }, 0, { fill: ink.band });
+  const strokes = DECADES.flatMap((power) => [x(10 ** power), y, x(10 ** power), y - 14]);
+  pen.lines('decades', 'ruler', strokes, { stroke: ink.muted, width: 1.5 });
+  pen.lines('ruler', 'ruler', [0, y, w, y], { stroke: ink.text, width: 2 });
+  const size = narrow ? 13 : 16;
+  const face = sized('ui', size, 500);
+  let end = 0;
+  for (const [years, name] of LANDMARKS) {
+    const at = x(years);
+    const half = pen.measure(name, face.font) / 2;
+    // Where there is little room, a name goes without the next one.
+    if (at - half < end) continue;
+    end = at + half + size / 2;
+    pen.lines(name, 'ruler', [at, y + 3, at, y + 11], { stroke: ink.muted, width: 1.5 });
+    pen.text(`${name} text`, name, at, y + 16 + size, { face, fill: ink.muted, align: 'center' });
+  }
+}
+
+/** Closer than this, one stroke cannot be told from the next: from there on each stands for many. */
+const LEAST_PX = 3;
+
+/** Each loss under the weaker rule until the stronger one has its first. */
+function drawLosses(pen: Pen, { fates: [three, six], x, k }: Years): void {
+  if (!three || !six) return;
+  const { y } = three.at;
+  const top = y - 30 * Math.max(0.7, k);
+  const strokes: number[] = [];
+  let at = three.at.x;
+  for (let count = 2; at < six.at.x - LEAST_PX; count++) {
+    at = Math.max(x(count / three.perYear), at + LEAST_PX);
+    strokes.push(at, y - 1, at, top);
+  }
+  pen.lines('losses', 'mark', strokes, { stroke: pen.ink.fail, width: 1.75 });
+  const label = 'losses with three copies';
+  const face = sized('ui', 13, 600);
+  if (pen.measure(label, face.font) + 16 > six.at.x - three.at.x) return;
+  const how = { face, fill: pen.ink.failText, align: 'center' } as const;
+  pen.text('losses.name', label, (three.at.x + six.at.x) / 2, top - 8, how);
+}
+
+function drawFate(pen: Pen, { hexagon, at, copies }: Fate): void {
+  const colour = copies.length === 6 ? pen.ink.ack : pen.ink.fail;
+  const stem = [hexagon.x, hexagon.y + hexagon.r, at.x, at.y];
+  pen.lines('stem', 'edge', stem, { stroke: colour, width: 2.5 });
+  pen.path('end', 'mark', outlinePath(7), [at.x, at.y, 1], { fill: colour });
+  drawCopies(pen, hexagon, copies, { big: String(copies.length) });
+}
+
+const OVER = 'over 10 billion years';
+
+/** Breaks text at the space nearest its middle. */
+function inTwoLines(text: string): readonly string[] {
+  const distance = (at: number): number => Math.abs(at - text.length / 2);
+  const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
+  const [at] = spaces.toSorted((a, b) => distance(a) - distance(b));
+  return at === undefined ? [text] : [text.slice(0, at), text.slice(at + 1)];
+}
+
+/** When the first loss is to be expected, above the copies; a long one takes two lines where there is little room. */
+function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionRoom): void {
+  const face = sized('ui', narrow ? 28 : Math.max(32, Math.round(60 * k)), 700);
+  const margin = narrow ? 20 : 48;
+  let right = widthPx - margin;
+  for (const fate of fates.toReversed()) {
+    const words = everyText(fate) || OVER;
+    const lines =
+      narrow && pen.measure(words, face.font) > widthPx / 2 ? inTwoLines(words) : [words];
+    const w = Math.max(...lines.map((line) => pen.measure(line, face.font)));
+    const x = clamp(fate.hexagon.x, margin + w / 2, right - w / 2);
+    right = x - w / 2 - margin;
+    const fill = fate.copies.length === 6 ? pen.ink.ackText : pen.ink.failText;
+    lines.forEach((line, i) => {
+      const y = fate.hexagon.y - fate.hexagon.r - face.size * (0.6 + 1.1 * (lines.length - 1 - i));
+      pen.for(fate.name, 1, () =>
+        pen.text(`years-${i}`, line, x, y, { face, fill, align: 'center' }),
+      );
+    });
+  }
+}
+
+function placesOf({ fates, ruler }: Years): Readonly<Record<string, Rect>> {
+  const placed = fates.flatMap(({ name, hexagon, copies }) => [
+    [name, hexagonRect(hexagon)] as const,
+    ...copies.map(({ host, slot }) => [host, copyRect(hexagon, slot)] as const),
+  ]);
+  return { ruler, ...Object.fromEntries(placed) };
+}
+
+function described(moment: Moment): string {
+  const { three, six } = risksFor(moment.chosen);
+  const says = (copies: string, perYear: number): string =>
+    `With ${copies} copies, data is lost ${oftenText(perYear)}.`;
+  return says('three', three) + (hasSix(moment) ? ` ${says('six', six)}` : '');
+}
+
+/** Years on a ruler, and where on it each number of copies is expected to lose something. */
+export const oddsPicture = (measure: Measure): DrawMoment =>
+  layered(measure, {
+    layout,
+    ground: drawRuler,
+    actors: (pen, years, _, room) => {
+      drawLosses(pen, years);
+      for (const fate of years.fates) pen.for(fate.name, 1, () => drawFate(pen, fate));
+      drawYears(pen, years, room);
+    },
+    front: () => {},
+    places: placesOf,
+    spots: () => [],
+    says: described,
+  });

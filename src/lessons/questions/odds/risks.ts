@@ -1,0 +1,62 @@
+import { outlookUnder } from '../../../analysis/experiments/quorum/exact.ts';
+import {
+  failuresAsked,
+  lengthOf,
+  type QuorumAsked,
+  readQuorum,
+  type SettingName,
+  STEPS,
+} from '../../../analysis/experiments/quorum/quorum-settings.ts';
+import { settingText } from '../../../graphics/scene/experiments/quorum-words.ts';
+import type { Field } from '../question.ts';
+
+/** How often a year data is lost with three copies, and with six. */
+export interface Risks {
+  readonly three: number;
+  readonly six: number;
+}
+
+/** What can be chosen, in the order of the sliders. */
+const SLIDERS: readonly (readonly [label: string, setting: 'node' | 'zone'])[] = [
+  ['Each node fails', 'node'],
+  ['Each AZ fails', 'zone'],
+];
+
+/** All that the laboratory is asked; what nobody can choose here is as usual there. */
+export function askedFor(chosen: readonly number[]): QuorumAsked {
+  const settings = SLIDERS.flatMap(([, name], i) => {
+    const step = STEPS[name][0][chosen[i] ?? -1];
+    return step ? [[name, step] as const] : [];
+  });
+  return readQuorum(new Map(settings));
+}
+
+/** A setting in words. */
+export const wordsOf = (name: SettingName, value: string): string =>
+  settingText(name, lengthOf(value));
+
+export function slidersFor(chosen: readonly number[]): readonly Field[] {
+  const asked = askedFor(chosen);
+  return SLIDERS.map(([label, name]) => {
+    const steps: readonly string[] = STEPS[name][0];
+    return {
+      kind: 'slider',
+      label,
+      steps: steps.map((step) => wordsOf(name, step)),
+      at: steps.indexOf(asked[name]),
+    };
+  });
+}
+
+const known = new Map<string, Risks>();
+
+/** Computed once for each place of the sliders: it takes a good part of a frame. */
+export function risksFor(chosen: readonly number[]): Risks {
+  const asked = askedFor(chosen);
+  const key = `${asked.node} ${asked.zone}`;
+  const perYear = (rule: '2/3' | '4/6'): number =>
+    outlookUnder(rule, failuresAsked(asked), Number(asked.groups)).data.perYear;
+  const risks = known.get(key) ?? { three: perYear('2/3'), six: perYear('4/6') };
+  known.set(key, risks);
+  return risks;
+}

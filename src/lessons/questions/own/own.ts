@@ -1,0 +1,40 @@
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { writerOf } from '../../../status/components/machines.ts';
+import { spellCount } from '../../../text/format.ts';
+import type { Moment, Opening, Question, Telling } from '../question.ts';
+import { situationTold } from '../told.ts';
+import { ownPicture } from './picture.ts';
+
+/** Nothing happens by itself: all that comes is the reader's own doing. */
+const opening = (): Opening => {
+  const { config } = SIX_COPIES;
+  const workload = { ...config.workload, on: false };
+  return {
+    run: {
+      scenario: { ...SIX_COPIES, config: { ...config, replicas: 2, workload } },
+      seed: 114,
+      interventions: [],
+    },
+    from: { timeUs: 1_000, n: 0 },
+    rateUs: 500,
+  };
+};
+
+/** What everybody waits for, or that nobody waits. */
+export function tellCluster(moment: Moment, idle: string): Telling {
+  const writer = writerOf(moment.view)?.id;
+  const who = writer === 'W' ? 'The writer' : writer;
+  const says = `${who} and all ${spellCount(moment.group.copies, 'storage node')} are up.`;
+  return situationTold(moment) ?? { says, why: idle, awaits: false };
+}
+
+/** A cluster of one's own: whatever is typed or killed, the sentence says what everybody waits for. */
+export const own: Question = {
+  opening,
+  tell: (moment) =>
+    tellCluster(
+      moment,
+      'Run SQL above, or use the power icons to kill a node, an instance, or an AZ.',
+    ),
+  picture: ownPicture,
+};

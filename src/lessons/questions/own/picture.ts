@@ -1,0 +1,93 @@
+import type { Measure } from '../../../graphics/scene/drawing/display.ts';
+import {
+  type Copy,
+  type CopyLook,
+  copiesOf,
+  type Middle,
+} from '../../../graphics/scene/world/copies.ts';
+import { clientY } from '../../../graphics/scene/world/question-room.ts';
+import {
+  actorsOf,
+  drawGround,
+  drawStrung,
+  hostsOf,
+  placesOf,
+  strungGroup,
+} from '../../../graphics/scene/world/strung-group.ts';
+import { drawZoneNames, zoneNamePlaces } from '../../../graphics/scene/world/zone-names.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import { recoveringIn } from '../../../status/components/machines.ts';
+import { plural } from '../../../text/format.ts';
+import { describeMachines } from '../describe-machines.ts';
+import { layered } from '../layered.ts';
+import { machineSpots } from '../machine-spots.ts';
+import type { DrawMoment, Moment } from '../question.ts';
+
+/** Who has answered: to whoever opens the volume, else for the newest change. */
+function lookOf({ view, group }: Moment, { id, host }: SegmentView): CopyLook {
+  const opens = recoveringIn(view);
+  if (opens) {
+    const asked = opens.recovery?.groups.find((each) => each.id === group.id);
+    return asked?.answered.includes(id) ? 'safe' : 'rest';
+  }
+  const seat = group.meter?.slots.find((slot) => slot.host === host);
+  const looks = {
+    acked: 'safe',
+    stored: 'stored',
+    sent: 'sent',
+    missing: 'waits',
+    down: 'dead',
+  } as const;
+  return seat ? looks[seat.state] : 'rest';
+}
+
+const copiesAt = (moment: Moment): readonly Copy[] =>
+  copiesOf(moment, (segment) => lookOf(moment, segment));
+
+function middleOf(moment: Moment): Middle {
+  const { group, view } = moment;
+  const safe = copiesAt(moment).filter(({ look }) => look === 'safe').length;
+  const recovery = recoveringIn(view)?.recovery;
+  if (recovery) return { big: String(safe), small: plural(safe, 'reply', 'replies') };
+  const { meter } = group;
+  if (meter) {
+    const { acked, needed, durable } = meter;
+    return {
+      big: String(acked),
+      small: durable ? 'durable' : `of ${needed} acks`,
+      sealed: durable,
+    };
+  }
+  return { big: String(group.healthy), small: `${plural(group.healthy, 'node')} up` };
+}
+
+const described = ({ view, group }: Moment): string =>
+  `${group.healthy} of ${group.copies} segments are available. ${describeMachines([...view.instances, ...view.hosts])}`;
+
+/** The same six copies as everywhere, and a sign of power on all that can be switched off. */
+export const ownPicture = (measure: Measure): DrawMoment =>
+  layered(measure, {
+    layout: ({ view }, room) => ({
+      ...strungGroup(
+        view,
+        room,
+        room.narrow ? { cy: 330, r: 92, besideY: 150 } : { cy: 408, r: 136 },
+      ),
+      clientsY: clientY(room),
+    }),
+    ground: drawGround,
+    actors: (pen, group, moment, room) => {
+      const [copies, middle] = [copiesAt(moment), middleOf(moment)];
+      drawZoneNames(pen, moment.view.zones, zoneNamePlaces(room));
+      actorsOf(pen, group, room, { copies, middle, power: true, types: true });
+    },
+    front: (pen, strung, { view, group }, look) =>
+      drawStrung(pen, view, strung, hostsOf(group), look, 1.5),
+    places: (group, moment) => placesOf(group, copiesAt(moment)),
+    spots: (group, moment, room) => {
+      const places = { ...zoneNamePlaces(room), ...placesOf(group, copiesAt(moment)) };
+      // All of it is there to be switched off: nobody has to turn to the picture first.
+      return machineSpots(moment.view, places).map((spot) => ({ ...spot, comesLater: false }));
+    },
+    says: described,
+  });

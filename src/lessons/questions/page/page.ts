@@ -1,0 +1,206 @@
+import { PAGE_STATIONS, type PageTale } from '../../../analysis/history/page-tale.ts';
+import type { Measure } from '../../../graphics/scene/drawing/display.ts';
+import type { Run } from '../../../scenario/run.ts';
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import type { CopiedPage } from '../../../sim/aurora/view/view-copy.ts';
+import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
+import {
+  hostIn,
+  instanceIn,
+  isOff,
+  isUp,
+  machineAnswers,
+} from '../../../status/components/machines.ts';
+import { capitalize, spellCount } from '../../../text/format.ts';
+import { copyPicture } from '../copy/copy-picture.ts';
+import { pageWords } from '../copy/page-lines.ts';
+import { ROWS } from '../copy/pages.ts';
+import type { LackedRow } from '../lacked-rows.ts';
+import type { Moment, Opening, Question, Telling, Until } from '../question.ts';
+import { type Next, type Seen, seenIn } from './seen.ts';
+
+/** So many stations a page has passed that is built. */
+const BUILT = PAGE_STATIONS.indexOf('built') + 1;
+
+/** A page that no replica has was changed three times of late, and the next write is some milliseconds away. */
+const run: Run = {
+  scenario: {
+    ...SIX_COPIES,
+    config: {
+      ...SIX_COPIES.config,
+      workload: { ...SIX_COPIES.config.workload, skewPermille: 0 },
+    },
+  },
+  seed: 340,
+  interventions: [],
+};
+
+const opening = (): Opening => ({ run, from: { timeUs: 45_000, n: 0 }, rateUs: 300 });
+
+/** Something becomes of the page that somebody asked for; others ask for pages, too. */
+const comes =
+  ({ page, replica }: LackedRow, type: `page-${'requested' | 'base' | 'answered' | 'admitted'}`) =>
+  ({ notes }: AuroraHappening): boolean =>
+    notes.some((note) => note.type === type && note.page === page && note.instance === replica);
+
+/** A second of the screen shows so much: messages take some tenths of a millisecond, a record some microseconds. */
+const PACE = { query: 1_000, question: 300, silence: 1_000, answer: 250 };
+/** However many changes there are, the page is built in two seconds or so. */
+const buildingPace = (changes: number): Micros => 4 + 3 * changes;
+
+/** `isSilent`: whoever is asked first does not answer, and another is asked after a while. */
+const isBuilt = ({ row, changes }: Next, isSilent: boolean): Until => ({
+  comes: comes(row, 'page-requested'),
+  withinUs: millis(5),
+  rateUs: PACE.query,
+  next: {
+    comes: comes(row, 'page-base'),
+    withinUs: millis(5),
+    rateUs: isSilent ? PACE.silence : PACE.question,
+    next: {
+      comes: comes(row, 'page-answered'),
+      withinUs: 100,
+      rateUs: buildingPace(changes),
+      next: { comes: comes(row, 'page-admitted'), withinUs: millis(5), rateUs: PACE.answer },
+    },
+  },
+});
+
+/** What is left to read; nothing where a replica has every page that was changed lately. */
+function reading({ next, read }: Seen, isSilent: boolean): Pick<Telling, 'deed'> {
+  if (!next) return {};
+  const [row] = next.row.where;
+  const words =
+    !read && row && 'value' in row
+      ? `Read row ${row.value} on ${next.row.replica}`
+      : 'Read another row';
+  return { deed: { words, act: next.row.read, until: isBuilt(next, isSilent) } };
+}
+
+/** Whoever reads is gone, or not back yet; null while it serves. */
+function aboutReader(reader: InstanceView): Telling | null {
+  if (isUp(reader)) return null;
+  const { id } = reader;
+  const why = 'No data is lost: the pages and the redo log are on the storage nodes.';
+  if (!isOff(reader)) return { says: `${id} is restarting with an empty cache.`, why };
+  const isBack: Until['comes'] = ({ notes }) =>
+    notes.some((note) => note.type === 'instance' && note.instance === id && note.state === 'up');
+  return {
+    says: `${id} is down. It held only cached pages.`,
+    why,
+    deed: {
+      words: `Restart ${id}`,
+      act: { op: 'restore', target: id },
+      until: { comes: isBack, withinUs: seconds(1), rateUs: 40_000 },
+    },
+  };
+}
+
+/** How many other copies could build the page: they run, and have all of its changes. */
+const othersIn = ({ view, group }: Moment, { sight, page }: Seen): number =>
+  group.segments.filter(({ id, host, kind, scl }) => {
+    const machine = hostIn(view, host);
+    const isWhole = kind === 'full' && scl >= (page?.later.at(-1)?.lsn ?? 0);
+    return id !== sight.segment && isWhole && machine !== undefined && machineAnswers(machine);
+  }).length;
+
+const othersText = (count: number): string =>
+  count === 0
+    ? 'No other storage node can reconstruct this page right now.'
+    : `${capitalize(spellCount(count, 'other storage node'))} can reconstruct the same page from the same redo records.`;
+
+/** A page is asked for, and not there yet. */
+function underWay({ instance, changes }: PageTale, host: string): Telling {
+  return changes === null
+    ? {
+        says: `${instance} asks ${host} for this page.`,
+        why: 'Any storage node with an up-to-date redo log can serve it.',
+      }
+    : {
+        says: `${host} applies the redo records to its old page.`,
+        why: 'It applies them one at a time, in LSN order.',
+      };
+}
+
+/** The copy that is shown has no power; what is read meanwhile has to come from another. */
+function aboutDead({ id, state }: HostView, others: number, isAsked: boolean): Telling {
+  const why = othersText(others);
+  if (isAsked) return { says: `${id} does not respond.`, why };
+  return state === 'lost'
+    ? { says: `${id} was destroyed, along with its disk.`, why }
+    : { says: `${id} is down. Its log and pages are still on disk.`, why };
+}
+
+/** Nobody has read anything yet. */
+function before({ page, sight }: Seen, host: string): Telling {
+  const count = page?.later.length ?? 0;
+  const asks = `Read replica ${sight.reader} has not cached this page, so it must ask a storage node.`;
+  return count === 0
+    ? { says: `${host} has the latest version of this page.`, why: asks }
+    : {
+        says: `${host} has an old page and ${spellCount(count, 'newer redo record')}.`,
+        why: `The numbers on its log are LSNs. ${asks}`,
+      };
+}
+
+/**
+ * Counts only what the picture shows. Several records may change one row, and the node may have folded some of them
+ * into its stored page since the read.
+ */
+function appliedText(records: number, page: CopiedPage | null): string {
+  const { lines = [], changes = [] } = page ? pageWords(page, false, ROWS) : {};
+  if (changes.filter(({ isApplied }) => isApplied).length !== records)
+    return 'It applied the newer redo records to the old page, in LSN order.';
+  const rows = lines.filter(({ isNew }) => isNew).length;
+  const target = rows > 0 && rows < records ? `${spellCount(rows, 'row')} of ` : '';
+  const order = records > 1 ? ', in LSN order' : '';
+  return `It applied ${spellCount(records, 'record')} to ${target}the old page${order}.`;
+}
+
+const ONE_NODE = 'Normal reads use one node, not a quorum.';
+
+const after = ({ changes }: PageTale, { page }: Seen, host: string): Telling =>
+  changes
+    ? {
+        says: `${host} reconstructed this page from its redo log.`,
+        why: `${appliedText(changes, page)} ${ONE_NODE}`,
+      }
+    : {
+        says: `${host} already had the latest version of this page.`,
+        why: `There were no newer redo records to apply. ${ONE_NODE}`,
+      };
+
+/** What the copy that is shown has, or makes. */
+function aboutCopy(moment: Moment, seen: Seen, machine: HostView): Telling {
+  const { read } = seen;
+  const isUnderWay = read !== null && read.passed.length < BUILT;
+  const answers = read !== null && !isUnderWay;
+  if (isOff(machine)) {
+    const others = othersIn(moment, seen);
+    const deed = isUnderWay || others === 0 ? {} : reading(seen, true);
+    return { ...aboutDead(machine, others, isUnderWay), answers, ...deed };
+  }
+  if (isUnderWay) return underWay(read, machine.id);
+  const told = read ? after(read, seen, machine.id) : before(seen, machine.id);
+  return { ...told, answers, ...reading(seen, false) };
+}
+
+function tell(moment: Moment): Telling | null {
+  const { view, group } = moment;
+  const seen = seenIn(moment);
+  const { sight, page } = seen;
+  const reader = instanceIn(view, sight.reader ?? null);
+  const copy = group.segments.find(({ id }) => id === sight.segment);
+  const machine = hostIn(view, copy?.host ?? null);
+  if (!reader || !machine || !page) return null;
+  return aboutReader(reader) ?? aboutCopy(moment, seen, machine);
+}
+
+/** Where do pages come from? */
+export const page: Question = {
+  opening,
+  tell,
+  picture: (measure: Measure) => copyPicture(measure, (moment) => seenIn(moment).sight),
+};

@@ -1,0 +1,101 @@
+import { type PageTale, pageAfterEvent } from '../../../analysis/history/page-tale.ts';
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import { type CopiedPage, copyView, nearestCopy } from '../../../sim/aurora/view/view-copy.ts';
+import { openReplicas } from '../../../status/components/machines.ts';
+import type { Sight } from '../copy/copy-picture.ts';
+import { type LackedRow, lackedRows } from '../lacked-rows.ts';
+import type { Moment } from '../question.ts';
+
+/** A row to read, and how many changes its page has to take in. */
+export interface Next {
+  readonly row: LackedRow;
+  readonly changes: number;
+}
+
+/** What the question is about at a moment. */
+export interface Seen {
+  /** The page that was read last; null before the reader has read any. */
+  readonly read: PageTale | null;
+  /** What to read next: of all rows on pages that the replica lacks, one whose page has changed most. */
+  readonly next: Next | null;
+  readonly sight: Sight;
+  /** The page that is shown; null where all are. */
+  readonly page: CopiedPage | null;
+}
+
+const seen = new WeakMap<Moment, Seen>();
+
+/** The same for the same moment. */
+export function seenIn(moment: Moment): Seen {
+  const known = seen.get(moment) ?? look(moment);
+  seen.set(moment, known);
+  return known;
+}
+
+function look(moment: Moment): Seen {
+  const read = readIn(moment);
+  const next = nextIn(moment);
+  const sight = sightOf(moment, read, next);
+  return { read, next, sight, page: pageOf(moment, sight) };
+}
+
+const pageOf = ({ see }: Moment, { segment, page }: Sight): CopiedPage | null =>
+  page === null ? null : see((world) => copyView(world, segment).page(page));
+
+/** What came of the reader's own last read: the writer fetches pages, too. */
+function readIn({ run, view, back }: Moment): PageTale | null {
+  const asked = run.interventions.findLast(
+    ({ act, at }) => act.op === 'sql' && at.timeUs <= view.timeUs,
+  );
+  if (asked?.act.op !== 'sql') return null;
+  const { endpoint } = asked.act;
+  const since: AuroraHappening[] = [];
+  for (const happening of back()) {
+    if (happening.timeUs < asked.at.timeUs) break;
+    since.push(happening);
+  }
+  return since.reduceRight<PageTale | null>((tale, { notes, ...at }) => {
+    const own = notes.filter((note) => 'instance' in note && note.instance === endpoint);
+    return pageAfterEvent(tale, { ...at, notes: own });
+  }, null);
+}
+
+/** So many rows are older on the page than in the log. */
+const rowsToCome = ({ later, made }: CopiedPage): number =>
+  new Set(
+    later.flatMap(({ lsn, delta }) =>
+      lsn > made.lsn && delta.kind === 'put-row' ? [delta.row.key] : [],
+    ),
+  ).size;
+
+/** A replica that serves reads, or else one that will. */
+const readerIn = (view: ClusterView): InstanceView | undefined =>
+  openReplicas(view)[0] ?? view.instances.find(({ role }) => role === 'replica');
+
+function nextIn(moment: Moment): Next | null {
+  const { view, group, back, see } = moment;
+  const replica = readerIn(view);
+  const segment = replica && see((world) => nearestCopy(world, replica.id, group.id));
+  if (!replica || !segment) return null;
+  // The row that was changed last stands for its page.
+  const rows = new Map([...lackedRows(replica, back())].reverse().map((row) => [row.page, row]));
+  let best: Next | null = null;
+  let most = -1;
+  for (const row of rows.values()) {
+    if (row.page < group.firstPage || row.page > group.lastPage) continue;
+    const page = see((world) => copyView(world, segment).page(row.page));
+    const count = rowsToCome(page);
+    if (count > most) [best, most] = [{ row, changes: page.later.length }, count];
+  }
+  return best;
+}
+
+function sightOf({ group, see }: Moment, read: PageTale | null, next: Next | null): Sight {
+  if (read) return { segment: read.segment, page: read.page, reader: read.instance };
+  const nearest = next && see((world) => nearestCopy(world, next.row.replica, group.id));
+  if (next && nearest) return { segment: nearest, page: next.row.page, reader: next.row.replica };
+  const [first] = group.segments;
+  if (!first) throw new Error('every group has copies');
+  return { segment: first.id, page: null };
+}

@@ -1,0 +1,85 @@
+import { standingOf } from '../../analysis/history/group-standing.ts';
+import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
+import type { Pen } from '../../graphics/scene/drawing/pen.ts';
+import { described } from '../../graphics/scene/landing/described.ts';
+import { drawThirds } from '../../graphics/scene/landing/ground.ts';
+import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
+import { actorItems, hostsInSlots, waysOf } from '../../graphics/scene/landing/simple-scene.ts';
+import { drawTags } from '../../graphics/scene/landing/tags.ts';
+import { drawTravellers } from '../../graphics/scene/landing/travellers.ts';
+import { travelled } from '../../graphics/scene/travel/progress.ts';
+import { drawBurnt } from '../../graphics/scene/world/burnt-zone.ts';
+import { platePlaces, sixPlates } from '../../graphics/scene/world/six-plates.ts';
+import { drawZoneNames, zoneLabelsBetween } from '../../graphics/scene/world/zone-names.ts';
+import { recoveringIn, writerOf } from '../../status/components/machines.ts';
+import { zonesDown } from '../../status/components/zones.ts';
+import { layered } from './layered.ts';
+import { machineSpots } from './machine-spots.ts';
+import type { DrawMoment, Moment } from './question.ts';
+
+/** Where time has hurried, tails are no longer than at this pace. */
+const TAILS_US = 700;
+
+/** The part of its way on which a question lies upon its client. */
+const HIDDEN = 0.2;
+
+/** A moment as six plates show it. */
+export function platesMoment({ view, group, write }: Moment): SimpleMoment {
+  const { needed, waits } = standingOf(view, group, write);
+  return { view, group, write, page: null, needed, waits, asked: null };
+}
+
+/** What one question shows besides, and otherwise. */
+interface Besides {
+  shown?(moment: Moment): SimpleMoment;
+  draw?(pen: Pen, moment: SimpleMoment, layout: SimpleLayout): void;
+  places?(layout: SimpleLayout): Readonly<Record<string, Rect>>;
+  /** What the tags of messages in flight must not cover. */
+  obstacles?(layout: SimpleLayout): readonly Rect[];
+}
+
+/** The six machines of the first stage around their quorum; a zone without power is dark. */
+export function platesPicture(measure: Measure, besides: Besides = {}): DrawMoment {
+  const { shown = platesMoment, draw, places, obstacles } = besides;
+  const placesOf = ({ view, group }: Moment, layout: SimpleLayout) => ({
+    ...platePlaces(layout, hostsInSlots({ group }), (recoveringIn(view) ?? writerOf(view))?.id),
+    ...places?.(layout),
+  });
+  return layered(measure, {
+    layout: (moment, room) => {
+      const layout = sixPlates(room);
+      const burnt = zonesDown(moment.view);
+      return { layout, ways: waysOf(layout), burnt, now: shown(moment) };
+    },
+    ground: (pen, { layout, burnt }) => {
+      drawThirds(pen, { ...layout, zones: [] });
+      for (const az of burnt) drawBurnt(pen, layout, az);
+    },
+    actors: (pen, { layout, ways, now }, { view }, room) => {
+      drawZoneNames(pen, view.zones, zoneLabelsBetween(layout, room));
+      actorItems(now, layout, ways, pen);
+      draw?.(pen, now, layout);
+    },
+    front: (pen, { layout, ways, now }, { view }, look) => {
+      const rateUs = Math.min(look.rateUs, TAILS_US);
+      // Copies ask each other all the time: that is another story. What a client asks comes out from under it.
+      const flights = view.flights.filter(
+        (flight) =>
+          flight.kind !== 'gossip' &&
+          !(flight.kind === 'query' && travelled(flight, look.shownUs) < HIDDEN),
+      );
+      const told = { ...now, view: { ...view, flights } };
+      drawTravellers(pen, told, hostsInSlots(now), ways, layout, { ...look, rateUs });
+      if (!now.stepping) return;
+      drawTags(pen, told, hostsInSlots(now), ways, layout, look, obstacles?.(layout));
+    },
+    places: ({ layout }, moment) => placesOf(moment, layout),
+    spots: ({ layout }, moment, room) =>
+      machineSpots(moment.view, {
+        ...zoneLabelsBetween(layout, room),
+        ...placesOf(moment, layout),
+      }),
+    says: (moment) => described(shown(moment), hostsInSlots(moment)),
+  });
+}

@@ -1,0 +1,116 @@
+import type { PageTale } from '../../analysis/history/page-tale.ts';
+import type { WriteTale } from '../../analysis/history/write-tale.ts';
+import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
+import type { Picture } from '../../graphics/scene/drawing/picture.ts';
+import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
+import type { QuestionRoom } from '../../graphics/scene/world/question-room.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import type { Micros, Position } from '../../sim/engine/time.ts';
+
+/** How far time runs by itself. */
+export interface Until {
+  /** Hears every event from now on, in order; true for the one at which time stands again. */
+  readonly comes: (happening: AuroraHappening) => boolean;
+  /** It stands again after so much simulated time in any case. */
+  readonly withinUs: Micros;
+  /** It goes on for so long after that: what was sent is on its way then. */
+  readonly lingersUs?: Micros;
+  /** How much simulated time passes in a second of the screen, if not as much as the question opened with. */
+  readonly rateUs?: Micros;
+  /** What it then goes on to, at a pace of its own. */
+  readonly next?: Until;
+}
+
+/** A run, and where a question begins in it. */
+export interface Opening {
+  readonly run: Run;
+  readonly from: Position;
+  readonly rateUs: Micros;
+  /** What is to be seen before anybody does anything; without it time stands. */
+  readonly until?: Until;
+}
+
+/** What the reader does: one act in the run, or another run, or only time that passes. */
+export interface Deed {
+  readonly words: string;
+  /** Back from a closer look, or one from farther away, to the question itself. */
+  readonly returns?: true;
+  readonly act?: Act;
+  /** Done just before it. */
+  readonly first?: Act;
+  readonly opens?: Opening;
+  readonly until?: Until;
+}
+
+/** Something to set or to type. */
+export type Field =
+  | {
+      readonly kind: 'slider';
+      readonly label: string;
+      readonly steps: readonly string[];
+      readonly at: number;
+    }
+  | {
+      readonly kind: 'text';
+      readonly label: string;
+      /** What stands there before anybody types. */
+      readonly example: string;
+      /** What is done with what was typed. */
+      deed(typed: string): Deed;
+    };
+
+/** What is true of a moment, as the question sees it. */
+export interface Telling {
+  /** One sentence, said large. */
+  readonly says: string;
+  /** One line of why. */
+  readonly why: string;
+  readonly deed?: Deed;
+  readonly fields?: readonly Field[];
+  /** What its figures rest on, and where they were published: one press away. */
+  readonly assumes?: string;
+  /** Whoever has seen this has the answer: the way on is open. */
+  readonly answers?: boolean;
+  /** Time alone helps: something will happen by itself. */
+  readonly awaits?: boolean;
+}
+
+/** Everything that is read of one moment of a run. */
+export interface Moment {
+  readonly run: Run;
+  readonly view: ClusterView;
+  /** The protection group written to last. */
+  readonly group: GroupView;
+  readonly write: WriteTale | null;
+  readonly page: PageTale | null;
+  /** A committed change that whoever writes now did not find. */
+  readonly lost: Lsn | null;
+  /** Where each slider stands. */
+  readonly chosen: readonly number[];
+  /** What has happened, the newest first. */
+  back(): Iterable<AuroraHappening>;
+  /** Reads of the present what the view does not tell. */
+  see<Seen>(look: (world: World) => Seen): Seen;
+}
+
+/** A picture, and where in it things are that other pictures show as well: the camera moves around them. */
+export interface WorldPicture extends Picture {
+  readonly places: Readonly<Record<string, Rect>>;
+}
+
+/** Draws moments; layers that stay the same object are not painted again. */
+export type DrawMoment = (moment: Moment, room: QuestionRoom, look: SimpleLook) => WorldPicture;
+
+/** One question: a run, what to do in it, what is true then, and how that looks. */
+export interface Question {
+  /** Null goes on in the run at hand. `run`: of several runs that it may begin with, the one that this came of. */
+  opening(run?: Run): Opening | null;
+  /** Null where the question has nothing of its own to say: then what is true of any cluster is said. */
+  tell(moment: Moment): Telling | null;
+  picture(measure: Measure): DrawMoment;
+}

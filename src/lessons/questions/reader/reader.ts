@@ -1,0 +1,167 @@
+import { REPLICA_LAG } from '../../../scenario/published.ts';
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import {
+  isOff,
+  isStarting,
+  isUp,
+  machineAnswers,
+  writerOf,
+} from '../../../status/components/machines.ts';
+import type { Deed, Moment, Opening, Question, Telling, Until } from '../question.ts';
+import { readerPicture } from './picture.ts';
+import { behindUs, type Change, medianUs, msText, type Pursuit, pursuitOf } from './pursuit.ts';
+
+const RATE_US = 500;
+/** A reader that falls behind takes longer to be seen. */
+const FAST_US = 2_000;
+/** Further behind than a reader that nothing is wrong with. */
+const FAR_US = 3_000;
+const NEAR_US = 1_000;
+
+/** Two changes in a millisecond, and half as many reads, from pages that not all fit in a cache. */
+const opening = (): Opening => ({
+  run: {
+    scenario: {
+      ...SIX_COPIES,
+      config: {
+        ...SIX_COPIES.config,
+        connections: 12,
+        cachePages: 16,
+        workload: {
+          ...SIX_COPIES.config.workload,
+          perSecond: 3_000,
+          readPermille: 300,
+          skewPermille: 0,
+        },
+      },
+    },
+    seed: 114,
+    interventions: [],
+  },
+  from: { timeUs: 5_000, n: 0 },
+  rateUs: RATE_US,
+  until: { comes: () => false, withinUs: 1_800 },
+});
+
+/** The reader shows a change that is so late, or so little late. */
+const shows = (id: string, isLate: (lagUs: number) => boolean, times: number): Until => {
+  let left = times;
+  return {
+    comes: ({ notes }) => {
+      const steps = notes.filter(
+        (note) => note.type === 'read-view' && note.replica === id && isLate(note.lagUs),
+      );
+      left -= steps.length;
+      return left <= 0;
+    },
+    withinUs: millis(9),
+    rateUs: FAST_US,
+  };
+};
+
+const slowDown = (id: string): Deed => ({
+  words: `Slow down ${id}`,
+  act: { op: 'slow', target: id, on: true },
+  until: shows(id, (lagUs) => lagUs > FAR_US, 2),
+});
+
+const caughtUp = (id: string): Until => shows(id, (lagUs) => lagUs < NEAR_US, 4);
+
+const speedUp = (id: string): Deed => ({
+  words: 'Restore speed',
+  act: { op: 'slow', target: id, on: false },
+  until: caughtUp(id),
+});
+
+/** When somebody last changed how fast a machine is. */
+const speedOf = ({ run, view }: Moment, id: string): Intervention | undefined =>
+  run.interventions.findLast(
+    ({ at, act }) =>
+      at.timeUs <= view.timeUs && (act.op === 'slow' || act.op === 'restore') && act.target === id,
+  );
+
+/** What takes no longer than so many times as before takes as long. */
+const STILL = 1.3;
+
+/** Half of all writes wait so long, or less. */
+const waitOf = (changes: readonly Change[]): number =>
+  medianUs(changes.map(({ waitedUs }) => waitedUs));
+const half = (changes: readonly Change[]): string => msText(waitOf(changes));
+
+/** It is ten times slower than usual: so is whoever asks it, and nobody else. */
+function slow({ reader, changes }: Pursuit, sinceUs: number): Telling {
+  const before = changes.filter(({ atUs }) => atUs <= sinceUs);
+  const since = changes.filter(({ atUs }) => atUs > sinceUs);
+  const stale = `Only queries sent to ${reader.id} see stale rows, until it catches up.`;
+  const isKnown = since.length > 0 && waitOf(since) < STILL * waitOf(before);
+  return {
+    says: 'Replica lag grows, and the writer does not wait.',
+    why: isKnown ? `Commits still take ${half(since)}. ${stale}` : stale,
+    deed: speedUp(reader.id),
+    answers: true,
+  };
+}
+
+function follows(moment: Moment, pursuit: Pursuit): Telling {
+  const { id } = pursuit.reader;
+  const speed = speedOf(moment, id);
+  if (!speed) {
+    return {
+      says: `Read replica ${id} shares the writer’s storage.`,
+      why: 'It applies the writer’s stream of redo records to its own cache. What if it slows down?',
+      deed: slowDown(id),
+    };
+  }
+  if (speed.act.op === 'slow' && speed.act.on) return slow(pursuit, speed.at.timeUs);
+  const lateUs = behindUs(pursuit, moment.view.timeUs);
+  if (lateUs > FAR_US) {
+    return {
+      says: `${id} is catching up.`,
+      why: 'The redo records sent while it was slow have yet to arrive.',
+      deed: { words: 'Let it catch up', until: caughtUp(id) },
+      answers: true,
+    };
+  }
+  return {
+    says: `${id} has caught up: replica lag is ${msText(lateUs)}.`,
+    why: `AWS measured ${REPLICA_LAG} on real clusters under load (SIGMOD 2017, Table 4).`,
+    answers: true,
+  };
+}
+
+function tell(moment: Moment): Telling | null {
+  const { view, group } = moment;
+  const writer = writerOf(view);
+  const pursuit = pursuitOf(moment);
+  if (!pursuit || writer?.id !== 'W' || !machineAnswers(writer) || !group.writesOk) return null;
+  if (view.hosts.some((host) => isOff(host) || isStarting(host))) return null;
+  const { reader } = pursuit;
+  if (machineAnswers(reader)) return follows(moment, pursuit);
+  if (isUp(reader)) return null;
+  if (isOff(reader)) {
+    return {
+      says: `${reader.id} is down. Writes continue.`,
+      why: 'A read replica holds only a cache, so no data is lost.',
+      deed: {
+        words: `Restart ${reader.id}`,
+        act: { op: 'restore', target: reader.id },
+        until: { ...shows(reader.id, () => true, 3), withinUs: millis(300), rateUs: millis(40) },
+      },
+      answers: true,
+    };
+  }
+  return {
+    says: `${reader.id} is restarting.`,
+    why: 'No data has to be copied, because it shares the writer’s storage.',
+    deed: {
+      words: 'Continue',
+      until: { ...shows(reader.id, () => true, 3), withinUs: millis(300), rateUs: millis(40) },
+    },
+    answers: true,
+  };
+}
+
+/** How far behind are read replicas? */
+export const reader: Question = { opening, tell, picture: readerPicture };

@@ -1,0 +1,51 @@
+import type { Point } from '../../../graphics/scene/drawing/display.ts';
+import { sideOf } from '../../../graphics/scene/drawing/hexagon.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
+
+const STEPS = 32;
+const HEAD_PX = 8;
+
+/** The direction of a slot's outer side, in radians clockwise from the top. */
+function angleOf(slot: string): number {
+  const [a, b] = sideOf(slot, 1);
+  return Math.atan2(a.x + b.x, -(a.y + b.y));
+}
+
+/** A labeled arrow from one segment to another. It passes above the hexagon, because a spare node stands below. */
+export function drawGossipArc(pen: Pen, { x, y, r }: Hexagon, from: string, to: string): void {
+  const { ink } = pen;
+  const [start, end] = [angleOf(from), angleOf(to)];
+  const at = (angle: number, radius: number): Point => ({
+    x: x + Math.sin(angle) * radius,
+    y: y - Math.cos(angle) * radius,
+  });
+  const [edge, outer] = [r * 0.87 + 3, r + 10];
+  const points = Array.from({ length: STEPS + 1 }, (_, i) =>
+    at(start + ((end - start) * i) / STEPS, outer),
+  );
+  const tip = at(end, edge);
+  const [left, right] = [-1, 1].map((side) =>
+    at(end + (side * 0.7 * HEAD_PX) / edge, edge + HEAD_PX),
+  );
+  const flat = (all: readonly (Point | undefined)[]): readonly number[] =>
+    all.flatMap((point) => (point ? [point.x, point.y] : []));
+  const stroke = { stroke: ink.redoStroke, width: 2 };
+  // The spare nodes at the sides leave no room for a label there.
+  const middle = (start + end) / 2;
+  const isAtSide = Math.abs(Math.cos(middle)) < 0.1;
+  const label = at(
+    isAtSide ? middle * (2 / 3) : middle,
+    outer + 16 + 14 * Math.abs(Math.sin(middle)),
+  );
+  pen.for('gossip', 1, () => {
+    pen.poly('arc', 'edge', flat([at(start, edge), ...points, tip]), stroke);
+    pen.poly('head', 'edge', flat([left, tip, right]), stroke);
+    pen.text('name', 'gossip', label.x, label.y + 5, {
+      face: sized('ui', 15, 650),
+      fill: ink.redoText,
+      align: 'center',
+    });
+  });
+}

@@ -1,0 +1,68 @@
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import type { Moment } from '../question.ts';
+
+/** How the newest member of the group got its data. All names are those of storage nodes. */
+export interface LastRepair {
+  readonly host: string;
+  /** The peers that it copied the segment from. */
+  readonly sources: readonly string[];
+  readonly tookUs: Micros;
+  /** The peer that sent it the redo records written during the copy. */
+  readonly gossipPeer: string | null;
+}
+
+const STEPS: readonly AuroraNote['type'][] = ['host-chosen', 'copied', 'gossip-filled', 'hydrated'];
+
+/** The notes about one segment since its node was chosen, oldest first. Empty if they are no longer all kept. */
+function notesAbout(segment: SegmentId, { back }: Moment) {
+  const found: { readonly note: AuroraNote; readonly timeUs: Micros }[] = [];
+  for (const { timeUs, notes } of back()) {
+    const own = notes.filter((note) => 'segment' in note && note.segment === segment);
+    found.unshift(
+      ...own.filter(({ type }) => STEPS.includes(type)).map((note) => ({ note, timeUs })),
+    );
+    if (own.some(({ type }) => type === 'host-chosen')) return found;
+  }
+  return [];
+}
+
+function read({ id, host }: SegmentView, moment: Moment): LastRepair | null {
+  const hostOf = (segment: SegmentId): readonly string[] =>
+    moment.group.segments.filter((each) => each.id === segment).map((each) => each.host);
+  const steps = notesAbout(id, moment);
+  const end = steps.findIndex(({ note }) => note.type === 'hydrated');
+  const [first, last] = [steps[0], steps[end]];
+  if (!first || !last) return null;
+  const notes = steps.slice(0, end).map(({ note }) => note);
+  const sources = notes.flatMap((note) => (note.type === 'copied' ? hostOf(note.source) : []));
+  const peers = notes.flatMap((note) => (note.type === 'gossip-filled' ? hostOf(note.peer) : []));
+  return {
+    host,
+    sources: [...new Set(sources)],
+    tookUs: last.timeUs - first.timeUs,
+    gossipPeer: peers[0] ?? null,
+  };
+}
+
+/** The segments that a group starts with are members a to f. Replacements are g and later. */
+const LAST_LETTER = 'f';
+
+export const newestReplacement = ({ group }: Moment) =>
+  group.segments
+    .filter(({ member }) => member > LAST_LETTER)
+    .toSorted((a, b) => (a.member < b.member ? -1 : 1))
+    .at(-1);
+
+const known = new WeakMap<Moment, LastRepair | null>();
+
+/** Null unless a repair has finished and all six nodes are up, or if its events are no longer kept. */
+export function lastRepair(moment: Moment): LastRepair | null {
+  const { segments, healthy, copies } = moment.group;
+  const newest = newestReplacement(moment);
+  if (!newest || segments.length > copies || healthy < copies) return null;
+  if (!known.has(moment)) known.set(moment, read(newest, moment));
+  return known.get(moment) ?? null;
+}

@@ -1,0 +1,144 @@
+import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { drawThirds } from '../../../graphics/scene/landing/ground.ts';
+import type { SimpleLook } from '../../../graphics/scene/landing/simple-moment.ts';
+import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import {
+  type Copy,
+  copiesOf,
+  copyRect,
+  drawCopies,
+  hexagonRect,
+} from '../../../graphics/scene/world/copies.ts';
+import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { drawRibbon, drawSheets } from '../../../graphics/scene/world/ribbon.ts';
+import { hostIn, isOff } from '../../../status/components/machines.ts';
+import { formatList, plural } from '../../../text/format.ts';
+import { layered } from '../layered.ts';
+import { machineSpots } from '../machine-spots.ts';
+import type { DrawMoment, Moment } from '../question.ts';
+import { drawGossipArc } from './gossip-arc.ts';
+import { lastRepair } from './last-repair.ts';
+import { deadIn, repairsOf } from './repairs.ts';
+import { type Sets, setsOf } from './sets.ts';
+
+/** How long a sheet takes to where the next one was. */
+const APART_US = 2_000_000;
+
+/** The six that will count. */
+function copiesNext(moment: Moment): readonly Copy[] {
+  const repairs = repairsOf(moment.group);
+  return copiesOf(moment).map((copy) => {
+    const next = repairs.find(({ slot }) => slot === copy.slot)?.next;
+    if (!next) return copy;
+    const machine = hostIn(moment.view, next.host);
+    const look = machine && isOff(machine) ? 'dead' : next.percent / 100;
+    return { slot: copy.slot, host: next.host, look };
+  });
+}
+
+/** Machines that have no copy. */
+function drawSpares(pen: Pen, { spares }: Sets): void {
+  const { ink } = pen;
+  for (const { host, box } of spares) {
+    const isDead = isOff(host);
+    const stroke = isDead ? ink.failStroke : ink.lineStrong;
+    pen.for(host.id, 1, () => {
+      const outline = { fill: ink.surface, stroke, width: 1.5, dash: isDead ? [5, 4] : [1, 5] };
+      pen.rect('plate', 'frame', box, 8, outline);
+      if (isDead) pen.hatch('down', box, 8, ink.fail, 0.4);
+      pen.text('name', host.id, box.x + box.w / 2, box.y + box.h / 2 + 5, {
+        face: sized('ui', 15, 650),
+        fill: isDead ? ink.failText : ink.muted,
+        align: 'center',
+      });
+      if (isDead) return;
+      const how = { face: sized('ui', 13, 500), fill: ink.muted, align: 'center' } as const;
+      pen.text('kind', 'spare', box.x + box.w / 2, box.y + box.h + 16, how);
+    });
+  }
+}
+
+function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionRoom): void {
+  const { now, next, k } = sets;
+  const left = 6 - deadIn(moment.view, moment.group).length;
+  const small = left === 6 ? 'segments' : 'left';
+  drawCopies(pen, now, copiesOf(moment), { big: String(left), small });
+  drawSpares(pen, sets);
+  const last = lastRepair(moment);
+  const [from, to] = [last?.gossipPeer, last?.host].map(
+    (id) => moment.group.segments.find(({ host }) => host === id)?.slot,
+  );
+  if (from && to) drawGossipArc(pen, now, from, to);
+  if (!next) return;
+  const [first] = repairsOf(moment.group);
+  drawCopies(pen, next, copiesNext(moment), {
+    big: `${first?.next.percent ?? 0}%`,
+    small: 'copied',
+  });
+  if (narrow) return;
+  const face = sized('ui', Math.max(15, Math.round(20 * k)), 600);
+  const y = now.y + now.r + 56 * k;
+  const { text, muted } = pen.ink;
+  const how = { face, fill: text, align: 'center' } as const;
+  pen.text('needs-old', '4 of the old set', now.x, y, how);
+  pen.text('needs-new', '4 of the new set', next.x, y, how);
+  pen.text('and', 'and', (now.x + next.x) / 2, y, { face, fill: muted, align: 'center' });
+}
+
+function placesOf({ now, next, spares }: Sets, { group }: Moment): Readonly<Record<string, Rect>> {
+  const copies = group.segments.slice(0, 6).map(({ host, slot }) => [host, copyRect(now, slot)]);
+  const coming = next
+    ? repairsOf(group).map(({ slot, next: { host } }) => [host, copyRect(next, slot)])
+    : [];
+  return {
+    group: hexagonRect(now),
+    ...Object.fromEntries([...copies, ...coming]),
+    ...Object.fromEntries(spares.map(({ host, box }) => [host.id, box])),
+  };
+}
+
+function described(moment: Moment): string {
+  const { view, group } = moment;
+  const dead = deadIn(view, group).map(({ id }) => id);
+  const state =
+    dead.length === 0
+      ? 'All are up.'
+      : `${formatList(dead)} ${plural(dead.length, 'is', 'are')} down.`;
+  const repairs = repairsOf(group).map(
+    ({ old, next, source }) =>
+      ` ${next.host} is replacing ${old} and has copied ${next.percent}%${source ? ` from ${source}` : ''}.`,
+  );
+  const last = lastRepair(moment);
+  const gossip = last?.gossipPeer
+    ? ` ${last.host} caught up by gossip with ${last.gossipPeer}.`
+    : '';
+  return `A protection group of six segments. ${state}${repairs.join('')}${gossip}`;
+}
+
+function drawFilling(pen: Pen, { ribbon, k }: Sets, { shownUs }: SimpleLook): void {
+  if (!ribbon) return;
+  const count = Math.max(2, Math.round(ribbon.length / (110 * k)));
+  const moved = (shownUs % APART_US) / APART_US;
+  pen.for('fills', 1, () => drawSheets(pen, ribbon, { count, moved, scale: 2.7 * k }));
+}
+
+/** Two sets of six, which differ in one; a copy that they share fills it. */
+export const repairPicture = (measure: Measure): DrawMoment =>
+  layered(measure, {
+    layout: setsOf,
+    ground: (pen, { now, next }, { narrow, widthPx: w, heightPx: h }) => {
+      if (next) pen.rect('area', 'band', { x: 0, y: 0, w, h }, 0, { fill: pen.ink.band });
+      else drawThirds(pen, { centre: now, narrow, zones: [], short: true });
+    },
+    actors: (pen, sets, moment, room) => {
+      const { ribbon, k } = sets;
+      const width = (room.narrow ? 30 : 56) * k;
+      if (ribbon) pen.for('fills', 1, () => drawRibbon(pen, ribbon, width));
+      drawSets(pen, sets, moment, room);
+    },
+    front: (pen, sets, _, look) => drawFilling(pen, sets, look),
+    places: placesOf,
+    spots: (sets, moment) => machineSpots(moment.view, placesOf(sets, moment)),
+    says: described,
+  });

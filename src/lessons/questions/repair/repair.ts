@@ -1,0 +1,176 @@
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
+import type { HostView } from '../../../sim/aurora/view/view.ts';
+import { millis, seconds } from '../../../sim/engine/time.ts';
+import {
+  hostIn,
+  isOff,
+  isStarting,
+  machineAnswers,
+  writerOf,
+} from '../../../status/components/machines.ts';
+import { formatCount, formatList } from '../../../text/format.ts';
+import type { Moment, Opening, Question, Telling, Until } from '../question.ts';
+import { type LastRepair, lastRepair, newestReplacement } from './last-repair.ts';
+import { repairPicture } from './picture.ts';
+import { deadIn, type Repair, repairsOf, sparesOf } from './repairs.ts';
+
+/** Slow enough to see a machine missed for a while, fast enough for ten gigabytes. */
+const RATE_US = seconds(2.4);
+/** A copy comes in sixteen parts: with so many of them it is told who brings them. */
+const ENOUGH_PARTS = 10;
+
+const { config } = SIX_COPIES;
+
+/** A third machine in each zone, and few writes: what is to be seen here takes seconds. */
+const opening = (): Opening => ({
+  run: {
+    scenario: {
+      ...SIX_COPIES,
+      config: {
+        ...config,
+        hostsPerZone: 3,
+        workload: { ...config.workload, perSecond: 20 },
+      },
+    },
+    seed: 114,
+    interventions: [],
+  },
+  from: { timeUs: 60_000, n: 0 },
+  rateUs: RATE_US,
+});
+
+const partly: Until = {
+  comes: ({ notes }) => notes.some((note) => note.type === 'copied' && note.part >= ENOUGH_PARTS),
+  withinUs: seconds(20),
+};
+
+/** The group has one set of six again, with the new copy or with the old one after all, and the writer has heard of it. */
+const settled = (step: NoteOf<'membership'>['step']): Until => ({
+  comes: ({ notes }) => notes.some((note) => note.type === 'membership' && note.step === step),
+  lingersUs: millis(50),
+  withinUs: seconds(20),
+});
+
+const kill = (target: string): Act => ({ op: 'crash', target });
+
+/** Nobody takes the place of a dead machine yet. */
+function missed(dead: readonly HostView[], { view, group }: Moment): Telling | null {
+  const [first] = dead;
+  if (!first) return null;
+  const { id, az } = first;
+  if (!sparesOf(view, group).some((host) => host.az === az && !isOff(host))) {
+    return {
+      says: `No spare node can replace ${id}.`,
+      why: `Every other storage node in AZ ${az} is down or already holds a segment.`,
+    };
+  }
+  return {
+    says: `${id} is not responding, but is not replaced yet.`,
+    why: 'It may only be slow. After a timeout, a spare node takes its place.',
+    deed: { words: 'Continue', until: partly },
+  };
+}
+
+/** A new copy is on its way. */
+function repaired({ old, next, source }: Repair, { view }: Moment): Telling {
+  const why =
+    'Writes continue during this membership change. Each must reach a write quorum of both the old six and the new six.';
+  const isDead = (id: string | null): boolean => {
+    const host = hostIn(view, id);
+    return host !== undefined && isOff(host);
+  };
+  const goOn = { words: 'Continue', until: settled('forward') };
+  if (isDead(next.host)) {
+    return { says: `${next.host} is down too, so the repair is stalled.`, why, deed: goOn };
+  }
+  if (isDead(source)) {
+    return {
+      says: `${source} is down too. Another peer will continue the copy.`,
+      why: 'A segment is copied in parts. Parts that have arrived are not sent again.',
+      deed: goOn,
+    };
+  }
+  if (!isDead(old)) {
+    return {
+      says: `${old} came back before ${next.host} finished copying.`,
+      why: 'The old set of six is still valid, so the membership change can be reversed.',
+      deed: { words: 'Continue', until: settled('back') },
+    };
+  }
+  return {
+    says: source
+      ? `${next.host} is copying the segment from ${source}.`
+      : `${next.host} is replacing ${old}.`,
+    why,
+    deed: { words: 'Finish the repair', until: settled('forward') },
+  };
+}
+
+function finished({ host, sources, tookUs, gossipPeer }: LastRepair): Telling {
+  const took = formatCount(Math.round(tookUs / seconds(1)), 'second');
+  const from = sources.length > 0 ? formatList(sources) : 'its peers';
+  const gossip = gossipPeer
+    ? `It got the newest redo records from ${gossipPeer} by gossip, which is how peers fill small gaps.`
+    : 'Peers fill small gaps by gossip.';
+  return {
+    says: `${host} copied the 10 GB segment from ${from} in ${took}.`,
+    why: `${gossip} The repair needed no operator.`,
+    answers: true,
+  };
+}
+
+/** Six copies, and nobody is missed. */
+function whole(moment: Moment): Telling {
+  const { view, group, run } = moment;
+  const repair = lastRepair(moment);
+  if (repair) return finished(repair);
+  const newest = newestReplacement(moment);
+  if (newest) {
+    return {
+      says: `${newest.host} now holds the sixth segment.`,
+      why: 'The repair needed no operator.',
+      answers: true,
+    };
+  }
+  const starts = view.hosts.find(isStarting);
+  if (starts) {
+    return {
+      says: `${starts.id} is restarting.`,
+      why: 'Its data is still on its disk.',
+      deed: { words: 'Continue', until: { comes: () => false, withinUs: seconds(0.5) } },
+    };
+  }
+  const back = run.interventions.findLast(
+    ({ act, at }) =>
+      act.op === 'restore' &&
+      at.timeUs <= view.timeUs &&
+      group.segments.some(({ host }) => host === act.target),
+  );
+  if (back?.act.op === 'restore') {
+    const { target } = back.act;
+    return {
+      says: `${target} is back and keeps its segment.`,
+      why: 'It catches up by gossip. Any unfinished replacement is canceled.',
+      deed: { words: `Kill ${target} again`, act: kill(target), until: settled('forward') },
+      answers: true,
+    };
+  }
+  return {
+    says: 'Six segments with the same 10 GB form a protection group.',
+    why: 'Each segment is on a different storage node. What if a node never comes back?',
+    deed: { words: 'Kill A2', act: kill('A2'), until: partly },
+  };
+}
+
+function tell(moment: Moment): Telling | null {
+  const { view, group } = moment;
+  const writer = writerOf(view);
+  if (!writer || !machineAnswers(writer) || !group.writesOk) return null;
+  const [repair] = repairsOf(group);
+  return repair ? repaired(repair, moment) : (missed(deadIn(view, group), moment) ?? whole(moment));
+}
+
+/** How is a lost segment repaired? */
+export const repair: Question = { opening, tell, picture: repairPicture };

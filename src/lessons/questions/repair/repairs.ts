@@ -1,0 +1,35 @@
+import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/view.ts';
+import type { PlaceView, ReplacementView } from '../../../sim/aurora/volume/view-change.ts';
+import { hostIn, isOff } from '../../../status/components/machines.ts';
+
+/** A copy that is made on another machine, and the one that it is to stand in for. */
+export interface Repair {
+  readonly slot: PlaceView['slot'];
+  /** The machine that was not heard of. */
+  readonly old: string;
+  readonly next: ReplacementView;
+  /** The machine that fills it; null before the first and after the last part. */
+  readonly source: string | null;
+}
+
+const hostOf = ({ segments }: GroupView, segment: string | null): string | null =>
+  segments.find(({ id }) => id === segment)?.host ?? null;
+
+/** The new copies on their way, in the order of their places. */
+export const repairsOf = (group: GroupView): readonly Repair[] =>
+  group.places.flatMap(({ slot, segment, replacement: next }) =>
+    next
+      ? [{ slot, old: hostOf(group, segment) ?? '', next, source: hostOf(group, next.source) }]
+      : [],
+  );
+
+/** Machines of the group that are dead, in the order of their places. */
+export const deadIn = (view: ClusterView, group: GroupView): readonly HostView[] =>
+  group.places.flatMap(({ segment }) => {
+    const host = hostIn(view, hostOf(group, segment));
+    return host && isOff(host) ? [host] : [];
+  });
+
+/** Machines that have no copy of the group. */
+export const sparesOf = ({ hosts }: ClusterView, { segments }: GroupView): readonly HostView[] =>
+  hosts.filter(({ id }) => !segments.some(({ host }) => host === id));

@@ -1,0 +1,64 @@
+import type { Rect } from '../../../graphics/scene/drawing/display.ts';
+import { sideOf } from '../../../graphics/scene/drawing/hexagon.ts';
+import type { Route } from '../../../graphics/scene/travel/route.ts';
+import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
+import { boxAround, type QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { ribbonRoute, type Side } from '../../../graphics/scene/world/ribbon.ts';
+import type { HostView } from '../../../sim/aurora/view/view.ts';
+import type { Moment } from '../question.ts';
+import { repairsOf, sparesOf } from './repairs.ts';
+
+/** Where everything stands: one set of six, or two of which the second has a copy that is being made. */
+export interface Sets {
+  readonly now: Hexagon;
+  readonly next: Hexagon | null;
+  /** From the copy that fills to the one that is filled. */
+  readonly ribbon: Route | null;
+  /** Machines without a copy, while there is one set. */
+  readonly spares: readonly { readonly host: HostView; readonly box: Rect }[];
+  readonly k: number;
+}
+
+/** The middle of a copy's outer side. */
+function sideAt({ x, y, r }: Hexagon, slot: string): Side {
+  const [a, b] = sideOf(slot, r);
+  const [dx, dy] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
+  return { x: x + dx, y: y + dy, facing: (Math.atan2(dx, -dy) * 180) / Math.PI };
+}
+
+const SPARES = {
+  wide: { A: [390, 318], B: [720, 540], C: [1_050, 318] },
+  narrow: { A: [32, 238], B: [195, 400], C: [358, 238] },
+} as const;
+
+/** One set in the middle, and around it who else could have a copy. */
+function oneSet({ view, group }: Moment, { narrow, k, at }: QuestionRoom): Sets {
+  const now = { ...at(narrow ? 195 : 720, narrow ? 238 : 318), r: (narrow ? 118 : 176) * k };
+  const spares = sparesOf(view, group).map((host) => {
+    const [x, y] = SPARES[narrow ? 'narrow' : 'wide'][host.az];
+    return {
+      host,
+      box: boxAround(at(x, y), Math.max(48, narrow ? 0 : 76 * k), Math.max(36, 44 * k)),
+    };
+  });
+  return { now, next: null, ribbon: null, spares, k };
+}
+
+/** Side by side, so that the place of the new copy looks to the set that fills it. */
+export function setsOf(moment: Moment, room: QuestionRoom): Sets {
+  const { group } = moment;
+  const [first] = repairsOf(group);
+  if (!first) return oneSet(moment, room);
+  const { narrow, k, at } = room;
+  const side = 'abc'.includes(first.slot) ? -1 : 1;
+  const above = 'cd'.includes(first.slot) ? 1 : -1;
+  const hexagon = (by: 1 | -1): Hexagon => ({
+    ...(narrow ? at(195 + by * side * 86, 253 + by * above * 97) : at(720 + by * side * 348, 310)),
+    r: (narrow ? 92 : 172) * k,
+  });
+  const [now, next] = [hexagon(1), hexagon(-1)];
+  const from = group.segments.slice(0, 6).find(({ host }) => host === first.source);
+  const leastPx = (narrow ? 56 : 90) * k;
+  const ribbon = from && ribbonRoute(sideAt(now, from.slot), sideAt(next, first.slot), leastPx);
+  return { now, next, ribbon: ribbon ?? null, spares: [], k };
+}

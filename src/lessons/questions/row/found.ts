@@ -1,0 +1,52 @@
+import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import { writerIn } from '../../../sim/aurora/view/view-actors.ts';
+import { CATALOGUE } from '../../../sim/database/pages/layout.ts';
+import { catalogueOf, type Page } from '../../../sim/database/pages/page.ts';
+import { cached } from '../../../sim/database/pages/page-cache.ts';
+import { descend, type LeafPage, rowIn } from '../../../sim/database/reads/tree.ts';
+import { hostIn, isOff } from '../../../status/components/machines.ts';
+import { groupOfPage, newestPage } from '../newest-page.ts';
+import type { Moment } from '../question.ts';
+
+/** A row, on the page where it is, in the group of that page. */
+export interface FoundRow {
+  readonly key: number;
+  readonly leaf: LeafPage;
+  readonly group: GroupView;
+  /** The copies that have all of the page. */
+  readonly holders: readonly SegmentView[];
+}
+
+/** The number of the row that was asked for last; null while none was. */
+function newestKey({ run, view }: Moment): number | null {
+  const keys = run.interventions.flatMap(({ at, act }) => {
+    if (at.timeUs > view.timeUs || act.op !== 'sql') return [];
+    const [statement] = act.statements;
+    const key = statement?.kind === 'insert' ? statement.rows[0]?.[0] : null;
+    return typeof key === 'number' ? [key] : [];
+  });
+  return keys.at(-1) ?? null;
+}
+
+/** The row that was put there last, as whoever writes finds it; null until it is there. */
+export function foundRow(moment: Moment): FoundRow | null {
+  const key = newestKey(moment);
+  if (key === null) return null;
+  return moment.see((world) => {
+    const { cache } = writerIn(world).context.db;
+    const getPage = (no: number): Page | undefined =>
+      cached(cache, no) ?? newestPage(moment, world, no);
+    const catalogue = getPage(CATALOGUE);
+    const root = catalogue && catalogueOf(catalogue).databases[0]?.tables[0]?.root;
+    const path = root === undefined ? null : descend(getPage, root, key);
+    if (path?.kind !== 'path' || !rowIn(path.leaf, key)) return null;
+    const { leaf } = path;
+    const group = groupOfPage(moment, leaf.no);
+    if (!group) return null;
+    const holders = group.segments.filter(({ scl, host }) => {
+      const machine = hostIn(moment.view, host);
+      return scl >= leaf.lsn && machine !== undefined && !isOff(machine);
+    });
+    return { key, leaf, group, holders };
+  });
+}

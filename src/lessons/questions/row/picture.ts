@@ -1,0 +1,151 @@
+import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import { outlinePath } from '../../../graphics/scene/drawing/hexagon.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import {
+  type Copy,
+  copiesOf,
+  copyRect,
+  drawCopies,
+  type Hexagon,
+  hexagonRect,
+} from '../../../graphics/scene/world/copies.ts';
+import { drawPage, type PageLine } from '../../../graphics/scene/world/page-rows.ts';
+import type { GroupView } from '../../../sim/aurora/view/view.ts';
+import { formatCount, formatList } from '../../../text/format.ts';
+import { placeOfPage } from '../copy/pages.ts';
+import { groupSpots } from '../group-spots.ts';
+import { layered } from '../layered.ts';
+import { machineSpots } from '../machine-spots.ts';
+import type { DrawMoment, Moment } from '../question.ts';
+import { type FoundRow, foundRow } from './found.ts';
+import { beams, type RowPlaces, rowPlaces } from './places.ts';
+
+interface Layout extends RowPlaces {
+  readonly narrow: boolean;
+  readonly row: FoundRow | null;
+}
+
+const groupName = ({ id }: GroupView): string => `group:${id}`;
+
+function linesOf({ leaf, key }: FoundRow): readonly PageLine[] {
+  return leaf.body.rows.map(({ key: own, values, deleted }) => ({
+    key: '',
+    text: String(values[1] || '(empty)'),
+    was: null,
+    isNew: own === key,
+    isGone: deleted,
+  }));
+}
+
+/** How far the row has come to each copy of its group. */
+function copiesAt({ view }: Moment, { group, holders }: FoundRow): readonly Copy[] {
+  const isOnItsWay = (host: string): boolean =>
+    view.flights.some(
+      ({ kind, toHost, group: to }) => kind === 'redo' && toHost === host && to === group.id,
+    );
+  return copiesOf({ view, group }, (segment) => {
+    if (holders.includes(segment)) return 'change';
+    return isOnItsWay(segment.host) ? 'sent' : 'waits';
+  });
+}
+
+/** Nobody knows yet. */
+const UNKNOWN: readonly Copy[] = [...'abcdef'].map((slot) => ({ slot, host: '', look: 'waits' }));
+
+function drawCells(pen: Pen, { cells, row }: Layout, { view }: Moment): void {
+  const { ink } = pen;
+  view.groups.forEach((group, i) => {
+    const cell = cells[i];
+    if (!cell) return;
+    const { x, y, r } = cell;
+    const isHit = group.id === row?.group.id;
+    const stroke = group.writesOk ? ink.lineStrong : ink.failStroke;
+    const look = isHit
+      ? { fill: ink.redo, stroke: ink.redoStroke, width: 2 }
+      : { fill: ink.surface, stroke, width: 1.25 };
+    pen.for(groupName(group), 1, () => {
+      pen.path('cell', 'sector', outlinePath(r), [x, y, 1], look);
+      const size = Math.max(13, Math.round(r * 0.5));
+      pen.text('number', String(group.id), x, y + size * 0.36, {
+        face: sized('ui', size, isHit ? 700 : 600),
+        fill: isHit ? ink.onRedo : ink.muted,
+        align: 'center',
+      });
+    });
+  });
+}
+
+function drawRow(pen: Pen, layout: Layout, moment: Moment): void {
+  const { row, sheet, large, narrow } = layout;
+  const cell = cellOf(layout, moment);
+  if (row && cell) {
+    beams(layout, cell, narrow).forEach((corners, i) => {
+      const points = corners.flatMap(({ x, y }) => [x, y]);
+      pen.for(`beam-${i}`, 0.4, () =>
+        pen.poly('beam', 'tail', points, { fill: pen.ink.redo }, true),
+      );
+    });
+  }
+  drawCells(pen, layout, moment);
+  if (!row) {
+    const nothing = { title: 'page ?', lines: [], is: 'asked' } as const;
+    pen.for('page', 1, () => drawPage(pen, sheet, nothing));
+    drawCopies(pen, large, UNKNOWN, { big: 'PG ?' });
+    return;
+  }
+  const { leaf, group } = row;
+  const page = { title: `page ${leaf.no}`, lines: linesOf(row), is: 'made' } as const;
+  pen.for(placeOfPage(leaf.no), 1, () => drawPage(pen, sheet, page));
+  drawCopies(pen, large, copiesAt(moment, row), { big: `PG ${group.id}` });
+}
+
+const cellOf = ({ cells, row }: Layout, { view }: Moment): Hexagon | undefined =>
+  cells[view.groups.findIndex(({ id }) => id === row?.group.id)];
+
+function placesOf(layout: Layout, moment: Moment): Readonly<Record<string, Rect>> {
+  const { row, cells, large, sheet } = layout;
+  const groups = moment.view.groups.flatMap((group, i) => {
+    const cell = cells[i];
+    return cell ? [[groupName(group), hexagonRect(cell)] as const] : [];
+  });
+  const copies = row ? copiesAt(moment, row) : [];
+  return {
+    ...Object.fromEntries(groups),
+    group: hexagonRect(large),
+    ...(row ? { [placeOfPage(row.leaf.no)]: sheet } : {}),
+    ...Object.fromEntries(copies.map(({ host, slot }) => [host, copyRect(large, slot)])),
+  };
+}
+
+function described(moment: Moment): string {
+  const row = foundRow(moment);
+  const { length } = moment.view.groups;
+  if (!row)
+    return `A volume of ${formatCount(length, 'protection group')}. Your row is not on a page yet.`;
+  const words = linesOf(row).map(({ text, isNew }) => (isNew ? `${text} (your row)` : text));
+  const hosts = formatList(row.holders.map(({ host }) => host));
+  return `Page ${row.leaf.no} holds ${formatList(words)}. It belongs to protection group ${row.group.id}. ${hosts ? `Stored on ${hosts}.` : 'No storage node has your row yet.'}`;
+}
+
+/** The whole way from a row down to its machines in one picture. */
+export const rowPicture = (measure: Measure): DrawMoment =>
+  layered<Layout>(measure, {
+    layout: (moment, room) => ({
+      ...rowPlaces(moment.view.groups, room),
+      narrow: room.narrow,
+      row: foundRow(moment),
+    }),
+    ground: (pen, _, { widthPx, heightPx }) => {
+      const all = { x: 0, y: 0, w: widthPx, h: heightPx };
+      pen.rect('around', 'band', all, 0, { fill: pen.ink.band });
+    },
+    actors: drawRow,
+    front: () => {},
+    places: placesOf,
+    spots: (layout, moment) => {
+      const places = placesOf(layout, moment);
+      return [...groupSpots(places), ...machineSpots(moment.view, places)];
+    },
+    says: described,
+  });

@@ -1,0 +1,76 @@
+import type { Point, Rect } from '../../../graphics/scene/drawing/display.ts';
+import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
+import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
+import { boxAround, type QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { GroupView } from '../../../sim/aurora/view/view.ts';
+
+/** From a page to its group, and on to the machines of that group: from left to right, on phones downwards. */
+export interface RowPlaces {
+  readonly sheet: Rect;
+  /** The groups of the volume, in their order. */
+  readonly cells: readonly Hexagon[];
+  readonly large: Hexagon;
+}
+
+/** As they were drawn: 1440 wide, and 390 on phones. */
+const WIDE = {
+  sheet: { x: 270, y: 344, w: 320, h: 356 },
+  cells: { x: 720, y: 344, r: 40, room: 500 },
+  large: { x: 1_150, y: 344, r: 178 },
+};
+const PHONE = {
+  sheet: { x: 195, y: 140, w: 204, h: 158 },
+  cells: { x: 195, y: 245, r: 23, room: 370 },
+  large: { x: 195, y: 353, r: 76 },
+};
+const APOTHEM = Math.sqrt(3) / 2;
+
+export function rowPlaces(groups: readonly GroupView[], room: QuestionRoom): RowPlaces {
+  const { narrow, k, at } = room;
+  const { sheet, cells, large } = narrow ? PHONE : WIDE;
+  // Side by side they are as far apart as they are wide, one below another they interlock.
+  const step = narrow ? 2 * APOTHEM : 1.5;
+  const r = Math.min(cells.r, cells.room / (step * groups.length + 0.5));
+  const places = groups.map((_, i) => {
+    const along = (i - (groups.length - 1) / 2) * step * r;
+    const aside = ((i % 2) - 0.5) * APOTHEM * r;
+    const middle = narrow ? at(cells.x + along, cells.y) : at(cells.x + aside, cells.y + along);
+    return { ...middle, r: r * k * 0.93 };
+  });
+  return {
+    sheet: boxAround(at(sheet.x, sheet.y), sheet.w * k, sheet.h * k),
+    cells: places,
+    large: { ...at(large.x, large.y), r: large.r * k },
+  };
+}
+
+/** What leads from the page to its group, and from there to the machines: two corners here, two there. */
+export function beams(
+  { sheet, large }: RowPlaces,
+  cell: Hexagon,
+  narrow: boolean,
+): readonly (readonly Point[])[] {
+  const side = (hexagon: Hexagon, way: 1 | -1): readonly [Point, Point] => {
+    const { x, y, r } = hexagon;
+    return narrow
+      ? [
+          { x: x - r * APOTHEM, y: y + (way * r) / 2 },
+          { x: x + r * APOTHEM, y: y + (way * r) / 2 },
+        ]
+      : [
+          { x: x + way * r * APOTHEM, y: y - r / 2 },
+          { x: x + way * r * APOTHEM, y: y + r / 2 },
+        ];
+  };
+  const page: readonly [Point, Point] = narrow
+    ? [
+        { x: sheet.x, y: bottom(sheet) },
+        { x: right(sheet), y: bottom(sheet) },
+      ]
+    : [
+        { x: right(sheet), y: sheet.y + sheet.h * 0.18 },
+        { x: right(sheet), y: bottom(sheet) },
+      ];
+  const beam = ([a, b]: readonly [Point, Point], [c, d]: readonly [Point, Point]) => [a, b, d, c];
+  return [beam(page, side(cell, -1)), beam(side(cell, 1), side(large, -1))];
+}

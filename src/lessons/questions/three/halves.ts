@@ -1,0 +1,130 @@
+import type { Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { type Copy, drawCopy, shapeOf } from '../../../graphics/scene/world/copies.ts';
+import { boxAround, type QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { stringsOf } from '../../../graphics/scene/world/strings.ts';
+import { placesOf, type StrungGroup } from '../../../graphics/scene/world/strung-group.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { instanceIn } from '../../../status/components/machines.ts';
+
+/** One half of a group that is torn in two, below the instance that reaches it. */
+export interface Half extends StrungGroup {
+  /** −1: the left one. */
+  readonly side: 1 | -1;
+  readonly slots: string;
+}
+
+/** The tear, from the top to the bottom of a hexagon of 190 px. */
+const TEAR = [
+  [0, -190],
+  [4, -152],
+  [-4, -114],
+  [13, -68],
+  [-13, -24],
+  [13, 20],
+  [-13, 64],
+  [4, 110],
+  [-4, 150],
+  [0, 190],
+] as const;
+const DRAWN_R = 190;
+const APOTHEM = 0.866;
+
+/** The middle of both, a hexagon's size, how far each half is away, and how large an instance is, and how high it stands. */
+const WIDE = {
+  cx: 720,
+  cy: 424,
+  r: 178,
+  apart: 118,
+  w: 132,
+  h: 50,
+  top: 168,
+  clients: 40,
+  bow: 0.8,
+};
+const NARROW = {
+  cx: 195,
+  cy: 322,
+  r: 112,
+  apart: 54,
+  w: 88,
+  h: 36,
+  top: 140,
+  clients: 24,
+  bow: 0.34,
+};
+
+function halfOf(view: ClusterView, { narrow, k, at }: QuestionRoom, side: 1 | -1): Half {
+  const { cx, cy, r, apart, w, h, top, clients, bow } = narrow ? NARROW : WIDE;
+  const x = cx + side * apart;
+  const hexagon = { ...at(x, cy), r: r * k };
+  const middle = at(x + side * r * 0.45, top);
+  const box = boxAround(middle, Math.max(84, w * k), Math.max(28, h * k));
+  const [id, slots] = side < 0 ? (['W', 'abc'] as const) : (['R1', 'def'] as const);
+  const instance = instanceIn(view, id);
+  return {
+    hexagon,
+    side,
+    slots,
+    seats: instance ? [{ instance, box }] : [],
+    strings: stringsOf(hexagon, { x: middle.x, y: box.y + box.h }, k * bow),
+    clientsY: box.y - clients * k,
+  };
+}
+
+/** Where both halves stand. */
+export const halvesOf = (view: ClusterView, room: QuestionRoom): readonly Half[] => [
+  halfOf(view, room, -1),
+  halfOf(view, room, 1),
+];
+
+/** Copies beside the tear keep clear of it. */
+function shapeBeside(slot: string, r: number) {
+  const shape = shapeOf(r);
+  const clear = 0.12 * r;
+  if (slot === 'a' || slot === 'f') return { ...shape, pairGap: clear };
+  return slot === 'c' || slot === 'd' ? { ...shape, gap: clear } : shape;
+}
+
+const outlineOf = ({ hexagon: { x, y, r }, side }: Half): readonly number[] => [
+  ...TEAR.flatMap(([dx, dy]) => [x + (dx * r) / DRAWN_R, y + (dy * r) / DRAWN_R]),
+  ...[r / 2, -r / 2].flatMap((dy) => [x + side * r * APOTHEM, y + dy]),
+];
+
+/** Half a hexagon with its copies; `count`: how many of them have the row. */
+export function drawHalf(pen: Pen, half: Half, copies: readonly Copy[], count: number): void {
+  const { ink } = pen;
+  const { hexagon, side } = half;
+  const { x, y, r } = hexagon;
+  const has = count > 0;
+  const stroke = has ? ink.ackStroke : ink.lineStrong;
+  const outline = { fill: ink.surface, stroke, width: has ? 3 : 1.5 };
+  pen.poly('outline', 'seal', outlineOf(half), outline, true);
+  for (const copy of copies) {
+    const shape = shapeBeside(copy.slot, r);
+    pen.for(copy.host, 1, () => drawCopy(pen, hexagon, copy, false, shape));
+  }
+  const size = Math.round(r * 0.36);
+  pen.text('count', String(count), x + side * r * 0.24, y + size * 0.36, {
+    face: sized('ui', size, 700),
+    fill: has ? ink.ackText : ink.text,
+    align: 'center',
+  });
+}
+
+/** Where both halves and all in them stand, for whoever moves between pictures. */
+export function placesOfHalves(
+  halves: readonly Half[],
+  copies: readonly Copy[],
+): Readonly<Record<string, Rect>> {
+  const places = halves.map((half) =>
+    placesOf(
+      half,
+      copies.filter(({ slot }) => half.slots.includes(slot)),
+    ),
+  );
+  const [one, other] = places.map(({ group }) => group);
+  const group = one && other && { ...one, w: other.x + other.w - one.x };
+  return Object.assign({}, ...places, group && { group });
+}

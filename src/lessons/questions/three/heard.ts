@@ -1,0 +1,38 @@
+import type { Point } from '../../../graphics/scene/drawing/display.ts';
+import { tint } from '../../../graphics/scene/drawing/glyphs.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { sized } from '../../../graphics/scene/theme/fonts.ts';
+
+const DOT_PX = 9;
+const CHECK = 'M-4.4 0.2 -1.2 3.6 4.6 -2.8';
+const CROSS = 'M-3.4 -3.4 3.4 3.4M3.4 -3.4 -3.4 3.4';
+
+/** The color, icon and label of each reply that a client can get. */
+const TOLD = {
+  waits: ['redo', '', 'waiting'],
+  committed: ['ack', CHECK, '“committed”'],
+  found: ['ack', CHECK, '“row found”'],
+  missing: ['fail', CROSS, '“no such row”'],
+} as const;
+
+export type Heard = keyof typeof TOLD;
+
+/** A client and what it heard, beside it to the left or to the right. */
+export function drawHeard(
+  pen: Pen,
+  { x, y }: Point,
+  heard: Heard,
+  { side, sizePx }: { readonly side: 1 | -1; readonly sizePx: number },
+): void {
+  const [colour, sign, label] = TOLD[heard];
+  const { fill, stroke, text, on } = tint(pen.ink, colour);
+  const isGood = colour === 'ack';
+  const inside = isGood ? fill : pen.ink.surface;
+  pen.circle('client', 'port', x, y, DOT_PX, { fill: inside, stroke, width: 2.5 });
+  if (sign) pen.path('sign', 'mark', sign, [x, y, 1], { stroke: isGood ? on : text, width: 2 });
+  pen.text('heard', label, x + side * 18, y + sizePx * 0.36, {
+    face: sized('ui', sizePx, 650),
+    fill: text,
+    align: side < 0 ? 'right' : 'left',
+  });
+}

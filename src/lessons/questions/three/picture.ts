@@ -1,0 +1,151 @@
+import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { drawThirds } from '../../../graphics/scene/landing/ground.ts';
+import { type Copy, copiesOf } from '../../../graphics/scene/world/copies.ts';
+import { drawInstance } from '../../../graphics/scene/world/instance.ts';
+import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import {
+  actorsOf,
+  drawStrung,
+  hostsOf,
+  instanceName,
+  placesOf as placesOfGroup,
+  type StrungGroup,
+  strungGroup,
+} from '../../../graphics/scene/world/strung-group.ts';
+import { isOff, writerOf } from '../../../status/components/machines.ts';
+import { formatList, plural } from '../../../text/format.ts';
+import { layered } from '../layered.ts';
+import { machineSpots } from '../machine-spots.ts';
+import type { DrawMoment, Moment } from '../question.ts';
+import { drawHalf, type Half, halvesOf, placesOfHalves } from './halves.ts';
+import { drawHeard, type Heard } from './heard.ts';
+import { holdersOf, isTorn, neededIn, reachedBy } from './holders.ts';
+
+/** A group that hangs together, or its two halves. */
+interface Stage {
+  readonly whole: StrungGroup | null;
+  readonly halves: readonly Half[];
+}
+
+const stageOf = (moment: Moment, room: QuestionRoom): Stage =>
+  isTorn(moment)
+    ? { whole: null, halves: halvesOf(moment.view, room) }
+    : { whole: strungGroup(moment.view, room), halves: [] };
+
+/** Who has the row, and who knows nothing of it. */
+function copiesAt(moment: Moment): readonly Copy[] {
+  const holders = holdersOf(moment);
+  return copiesOf(moment, (copy) => (holders.includes(copy) ? 'safe' : 'empty'));
+}
+
+/** What the client of an instance was told of the row; null for one that is not asked. */
+function heardAt(id: string, moment: Moment): Heard | null {
+  if (id === 'W') return moment.write?.passed.length === 5 ? 'committed' : 'waits';
+  if (writerOf(moment.view)?.id !== id) return null;
+  const reached = reachedBy(id, moment);
+  return holdersOf(moment).some((copy) => reached.includes(copy)) ? 'found' : 'missing';
+}
+
+/** The client of whoever a group hangs from, and what it heard. */
+function drawClient(
+  pen: Pen,
+  { seats: [lead], clientsY: y }: StrungGroup,
+  moment: Moment,
+  { narrow, k }: QuestionRoom,
+  { side, aside }: { readonly side: 1 | -1; readonly aside: number },
+): void {
+  const heard = lead && heardAt(lead.instance.id, moment);
+  if (!heard) return;
+  const { instance, box } = lead;
+  const x = box.x + box.w / 2 + aside;
+  const sizePx = narrow ? 13 : Math.max(15, Math.round(19 * k));
+  pen.for('client-0', 1, () => {
+    if (!isOff(instance))
+      pen.lines('way', 'edge', [x, y + 9, x, box.y], { stroke: pen.ink.wire, width: 1.25 });
+    drawHeard(pen, { x, y }, heard, { side, sizePx });
+  });
+}
+
+/** One half: the instance that reaches it, its strings, and its copies. */
+function drawSide(pen: Pen, half: Half, moment: Moment, room: QuestionRoom): void {
+  const { ink } = pen;
+  const { seats, strings, side, slots } = half;
+  const copies = copiesAt(moment);
+  for (const { instance, box } of seats) {
+    const dead = isOff(instance);
+    copies.forEach(({ slot, look, host }, i) => {
+      if (dead || !slots.includes(slot)) return;
+      const stroke = look === 'safe' ? ink.ackStroke : ink.lineStrong;
+      const samples = strings[i]?.samples ?? [];
+      pen.for(host, 1, () => pen.poly('string', 'edge', samples, { stroke, width: 1.5 }));
+    });
+    const writes = writerOf(moment.view) === instance;
+    const name = instanceName(instance, writes);
+    const opens = instance.state === 'recovering';
+    pen.for(instance.id, 1, () => drawInstance(pen, box, { name, writes, dead, opens }));
+  }
+  // On phones what both clients heard stands between them.
+  const beside = room.narrow
+    ? ({ side: side < 0 ? 1 : -1, aside: 16 * side } as const)
+    : { side, aside: 0 };
+  drawClient(pen, half, moment, room, beside);
+  const mine = copies.filter(({ slot }) => slots.includes(slot));
+  const { length } = holdersOf(moment).filter(({ slot }) => slots.includes(slot));
+  pen.for('group', 1, () => drawHalf(pen, half, mine, length));
+}
+
+/** The row that nobody knows any more falls between the halves. */
+function drawLost(pen: Pen, { at, narrow, k }: QuestionRoom): void {
+  const { ink } = pen;
+  const [cx, top, bottom, r] = narrow ? [195, 232, 338, 10] : [720, 286, 452, 19];
+  const [from, to] = [at(cx - 3, top), at(cx + 5, bottom)];
+  const points = [to.x, to.y, (from.x + to.x) / 2, (from.y + to.y) / 2, from.x, from.y];
+  const tail = { kind: 'tail', id: 'lost.tail', role: 'tail', points } as const;
+  pen.items.push({ ...tail, stroke: ink.redo, width: 1.4 * r * k });
+  const turned = [24, 114, 204, 294].flatMap((degrees) => {
+    const turn = (degrees * Math.PI) / 180;
+    return [to.x + Math.cos(turn) * r * k, to.y + Math.sin(turn) * r * k];
+  });
+  pen.poly('lost', 'drama', turned, { fill: ink.redo, stroke: ink.redoStroke, width: 1.5 }, true);
+}
+
+function drawActors(pen: Pen, { whole, halves }: Stage, moment: Moment, room: QuestionRoom): void {
+  for (const half of halves) drawSide(pen, half, moment, room);
+  if (moment.lost !== null) drawLost(pen, room);
+  if (!whole) return;
+  const { length } = holdersOf(moment);
+  const sealed = length >= neededIn(moment.group);
+  const middle = { big: String(length), small: plural(length, 'copy', 'copies'), sealed };
+  actorsOf(pen, whole, room, { copies: copiesAt(moment), middle, types: true });
+  drawClient(pen, whole, moment, room, { side: room.narrow ? -1 : 1, aside: 0 });
+}
+
+const placesOf = ({ whole, halves }: Stage, moment: Moment): Readonly<Record<string, Rect>> =>
+  whole ? placesOfGroup(whole, copiesAt(moment)) : placesOfHalves(halves, copiesAt(moment));
+
+function described(moment: Moment): string {
+  const holders = holdersOf(moment).map(({ host }) => host);
+  const torn = isTorn(moment)
+    ? 'Six storage nodes, partitioned into two halves'
+    : 'Six storage nodes';
+  return `${torn}. The new row is on ${formatList(holders) || 'none of them'}.`;
+}
+
+/** A group that is torn in two: those who have a row, and those who never heard of it. */
+export const threePicture = (measure: Measure): DrawMoment =>
+  layered(measure, {
+    layout: stageOf,
+    ground: (pen, { whole }, { narrow, at }) => {
+      const centre = whole?.hexagon ?? at(narrow ? 195 : 720, narrow ? 322 : 424);
+      drawThirds(pen, { centre, narrow, zones: [], short: true });
+    },
+    actors: drawActors,
+    front: (pen, { whole, halves }, { view, group }, look) => {
+      for (const each of whole ? [whole] : halves)
+        drawStrung(pen, view, each, hostsOf(group), look, 1.7);
+    },
+    places: placesOf,
+    spots: (stage, moment) => machineSpots(moment.view, placesOf(stage, moment)),
+    says: described,
+  });

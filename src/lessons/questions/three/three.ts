@@ -1,0 +1,178 @@
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import { afterAll, millis, seconds } from '../../../sim/engine/time.ts';
+import { AWAITS_HEIR, awaitsHeir } from '../../../status/cluster/heir.ts';
+import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
+import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { machineName } from '../describe-machines.ts';
+import type { Deed, Moment, Opening, Question, Telling, Until } from '../question.ts';
+import { CLAIMED, isOpened, writePasses } from '../until.ts';
+import { insertAt } from '../write-at.ts';
+import { holdersOf, isTorn, neededIn, reachedBy } from './holders.ts';
+import { threePicture } from './picture.ts';
+
+const RATE_US = 500;
+/** Two halves that hear nothing of each other: the writer with three copies, and a replica with the other three. */
+const HALVES = [
+  ['W', 'A1', 'A2', 'B1'],
+  ['R1', 'B2', 'C1', 'C2'],
+] as const;
+const TORN_US = millis(1);
+const WRITTEN_US = millis(2);
+const MENDED_US = millis(4);
+
+const { config } = SIX_COPIES;
+
+const tear = (on: boolean): readonly Act[] => {
+  const [from, to] = HALVES;
+  return [
+    { op: 'partition', from, to, on },
+    { op: 'partition', from: to, to: from, on },
+  ];
+};
+
+const at = (timeUs: number, acts: readonly Act[]): readonly Intervention[] =>
+  acts.map((act) => ({ at: afterAll(timeUs), act }));
+
+/** One row is written while the network is torn: three answers are enough, or four are needed and it is whole again later. */
+const written = (needed: 3 | 4): Opening => ({
+  run: {
+    scenario: {
+      ...SIX_COPIES,
+      config: {
+        ...config,
+        mutations: needed === 3 ? ['three-writes'] : [],
+        workload: { ...config.workload, on: false },
+      },
+    },
+    seed: 114,
+    interventions: [
+      ...at(TORN_US, tear(true)),
+      ...at(WRITTEN_US, [insertAt('W', 7, ['tea'])]),
+      ...(needed === 3 ? [] : at(MENDED_US, tear(false))),
+    ],
+  },
+  from: afterAll(WRITTEN_US),
+  rateUs: RATE_US,
+  until: writePasses('answered', null, seconds(1)),
+});
+
+const killWriter: Omit<Deed, 'until'> = {
+  words: 'Kill the writer',
+  act: { op: 'crash', target: 'W' },
+};
+const opened: Until = {
+  comes: isOpened,
+  withinUs: millis(120),
+  rateUs: millis(60),
+};
+/** Some seconds pass before a replica asks the copies; what they answer is to be seen. */
+const takenOver: Until = {
+  ...CLAIMED,
+  next: {
+    comes: ({ notes }) =>
+      notes.some((note) => note.type === 'recovery-answered' && note.hasReadQuorum),
+    withinUs: millis(3),
+    rateUs: millis(1.2),
+    next: opened,
+  },
+};
+
+/** Joins both halves, and shows what comes of it. */
+const mend = (until: Until): Deed => ({
+  words: 'Reconnect the network',
+  act: { op: 'partition', from: HALVES.flat(), to: HALVES.flat(), on: false },
+  until,
+});
+
+/** Its client heard that the row is safe, and nobody has taken over yet. */
+function committed(moment: Moment): Telling {
+  const deed = { ...killWriter, until: takenOver };
+  const needed = neededIn(moment.group);
+  if (isTorn(moment)) {
+    return {
+      says: `With a write quorum of ${spellNumber(needed)}, this row is committed.`,
+      why: `The network is partitioned, so the row is on only ${spellCount(holdersOf(moment).length, 'storage node')}. What if the writer crashes now?`,
+      deed,
+    };
+  }
+  return {
+    says: `This commit had to wait for ${spellCount(needed, 'ack')}.`,
+    why: 'The row was committed only after the partition ended. What if the writer crashes now?',
+    deed,
+  };
+}
+
+/** Somebody needs more answers than there can be, or has to wait for them. */
+function reaching(name: string, id: string, moment: Moment, until: Until): Telling {
+  const { run, view, group } = moment;
+  const reached = reachedBy(id, moment).length;
+  const needed = neededIn(group);
+  const isMended = run.interventions.some(
+    ({ act, at: { timeUs } }) => timeUs > view.timeUs && act.op === 'partition',
+  );
+  const isStuck = reached < needed && isTorn(moment) && !isMended;
+  return {
+    says: `${name} can reach ${spellCount(reached, 'storage node')}.`,
+    why:
+      reached < needed
+        ? `It needs a write quorum of ${spellNumber(needed)}, so it waits. Nothing commits until then.`
+        : `In this run, the write quorum is ${spellNumber(needed)}.`,
+    deed: isStuck
+      ? mend({ ...until, withinUs: seconds(2), rateUs: seconds(0.5) })
+      : { words: 'Continue', until },
+  };
+}
+
+/** Another has opened the volume. */
+function handedOver(heir: string, { lost, write, group }: Moment): Telling {
+  if (lost !== null) {
+    return {
+      says: 'A committed row was lost.',
+      why: `Two sets of three nodes need not overlap: ${heir} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,
+      deed: { words: 'Try a quorum of four', opens: written(4) },
+      answers: true,
+    };
+  }
+  if (write?.passed.length !== 5) {
+    return {
+      says: 'No commit was lost.',
+      why: 'The client was never told that the row had committed.',
+      answers: true,
+    };
+  }
+  return {
+    says: 'The committed row survived.',
+    why:
+      neededIn(group) > 3
+        ? `Any write quorum (4 of 6) overlaps any read quorum (3 of 6), so ${heir} always finds the row.`
+        : `${heir} happened to reach a node that had it. A write quorum of three does not guarantee that.`,
+    answers: true,
+  };
+}
+
+function tell(moment: Moment): Telling | null {
+  const { view, write } = moment;
+  const opens = recoveringIn(view);
+  if (opens) return reaching(capitalize(machineName(opens.id)), opens.id, moment, opened);
+  const writer = writerOf(view);
+  if (!writer) return null;
+  if (isOff(writer)) {
+    if (!awaitsHeir(view)) return null;
+    return {
+      says: 'The writer is down. Will the row survive?',
+      why: AWAITS_HEIR,
+      deed: { words: 'Continue', until: takenOver },
+    };
+  }
+  if (writer.id !== 'W') return handedOver(writer.id, moment);
+  if (write?.passed.length === 5) return committed(moment);
+  return reaching('The writer', 'W', moment, writePasses('answered', write, seconds(1)));
+}
+
+/** Why not a write quorum of three? */
+export const three: Question = {
+  opening: (run) => written(run?.scenario.config.mutations.length === 0 ? 4 : 3),
+  tell,
+  picture: threePicture,
+};

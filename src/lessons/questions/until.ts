@@ -1,0 +1,45 @@
+import { afterEvent, WRITE_STATIONS, type WriteTale } from '../../analysis/history/write-tale.ts';
+import { writerFrom } from '../../sim/aurora/narration/handover.ts';
+import { type Micros, seconds } from '../../sim/engine/time.ts';
+import type { Until } from './question.ts';
+
+/** So many commits are answered. */
+export function commits(count: number, withinUs: Micros): Until {
+  let left = count;
+  return {
+    comes: ({ notes }) => {
+      left -= notes.filter(({ type }) => type === 'commit-returned').length;
+      return left <= 0;
+    },
+    withinUs,
+  };
+}
+
+/**
+ * Somebody begins to take over from a writer that has been silent for some seconds. Others are busy meanwhile: only a
+ * pace of its own makes that short.
+ */
+export const CLAIMED: Until = {
+  comes: (happening) => writerFrom(happening) !== null,
+  withinUs: seconds(30),
+  rateUs: seconds(3.2),
+};
+
+export const isOpened: Until['comes'] = ({ notes }) =>
+  notes.some(({ type }) => type === 'volume-opened');
+
+/** A write passes a station: the one at hand, or the next that is asked for. */
+export function writePasses(
+  station: (typeof WRITE_STATIONS)[number],
+  from: WriteTale | null,
+  withinUs: Micros,
+): Until {
+  let tale = from;
+  return {
+    comes: (happening) => {
+      tale = afterEvent(tale, happening);
+      return tale !== null && tale.passed.length > WRITE_STATIONS.indexOf(station);
+    },
+    withinUs,
+  };
+}

@@ -1,0 +1,66 @@
+import type { Measure } from '../../graphics/scene/drawing/display.ts';
+import type { Spot } from '../../graphics/scene/drawing/picture.ts';
+import {
+  drawGroups,
+  drawRoom,
+  type GroupLook,
+  type Volume,
+  volumeIn,
+  volumePlaces,
+} from '../../graphics/scene/world/volume.ts';
+import { VOLUME_LIMITS, type VolumeLimit } from '../../sim/aurora/settings/volume-limits.ts';
+import type { GroupView } from '../../sim/aurora/view/view.ts';
+import { freeIn } from '../../sim/database/pages/layout.ts';
+import { formatCount, formatNumber } from '../../text/format.ts';
+import { groupSpots } from './group-spots.ts';
+import { layered } from './layered.ts';
+import { machineSpots } from './machine-spots.ts';
+import { newestPage } from './newest-page.ts';
+import type { DrawMoment, Moment } from './question.ts';
+
+const limit = VOLUME_LIMITS.at(-1);
+if (!limit) throw new Error('there is no published volume limit');
+
+/** The current published limit. The picture draws one cell for each protection group that it allows. */
+export const VOLUME_LIMIT: VolumeLimit = limit;
+
+/** How each group is: its first page says which of its pages are taken. */
+const looksOf = (moment: Moment): readonly GroupLook[] =>
+  moment.see((world) => {
+    const { view, run } = moment;
+    const layout = run.scenario.config;
+    return view.groups.map(({ id, firstPage }) => {
+      const body = newestPage(moment, world, firstPage)?.body;
+      if (body?.kind === 'space' && freeIn(layout, body.used) === 0) return 'full';
+      // The one that was added last is being filled.
+      return id >= layout.groups && id === view.groups.length - 1 ? 'change' : 'rest';
+    });
+  });
+
+/** Machines lie above the group that they carry. */
+function spotsOf(volume: Volume, { view }: Moment): readonly Spot[] {
+  const places = volumePlaces(volume, view);
+  return [...groupSpots(places), ...machineSpots(view, places)];
+}
+
+/**
+ * The whole volume of any run: the group that `largeOf` picks as large as in other pictures, the others around it, and
+ * the room that is left.
+ */
+export const volumePicture = (
+  measure: Measure,
+  largeOf: (moment: Moment) => GroupView = ({ group }) => group,
+): DrawMoment =>
+  layered(measure, {
+    layout: (moment, room) =>
+      volumeIn({ view: moment.view, large: largeOf(moment), most: VOLUME_LIMIT.groups }, room),
+    ground: drawRoom,
+    actors: (pen, volume, moment) => drawGroups(pen, volume, moment.view, looksOf(moment)),
+    front: () => {},
+    places: (volume, { view }) => volumePlaces(volume, view),
+    spots: spotsOf,
+    says: ({ view }) => {
+      const { length } = view.groups;
+      return `A volume of ${formatCount(length, 'protection group')}, with room for ${formatNumber(VOLUME_LIMIT.groups - length)} more.`;
+    },
+  });

@@ -1,0 +1,89 @@
+import { ASKS } from '../../scenario/asks.ts';
+import type { QuestionName, StopName } from './names.ts';
+
+interface Words {
+  readonly name: QuestionName;
+  readonly asks: string;
+  readonly answer: string;
+  /** The chapter of the story that has more about it. */
+  readonly chapter?: string;
+}
+
+/** The twelve questions in their order: what is asked, and the answer to keep. */
+export const QUESTIONS: readonly Words[] = [
+  {
+    name: 'copies',
+    asks: 'How many nodes can fail?',
+    answer: 'Writes (4 of 6) survive two failures. Data and quorum reads (3 of 6) survive three.',
+  },
+  { name: 'write', asks: ASKS.write, answer: 'Redo records, never pages.', chapter: 's02' },
+  {
+    name: 'page',
+    asks: 'Where do pages come from?',
+    answer: 'A storage node reconstructs them from its redo log.',
+    chapter: 's04',
+  },
+  {
+    name: 'reader',
+    asks: ASKS.reader,
+    answer: 'Milliseconds, and the writer does not wait for them.',
+    chapter: 's08',
+  },
+  {
+    name: 'writer',
+    asks: ASKS.writer,
+    answer: 'Failover: a replica is promoted, and no commit is lost.',
+    chapter: 's12',
+  },
+  {
+    name: 'zone',
+    asks: ASKS.zone,
+    answer: 'Writes continue. Lose one more node (AZ+1) and data survives.',
+    chapter: 's09',
+  },
+  {
+    name: 'repair',
+    asks: ASKS.repair,
+    answer: 'A new node copies it from a peer, in seconds.',
+    chapter: 's10',
+  },
+  {
+    name: 'growth',
+    asks: 'How does the volume grow?',
+    answer: 'Aurora adds a protection group for every 10 GB.',
+    chapter: 's13',
+  },
+  {
+    name: 'row',
+    asks: 'Where is my row?',
+    answer: 'On one page, in one protection group, on six storage nodes.',
+    chapter: 's01',
+  },
+  {
+    name: 'mysql',
+    asks: ASKS.mysql,
+    answer: 'One parallel round trip instead of 12 sequential hops.',
+    chapter: 's14',
+  },
+  {
+    name: 'odds',
+    asks: 'How likely is data loss?',
+    answer: 'Less than once in 10 billion years, if failures are independent.',
+  },
+  {
+    name: 'three',
+    asks: 'Why not a write quorum of three?',
+    answer: 'Two sets of three need not overlap, so a commit can be lost.',
+    chapter: 's18',
+  },
+];
+
+const OTHERS = { answers: 'All 12 answers', own: 'Try your own' } as const;
+
+const wordsOf = (name: StopName): Words | undefined => QUESTIONS.find((each) => each.name === name);
+
+/** What leads there. */
+export const titleOf = (name: StopName): string =>
+  name === 'answers' || name === 'own' ? OTHERS[name] : (wordsOf(name)?.asks ?? '');
+
+export const chapterAbout = (name: StopName): string | null => wordsOf(name)?.chapter ?? null;

@@ -1,0 +1,76 @@
+import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import type { SimpleLayout } from '../../../graphics/scene/landing/layout.ts';
+import type { SimpleMoment } from '../../../graphics/scene/landing/simple-moment.ts';
+import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { boxAround } from '../../../graphics/scene/world/question-room.ts';
+import { drawSheet } from '../../../graphics/scene/world/sheet.ts';
+import { platesMoment, platesPicture } from '../plates.ts';
+import type { DrawMoment, Moment } from '../question.ts';
+import { ownWrite } from './own-write.ts';
+
+/** Until somebody writes, nothing is counted. */
+function shown(moment: Moment): SimpleMoment {
+  const write = ownWrite(moment);
+  const group = write ? moment.group : { ...moment.group, meter: null };
+  return { ...platesMoment({ ...moment, write, group }), stepping: write !== null };
+}
+
+/** A low writer grows to this width when it shows the VDL beside its name. */
+const WIDEST_WRITER_PX = 172;
+
+/** The page stays beside the writer. On a phone there is room only below its right end. */
+function sheetOf({ writer, narrow }: SimpleLayout): Rect {
+  const h = narrow ? 30 : writer.h;
+  const size = { w: h * 0.78, h };
+  return narrow
+    ? { x: right(writer) - size.w - 4, y: bottom(writer) + 4, ...size }
+    : {
+        x: writer.x + (writer.w + Math.max(writer.w, WIDEST_WRITER_PX)) / 2 + 8,
+        y: writer.y,
+        ...size,
+      };
+}
+
+/** In colour the row that is changed. */
+function drawHome(pen: Pen, { write }: SimpleMoment, layout: SimpleLayout): void {
+  const { ink } = pen;
+  const box = sheetOf(layout);
+  const { x, y, w, h } = box;
+  const row = (at: number, share: number): readonly number[] => [
+    ...[x + w * 0.18, y + h * at],
+    ...[x + w * share, y + h * at],
+  ];
+  pen.for('page', 1, () => {
+    drawSheet(pen, box);
+    const rows = [...row(0.34, 0.56), ...row(0.82, 0.82)];
+    pen.lines('rows', 'drama', rows, { stroke: ink.lineStrong, width: 2 });
+    const changed = { x: x + w * 0.16, y: y + h * 0.5, w: w * 0.68, h: h * 0.15 };
+    pen.rect('row', 'drama', changed, 1.5, { fill: write ? ink.redo : ink.lineStrong });
+    if (layout.narrow) return;
+    const how = { face: sized('ui', 15, 600), fill: ink.pageText };
+    pen.text('name', 'page', x + w + 8, y + h * 0.5 + 5, how);
+  });
+}
+
+const PAGE_LABEL_PX = 52;
+const CLIENT_LINE = { w: 380, h: 24 };
+
+/** The page with its label, and the line of text around the client. */
+function obstacles(layout: SimpleLayout): readonly Rect[] {
+  const sheet = sheetOf(layout);
+  return [
+    { ...sheet, w: sheet.w + (layout.narrow ? 0 : PAGE_LABEL_PX) },
+    boxAround(layout.client, CLIENT_LINE.w, CLIENT_LINE.h),
+  ];
+}
+
+/** One write among six machines, and the page that it leaves where it is. */
+export const writePicture = (measure: Measure): DrawMoment =>
+  platesPicture(measure, {
+    shown,
+    draw: drawHome,
+    places: (layout) => ({ page: sheetOf(layout) }),
+    obstacles,
+  });

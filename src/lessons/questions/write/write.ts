@@ -1,0 +1,134 @@
+import { standingOf } from '../../../analysis/history/group-standing.ts';
+import type { WRITE_STATIONS, WriteTale } from '../../../analysis/history/write-tale.ts';
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { machineAnswers, writerOf } from '../../../status/components/machines.ts';
+import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
+import type { Deed, Moment, Opening, Question, Telling, Until } from '../question.ts';
+import { writePasses } from '../until.ts';
+import { writeAt } from '../write-at.ts';
+import { ownWrite } from './own-write.ts';
+import { writePicture } from './picture.ts';
+
+/** Slow enough to see where each message goes. */
+const RATE_US = 250;
+const { config } = SIX_COPIES;
+
+/** One write is over, and others are far apart: the reader's own is alone. */
+const opening = (): Opening => ({
+  run: {
+    scenario: {
+      ...SIX_COPIES,
+      // Its page is at hand: nothing but the change has to travel.
+      config: { ...config, cachePages: 40, workload: { ...config.workload, perSecond: 10 } },
+    },
+    seed: 114,
+    interventions: [],
+  },
+  from: { timeUs: 2_600, n: 0 },
+  rateUs: RATE_US,
+});
+
+/** What the writer sent for a write, to each copy. */
+function bytesOf({ records: [first = 0] }: WriteTale, { back }: Moment): number {
+  let bytes = 0;
+  for (const { notes, flight } of back()) {
+    for (const note of notes) {
+      if (note.type === 'batch-sent' && note.last >= first) bytes += note.bytes;
+    }
+    if (flight.type === 'QUERY') break;
+  }
+  return bytes;
+}
+
+/** The change is sent, and on its way to every copy. */
+const isSent = (write: WriteTale | null): Until => ({
+  ...writePasses('sent', write, millis(1)),
+  lingersUs: 55,
+});
+
+/** Nothing has been written yet. */
+function before({ run, view, group }: Moment, writer: string): Telling {
+  const { left, copies, needed } = standingOf(view, group, null);
+  const deed = {
+    words: 'Update a row',
+    ...writeAt(writer, run),
+    until: isSent(null),
+  };
+  if (left < copies) {
+    return {
+      says: `${left} of ${copies} storage nodes are up.`,
+      why: `The write quorum is ${needed}, so you can still update a row. What does the writer send?`,
+      deed,
+    };
+  }
+  return {
+    says: 'You update one row on a 16 KB page.',
+    why: 'Six storage nodes each keep a copy of that page. What does the writer send them?',
+    deed,
+  };
+}
+
+const nextStep = (
+  write: WriteTale,
+  station: (typeof WRITE_STATIONS)[number],
+  lingersUs = 0,
+): Deed => ({
+  words: 'Next step',
+  until: { ...writePasses(station, write, millis(2)), lingersUs },
+});
+
+/** Where the reader's write is. */
+function underWay(write: WriteTale, moment: Moment): Telling {
+  const { needed, copies } = standingOf(moment.view, moment.group, write);
+  switch (write.passed.length) {
+    case 1:
+      return {
+        says: 'The writer changes the page in its buffer cache.',
+        why: 'It logs the change as redo records. Nothing has been sent yet.',
+        deed: { words: 'Next step', until: isSent(write) },
+      };
+    case 2:
+      return {
+        says: `The writer sends redo records to all ${spellNumber(copies)} storage nodes.`,
+        why: 'Each record has a log sequence number (LSN). The page stays in the writer’s memory.',
+        deed: nextStep(write, 'stored', 40),
+      };
+    case 3:
+      return {
+        says: `${write.storedBy} writes the records to disk, then acknowledges.`,
+        why: 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
+        deed: nextStep(write, 'durable'),
+      };
+    case 4:
+      return {
+        says: `${capitalize(spellCount(needed, 'ack'))} make a write quorum: the write is durable.`,
+        why: `The volume durable LSN (VDL) advances to ${write.commit}. The writer does not wait for more acks.`,
+        deed: nextStep(write, 'answered'),
+      };
+    default:
+      return {
+        says: 'Committed. A write sends redo records, never pages.',
+        why: `The writer sent each storage node ${formatCount(bytesOf(write, moment), 'byte')} instead of a 16 KB page.`,
+        answers: true,
+      };
+  }
+}
+
+function tell(moment: Moment): Telling | null {
+  const { view, group } = moment;
+  const writer = writerOf(view);
+  const write = ownWrite(moment);
+  const { waits, writesOk } = standingOf(view, group, write);
+  if (!writer || !machineAnswers(writer) || waits || !writesOk) return null;
+  if (write) return underWay(write, moment);
+  const isAsked = view.clients.some(
+    ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
+  );
+  return isAsked
+    ? { says: 'Your UPDATE is on its way to the writer.', why: 'Nothing has changed yet.' }
+    : before(moment, writer.id);
+}
+
+/** What does a write send? */
+export const write: Question = { opening, tell, picture: writePicture };

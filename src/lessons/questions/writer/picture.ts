@@ -1,0 +1,93 @@
+import type { Measure } from '../../../graphics/scene/drawing/display.ts';
+import { bottom, centre } from '../../../graphics/scene/drawing/geometry.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { type Copy, copiesOf, type Middle } from '../../../graphics/scene/world/copies.ts';
+import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import {
+  actorsOf,
+  drawGround,
+  drawStrung,
+  hostsOf,
+  placesOf,
+  type StrungGroup,
+  strungGroup,
+} from '../../../graphics/scene/world/strung-group.ts';
+import type { InstanceView } from '../../../sim/aurora/view/view.ts';
+import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
+import { plural } from '../../../text/format.ts';
+import { describeMachines } from '../describe-machines.ts';
+import { layered } from '../layered.ts';
+import { machineSpots } from '../machine-spots.ts';
+import type { DrawMoment, Moment } from '../question.ts';
+import { toldOf } from './told.ts';
+
+/** Those who told the one that takes over where the log ends have a say; the others are as they were. */
+function copiesAt(moment: Moment): readonly Copy[] {
+  const told = toldOf(moment);
+  return copiesOf(moment, ({ id }) => (told.includes(id) ? 'safe' : 'rest'));
+}
+
+function middleOf(moment: Moment): Middle {
+  const { view, lost } = moment;
+  const recovery = recoveringIn(view)?.recovery;
+  if (recovery) {
+    const replies = toldOf(moment).length;
+    return recovery.vcl === null
+      ? { big: String(replies), small: plural(replies, 'reply', 'replies') }
+      : { big: String(recovery.vcl), small: 'VCL' };
+  }
+  const { healthy, copies } = moment.group;
+  const isWhole = writerOf(view)?.id === 'W' && !view.instances.some(isOff);
+  if (isWhole || healthy < copies)
+    return { big: String(healthy), small: plural(healthy, 'copy', 'copies') };
+  return { big: lost === null ? '0' : '1', small: 'lost' };
+}
+
+/** Labels each read replica, and each present or former writer with its epoch. */
+function drawRoles(pen: Pen, { seats }: StrungGroup, { narrow }: QuestionRoom): void {
+  const how = { face: sized('ui', narrow ? 13 : 15, 600), fill: pen.ink.muted } as const;
+  const centered = { ...how, align: 'center' } as const;
+  const [lead, ...others] = seats;
+  const epochOf = ({ recovery, epoch }: InstanceView): string =>
+    `epoch ${recovery?.epoch ?? epoch}`;
+  if (lead) {
+    const { instance, box } = lead;
+    pen.for(instance.id, 1, () =>
+      pen.text('epoch', epochOf(instance), box.x - 8, centre(box).y + 5, {
+        ...how,
+        align: 'right',
+      }),
+    );
+  }
+  for (const { instance, box } of others) {
+    const { x } = centre(box);
+    const role = narrow ? 'replica' : 'read replica';
+    pen.for(instance.id, 1, () => {
+      if (!isOff(instance)) pen.text('role', role, x, bottom(box) + 17, centered);
+      else if (instance.id === 'W') pen.text('epoch', epochOf(instance), x, box.y - 8, centered);
+    });
+  }
+}
+
+const described = ({ view }: Moment): string =>
+  `A writer and its read replicas above the six storage nodes that they share. ${describeMachines(view.instances)}`;
+
+/** The replicas stand higher than usual, so that their labels clear the writer's. */
+const PHONE = { cy: 352, r: 92, besideY: 118 };
+
+/** The group hangs from whoever writes: when that dies, its strings are cut, and another takes up the same six. */
+export const writerPicture = (measure: Measure): DrawMoment =>
+  layered(measure, {
+    layout: ({ view }, room) => strungGroup(view, room, room.narrow ? PHONE : undefined),
+    ground: drawGround,
+    actors: (pen, group, moment, room) => {
+      actorsOf(pen, group, room, { copies: copiesAt(moment), middle: middleOf(moment) });
+      drawRoles(pen, group, room);
+    },
+    front: (pen, strung, { view, group }, look) =>
+      drawStrung(pen, view, strung, hostsOf(group), look, 1.5),
+    places: (group, moment) => placesOf(group, copiesAt(moment)),
+    spots: (group, moment) => machineSpots(moment.view, placesOf(group, copiesAt(moment))),
+    says: described,
+  });

@@ -1,0 +1,177 @@
+import { type GroupStanding, standingOf } from '../../../analysis/history/group-standing.ts';
+import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
+import { printStatement } from '../../../sim/database/statements/print-statement.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { type Micros, millis } from '../../../sim/engine/time.ts';
+import { copyToBringBack } from '../../../status/cluster/help.ts';
+import { behindIn } from '../../../status/components/behind.ts';
+import {
+  hostIn,
+  isStarting,
+  machineAnswers,
+  writerOf,
+} from '../../../status/components/machines.ts';
+import { zonesDown } from '../../../status/components/zones.ts';
+import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { COMES_BACK } from '../outcome.ts';
+import { platesPicture } from '../plates.ts';
+import type { Deed, Moment, Opening, Question, Telling, Until } from '../question.ts';
+import { writePasses } from '../until.ts';
+
+const RATE_US = 700;
+const { config } = SIX_COPIES;
+
+/** One write follows upon the other: whatever happens is felt at once. */
+const opening = (): Opening => ({
+  run: {
+    scenario: {
+      ...SIX_COPIES,
+      config: { ...config, workload: { ...config.workload, perSecond: 700 } },
+    },
+    seed: 114,
+    interventions: [],
+  },
+  from: { timeUs: 2_530, n: 0 },
+  rateUs: RATE_US,
+});
+
+/** A write has every answer but one. */
+function lacksOne(): Until {
+  let isSent = false;
+  return {
+    comes: ({ notes }) => {
+      isSent ||= notes.some(({ type }) => type === 'batch-sent');
+      return (
+        isSent && notes.some((note) => note.type === 'acked' && note.copies === note.needed - 1)
+      );
+    },
+    withinUs: millis(3),
+  };
+}
+
+const burn = (): Deed => ({
+  words: 'Kill AZ C',
+  act: { op: 'crash-zone', az: 'C' },
+  until: writePasses('answered', null, millis(3)),
+});
+
+/** Reads more than the writer keeps in its memory: a copy has to send a page. */
+function readAll(endpoint: string): Deed {
+  const statement: Statement = {
+    kind: 'select',
+    table: { database: 'shop', table: 'orders' },
+    columns: 'all',
+    where: [],
+    limit: null,
+  };
+  const text = printStatement(statement);
+  return {
+    words: 'Read all rows',
+    act: { op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements: [statement], text },
+    until: {
+      comes: ({ notes }) => notes.some(({ type }) => type === 'page-answered'),
+      lingersUs: 60,
+      withinUs: millis(3),
+    },
+  };
+}
+
+/** What was done up to this moment, the newest last. */
+const doneIn = ({ run, view }: Moment) =>
+  run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
+
+const breaks = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
+
+/** Brings back the one that everybody waits for. */
+function bringBack({ view, write }: Moment): Pick<Telling, 'deed'> {
+  const help = copyToBringBack(view);
+  if (!help) return {};
+  const until = { ...writePasses('answered', write, COMES_BACK.withinUs), ...COMES_BACK };
+  return { deed: { ...help, until } };
+}
+
+/** Too few are left to write, by one. */
+function lacking(moment: Moment, { left, needed }: GroupStanding, writer: string): Telling {
+  const brokeUs = doneIn(moment).findLast(({ act }) => breaks(act))?.at.timeUs ?? 0;
+  const { page } = moment;
+  const [askedAt] = page?.passed ?? [];
+  const isRead = page !== null && page.passed.length > 2 && (askedAt?.timeUs ?? 0) >= brokeUs;
+  if (!isRead) {
+    return {
+      says:
+        zonesDown(moment.view).length > 0
+          ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
+          : `${capitalize(spellCount(left, 'node'))} left: writes stop, but the data survives.`,
+      why: `${capitalize(spellCount(left, 'copy', 'copies'))} are a read quorum, the minimum needed for recovery. A fourth can be rebuilt from them.`,
+      deed: readAll(writer),
+      answers: true,
+    };
+  }
+  const from = moment.group.segments.find(({ id }) => id === page.segment)?.host;
+  return {
+    says: 'Reads continue. Writes wait for one more node.',
+    why: `${from} sent a page: a normal read needs one up-to-date node. A write needs ${spellCount(needed, 'ack')}.`,
+    ...bringBack(moment),
+    answers: true,
+  };
+}
+
+/** One of the dead is back, and enough are left again. */
+function returned({ write, lost }: Moment, host: string, sinceUs: Micros): Telling {
+  const heard = write?.passed[4];
+  if (!write || !heard || write.sinceUs > sinceUs) {
+    const why = 'Its peers send it any missed redo records by gossip.';
+    return { says: `${host} is back, and writes continue.`, why, answers: true };
+  }
+  const waited = `The write waited ${Math.round((heard.timeUs - write.sinceUs) / 1_000)} ms.`;
+  return {
+    says: `${host} is back, and the write commits.`,
+    why: lost === null ? `${waited} Nothing was lost.` : waited,
+    answers: true,
+  };
+}
+
+/** Enough are left, and a whole zone is gone. */
+function surviving(moment: Moment, { left, needed }: GroupStanding, zone: string): Telling {
+  const last = doneIn(moment).at(-1);
+  if (last?.act.op === 'restore') return returned(moment, last.act.target, last.at.timeUs);
+  const { view, group } = moment;
+  const alive = group.segments.filter(({ host }) => {
+    const machine = hostIn(view, host);
+    return machine && machineAnswers(machine);
+  });
+  const target = alive.at(-1)?.host;
+  return {
+    says: `Availability Zone ${zone} is down. Writes continue.`,
+    why: `${capitalize(spellCount(left, 'storage node'))} are left, and the write quorum is ${spellNumber(needed)}. What if one more fails?`,
+    ...(target
+      ? { deed: { words: `Kill ${target} too`, act: { op: 'crash', target }, until: lacksOne() } }
+      : {}),
+  };
+}
+
+function tell(moment: Moment): Telling | null {
+  const { view, group, write } = moment;
+  const writer = writerOf(view);
+  if (!writer || !machineAnswers(writer)) return null;
+  const standing = standingOf(view, group, write);
+  const { left, copies, needed, waits } = standing;
+  if (view.hosts.some(isStarting) || (waits && behindIn(group).length > 0)) return null;
+  if (left === needed - 1) return lacking(moment, standing, writer.id);
+  if (left < needed) return null;
+  const [zone] = zonesDown(view);
+  if (zone) return surviving(moment, standing, zone);
+  return {
+    says:
+      left === copies
+        ? 'Each Availability Zone (AZ) holds two of the six copies.'
+        : `${left} of ${copies} storage nodes are up.`,
+    why: 'An AZ is one or more data centers with their own power and network. What if one fails?',
+    deed: burn(),
+  };
+}
+
+/** What if an Availability Zone fails? */
+export const zone: Question = { opening, tell, picture: (measure) => platesPicture(measure) };

@@ -1,0 +1,64 @@
+import { writeFileSync } from 'node:fs';
+import { encodeLink } from '../../scenario/links/link.ts';
+import { printPosition } from '../../scenario/position.ts';
+import type { Run } from '../../scenario/run.ts';
+import { type MachineEvent, machineEvents } from '../../scenario/tools/machine-events.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { afterAll, type Micros } from '../../sim/engine/time.ts';
+import { formatCount } from '../../text/format.ts';
+import type { CliCommand } from './arguments.ts';
+import { inputFrom } from './input.ts';
+import { playedUntil } from './played.ts';
+
+/** A run as another tool reads it, and what has to be said beside it. */
+export interface Exported {
+  readonly file: Uint8Array | string;
+  readonly remarks: readonly string[];
+}
+
+/** Plays a run and writes down what happened in a stretch of it, for another tool. */
+export function exportCommand(
+  command: Extract<CliCommand, { readonly name: 'export' }>,
+): Result<Exported> {
+  const { input, tool, seed, out } = command;
+  const opened = inputFrom(input);
+  if (!opened.ok) return opened;
+  const run: Run = { ...opened.value.run, seed: seed ?? opened.value.run.seed };
+  const fromUs = command.fromUs ?? 0;
+  const toUs = command.toUs ?? run.scenario.lengthUs;
+  if (toUs < fromUs) return bad('The time range ends before it begins.');
+  const { events, cutAt } = eventsOf(run, fromUs, toUs, tool.most);
+  if (events.length === 0) return bad('There are no events in that time range.');
+  const link = encodeLink({ run, at: afterAll(fromUs), play: false, title: '', ui: {} });
+  const file = tool.write(events, run, link);
+  const cut = `Truncated: a ${tool.name} export holds at most ${formatCount(tool.most, 'event')}. To export the rest, use --from ${cutAt}.`;
+  const remarks = [...opened.value.remarks, ...(cutAt === null ? [] : [cut])];
+  return savedExport({ file, remarks }, out);
+}
+
+/** As many events as fit, and the time of the first that does not. */
+function eventsOf(
+  run: Run,
+  fromUs: Micros,
+  toUs: Micros,
+  most: number,
+): { readonly events: readonly MachineEvent[]; readonly cutAt: string | null } {
+  const events: MachineEvent[] = [];
+  const played = playedUntil(run, () => toUs);
+  for (const event of machineEvents(played, run.scenario, fromUs)) {
+    if (events.length === most)
+      return { events, cutAt: printPosition(afterAll(event.happening.timeUs)) };
+    events.push(event);
+  }
+  return { events, cutAt: null };
+}
+
+/** The same once it is in its file, if it is to have one. */
+export function savedExport(exported: Exported, out: string | null): Result<Exported> {
+  try {
+    if (out !== null) writeFileSync(out, exported.file);
+    return good(exported);
+  } catch {
+    return bad(`The file "${out}" cannot be written.`);
+  }
+}

@@ -1,0 +1,116 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { linkOf } from '../../analysis/experiments/broken/broken-run.ts';
+import { decodeLink } from '../../scenario/links/link.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { fuzzed, minimal, type Task } from '../../verify/fuzz/batch.ts';
+import { commandFrom } from './arguments.ts';
+import { fuzzQuestion } from './fuzz.ts';
+import { FuzzLog } from './fuzz-log.ts';
+import { medianThousands, NO_RUNS, neverTaken, tableOf, withBatch } from './fuzz-report.ts';
+import { runCommand } from './run.ts';
+
+const broken = { faults: 'network', mutations: ['three-writes'] } as const;
+
+it('a failing run comes with a link that shows it, at the moment it fails', () => {
+  const [failed] = fuzzed({ ...broken, from: 1, to: 1 }).failed;
+  if (failed === undefined) throw new Error('nobody noticed');
+  const failure = minimal(broken, failed);
+  const url = linkOf(failure);
+  const opened = decodeLink(url);
+  expect(opened).toMatchObject({ ok: true, value: { adjusted: [] } });
+  if (!opened.ok) return;
+  expect(opened.value.link.at).toEqual(failure.violation.at);
+  const command = commandFrom(['run', url]);
+  if (!command.ok || command.value.name !== 'run') throw new Error('not understood');
+  const finished = runCommand(command.value);
+  if (!finished.ok) throw new Error(finished.problem);
+  const { violations } = finished.value.report;
+  expect(violations.map(({ invariant }) => invariant)).toContain(failure.violation.invariant);
+});
+
+it('a log goes on with the same command, and with no other', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
+  const path = join(folder, 'log.json');
+  const log = (to: number, faults = 'all') =>
+    new FuzzLog(path, { from: 1, to, faults, mutations: [] }, 40);
+  expect(log(50).read()).toEqual({ ok: true, value: { totals: NO_RUNS, done: [] } });
+  const progress = { totals: { ...NO_RUNS, runs: 40 }, done: [1] };
+  const known = { ok: true, value: progress };
+  const refused = { problem: expect.stringMatching(/was written with different options/) };
+  expect(log(40).write(progress)).toBeNull();
+  expect(log(40).read()).toEqual(known);
+  expect(log(50).read()).toEqual(known);
+  expect(log(39).read()).toMatchObject(refused);
+  expect(log(40, 'network').read()).toMatchObject(refused);
+  // Of the second stretch only a part is done.
+  expect(log(50).write(progress)).toBeNull();
+  expect(log(80).read()).toMatchObject(refused);
+  // As it was written before logs said what they are of.
+  writeFileSync(path, JSON.stringify(progress));
+  expect(log(80).read()).toEqual(known);
+  writeFileSync(path, '{}');
+  expect(log(80).read()).toMatchObject({ problem: expect.stringMatching(/is not a fuzz log/) });
+  rmSync(folder, { recursive: true });
+});
+
+it('totals add up batch by batch', () => {
+  const batch = fuzzed({ faults: 'network', mutations: [], from: 1, to: 4 });
+  const totals = withBatch(withBatch(NO_RUNS, batch), fuzzed({ ...broken, from: 5, to: 6 }));
+  expect(totals).toMatchObject({ runs: 6, violations: 2, first: { seed: 5 } });
+  expect(medianThousands(totals)).toBeGreaterThan(0);
+  expect(neverTaken(totals)).toContain('instance: open CRASH→down');
+  expect(tableOf(totals)).toContain('| Schedules | 6 |');
+});
+
+it.each([
+  ['fuzz', { from: 1, to: 1_000, faults: 'all', mutations: [], log: null, table: false }],
+  ['fuzz --seeds 5', { from: 5, to: 5 }],
+  ['fuzz --endless --faults swarm --table', { to: 4_294_967_295, faults: 'swarm', table: true }],
+  ['fuzz --endless --seeds 1..9 --log a.json', { to: 9, log: 'a.json' }],
+  ['fuzz --mutation three-writes', { mutations: ['three-writes'] }],
+])('understands "%s"', (line, meant) => {
+  expect(commandFrom(line.split(' '))).toMatchObject({
+    ok: true,
+    value: { name: 'fuzz', ...meant },
+  });
+});
+
+describe('--engine', () => {
+  const parse = (line: string) => commandFrom(line.split(' '));
+
+  it('reaches the workers, the shard header and the link of a failure', () => {
+    const command = parse('fuzz --seeds 1 --faults network --mutation three-writes --engine 6');
+    if (!command.ok || command.value.name !== 'fuzz') throw new Error('not understood');
+    const question = fuzzQuestion(command.value);
+    expect(question.words.slice(-2)).toEqual(['--engine', '6']);
+    const task = question.order({ from: 1, to: 1 }).setup as Task;
+    expect(task.engine).toBe(6);
+    const { first } = question.answer([fuzzed(task)]) as { first: { url: string } };
+    expect(decodeLink(first.url)).toMatchObject({
+      value: { link: { run: { scenario: { config: { engine: 6 } } } } },
+    });
+  });
+
+  it('is the same as no flag when it names the current engine', () => {
+    expect(parse(`fuzz --engine ${ENGINE_VERSION}`)).toEqual(parse('fuzz'));
+  });
+
+  it.each(['1', '99', '6.5', 'six'])('rejects %s', (text) => {
+    expect(parse(`fuzz --engine ${text}`)).toMatchObject({
+      problem: expect.stringContaining('--engine takes a version from 2'),
+    });
+  });
+
+  it('does not continue the log of another engine', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
+    const asked = { from: 1, to: 40, faults: 'all', mutations: [] };
+    const log = (more = {}) => new FuzzLog(join(folder, 'log.json'), { ...asked, ...more }, 40);
+    expect(log({ engine: 6 }).write({ totals: NO_RUNS, done: [1] })).toBeNull();
+    expect(log({ engine: 6 }).read()).toMatchObject({ ok: true, value: { done: [1] } });
+    expect(log().read().ok).toBe(false);
+    rmSync(folder, { recursive: true });
+  });
+});

@@ -1,0 +1,75 @@
+import { closeSync, existsSync, openSync, readSync } from 'node:fs';
+import { parseFile, type Sight } from '../../scenario/files/file.ts';
+import { fileText, MOST_BYTES } from '../../scenario/files/file-text.ts';
+import { publishedIn } from '../../scenario/files/run-page.ts';
+import { forwarded } from '../../scenario/links/forwarded.ts';
+import { decodeLink, linkIn } from '../../scenario/links/link.ts';
+import { remarksOf } from '../../scenario/links/remarks.ts';
+import { openingOf } from '../../scenario/openings.ts';
+import { PRESETS } from '../../scenario/presets.ts';
+import { shortList } from '../../scenario/quoted.ts';
+import type { Run } from '../../scenario/run.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
+
+/** A run to carry out, and what has to be said about how it was read. */
+export interface Input extends Sight {
+  readonly run: Run;
+  /** What the laboratory is asked about it; '' for nothing. */
+  readonly lab: string;
+  readonly remarks: readonly string[];
+}
+
+/** The run that a word on the command line means: a preset, a link, or a scenario file. */
+export function inputFrom(word: string): Result<Input> {
+  const opening = openingOf(word);
+  if (opening !== undefined) {
+    return good({ ...opening, rateUs: null, page: null, lab: '', remarks: [] });
+  }
+  if (existsSync(word)) return fromFile(word);
+  if (word.includes('#') || linkIn(word) !== '') return fromLink(word);
+  if (/^https?:/.test(word))
+    return bad(`The link ${word} does not describe a run: the part after "#" is missing.`);
+  return fromFile(word);
+}
+
+function fromLink(word: string): Result<Input> {
+  const opened = decodeLink(word);
+  if (!opened.ok) return opened;
+  const { link, adjusted, madeWith } = opened.value;
+  const { run, at, ui } = link;
+  const lab = String(ui['lab'] ?? '');
+  const rateUs = typeof ui['rate'] === 'number' ? ui['rate'] : null;
+  // A guard of mail puts its own address before it.
+  const [address = ''] = /https?:\/\/(?:(?!https?:)[^#])*(?=#)/.exec(forwarded(word)) ?? [];
+  const page = publishedIn(address);
+  return good({ run, at, rateUs, page, lab, remarks: remarksOf(adjusted, madeWith) });
+}
+
+function fromFile(path: string): Result<Input> {
+  if (!existsSync(path)) {
+    const presets = shortList(PRESETS.map(({ id }) => id));
+    return bad(`No file or preset is named "${path}". Presets: ${presets}.`);
+  }
+  const file = textOf(path);
+  if (file === null)
+    return bad(`${path} cannot be read: it is a directory, or permission was denied.`);
+  const opened = parseFile(file.text);
+  if (!opened.ok) return bad(`${path}: ${opened.problem}`);
+  const { adjusted, madeWith, ...input } = opened.value;
+  return good({ ...input, remarks: remarksOf([...file.adjusted, ...adjusted], madeWith) });
+}
+
+/** No more of it than a scenario could be: a pipe may have no end. */
+function textOf(path: string): ReturnType<typeof fileText> | null {
+  try {
+    const bytes = new Uint8Array(MOST_BYTES);
+    const file = openSync(path, 'r');
+    let length = 0;
+    for (let read = -1; read !== 0; length += read)
+      read = readSync(file, bytes, length, MOST_BYTES - length, null);
+    closeSync(file);
+    return fileText(bytes.subarray(0, length));
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,61 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { carryOutParts } from '../../analysis/experiments/experiments.ts';
+import { encodeLink } from '../../scenario/links/link.ts';
+import { DEFAULT_RUN } from '../../scenario/presets.ts';
+import { labCommand } from './lab.ts';
+import { questionIn } from './question-of.ts';
+import { joinCommand } from './shards/join.ts';
+import { headerOf, printLine } from './shards/results-file.ts';
+import { shardPieces, WHOLE_SHARD } from './shards/shard.ts';
+
+const ask = (input: string, asked: string) =>
+  labCommand({ name: 'lab', input, ask: asked, workers: null, share: null });
+
+it.each(['which', 'constructor', 'toString'])('has no question "%s"', async (question) => {
+  expect(await ask('first-write', question)).toEqual({
+    ok: false,
+    problem: `The Lab has no experiment named "${question}". Choose one of rules, broken, quorum, recovery, throughput.`,
+  });
+});
+
+it('says what of a link it could not take as it was', async () => {
+  const said = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+  const at = { timeUs: 0, n: 0 };
+  const link = encodeLink({ run: DEFAULT_RUN, at, play: false, title: '', ui: {} });
+  await ask(`${link}&part=1`, 'which');
+  expect(said).toHaveBeenCalledWith(expect.stringMatching(/too large/));
+  said.mockRestore();
+});
+
+it('joins the results of an older engine as its answer, and says when some are missing', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const question = questionIn(['lab', 'first-write', '--ask', 'rules?of=4/6&runs=20&ms=10'], 4);
+  if (!question.ok) throw new Error(question.problem);
+  const { words, size, order } = question.value;
+  const lines = [...shardPieces(size, WHOLE_SHARD)].map((piece) => ({
+    ...piece,
+    cpuMs: 1,
+    batch: carryOutParts(order(piece)),
+  }));
+  const joined = (from: number) => {
+    const path = join(folder, 'results.jsonl');
+    const header = { ...headerOf(words, WHOLE_SHARD), engine: 4 };
+    writeFileSync(path, [header, ...lines.slice(from)].map(printLine).join(''));
+    return joinCommand([path], questionIn);
+  };
+  const check = { says: expect.stringContaining('older engine') };
+  expect(await joined(0)).toMatchObject({ value: { isWhole: true, report: { check } } });
+  expect(await joined(1)).toMatchObject({ value: { isWhole: false } });
+});
+
+it('refuses a setting that it cannot take, but joins results that passed over it', async () => {
+  const words = ['lab', 'first-write', '--ask', 'quorum?node=45d'];
+  const refused = { ok: false, problem: expect.stringContaining('"node" must be one of 30d, ') };
+  expect(await ask('first-write', 'quorum?node=45d')).toEqual(refused);
+  expect(questionIn(words)).toEqual(refused);
+  expect(questionIn(words, 4).ok).toBe(true);
+});

@@ -1,0 +1,25 @@
+import { PRESETS } from '../../scenario/presets.ts';
+import { MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
+import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
+import { LIVENESS } from '../../verify/invariants/liveness.ts';
+
+/** Something that can be named on the command line. */
+interface Listed {
+  readonly id: string;
+  readonly title: string;
+  readonly says: string;
+}
+
+/** What there is to name. */
+export function list(): Readonly<Record<string, readonly Listed[]>> {
+  const presets = PRESETS.map(({ id, title, says }) => ({ id, title, says }));
+  const mutations = MUTATIONS.map(({ id, title, says }) => ({ id, title, says }));
+  const faults = PROFILES.map(({ id, title, says }) => ({ id, title, says }));
+  const invariants = [...INVARIANTS, ...LIVENESS].map(({ id, title, says }) => ({
+    id,
+    title,
+    says,
+  }));
+  return { presets, faults, mutations, invariants };
+}

@@ -1,0 +1,25 @@
+import { execFileSync } from 'node:child_process';
+import { resolve } from 'node:path';
+
+let program: string | undefined;
+
+/**
+ * The path of the CLI, bundled once per test worker. Starting it from source compiles every module again, which takes
+ * several times as long as most of the commands under test.
+ */
+export function bundledProgram(): string {
+  if (program) return program;
+  const outDir = resolve(`node_modules/.cache/redoscope-test-${process.env['VITEST_POOL_ID']}`);
+  const build = [
+    'build',
+    '--ssr',
+    'src/node/cli/sim.ts',
+    '--outDir',
+    outDir,
+    '--logLevel',
+    'error',
+  ];
+  execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', ...build]);
+  program = resolve(outDir, 'sim.js');
+  return program;
+}

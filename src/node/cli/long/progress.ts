@@ -1,0 +1,24 @@
+import type { Micros } from '../../../sim/engine/time.ts';
+import { formatCount } from '../../../text/format.ts';
+
+const APART_MS = 3_000;
+/** Events between two looks at the clock. */
+const CHUNK = 256;
+
+interface Passed {
+  readonly count: number;
+  readonly timeUs: Micros;
+}
+
+/** Is shown every event of a run, and tells every few seconds how far that is: of a short run nothing. */
+export function progressTo(untilUs: () => Micros): (passed: Passed) => void {
+  let toldMs = performance.now();
+  return ({ count, timeUs }) => {
+    if (count % CHUNK > 0) return;
+    const nowMs = performance.now();
+    if (nowMs - toldMs < APART_MS) return;
+    toldMs = nowMs;
+    const percent = Math.floor((100 * timeUs) / Math.max(1, untilUs()));
+    console.error(`${percent}% done, ${formatCount(count, 'event')}`);
+  };
+}

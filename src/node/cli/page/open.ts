@@ -1,0 +1,67 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { createServer, type RequestListener, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { extname, join } from 'node:path';
+import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import type { CliCommand } from '../arguments.ts';
+import { pageFolder } from './page-folder.ts';
+
+type OpenCommand = Extract<CliCommand, { readonly name: 'open' }>;
+
+/** The same one each time, because browsers keep what they store by address. */
+const USUAL_PORT = 4173;
+const HOST = '127.0.0.1';
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.json': 'application/json',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+};
+
+/** Serves the built page to this machine alone, until somebody stops it. Returns its address. */
+export async function openCommand({ port }: OpenCommand): Promise<Result<string>> {
+  const folder = pageFolder();
+  if (!folder.ok) return folder;
+  const server = createServer(answering(folder.value));
+  const found =
+    (await listening(server, port ?? USUAL_PORT)) ??
+    (port === null && (await listening(server, 0)));
+  return found
+    ? good(`http://${HOST}:${found}/`)
+    : bad(`Port ${port ?? USUAL_PORT} cannot be used: choose another one with --port.`);
+}
+
+/** The port that a server then listens on; null when it cannot. */
+function listening(server: Server, port: number): Promise<number | null> {
+  return new Promise((resolve) => {
+    server.once('error', () => resolve(null));
+    server.listen(port, HOST, () => resolve((server.address() as AddressInfo).port));
+  });
+}
+
+/**
+ * Knows the files of a folder by their addresses, so that no address leads out of it, and has them all: a new build
+ * meanwhile changes nothing for whoever has the page open.
+ */
+function answering(folder: string): RequestListener {
+  const files = new Map(
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((path) => extname(path) in TYPES)
+      .map((path) => [`/${path.replaceAll('\\', '/')}`, readFileSync(join(folder, path))]),
+  );
+  return ({ method, url = '/' }, answer) => {
+    const [address = ''] = url.split('?');
+    const path = address.endsWith('/') ? `${address}index.html` : address;
+    const file = files.get(path);
+    if (method !== 'GET' && method !== 'HEAD') answer.writeHead(405, { allow: 'GET, HEAD' }).end();
+    else if (file === undefined) answer.writeHead(404).end('Not found');
+    else
+      answer
+        .writeHead(200, { 'content-type': TYPES[extname(path)], 'cache-control': 'no-cache' })
+        .end(method === 'GET' ? file : undefined);
+  };
+}

@@ -1,0 +1,14 @@
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { bad, good, type Result } from '../../../sim/engine/result.ts';
+
+/** Where the built page is: beside this program, whether that is installed or runs in a checkout. */
+export function pageFolder(): Result<string> {
+  let root = dirname(fileURLToPath(import.meta.url));
+  while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root);
+  const folder = join(root, 'dist');
+  return existsSync(join(folder, 'index.html'))
+    ? good(folder)
+    : bad('The app has not been built yet. In the checkout, run: npm run build');
+}

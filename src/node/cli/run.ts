@@ -1,0 +1,158 @@
+import { billOf, type Cost } from '../../scenario/cost/bill.ts';
+import { pricesWith } from '../../scenario/cost/prices.ts';
+import { Usage, volumeBytesOf } from '../../scenario/cost/usage.ts';
+import { stallReport } from '../../scenario/links/stall-link.ts';
+import { openTimeline } from '../../scenario/open.ts';
+import { type Run, withEngine } from '../../scenario/run.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { good, type Result } from '../../sim/engine/result.ts';
+import { StallError } from '../../sim/engine/stall.ts';
+import { Checker } from '../../verify/checker.ts';
+import type { Violation } from '../../verify/invariants/invariant.ts';
+import {
+  type OlderEngineFault,
+  OlderEngineFaults,
+  olderEngineNotice,
+} from '../../verify/older-engine-faults.ts';
+import { stallViolation } from '../../verify/stall-violation.ts';
+import type { CliCommand } from './arguments.ts';
+import { inputFrom } from './input.ts';
+import { progressTo } from './long/progress.ts';
+import { openTrace, type TraceFile } from './trace-file.ts';
+
+type RunCommand = Extract<CliCommand, { readonly name: 'run' }>;
+
+/** What a run came to, as printed. */
+export interface RunReport {
+  readonly scenario: string;
+  readonly seed: number;
+  readonly untilUs: number;
+  readonly events: number;
+  readonly messages: number;
+  readonly commits: number;
+  readonly vcl: number;
+  readonly vdl: number;
+  readonly volumeEpoch: number;
+  readonly hash: string;
+  /** What AWS would bill for, and what a month at this rate costs at its published prices, in US dollars. */
+  readonly billed: {
+    readonly writeIos: number;
+    readonly readIos: number;
+    readonly monthInDollars: Cost;
+  };
+  /** The first violation of each invariant; empty when all hold, or nobody looked. */
+  readonly violations: readonly Violation[];
+  readonly wallMs: number;
+  readonly eventsPerSecond: number;
+}
+
+/** A report, and what has to be said beside it. */
+export interface Finished {
+  readonly report: RunReport;
+  readonly remarks: readonly string[];
+}
+
+/** Carries a run out from its beginning. */
+export function runCommand(command: RunCommand): Result<Finished> {
+  const input = inputFrom(command.input);
+  if (!input.ok) return input;
+  const { run: given } = input.value;
+  const played = command.engine === undefined ? given : withEngine(given, command.engine);
+  const run: Run = { ...played, seed: command.seed ?? given.seed };
+  const untilUs = command.untilUs ?? run.scenario.lengthUs;
+  const trace = command.trace === null ? good(null) : openTrace(command.trace, run);
+  if (!trace.ok) return trace;
+  const { report, stall, fault } = carriedOut(run, untilUs, trace.value, command.engineOnly);
+  trace.value?.close();
+  const offer = `Add --engine ${ENGINE_VERSION} to replay it with the current engine.`;
+  const remarks = [
+    ...input.value.remarks,
+    ...(fault ? [`${olderEngineNotice(fault)} ${offer}`] : []),
+  ];
+  if (stall === null) return good({ report, remarks });
+  const { message, link } = stallReport(stall, run);
+  return good({ report, remarks: [...remarks, message, link] });
+}
+
+function carriedOut(
+  run: Run,
+  untilUs: number,
+  trace: TraceFile | null,
+  engineOnly: boolean,
+): {
+  readonly report: RunReport;
+  readonly stall: StallError | null;
+  readonly fault: OlderEngineFault | null;
+} {
+  const begun = performance.now();
+  const timeline = openTimeline(run);
+  const checker = engineOnly ? null : new Checker(timeline.world);
+  const faults = new OlderEngineFaults();
+  const usage = new Usage();
+  const passed = progressTo(() => untilUs);
+  let messages = 0;
+  let commits = 0;
+  let stall: StallError | null = null;
+  for (;;) {
+    const nextUs = timeline.nextUs();
+    if (nextUs === null || nextUs > untilUs) break;
+    const happening = stepOrStall(timeline);
+    if (happening instanceof StallError) {
+      stall = happening;
+      break;
+    }
+    if (happening === null) break;
+    // What stays within one host takes no time, and is no message to anybody who watches a network.
+    messages += happening.sent.filter(({ atUs, sentUs }) => atUs > sentUs).length;
+    commits += commitsIn(happening.notes);
+    usage.read(happening);
+    trace?.add(happening);
+    checker?.see(happening, timeline.world);
+    faults.see(happening, timeline.world);
+    passed(happening);
+  }
+  checker?.finish();
+  const wallMs = performance.now() - begun;
+  const { volume, groups, instances } = viewOf(timeline.world);
+  const volumeBytes = volumeBytesOf(usage, groups.length, run.scenario.config);
+  const cluster = { usage, untilUs, volumeBytes, instances: instances.length };
+  const { standard, optimized } = billOf(cluster, pricesWith({})).total;
+  const stalls = stall === null ? [] : [stallViolation(stall, timeline.count)];
+  const report = {
+    scenario: run.scenario.id,
+    seed: run.seed,
+    untilUs,
+    events: timeline.count,
+    messages,
+    commits,
+    vcl: volume.vcl,
+    vdl: volume.vdl,
+    volumeEpoch: volume.epoch,
+    hash: timeline.hash(),
+    billed: {
+      writeIos: usage.writeIos,
+      readIos: usage.readIos,
+      monthInDollars: { standard: cents(standard), optimized: cents(optimized) },
+    },
+    violations: [...(checker?.violations ?? []), ...stalls],
+    wallMs: Math.round(wallMs * 10) / 10,
+    eventsPerSecond: Math.round((timeline.count * 1_000) / Math.max(wallMs, 1)),
+  };
+  return { report, stall, fault: faults.found };
+}
+
+function stepOrStall(timeline: ReturnType<typeof openTimeline>) {
+  try {
+    return timeline.stepForward();
+  } catch (error) {
+    if (error instanceof StallError) return error;
+    throw error;
+  }
+}
+
+const commitsIn = (notes: readonly AuroraNote[]): number =>
+  notes.filter(({ type }) => type === 'commit-returned').length;
+
+const cents = (dollars: number): number => Math.round(dollars * 100) / 100;

@@ -1,0 +1,59 @@
+import { encodeLink } from '../../scenario/links/link.ts';
+import type { Run } from '../../scenario/run.ts';
+import { type SequenceSubject, sequenceDiagram } from '../../scenario/sequence/sequence.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { good, type Result } from '../../sim/engine/result.ts';
+import { afterAll, millis, type Position, START } from '../../sim/engine/time.ts';
+import type { CliCommand } from './arguments.ts';
+import { inputFrom } from './input.ts';
+import { playedUntil } from './played.ts';
+
+type SequenceCommand = Extract<CliCommand, { readonly name: 'sequence' }>;
+
+/** Long enough after a commit for gossip to fill what a copy missed. */
+const AFTER_US = millis(200);
+
+/** A diagram, and what has to be said beside it. */
+export interface Drawn {
+  readonly diagram: string;
+  readonly remarks: readonly string[];
+}
+
+/** Plays a run as far as a diagram needs it, and draws that. */
+export function sequenceCommand({ input, seed, subject }: SequenceCommand): Result<Drawn> {
+  const opened = inputFrom(input);
+  if (!opened.ok) return opened;
+  const { run: given, remarks } = opened.value;
+  const run: Run = { ...given, seed: seed ?? given.seed };
+  const { happenings, at } = played(run, subject);
+  const link = encodeLink({ run, at, play: false, title: '', ui: {} });
+  const diagram = sequenceDiagram(happenings, run, link, subject);
+  return diagram.ok ? good({ diagram: diagram.value, remarks }) : diagram;
+}
+
+/** The events that a diagram may need, and the moment that its link opens at. */
+interface Played {
+  readonly happenings: readonly AuroraHappening[];
+  readonly at: Position;
+}
+
+function played(run: Run, subject: SequenceSubject): Played {
+  const happenings: AuroraHappening[] = [];
+  if (subject.kind === 'range') {
+    for (const happening of playedUntil(run, () => subject.toUs))
+      if (happening.timeUs >= subject.fromUs) happenings.push(happening);
+    return { happenings, at: afterAll(subject.fromUs) };
+  }
+  let at = START;
+  let untilUs = run.scenario.lengthUs;
+  for (const happening of playedUntil(run, () => untilUs)) {
+    happenings.push(happening);
+    if (!answers(happening, subject.txn)) continue;
+    at = { timeUs: happening.timeUs, n: happening.n };
+    untilUs = happening.timeUs + AFTER_US;
+  }
+  return { happenings, at };
+}
+
+const answers = ({ notes }: AuroraHappening, txn: number): boolean =>
+  notes.some((note) => note.type === 'commit-returned' && note.txn === txn);

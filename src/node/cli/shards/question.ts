@@ -1,0 +1,38 @@
+import type { Experiment, PartsOrder } from '../../../analysis/experiments/experiment.ts';
+import type { ShardPiece } from './shard.ts';
+
+/** A question whose parts can be carried out anywhere, in any order, and answered from what came of them. */
+export interface ShardedQuestion {
+  /** The command that asks it, from whatever file or link it came. */
+  readonly words: readonly string[];
+  /** How many parts there are. */
+  readonly size: number;
+  order(piece: ShardPiece): PartsOrder;
+  /** What has to be said of some parts at once. */
+  remarks(batch: unknown): readonly string[];
+  /** What is known from some parts, in their order. */
+  answer(batches: Iterable<unknown>): unknown;
+}
+
+/** What an experiment is asked, and how its result is told. */
+export interface Asking<Setup, Batch, Result> {
+  readonly experiment: Experiment<Setup, Batch, Result>;
+  readonly setup: Setup;
+  readonly report: (result: Result) => unknown;
+  readonly remarks?: (batch: Batch) => readonly string[];
+}
+
+export const shardedQuestion = <Setup, Batch, Result>(
+  words: readonly string[],
+  { experiment, setup, report, remarks }: Asking<Setup, Batch, Result>,
+): ShardedQuestion => ({
+  words,
+  size: experiment.size(setup),
+  order: ({ from, to }) => ({ experiment: experiment.id, setup, from, to }),
+  remarks: (batch) => remarks?.(batch as Batch) ?? [],
+  answer: (batches) => {
+    let result = experiment.begin(setup);
+    for (const batch of batches) result = experiment.add(result, batch as Batch);
+    return report(result);
+  },
+});

@@ -1,0 +1,94 @@
+import { appendFileSync, readFileSync } from 'node:fs';
+import { isStalled, type PartsOrder } from '../../../analysis/experiments/experiment.ts';
+import { StalledRunError, type StallReport } from '../../../scenario/links/stall-link.ts';
+import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import type { ShardedQuestion } from './question.ts';
+import { headerOf, printLine, readResults } from './results-file.ts';
+import { partsIn, type Shard, type ShardPiece, shardPieces } from './shard.ts';
+import { carriedOut, nodeThreads } from './workers.ts';
+
+/** Which part of a question is carried out, and the file that keeps what comes of it. */
+export interface Share {
+  readonly shard: Shard;
+  readonly results: string;
+}
+
+/** Carries out what is missing in a file of results, and writes each piece down as soon as it is done. */
+export async function shareCommand(
+  question: ShardedQuestion,
+  { shard, results }: Share,
+  workers: number | null,
+): Promise<Result<null>> {
+  const known = await begun(results, printLine(headerOf(question.words, shard)));
+  if (!known.ok) return known;
+  const size = partsIn(shardPieces(question.size, shard));
+  let done = partsIn(known.value.values());
+  let problem: string | null = null;
+  const stalls: StallReport[] = [];
+  console.error(`${done} of ${size} done`);
+  const died = await carriedOut(
+    missingIn(question, shard, known.value),
+    nodeThreads(workers),
+    ({ data, cpuMs }, { from, to }) => {
+      if (isStalled(data)) {
+        stalls.push(data.stall);
+        return false;
+      }
+      const line = { from, to, cpuMs, batch: data };
+      problem ??= written(results, printLine(line));
+      for (const remark of question.remarks(data)) console.error(remark);
+      const percent = Math.floor((100 * done) / size);
+      done += partsIn([line]);
+      if (Math.floor((100 * done) / size) > percent) console.error(`${done} of ${size} done`);
+      return problem === null;
+    },
+  );
+  if (stalls[0]) throw new StalledRunError(stalls[0]);
+  if (died !== null)
+    problem = `A worker process crashed while running parts ${died.from} to ${died.to}.`;
+  return problem === null ? good(null) : bad(problem);
+}
+
+/** Whoever asks next is given the next piece. */
+function* missingIn(question: ShardedQuestion, shard: Shard, known: Known): Generator<PartsOrder> {
+  for (const piece of shardPieces(question.size, shard))
+    if (!known.has(piece.from)) yield question.order(piece);
+}
+
+/** What a file has, by the first part of each piece. */
+type Known = ReadonlyMap<number, ShardPiece>;
+
+const NEWLINE = 0x0a;
+
+/** What a file has; begins it where there is none. */
+async function begun(path: string, header: string): Promise<Result<Known>> {
+  const cannot = written(path, '');
+  if (cannot !== null) return bad(cannot);
+  const known = await readResults(path);
+  if (!known.ok) return known;
+  const { headers, lines, isUtf16 } = known.value;
+  if (isUtf16)
+    return bad(
+      `${path} is UTF-16, so results cannot be appended to it: choose another file, then join both.`,
+    );
+  if (headers.some((each) => printLine(each) !== header))
+    return bad(`${path} has the results of a different command: choose another file.`);
+  const bytes = readFileSync(path);
+  // Of a file that was just begun, even the first line may be cut.
+  const isNew = headers.length === 0 && header.startsWith(bytes.toString());
+  if (headers.length === 0 && !isNew)
+    return bad(`${path} is not a results file: choose another file.`);
+  const isCut = bytes.length > 0 && bytes.at(-1) !== NEWLINE;
+  const problem = written(path, `${isCut ? '\n' : ''}${isNew ? header : ''}`);
+  return problem === null ? good(new Map(lines.map((line) => [line.from, line]))) : bad(problem);
+}
+
+/** Adds to a file; answers with the sentence that says why not, or null. */
+function written(path: string, text: string): string | null {
+  try {
+    appendFileSync(path, text);
+    return null;
+  } catch (error) {
+    return `${path} cannot be written: ${(error as Error).message}.`;
+  }
+}

@@ -1,0 +1,46 @@
+import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { shardFrom, WHOLE_SHARD } from './shard.ts';
+import type { Share } from './share.ts';
+
+/** Where the runs of a command are carried out. */
+export interface Spread {
+  /** Processes at once; null for one on each core. */
+  readonly workers: number | null;
+  /** What is done here and written to a file, in place of a report; null for all of it and a report. */
+  readonly share: Share | null;
+}
+
+interface Options {
+  readonly shard?: string | undefined;
+  readonly results?: string | undefined;
+  readonly workers?: string | undefined;
+  readonly log?: string | undefined;
+  readonly table?: boolean | undefined;
+}
+
+/** What the options of a command say of it. */
+export function spreadFrom({ workers, ...options }: Options): Result<Spread> {
+  const count = workersFrom(workers);
+  if (!count.ok) return count;
+  const share = shareFrom(options);
+  return share.ok ? good({ workers: count.value, share: share.value }) : share;
+}
+
+const MOST_WORKERS = 1_024;
+
+function workersFrom(text: string | undefined): Result<number | null> {
+  if (text === undefined) return good(null);
+  const count = Number(text);
+  if (/^\d{1,4}$/.test(text) && count >= 1 && count <= MOST_WORKERS) return good(count);
+  return bad(`--workers takes a whole number from 1 to ${MOST_WORKERS}, not "${text}".`);
+}
+
+function shareFrom({ shard, results, log, table }: Options): Result<Share | null> {
+  if (results === undefined && shard === undefined) return good(null);
+  const own = shard === undefined ? good(WHOLE_SHARD) : shardFrom(shard);
+  if (!own.ok) return own;
+  if (!results) return bad('Specify a results file, like --results 3.jsonl.');
+  if (log !== undefined || table)
+    return bad('--log and --table cannot be combined with --results. Use join to get a report.');
+  return good({ shard: own.value, results });
+}

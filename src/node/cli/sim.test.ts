@@ -1,0 +1,348 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { printFile } from '../../scenario/files/file.ts';
+import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
+import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
+import type { SequenceSubject } from '../../scenario/sequence/sequence.ts';
+import { MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { millis, seconds } from '../../sim/engine/time.ts';
+import { PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
+import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
+import { LIVENESS } from '../../verify/invariants/liveness.ts';
+import { commandFrom } from './arguments.ts';
+import { compareCommand } from './compare.ts';
+import { exportCommand } from './export.ts';
+import { inputFrom } from './input.ts';
+import { list } from './list.ts';
+import { type RunReport, runCommand } from './run.ts';
+import { sequenceCommand } from './sequence.ts';
+
+const asked = (line: string) => {
+  const command = commandFrom(line === '' ? [] : line.split(' '));
+  return command.ok ? command.value : command.problem;
+};
+
+/** What a command line comes to: a report, or the sentence that refuses it. */
+function reported(...words: readonly string[]): RunReport | string {
+  const command = commandFrom(['run', ...words]);
+  if (!command.ok || command.value.name !== 'run') return command.ok ? '' : command.problem;
+  const finished = runCommand(command.value);
+  return finished.ok ? finished.value.report : finished.problem;
+}
+
+/** A report without what depends on the machine. */
+function settled(report: RunReport | string): object {
+  if (typeof report === 'string') throw new Error(report);
+  const { wallMs: _, eventsPerSecond: __, ...rest } = report;
+  return rest;
+}
+
+let folder = '';
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+describe('the command line', () => {
+  it.each([
+    ['', /^Missing command/],
+    ['dance', /^"dance" is not a command/],
+    ['fuzz it', /^fuzz takes only options, but got "it"/],
+    ['fuzz --seed 7', /^fuzz does not accept --seed\. It accepts --seeds,/],
+    ['run quiet --out quiet.json', /^run does not accept --out/],
+    ['fuzz --seeds 9..1', /a range like 1\.\.1000, not "9\.\.1"/],
+    ['fuzz --faults rain', /Unknown fault profile "rain".*network/],
+    ['fuzz --mutation none', /Unknown mutation "none".*commit-at-four-acks/],
+    ['fuzz --shard 1/2', /Specify a results file/],
+    ['fuzz --results a --log b', /cannot be combined with --results/],
+    ['lab quiet --workers 0', /whole number from 1 to 1024, not "0"/],
+    ['join', /^Missing files/],
+    ['join a --table', /^join does not accept --table/],
+    ['list all', /^list takes no arguments, but got "all"/],
+    ['list --seed 1', /^list does not accept --seed/],
+    ['sequence', /^Missing scenario/],
+    ['sequence quiet', /^Specify a transaction/],
+    ['sequence quiet --from 1ms', /^Specify a transaction/],
+    ['sequence quiet --txn nine', /^--txn takes a whole number, not "nine"/],
+    ['sequence quiet --txn 9 --to 2ms', /either --txn for a transaction, or --from/],
+    ['sequence quiet --from 1 --to 2ms', /^--from: "1" is not a valid time/],
+    [
+      'sequence quiet --txn 9 --until 2ms',
+      /not accept --until\. It accepts --txn, --from, --to, and --seed/,
+    ],
+    ['open busy', /^open takes no arguments except --port, but got "busy"/],
+    ['open --seed 1', /^open does not accept --seed\. It accepts --port/],
+    ['open --port http', /^--port takes a whole number from 0 to 65535, not "http"/],
+    ['open --port 65536', /not "65536"/],
+    ['export quiet', /^Specify a format: --as perfetto or --as shiviz/],
+    ['export quiet --as jaeger', /^Specify a format/],
+    ['export quiet --as shiviz --until 2ms', /^export does not accept --until/],
+    ['export quiet --as shiviz --to 2', /^--to: "2" is not a valid time/],
+    ['export quiet --as shiviz --out=', /^--out needs the name of a file/],
+    ['html', /^Missing scenario/],
+    ['html quiet --at noon', /^--at: "noon" is not a valid time/],
+    ['html quiet --out=', /needs the name of a file/],
+    ['html quiet --until 2ms', /not accept --until\. It accepts --at, --out, and --seed/],
+    ['run', /^Missing scenario/],
+    ['run quiet busy', /but got "quiet" and "busy"/],
+    ['run quiet --until soon', /^--until: "soon" is not a valid time/],
+    ['run quiet --until 5ms.3', /without an event number/],
+    ['run quiet --until', /--until.*argument missing/],
+    ['run quiet --seed -1', /--seed/],
+    ['run quiet --seed 1.5', /whole number from 0 to 4294967295, not "1.5"/],
+    ['run quiet --seed 4294967296', /whole number/],
+    ['run quiet --trace=', /needs the name of a file/],
+    ['run quiet --speed 3', /Unknown option '--speed'/],
+  ])('answers "%s" with a sentence', (line, sentence) => {
+    expect(asked(line)).toMatch(sentence);
+    expect(asked(line)).toMatch(/\.$/);
+  });
+
+  it('understands every option', () => {
+    expect(asked('run quiet --until 50ms --seed 9 --trace out.jsonl --engine-only')).toEqual({
+      name: 'run',
+      input: 'quiet',
+      untilUs: millis(50),
+      seed: 9,
+      trace: 'out.jsonl',
+      engineOnly: true,
+    });
+    expect(asked('compare busy --until 1s --seed 3')).toEqual({
+      name: 'compare',
+      input: 'busy',
+      untilUs: seconds(1),
+      seed: 3,
+    });
+    expect(asked('sequence busy --from 1ms --to 2ms --seed 3')).toEqual({
+      name: 'sequence',
+      input: 'busy',
+      seed: 3,
+      subject: { kind: 'range', fromUs: millis(1), toUs: millis(2) },
+    });
+    expect(asked('html busy --at 2ms.3 --out run.html --seed 3')).toEqual({
+      name: 'html',
+      input: 'busy',
+      seed: 3,
+      at: { timeUs: 2_000, n: 3 },
+      out: 'run.html',
+    });
+    expect(asked('compare busy --engine-only')).toMatch(
+      /not accept --engine-only\. It accepts --until and --seed/,
+    );
+    expect(asked('list')).toEqual({ name: 'list' });
+    expect(asked('open')).toEqual({ name: 'open', port: null });
+    expect(asked('open --port 8080')).toEqual({ name: 'open', port: 8080 });
+    expect(asked('--help')).toEqual({ name: 'help' });
+  });
+
+  it('lists what can be named', () => {
+    const { presets, faults, mutations, invariants } = list();
+    expect(presets).toHaveLength(PRESETS.length);
+    expect(faults).toHaveLength(PROFILES.length);
+    expect(mutations).toHaveLength(MUTATIONS.length);
+    expect(invariants).toHaveLength(INVARIANTS.length + LIVENESS.length);
+  });
+});
+
+describe('a run from the command line', () => {
+  it('reports what happened, the same every time', () => {
+    const report = settled(reported('first-write', '--until', '30ms'));
+    expect(report).toMatchObject({
+      scenario: 'first-write',
+      seed: 41,
+      untilUs: 30_000,
+      volumeEpoch: 1,
+      violations: [],
+      hash: expect.stringMatching(/^[0-9a-f]{16}$/),
+      // 40 GB at 0.225 dollars, and three instances at 0.26 dollars and 30 % for 730 hours.
+      billed: { monthInDollars: { optimized: 749.22 } },
+    });
+    expect(settled(reported('first-write', '--until', '30ms'))).toEqual(report);
+    expect(settled(reported('first-write', '--until', '30ms', '--seed', '2'))).not.toEqual(report);
+  });
+
+  it('is the same from a preset, a link and a file', () => {
+    const link = encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: {} });
+    const path = join(folder, 'default.json');
+    writeFileSync(path, printFile(DEFAULT_RUN));
+    const expected = settled(reported('first-write', '--until', '20ms'));
+    for (const input of [link, `https://example.org/${link}`, path]) {
+      expect(settled(reported(input, '--until', '20ms'))).toEqual(expected);
+    }
+  });
+
+  it('writes a trace with a line for each event', () => {
+    const path = join(folder, 'trace.jsonl');
+    const report = reported('busy', '--until', '20ms', '--trace', path);
+    const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
+    expect(report).toMatchObject({ events: lines.length - 1 });
+    expect(JSON.parse(lines[0] ?? '')).toMatchObject({ format: 'redoscope-trace', version: 1 });
+  });
+
+  it('refuses what it cannot read, in a sentence', () => {
+    const path = join(folder, 'bad.json');
+    writeFileSync(path, '{}');
+    expect(reported(path)).toMatch(/bad\.json: This is not a scenario file/);
+    expect(reported('no-such')).toMatch(
+      /No file or preset is named "no-such".*Presets: first-write/,
+    );
+    expect(reported('https://example.org/')).toMatch(/the part after "#" is missing/);
+    expect(reported('#v9.d.x')).toMatch(/newer version/);
+    const trace = join(folder, 'missing', 'x.jsonl');
+    expect(reported('quiet', '--trace', trace)).toMatch(/cannot be written/);
+  });
+});
+
+it.each([
+  ['https://host/path/', 'https://host/path/#v1.j.eyJzYyI6InF1aWV0Iiwic2VlZCI6MSwiZXYiOjN9&t=2ms'],
+  [
+    'https://host/path/',
+    `https://guard.example/?url=${encodeURIComponent('https://host/path/#v1.j.eyJzYyI6InF1aWV0Iiwic2VlZCI6MSwiZXYiOjN9')}&data=5`,
+  ],
+  [null, 'http://localhost:4173/#v1.j.eyJzYyI6InF1aWV0Iiwic2VlZCI6MSwiZXYiOjN9'],
+])('finds where Redoscope is published, %s, in %s', (page, link) => {
+  expect(inputFrom(link)).toMatchObject({ ok: true, value: { page } });
+});
+
+describe('a comparison from the command line', () => {
+  it('reports both sides beside what was published', () => {
+    const compared = compareCommand({
+      name: 'compare',
+      input: 'first-write',
+      untilUs: millis(100),
+      seed: null,
+    });
+    expect(compared).toMatchObject({
+      ok: true,
+      value: {
+        report: {
+          scenario: 'first-write',
+          seed: 41,
+          untilUs: 100_000,
+          aurora: { synchronousHops: 2 },
+          mysql: { synchronousHops: 12 },
+          published: { mysql: { iosPerTransaction: 7.4 } },
+          decides: expect.stringContaining('one parallel round trip'),
+          aboutIos: { putIn: expect.stringMatching(/calibrated, not predicted.*2,408 batches/) },
+          calibration: { transactions: expect.stringContaining('offered load') },
+        },
+        remarks: [],
+      },
+    });
+  });
+
+  it('says what it cannot read', () => {
+    const compared = compareCommand({
+      name: 'compare',
+      input: 'no-such',
+      untilUs: null,
+      seed: null,
+    });
+    expect(compared).toMatchObject({ ok: false, problem: expect.stringContaining('no-such') });
+  });
+});
+
+describe('a sequence diagram from the command line', () => {
+  const draw = (input: string, subject: SequenceSubject) =>
+    sequenceCommand({ name: 'sequence', input, seed: null, subject });
+
+  it('is of a transaction, with a link to the moment it is answered in', () => {
+    const drawn = draw('first-write', { kind: 'transaction', txn: 9 });
+    const diagram = drawn.ok ? drawn.value.diagram : drawn.problem;
+    expect(diagram).toMatch(/^%% Redoscope: First write, seed 41/);
+    expect(diagram).toMatch(/Note over W: 1\.335ms durable \(4 of 6\), VDL 1003/);
+    const [, link = ''] = /^%% (#v1\..*)$/m.exec(diagram) ?? [];
+    const opened = decodeLink(link);
+    expect(opened).toMatchObject({ ok: true, value: { link: { at: { timeUs: 1_335 } } } });
+  });
+
+  it('is of a stretch of time', () => {
+    const drawn = draw('first-write', { kind: 'range', fromUs: 0, toUs: millis(2) });
+    expect(drawn).toMatchObject({
+      ok: true,
+      value: { diagram: expect.stringContaining('%% From 0.000ms to 2.000ms') },
+    });
+  });
+
+  it('says what it cannot draw', () => {
+    expect(draw('no-such', { kind: 'transaction', txn: 9 })).toMatchObject({ ok: false });
+    expect(draw('quiet', { kind: 'transaction', txn: 999_999 })).toMatchObject({
+      problem: expect.stringContaining('999999'),
+    });
+  });
+});
+
+describe('a run for another tool', () => {
+  const exported = (line: string) => {
+    const command = commandFrom(`export ${line}`.split(' '));
+    if (!command.ok || command.value.name !== 'export') throw new Error('no export');
+    const made = exportCommand(command.value);
+    return made.ok ? made.value : made.problem;
+  };
+
+  it('is written to a file, of the stretch asked for', () => {
+    const path = join(folder, 'busy.log');
+    exported(`busy --as shiviz --from 3ms --to 5ms --seed 7 --out ${path}`);
+    const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
+    expect(lines[2]).toMatch(/, seed 7, all times simulated$/);
+    const times = lines.slice(4).map((line) => Number(/\} ([\d.]+)ms\./.exec(line)?.[1]));
+    expect(times.length).toBeGreaterThan(20);
+    expect(times.filter((ms) => ms < 3 || ms > 5)).toEqual([]);
+  });
+
+  it('is cut where the tool takes no more, and says how to have the rest', () => {
+    const { remarks } = exported('busy --as shiviz') as { readonly remarks: readonly string[] };
+    expect(remarks).toEqual([
+      expect.stringMatching(
+        /^Truncated: a ShiViz export holds at most 2,000 events\..* --from [\d.]+ms\.$/,
+      ),
+    ]);
+  });
+
+  it('is refused when there is nothing to write, or nowhere', () => {
+    expect(exported('no-such --as perfetto')).toContain('no-such');
+    expect(exported('quiet --as perfetto --from 3ms --to 2ms')).toMatch(/ends before it begins/);
+    expect(exported(`quiet --as perfetto --to 1ms --out ${folder}`)).toMatch(/cannot be written/);
+  });
+});
+
+describe('the program', () => {
+  const sim = (...words: readonly string[]) =>
+    spawnSync(process.execPath, ['--import', 'tsx', 'src/node/cli/sim.ts', ...words], {
+      encoding: 'utf8',
+    });
+
+  it('prints JSON and ends with 0', () => {
+    const { status, stdout, stderr } = sim('run', 'quiet', '--until', '5ms');
+    expect([status, stderr]).toEqual([0, '']);
+    expect(JSON.parse(stdout)).toMatchObject({ scenario: 'quiet', violations: [] });
+  }, 60_000);
+
+  it('ends quietly when nobody reads on', () => {
+    const command = `"${process.execPath}" --import tsx src/node/cli/sim.ts export busy --as perfetto --to 20ms`;
+    const { stderr } = spawnSync(`${command} | head -c 9`, { encoding: 'utf8', shell: true });
+    expect(stderr).toBe('');
+  }, 60_000);
+
+  it('ends with 2 and a sentence on standard error when asked for nonsense', () => {
+    const { status, stdout, stderr } = sim('fuzz', '--faults', 'rain');
+    expect([status, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(/^Unknown fault profile "rain"/);
+  }, 60_000);
+
+  it('does not repeat all of a long word that it refuses', () => {
+    const { status, stderr } = sim('fuzz', '--seeds', 'x'.repeat(20_000));
+    expect([status, stderr.length < 1_100]).toEqual([2, true]);
+    expect(stderr).toMatch(/a range like 1\.\.1000, not "x+…x+"\.\n$/);
+  }, 60_000);
+
+  it('does nothing where it could not write down what came of it', () => {
+    const log = join(folder, 'missing', 'log.json');
+    const { status, stdout, stderr } = sim('fuzz', '--seeds', '1', '--log', log);
+    expect([status, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(/^\S+log\.json cannot be written: ENOENT.*\.\n$/);
+  }, 60_000);
+});

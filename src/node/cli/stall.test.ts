@@ -1,0 +1,111 @@
+import { spawnSync } from 'node:child_process';
+import { describe, expect, it } from 'vitest';
+import { FIND_BROKEN } from '../../analysis/experiments/broken/find-broken.ts';
+import type { Thread } from '../../analysis/experiments/experiment.ts';
+import { carryOutParts } from '../../analysis/experiments/experiments.ts';
+import { RULES_EXPERIMENT } from '../../analysis/experiments/rules/rules-experiment.ts';
+import { readRules } from '../../analysis/experiments/rules/rules-settings.ts';
+import { studyAnswer } from '../../analysis/experiments/study.ts';
+import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
+import { DEFAULT_RUN } from '../../scenario/presets.ts';
+import type { Run } from '../../scenario/run.ts';
+import { aimAt } from '../../verify/fuzz/aims.ts';
+import { fuzzed, scheduleFor } from '../../verify/fuzz/batch.ts';
+import { bundledProgram } from './long/program.testkit.ts';
+
+const RULE = '2017-eviction-as-printed';
+const TASK = { ...aimAt(RULE), mutations: [RULE] } as const;
+const MESSAGE =
+  'The run with seed 207 stopped making progress at 45.052 ms: a statement is in an endless loop on W.';
+const AT = { timeUs: 45_052, n: 1 };
+
+const failuresOf = (seed: number, engine: 6 | 7) =>
+  fuzzed({ ...TASK, engine, from: seed, to: seed }).failed.map(({ violation }) => violation);
+
+function stallingRun(): Run {
+  const { config, seed, interventions, endUs } = scheduleFor({ ...TASK, engine: 6 }, 207);
+  return { scenario: { ...DEFAULT_RUN.scenario, config, lengthUs: endUs }, seed, interventions };
+}
+
+const stallingLink = (): string =>
+  encodeLink({ run: stallingRun(), at: null, play: false, title: '', ui: {} });
+
+function sim(...words: readonly string[]) {
+  const args = [bundledProgram(), ...words];
+  return spawnSync(process.execPath, args, { encoding: 'utf8' });
+}
+
+function expectLinkIn(text: string): void {
+  const link = text.split('\n').find((line) => line.startsWith('#'));
+  expect(decodeLink(link ?? '')).toMatchObject({ value: { link: { run: { seed: 207 }, at: AT } } });
+}
+
+describe('a rollback along a circular undo chain', () => {
+  it.each([76, 207])('stalls engine 6 and ends in engine 7: seed %i', (seed) => {
+    expect(failuresOf(seed, 6).map(({ invariant }) => invariant)).toEqual(['stall']);
+    expect(failuresOf(seed, 7).map(({ invariant }) => invariant)).not.toContain('stall');
+  });
+});
+
+describe('a stalled run is reported with its seed and link', () => {
+  it('by fuzz, which continues with the next seed', () => {
+    const line = `fuzz --mutation ${RULE} --seeds 207..208 --engine 6 --workers 1`;
+    const { status, stdout, stderr } = sim(...line.split(' '));
+    expect(status).toBe(1);
+    expect(JSON.parse(stdout)).toMatchObject({
+      runs: 2,
+      first: { seed: 207, invariant: 'stall', says: MESSAGE },
+    });
+    expectLinkIn(stderr);
+  }, 120_000);
+
+  it.each([
+    ['run', '--engine-only'],
+    ['compare'],
+    ['sequence', '--from', '45ms', '--to', '46ms'],
+    ['export', '--as', 'shiviz'],
+  ])(
+    'by %s',
+    (command, ...options) => {
+      const { status, stderr } = sim(command, stallingLink(), ...options);
+      expect(status).toBe(1);
+      expect(stderr).toContain(MESSAGE);
+      expectLinkIn(stderr);
+    },
+    120_000,
+  );
+
+  it('by the search for a broken rule, which skips the seed', () => {
+    const setup = { rule: RULE, engine: 6 } as const;
+    const batch = FIND_BROKEN.carryOut(setup, 207, 208);
+    const search = FIND_BROKEN.add(FIND_BROKEN.begin(setup), batch);
+    expect(search).toMatchObject({ seeds: 208, stall: { message: MESSAGE } });
+    expect(search.failed).not.toContain(207);
+    expectLinkIn(search.stall?.link ?? '');
+  });
+
+  it('by an experiment', async () => {
+    const thread = () => {
+      const worker: Thread = {
+        onmessage: null,
+        onerror: null,
+        postMessage: (order) =>
+          queueMicrotask(() =>
+            worker.onmessage?.({ data: carryOutParts({ ...order, from: 207, to: 207 }) }),
+          ),
+        terminate: () => undefined,
+      };
+      return worker;
+    };
+    const threads = { thread, count: 1, now: () => 0 };
+    const asked = readRules(
+      new Map([
+        ['of', '4/6'],
+        ['fails', 'by-hand'],
+      ]),
+    );
+    const state = await studyAnswer(RULES_EXPERIMENT, { run: stallingRun(), asked }, threads);
+    expect(state).toMatchObject({ isRunning: false, problem: MESSAGE });
+    expectLinkIn(state.stall?.link ?? '');
+  });
+});

@@ -1,0 +1,44 @@
+import { closeSync, openSync, writeFileSync } from 'node:fs';
+import { traceHeader, traceLine } from '../../scenario/files/trace.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { bad, good, type Result } from '../../sim/engine/result.ts';
+
+/** Lines gathered before they are written: one system call for each would take most of the time. */
+const GATHERED = 1_000;
+
+/** A trace being written, one event after another. */
+export interface TraceFile {
+  add(happening: AuroraHappening): void;
+  close(): void;
+}
+
+/** Begins a trace file, replacing what is there. */
+export function openTrace(path: string, run: Run): Result<TraceFile> {
+  const file = opened(path);
+  if (file === null) return bad(`The trace file "${path}" cannot be written.`);
+  let lines = [traceHeader(run)];
+  const flush = (): void => {
+    // All of it, however often the system takes only a part.
+    if (lines.length > 0) writeFileSync(file, `${lines.join('\n')}\n`);
+    lines = [];
+  };
+  return good({
+    add(happening) {
+      lines.push(traceLine(happening));
+      if (lines.length >= GATHERED) flush();
+    },
+    close() {
+      flush();
+      closeSync(file);
+    },
+  });
+}
+
+function opened(path: string): number | null {
+  try {
+    return openSync(path, 'w');
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,18 @@
+import { openWorld } from '../../scenario/open.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import { Checker } from '../../verify/checker.ts';
+import type { Violation } from '../../verify/invariants/invariant.ts';
+
+/** Plays a run once more, up to a position, with every invariant looking on. */
+export function checkedUpTo(run: Run, to: Position): readonly Violation[] {
+  const world = openWorld(run);
+  const checker = new Checker(world);
+  while (world.reaches(to)) {
+    const happening = world.step();
+    if (happening === null) break;
+    checker.see(happening, world);
+  }
+  checker.finish();
+  return checker.violations;
+}

@@ -1,0 +1,125 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { printFile } from '../../scenario/files/file.ts';
+import { pageWith } from '../../scenario/files/run-page.ts';
+import { DEFAULT_RUN } from '../../scenario/presets.ts';
+import { open } from './redoscope.ts';
+
+describe('open', () => {
+  it('reads presets, links, files and what run() gave as the same run', () => {
+    const first = open('busy');
+    first.seek(5_000);
+    first.intervene({ op: 'crash', target: 'B2' });
+    first.seek(9_000);
+    const text = printFile(first.run());
+    const others = [
+      open(`https://example.org/${first.url()}`),
+      open(first.run()),
+      open(text),
+      open(`\ufeff${text.replaceAll('\n', '\r\n')}`),
+      open(Buffer.from(text, 'utf16le')),
+      open(JSON.parse(text)),
+      open(JSON.stringify({ seen: `https://example.org/${first.url()}` })),
+      open(pageWith(readFileSync('src/web/standalone/standalone.html', 'utf8'), text)),
+    ];
+    expect(others[0]?.position()).toEqual(first.position());
+    for (const other of others) {
+      other.seek(9_000);
+      expect([other.hash(), other.remarks]).toEqual([first.hash(), []]);
+    }
+  });
+
+  it('stands where a demonstration stands', () => {
+    expect(open('failover').position().timeUs).toBeGreaterThan(0);
+    expect(open('quiet').position()).toEqual({ timeUs: 0, n: 0 });
+  });
+
+  it('says what could not be taken as it was', () => {
+    const file = printFile({ ...DEFAULT_RUN, seed: 1 }).replace('"seed": 1', '"seed": -1');
+    expect(open(file).remarks).toEqual(['The seed was adjusted from -1 to 0.']);
+  });
+
+  it.each([
+    ['nowhere', /not a link or a preset/],
+    ['#v9.d.abc', /newer version/],
+    ['{}', /not a scenario file/],
+    [{ id: 'quiet', config: { replicas: 'many' } }, /replicas/],
+    [new Uint8Array([7]), /not a link or a preset/],
+  ])('refuses %j with a sentence', (source, sentence) => {
+    expect(() => open(source)).toThrow(TypeError);
+    expect(() => open(source)).toThrow(sentence);
+  });
+});
+
+describe('an open run', () => {
+  it('goes either way by time, by position and by steps', () => {
+    const run = open('first-write');
+    run.seek(3_000);
+    const hash = run.hash();
+    expect(run.step('commit', 1)).toBe(true);
+    expect(run.events({ from: run.position() })[Symbol.iterator]().next().value).toMatchObject({
+      notes: expect.arrayContaining([expect.objectContaining({ type: 'commit-returned' })]),
+    });
+    run.seek(3_000);
+    expect(run.hash()).toBe(hash);
+    run.seek({ timeUs: 0, n: 0 });
+    expect([run.step('event', -1), run.hash()]).toEqual([false, open('first-write').hash()]);
+  });
+
+  it('does what it is asked to, here or elsewhere, and nothing that makes no sense', () => {
+    const run = open('quiet');
+    run.seek(3_000);
+    expect(run.intervene({ op: 'crash', target: 'B2' })).toBe('B2 killed at 3.000 ms');
+    run.seek(4_000);
+    expect(run.state().hosts.find(({ id }) => id === 'B2')).toMatchObject({ state: 'down' });
+    const at = { timeUs: 2_000, n: 0 };
+    expect(run.intervene({ at, act: { op: 'crash', target: 'C1' } })).toMatch(/^C1 killed/);
+    expect(run.run().interventions).toHaveLength(1);
+    expect(() => run.intervene({ op: 'crash', target: 'Z9' })).toThrow(/not in this cluster/);
+    expect(() => run.seek(1.5)).toThrow(/not a valid time/);
+  });
+
+  it.each([
+    { op: 'crash', target: 'B1' },
+    { op: 'crash', target: 'W' },
+    { op: 'crash-zone', az: 'C' },
+    { op: 'slow', target: 'C1', on: true },
+    { op: 'write', count: 1 },
+  ] as const)('shows what it says that %j did, and lets no time pass', (act) => {
+    const run = open('quiet');
+    run.seek(3_000);
+    run.intervene(act);
+    const later = open(run.run());
+    later.seek(3_000);
+    expect(run.position()).toEqual(later.position());
+    expect(run.state()).toEqual(later.state());
+  });
+
+  it('tells its events one by one, in data and in words', () => {
+    const run = open('busy');
+    run.seek(20_000);
+    const all = [...run.events()];
+    expect(all.map(({ count }) => count)).toEqual(all.map((_, i) => i + 1));
+    expect([...run.events({ from: 10_000, to: 15_000 })]).toEqual(
+      all.filter(({ timeUs }) => timeUs >= 10_000 && timeUs <= 15_000),
+    );
+    expect([...run.events({ type: 'WRITE', limit: 3 })]).toEqual(
+      all.filter(({ type }) => type === 'WRITE').slice(0, 3),
+    );
+    const told = all.flatMap((event) => run.narrate(event));
+    expect(told.length).toBeGreaterThan(all.length);
+    expect(told.filter(({ why }) => !why.endsWith('.'))).toEqual([]);
+    expect(() => run.events({ typo: 1 } as never)).toThrow(/Unknown filter field "typo"/);
+    expect(() => run.narrate({ count: all.length + 1 })).toThrow(/no event/);
+    for (const given of [undefined, { count: 'x'.repeat(100_000) }, { count: 1.5 }])
+      expect(() => run.narrate(given as never)).toThrow(/^.{1,70} is not an event\./);
+  });
+
+  it('finds the rules that do not hold', () => {
+    const run = open({ id: 'busy', config: { mutations: ['commit-at-four-acks'] } });
+    run.seek(10_000);
+    expect(run.violations()).toEqual([]);
+    run.seek(30_000);
+    expect(run.violations()).toMatchObject([{ invariant: 'I11', at: { timeUs: 20_989 } }]);
+  });
+});

@@ -1,0 +1,138 @@
+/** What programs import: the page's console API in Node, without a page. Documented in docs/package.md. */
+
+import { must, readPosition, readQuery, readStep } from '../../app/console/console-arguments.ts';
+import { type EventRow, plain } from '../../app/console/console-events.ts';
+import { type Opened, readIntervention, readRun } from '../../app/console/console-runs.ts';
+import { eventsOf } from '../../app/console/events-of.ts';
+import { EventTeller } from '../../app/feeds/telling.ts';
+import type { Grain } from '../../app/run/contract.ts';
+import { runFullMessage } from '../../app/run/run-history.ts';
+import { fileText } from '../../scenario/files/file-text.ts';
+import { encodeLink } from '../../scenario/links/link.ts';
+import { withStallLink } from '../../scenario/links/stall-link.ts';
+import { isRecord } from '../../scenario/plain.ts';
+import { quoted } from '../../scenario/quoted.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { narrate } from '../../sim/aurora/narration/narrate.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import type { Violation } from '../../verify/invariants/invariant.ts';
+import { checkedUpTo } from './checked.ts';
+import { headlessPlayer } from './headless.ts';
+
+/** Which events are wanted; a time alone, in microseconds, includes all of its events. */
+export interface EventQuery {
+  readonly from?: number | Position;
+  readonly to?: number | Position;
+  /** A type of message, of timer, or of what was reported. */
+  readonly type?: string;
+  /** Who sent it or received it. */
+  readonly actor?: string;
+  readonly limit?: number;
+}
+
+/** One line of the story: what happened, why, by which rule, and where that is published. */
+export interface Sentence {
+  readonly sentence: string;
+  readonly why: string;
+  readonly rule: string;
+  readonly source: string;
+}
+
+/** A run that is open, at some position. */
+export interface Redoscope {
+  /** What could not be taken as it was when the run was opened, one sentence each. */
+  readonly remarks: readonly string[];
+  /** Everything that decides what happens. */
+  run(): Run;
+  position(): Position;
+  /** Goes to a time in microseconds, after all of its events, or to a position; either way. */
+  seek(at: number | Position): void;
+  /** To the next (1) or previous (-1) event, beat or commit. False when there is none, and nothing has changed. */
+  step(grain: Grain, direction: 1 | -1): boolean;
+  /** Does something to the cluster, here or at a place of its own, and says what in a sentence. */
+  intervene(what: Act | Intervention): string;
+  /** The whole cluster at the position. */
+  state(): ClusterView;
+  /** Events played so far, oldest first. */
+  events(query?: EventQuery): Iterable<EventRow>;
+  /** An event in words. */
+  narrate(event: Pick<EventRow, 'count'>): readonly Sentence[];
+  /** The first violation of each invariant up to the position: plays the run once more to find them. */
+  violations(): readonly Violation[];
+  /** 64 bits over all events up to the position; the same on every machine. */
+  hash(): string;
+  /** The link of this moment, from its "#" on: it goes behind the address of any Redoscope page. */
+  url(): string;
+}
+
+/**
+ * Opens a preset by its name, a link, a scenario file by its text, bytes or content, or what `run()` gave; at its
+ * beginning, or where the link says. Throws a TypeError that says in a sentence what is wrong with it.
+ */
+export function open(source: string | Uint8Array | object): Redoscope {
+  const { run, at, remarks } = opened(source);
+  const player = headlessPlayer(run);
+  /** Does something, and passes on what the engine noticed of itself on the way. */
+  const doing = <T>(act: () => T): T => {
+    const result = act();
+    const fault = player.fault();
+    if (fault !== null) throw withStallLink(fault, player.run());
+    return result;
+  };
+  const teller = new EventTeller(narrate, player);
+  const redoscope: Redoscope = {
+    remarks,
+    run: () => plain(player.run()),
+    position: () => player.position(),
+    seek: (to) => doing(() => player.seek(must(readPosition(to)))),
+    step(grain, direction) {
+      const before = player.count();
+      doing(() => player.step(...must(readStep(grain, direction))));
+      return player.count() !== before;
+    },
+    intervene(what) {
+      const { act, at: place } = must(readIntervention(what, player.run()));
+      if (place) redoscope.seek(place);
+      const says = doing(() => player.carryOut(act));
+      if (says === runFullMessage()) throw new Error(says);
+      return says;
+    },
+    state: () => plain(player.view()),
+    events(query = {}) {
+      const unlimited = { limit: Number.MAX_SAFE_INTEGER };
+      return eventsOf(
+        player,
+        must(readQuery(isRecord(query) ? { ...unlimited, ...query } : query)),
+      );
+    },
+    narrate(event) {
+      const count = event?.count;
+      if (!Number.isInteger(count))
+        throw new TypeError(
+          `${quoted(event)} is not an event. Pass an event returned by events().`,
+        );
+      const happening = player.happening(count);
+      if (happening === null) throw new TypeError(`There is no event ${count} in this run yet.`);
+      return teller
+        .rows(happening)
+        .map(({ sentence, why, rule, source }) => ({ sentence, why, rule, source }));
+    },
+    violations: () => plain(checkedUpTo(player.run(), player.position())),
+    hash: () => player.hash(),
+    url: () =>
+      encodeLink({ run: player.run(), at: player.position(), play: false, title: '', ui: {} }),
+  };
+  if (at) redoscope.seek(at);
+  return redoscope;
+}
+
+function opened(source: string | Uint8Array | object): Opened {
+  if (!(source instanceof Uint8Array)) return must(readRun(source));
+  const { text, adjusted } = fileText(source);
+  const file = must(readRun(text));
+  return { ...file, remarks: [...adjusted, ...file.remarks] };
+}
+
+export type { Act, ClusterView, EventRow, Grain, Intervention, Position, Run, Violation };

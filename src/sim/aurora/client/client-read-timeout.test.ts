@@ -1,0 +1,36 @@
+import { describe, expect, it } from 'vitest';
+import { select } from '../../database/world.testkit.ts';
+import { millis } from '../../engine/time.ts';
+import { at, config, quiet, sql, Trial } from '../integration/trial.testkit.ts';
+
+/** Hardly any page is cached, so reads at an isolated replica soon need storage. */
+const COLD = { replicas: 1, cachePages: 16 } as const;
+
+const isolate = (ms: number, on: boolean) => at(ms, { op: 'isolate', target: 'R1', on });
+
+describe('a read at a replica that cannot reach storage', () => {
+  it('times out for the workload, which reads at the writer until the replica is back', () => {
+    const workload = { readPermille: 700, skewPermille: 0 };
+    const trial = new Trial(config({ ...COLD, workload }), [
+      isolate(10, true),
+      isolate(400, false),
+    ]);
+    trial.to(2_500);
+    const reads = (instance: string, fromMs: number, toMs: number): number =>
+      trial
+        .told('statement')
+        .filter((each) => each.instance === instance && each.text.startsWith('SELECT'))
+        .filter(({ atUs }) => atUs > millis(fromMs) && atUs < millis(toMs)).length;
+    expect(reads('R1', 300, 400)).toBe(0);
+    expect(reads('W', 300, 400)).toBeGreaterThan(15);
+    expect(reads('R1', 2_400, 2_500)).toBeGreaterThan(15);
+    expect(reads('W', 2_400, 2_500)).toBe(0);
+  });
+
+  it('keeps a console session waiting, with its statements for the writer', () => {
+    const acts = [isolate(10, true), at(20, sql(101, [select()], 'R1'))];
+    const trial = new Trial(quiet(COLD), [...acts, at(30, sql(101, [select()], 'cluster'))]);
+    expect(trial.to(500).told('statement')).toMatchObject([{ instance: 'R1' }]);
+    expect(trial.told('replied')).toEqual([]);
+  });
+});

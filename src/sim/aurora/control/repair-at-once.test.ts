@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { at, records, Trial } from '../integration/trial.testkit.ts';
+
+/** How long after its order each of two members, copied in 8 ms, has been replaced. */
+function replacedAfterMs(engine: 4 | 5): readonly number[] {
+  const acts = ['0/a', '0/c'].map((target, i) =>
+    at(50 * i, { op: 'replace', target, reason: 'hot' }),
+  );
+  return new Trial(records({ engine, segmentBytes: 10_000_000 }), acts)
+    .to(1_000)
+    .told('membership')
+    .filter(({ step }) => step === 'forward')
+    .map(({ atUs }, i) => atUs / 1_000 - 50 * i);
+}
+
+it('a new copy counts when it is complete, not at the next round of the control plane', () => {
+  expect(replacedAfterMs(5).map((ms) => ms < 40)).toEqual([true, true]);
+  expect(replacedAfterMs(4).map((ms) => ms > 200)).toEqual([true, true]);
+});

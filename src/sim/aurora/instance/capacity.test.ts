@@ -1,0 +1,54 @@
+import { describe, expect, it } from 'vitest';
+import { at, config, quiet, records, Trial } from '../integration/trial.testkit.ts';
+
+describe('the one sender of an instance', () => {
+  it('delays no commit while it is free', () => {
+    const waits = (engine: 4 | 5) =>
+      new Trial(records({ engine }))
+        .to(200)
+        .told('commit-returned')
+        .map(({ waitedUs }) => waitedUs);
+    expect(waits(5).length).toBeGreaterThan(60);
+    expect(waits(5)).toEqual(waits(4));
+  });
+
+  it('takes 0.95 I/Os a transaction at the rate of SIGMOD’17 Table 1, and six at a low one', () => {
+    const ios = (perSecond: number) => {
+      const trial = new Trial(records({ workload: { perSecond } })).to(200);
+      return (6 * trial.told('batch-sent').length) / trial.told('mtr-closed').length;
+    };
+    expect(ios(200)).toBeCloseTo(6, 0);
+    expect(ios(27_378_000 / 1_800)).toBeCloseTo(0.95, 1);
+  });
+
+  it('is shared by all groups', () => {
+    const workload = { perSecond: 8_000, readPermille: 0, skewPermille: 0 };
+    const batches = (engine: 4 | 5) =>
+      new Trial(config({ engine, connections: 64, cachePages: 64, replicas: 0, workload }))
+        .to(100)
+        .told('batch-sent');
+    const sent = batches(5);
+    expect(new Set(sent.map(({ group }) => group)).size).toBeGreaterThan(1);
+    expect(sent.length).toBeLessThanOrEqual(241);
+    expect(sent.length).toBeGreaterThan(230);
+    expect(batches(4).length).toBeGreaterThan(500);
+  });
+});
+
+describe.each(['W', 'R1'])('the vCPUs of %s', (target) => {
+  const reads = Array.from({ length: 640 }, () => at(1, { op: 'read', target }));
+  const tookUs = (vcpus: number, engine: 4 | 5 = 5) => {
+    const cluster = quiet({ engine, vcpus, connections: 64, cachePages: 64 });
+    const replies = new Trial(cluster, reads).to(100).told('replied');
+    expect(replies).toHaveLength(640);
+    return (replies.at(-1)?.atUs ?? 0) - (replies[0]?.atUs ?? 0);
+  };
+
+  it.each([1, 2])('do 600,000 / 32 reads a second each, when they are %i', (vcpus) => {
+    expect(640e6 / tookUs(vcpus) / vcpus / (600_000 / 32)).toBeCloseTo(1, 1);
+  });
+
+  it('are endless in runs of engine 4', () => {
+    expect(tookUs(1, 4)).toBe(tookUs(32, 4));
+  });
+});

@@ -1,0 +1,235 @@
+import { formatCount, formatList } from '../../../text/format.ts';
+import type { NoteOf } from '../notes/notes.ts';
+import type { FaultNote } from '../notes/notes-faults.ts';
+import { type PublishedRule, RULES } from './rules.ts';
+import type { Glyph, Setting, Tale, Tellers } from './told.ts';
+import { percent, span } from './words.ts';
+import { writerPatch } from './writer-patch.ts';
+
+/** What was done to the cluster from outside, and what it is in consequence. */
+export const FAULTS: Tellers<FaultNote['type']> = {
+  node,
+  instance,
+  'writer-patch': writerPatch,
+  zone: ({ az, state }) => ({
+    glyph: state === 'restored' ? 'heal' : 'fail',
+    sentence:
+      state === 'restored'
+        ? `AZ ${az} is back up: its storage nodes catch up from their peers`
+        : `AZ ${az} is down: every protection group loses its two segments there`,
+    why:
+      state === 'restored'
+        ? 'Its storage nodes kept their data on disk. Gossip fills in the redo records that they missed.'
+        : 'Writes continue if the other four segments are up, but every write now needs all four acks.',
+    rule: RULES.zoneFails,
+    refs: {},
+  }),
+  'instance-not-started': ({ az, reason }) => ({
+    glyph: 'fail',
+    sentence: `No instance can start in Availability Zone ${az}`,
+    why:
+      reason === 'limit'
+        ? 'A cluster can have at most 15 replicas. The simulator allows five in each Availability Zone.'
+        : 'The Availability Zone is unavailable. Restart or reconnect it, or use another one.',
+    rule: RULES.ownFault,
+    refs: {},
+  }),
+  'drop-armed': ({ target }, { nameOf }) => ({
+    glyph: 'setting',
+    sentence: `Next message to ${nameOf(target)} will be dropped`,
+    why: 'This injected fault shows how a gap in the log is detected and filled.',
+    rule: RULES.ownFault,
+    refs: { hosts: [target] },
+  }),
+  'loss-rate': ({ ppm }) => ({
+    glyph: 'setting',
+    sentence:
+      ppm === 0 ? 'Network stops dropping messages' : `Network drops ${percent(ppm)} of messages`,
+    why: 'The rate applies to every link. The seed determines which messages are dropped.',
+    rule: RULES.ownFault,
+    refs: {},
+  }),
+  'duplicate-rate': ({ ppm }) => ({
+    glyph: 'setting',
+    sentence:
+      ppm === 0
+        ? 'Network stops duplicating messages'
+        : `Network duplicates ${percent(ppm)} of messages`,
+    why: 'A duplicate redo record is harmless: storage recognizes it by its LSN.',
+    rule: RULES.ownFault,
+    refs: {},
+  }),
+  partition: ({ from, to, state }, setting) => ({
+    glyph: state === 'mended' ? 'heal' : 'fail',
+    sentence:
+      state === 'mended'
+        ? `${listed(from, setting)} can reach ${listed(to, setting)} again`
+        : `Partition: ${listed(from, setting)} cannot reach ${listed(to, setting)}`,
+    why:
+      state === 'mended'
+        ? 'Messages dropped during the partition are gone. Retries and gossip make up for them.'
+        : 'Both sides keep running. Messages in the other direction are not affected.',
+    rule: RULES.ownFault,
+    refs: { hosts: [...from, ...to] },
+  }),
+  'simulated-fault': ({ is, state, targets, forUs }) => {
+    const [what, why] = SIMULATED[is];
+    const whom = formatCount(targets.length, is === 'replica-failure' ? 'replica' : 'segment');
+    const isOver = state === 'over';
+    return {
+      glyph: isOver ? 'heal' : 'fail',
+      sentence: `Simulated ${what} of ${whom} ${isOver ? 'ends' : `begins and will last ${span(forUs)}`}`,
+      why: isOver
+        ? 'The fault has expired. Segments and replicas that missed redo records now catch up.'
+        : why,
+      rule: RULES.ownFault,
+      refs: {},
+    };
+  },
+  control: ({ state }) => ({
+    glyph: state === 'up' ? 'heal' : 'fail',
+    sentence: state === 'up' ? 'Control plane is back up' : 'Control plane is down',
+    why:
+      state === 'up'
+        ? 'Failover, repair and volume growth are possible again.'
+        : 'Reads and writes continue. Only failover, repair and volume growth need the control plane.',
+    rule: RULES.ownFault,
+    refs: {},
+  }),
+  workload: ({ on, perSecond }) => ({
+    glyph: 'setting',
+    sentence: on
+      ? `Workload runs at ${formatCount(perSecond, 'transaction')} per second`
+      : 'Workload stops',
+    why: on
+      ? 'The load is spread over all application sessions.'
+      : 'Sessions finish the transactions that they have started.',
+    rule: RULES.ownFault,
+    refs: {},
+  }),
+};
+
+const SIMULATED = {
+  'replica-failure': ['failure', 'A fault injection query blocks the redo stream from the writer.'],
+  'disk-failure': ['disk failure', 'A fault injection query blocks requests to these segments.'],
+  'disk-congestion': ['congestion', 'A fault injection query delays requests to these segments.'],
+} as const;
+
+const INSTANCE: Readonly<Record<NoteOf<'instance'>['state'], Omit<NodeTale, 'rule'>>> = {
+  down: {
+    glyph: 'fail',
+    says: 'crashed: its buffer cache and sessions are lost',
+    why: 'All durable data is in storage. Only the contents of its memory are lost.',
+  },
+  restarting: {
+    glyph: 'heal',
+    says: 'boots and asks the control plane for its role',
+    why: 'Only the control plane knows which instance is the writer now.',
+  },
+  up: {
+    glyph: 'heal',
+    says: 'is up, with an empty buffer cache',
+    why: 'It does not copy the database: it reads pages from the shared volume on demand.',
+  },
+};
+
+/** What differs when only the engine restarts, so that `pages` stay in the buffer cache. */
+const withSurvivingCache = (pages: string) => ({
+  down: {
+    says: 'crashed: its sessions are lost, but its buffer cache survives',
+    why: `The cache runs in its own process. It keeps the ${pages} whose changes are all durable.`,
+  },
+  restarting: {
+    says: `restarts its engine, with ${pages} still in its buffer cache`,
+    why: 'It asks the control plane for its role: another instance may be the writer by now.',
+  },
+  up: {
+    says: `is up again, with ${pages} still in its buffer cache`,
+    why: 'It applied the redo that it missed, and dropped any pages that it could not update.',
+  },
+});
+
+function instance(note: NoteOf<'instance'>, { nameOf }: Setting): Tale {
+  const { instance: id, state, cachedPages } = note;
+  const survives = cachedPages !== undefined;
+  const { glyph } = INSTANCE[state];
+  const { says, why } = (
+    survives ? withSurvivingCache(formatCount(cachedPages, 'page')) : INSTANCE
+  )[state];
+  const rule = survives ? RULES.survivableCache : RULES.instanceFails;
+  return { glyph, sentence: `${nameOf(id)} ${says}`, why, rule, refs: { instances: [id] } };
+}
+
+type NodeState = NoteOf<'node'>['state'];
+
+interface NodeTale {
+  readonly glyph: Glyph;
+  readonly says: string;
+  readonly why: string;
+  readonly rule: PublishedRule;
+}
+
+const NODE: Readonly<Record<NodeState, NodeTale>> = {
+  down: {
+    glyph: 'fail',
+    says: 'is down',
+    why: 'Its segments stop responding. Records on disk are kept, and records queued in memory are lost.',
+    rule: RULES.nodeFails,
+  },
+  restarting: {
+    glyph: 'heal',
+    says: 'is restarting',
+    why: 'Its segments return with the data that is on disk.',
+    rule: RULES.restartedNode,
+  },
+  up: {
+    glyph: 'heal',
+    says: 'is up: its segments catch up from their peers',
+    why: 'Gossip fills in the redo records that were sent while it was down.',
+    rule: RULES.restartedNode,
+  },
+  slow: {
+    glyph: 'fail',
+    says: 'is slow',
+    why: 'Its segments still acknowledge writes, but later than the others.',
+    rule: RULES.slowNode,
+  },
+  'normal speed': {
+    glyph: 'heal',
+    says: 'runs at normal speed again',
+    why: 'Its acks are no longer delayed, so they can again help form the write quorum.',
+    rule: RULES.slowNode,
+  },
+  isolated: {
+    glyph: 'fail',
+    says: 'is partitioned: it cannot send or receive messages',
+    why: 'To the rest of the cluster, it looks the same as a node that is down.',
+    rule: RULES.nodeFails,
+  },
+  patching: {
+    glyph: 'setting',
+    says: 'restarts for a patch',
+    why: 'It is down only briefly, and keeps all the data on its disk.',
+    rule: RULES.patching,
+  },
+  lost: {
+    glyph: 'fail',
+    says: 'is destroyed, along with its disk',
+    why: 'Each of its segments must be rebuilt from the remaining segments of its protection group.',
+    rule: RULES.nodeFails,
+  },
+  connected: {
+    glyph: 'heal',
+    says: 'is reconnected',
+    why: 'Gossip fills in the redo records that it missed.',
+    rule: RULES.restartedNode,
+  },
+};
+
+function node({ host, state }: NoteOf<'node'>): Tale {
+  const { glyph, says, why, rule } = NODE[state];
+  return { glyph, sentence: `${host} ${says}`, why, rule, refs: { hosts: [host] } };
+}
+
+const listed = (names: readonly string[], { nameOf }: Setting): string =>
+  formatList(names.map(nameOf));

@@ -1,0 +1,119 @@
+import { formatCount, formatNumber } from '../../../text/format.ts';
+import type { NoteOf } from '../notes/notes.ts';
+import type { MembershipNote, MembershipStep } from '../notes/notes-membership.ts';
+import { CONTROL, partsOf, type SegmentId } from '../volume/topology.ts';
+import { RULES } from './rules.ts';
+import { only, type Setting, type Tale, type Tellers } from './told.ts';
+import { groupOf, pg, span } from './words.ts';
+
+/** A member by its letter, as the papers speak of F and G. */
+const letter = (segment: SegmentId): string => partsOf(segment).member.toUpperCase();
+
+/** Who keeps a group, and how that changes: suspicion, repair, another quorum model. */
+export const MEMBERSHIP: Tellers<MembershipNote['type']> = {
+  suspected: ({ group, segment, by }, { hostOf, nameOf }) => ({
+    glyph: 'fail',
+    sentence: `Segment ${letter(segment)} of ${pg(group)} on ${hostOf(segment)} is marked for replacement`,
+    why:
+      by === 'outside'
+        ? 'The user requested this. A mistake does no harm, because the membership change is reversible.'
+        : `${by === CONTROL ? 'The control plane' : nameOf(by)} has had no response from this segment for a while, although others respond. A false alarm costs little.`,
+    rule: RULES.suspicion,
+    refs: { segments: [segment], groups: [group] },
+  }),
+  'host-chosen': ({ group, segment, instead, reason }, { hostOf }) => ({
+    glyph: 'heal',
+    sentence: `Control plane places new segment ${letter(segment)} of ${pg(group)} on ${hostOf(segment)}`,
+    why: `It replaces segment ${letter(instead)}${reason === 'hot' ? ', whose disk is overloaded' : ''}. Of the nodes in that AZ with no segment of ${pg(group)}, this one has the fewest segments.`,
+    rule: RULES.placement,
+    refs: { segments: [segment, instead], groups: [group] },
+  }),
+  'no-host': ({ group, segment, az }) => ({
+    glyph: 'wait',
+    sentence: `No storage node in AZ ${az} can take a new segment of ${pg(group)}`,
+    why: `Every node there is unavailable or already has one. Segment ${letter(segment)} remains a member until a node is free.`,
+    rule: RULES.placement,
+    refs: { segments: [segment], groups: [group] },
+  }),
+  membership,
+  'membership-recorded': ({ group, epoch, segments, byWriteQuorum }) => ({
+    glyph: 'durable',
+    sentence: `${formatCount(segments.length, 'segment')} of ${pg(group)} recorded membership epoch ${epoch}`,
+    why: byWriteQuorum
+      ? `They form a write quorum, so a writer that still uses epoch ${epoch - 1} can no longer get enough acks.`
+      : 'No write quorum is available, but a read quorum is enough: it overlaps every write quorum.',
+    rule: RULES.membershipEpoch,
+    refs: { segments, groups: [group] },
+  }),
+  'membership-adopted': ({ actor, group, epoch }, { hostOf, nameOf }) => ({
+    glyph: 'setting',
+    sentence: `${actor.includes('/') ? hostOf(actor as SegmentId) : nameOf(actor)} adopts membership epoch ${epoch} of ${pg(group)}`,
+    why: `Segments that have adopted epoch ${epoch} reject requests with an older one.`,
+    rule: RULES.membershipEpoch,
+    refs: { groups: [group] },
+  }),
+  copied: ({ segment, source, part, parts }, { hostOf }) => ({
+    glyph: 'page',
+    sentence: `${hostOf(segment)} has copied ${formatNumber(part)} of ${formatCount(parts, 'chunk')} of ${pg(groupOf(segment))} from ${hostOf(source)}`,
+    why: `That is ${Math.floor((part * 100) / parts)}% of the segment. Meanwhile, it also receives new redo records.`,
+    rule: RULES.repairTime,
+    refs: { segments: [segment, source] },
+  }),
+  hydrated: ({ group, segment, scl, joinedAt }, { hostOf }) => ({
+    glyph: 'heal',
+    sentence: `Segment ${letter(segment)} of ${pg(group)} on ${hostOf(segment)} now counts toward the read quorum`,
+    why: `It has all its pages, and its SCL is ${scl}. That covers what was durable when it joined, up to LSN ${joinedAt}.`,
+    rule: RULES.hydration,
+    refs: { segments: [segment], groups: [group], lsns: [only(scl)] },
+  }),
+  geometry: ({ epoch, az, state }) => ({
+    glyph: 'setting',
+    sentence:
+      state === 'given up'
+        ? `Volume excludes AZ ${az}: the write quorum is 3 of 4 in geometry epoch ${epoch}`
+        : `Volume includes AZ ${az} again: the write quorum is 4 of 6 in geometry epoch ${epoch}`,
+    why:
+      state === 'given up'
+        ? 'In every protection group, the four remaining segments have all durable records, so the read quorum is 2 of 4.'
+        : 'The segments in that AZ have caught up on all durable records.',
+    rule: RULES.extendedLoss,
+    refs: {},
+  }),
+  patch: ({ host, state, left, tookUs }) => ({
+    glyph: state === 'begun' ? 'setting' : 'heal',
+    sentence:
+      state === 'begun'
+        ? `${host} restarts for a patch, with ${formatCount(left, 'more node')} to go`
+        : `${host} is patched and up to date after ${span(tookUs)}`,
+    why:
+      state === 'begun'
+        ? 'Nodes are patched one at a time, so patching never takes two segments from a protection group.'
+        : 'Its segments have caught up, so the next node can be patched.',
+    rule: RULES.patching,
+    refs: { hosts: [host] },
+  }),
+};
+
+const STEPS: Readonly<Record<MembershipStep, (subject: string, other: string) => string>> = {
+  added: (subject, other) => `segment ${subject} joins alongside ${other}`,
+  forward: (subject, other) => `segment ${subject} replaces ${other}`,
+  back: (subject, other) => `segment ${subject} stays, and ${other} is removed`,
+  'leaving the zone': () => 'writes also need 3 of the remaining 4 segments',
+  'without the zone': () => 'the write quorum is now 3 of 4',
+  'returning to the zone': () => 'writes also need 4 of all 6 segments',
+  'with the zone': () => 'the write quorum is 4 of 6 again',
+  'keeping the zone': () => 'the write quorum stays 4 of 6',
+};
+
+function membership(note: NoteOf<'membership'>, _: Setting): Tale {
+  const { group, epoch, step, subject, instead, write, read } = note;
+  const name = (id: SegmentId | null): string => (id === null ? '' : letter(id));
+  const segments = [subject, instead].filter((id) => id !== null);
+  return {
+    glyph: step === 'added' ? 'setting' : 'heal',
+    sentence: `Membership epoch ${epoch} of ${pg(group)}: ${STEPS[step](name(subject), name(instead))}`,
+    why: `The write quorum is ${write}. The read quorum is ${read}.`,
+    rule: RULES.quorumSets,
+    refs: { segments, groups: [group] },
+  };
+}

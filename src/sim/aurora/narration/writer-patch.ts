@@ -1,0 +1,48 @@
+import { formatCount } from '../../../text/format.ts';
+import type { NoteOf } from '../notes/notes.ts';
+import { RULES } from './rules.ts';
+import type { Glyph, Setting, Tale } from './told.ts';
+import { span } from './words.ts';
+
+type Patch = NoteOf<'writer-patch'>;
+
+function wordsOf({ state, sessions, held, tookUs }: Patch): [Glyph, says: string, why: string] {
+  switch (state) {
+    case 'waiting':
+      return [
+        'setting',
+        `waits to patch: ${formatCount(sessions, 'transaction')} still open`,
+        'An idle session can be preserved across a patch, but an open transaction cannot.',
+      ];
+    case 'given up':
+      return [
+        'fail',
+        `is not patched: transactions stayed open for ${span(tookUs)}`,
+        'The patch timed out. Aurora would now fall back to a normal restart, which drops connections.',
+      ];
+    case 'restarting':
+      return [
+        'setting',
+        `saves ${formatCount(sessions, 'session')} and restarts for its patch`,
+        'No transaction is open. Clients stay connected, and their new statements wait.',
+      ];
+    case 'done':
+      return [
+        'heal',
+        `is patched after ${span(tookUs)}, with ${formatCount(sessions, 'session')} preserved`,
+        `${formatCount(held, 'statement')} waited for the engine to restart.`,
+      ];
+    case 'abandoned':
+      return [
+        'fail',
+        'aborts its patch: its sessions are lost',
+        'It crashed or was replaced. Statements that were waiting for the patch did not run.',
+      ];
+  }
+}
+
+export function writerPatch(patch: Patch, { nameOf }: Setting): Tale {
+  const [glyph, says, why] = wordsOf(patch);
+  const sentence = `${nameOf(patch.instance)} ${says}`;
+  return { glyph, sentence, why, rule: RULES.zeroDowntime, refs: { instances: [patch.instance] } };
+}

@@ -1,0 +1,118 @@
+/** Aurora MySQL's fault injection queries (AWS documentation: Fault injection). */
+
+import { formatList } from '../../../text/format.ts';
+import type { SessionId } from '../../database/ids.ts';
+import { clientOf } from '../../database/statements/connections.ts';
+import type { Disks } from '../../database/statements/system.ts';
+import { told } from '../../database/transactions/outcome.ts';
+import { type ActorId, type Effect, send } from '../../engine/effect.ts';
+import { redraw } from '../../engine/random/chance.ts';
+import { bad, good, type Result } from '../../engine/result.ts';
+import { signal } from '../../engine/signal.ts';
+import { millis, seconds } from '../../engine/time.ts';
+import { isSegment } from '../cluster/cluster.ts';
+import type { Reply } from '../messages/messages.ts';
+import type { Crash, SimulatedFault } from '../messages/messages-faults.ts';
+import { disconnected, NOTHING } from '../messages/reply.ts';
+import { playsBy } from '../settings/engine-version.ts';
+import { hostIds, hostOfSegment, type SegmentId } from '../volume/topology.ts';
+import type { Doing, Server } from './server.ts';
+
+const MILLION = 1_000_000;
+const MOST_NAMED = 6;
+
+/** Only `CRASH NODE` also crashes the buffer cache. The instance is back before a failover would start. */
+export function crashAsAsked(
+  { id, role, settings }: Server,
+  session: SessionId,
+  { what }: Doing<'crash'>,
+): Result<readonly Effect[]> {
+  if (what === 'dispatcher' && role === 'replica')
+    return bad(
+      'Only the writer has a dispatcher (the component that writes to the volume): send this statement to the writer.',
+    );
+  const says = `The connection was lost: ${id} crashed as requested and will restart automatically.`;
+  const engineOnly =
+    what !== 'node' && playsBy(settings.engine, 'cache survives an engine restart');
+  const crash: Crash = { type: 'CRASH', ...(engineOnly && { engineOnly }) };
+  return good([disconnected(session, says), send(id, crash), send(id, signal('RESTORE'))]);
+}
+
+/** The instance chooses whom a fault meets; its client has the network do it. */
+export function simulate(
+  server: Server,
+  session: SessionId,
+  { fault: asked, ppm, seconds: forS }: Doing<'simulate'>,
+  luck: number,
+): Result<readonly Effect[]> {
+  const isOfReplicas = asked.is === 'replica-failure';
+  const all = isOfReplicas ? replicasNamed(server, asked.replica) : segmentsIn(server, asked.in);
+  if (!all.ok) return all;
+  const targets = isOfReplicas ? all.value : share(all.value, ppm, luck);
+  const [fromMs, toMs] = 'fromMs' in asked ? [asked.fromMs, asked.toMs] : [0, 0];
+  const fault: SimulatedFault = {
+    is: asked.is,
+    targets,
+    lossPpm: { 'replica-failure': ppm, 'disk-failure': MILLION, 'disk-congestion': 0 }[asked.is],
+    delayUs: [millis(fromMs), millis(toMs)],
+    forUs: seconds(forS),
+  };
+  const placed = (id: ActorId): string =>
+    isSegment(id) ? `${id} on ${hostOfSegment(server.settings.hostsPerZone, id)}` : id;
+  const names = targets.length > MOST_NAMED ? '' : ` (${formatList(targets.map(placed))})`;
+  const which = `${targets.length} of ${all.value.length} segments${names}`;
+  const what = {
+    'replica-failure': `${ppm / 10_000}% of the writer’s messages to ${formatList(targets)} are blocked`,
+    'disk-failure': `requests to ${which} are blocked`,
+    'disk-congestion': `requests to ${which} take ${fromMs} to ${toMs} ms longer`,
+  }[asked.is];
+  const reply: Reply =
+    ppm === 0
+      ? {
+          ...NOTHING,
+          session,
+          result: told('No fault was injected, because the failure rate is 0%.'),
+        }
+      : { ...NOTHING, session, result: told(`For ${forS} s, ${what}.`), fault };
+  return good([send(clientOf(session), reply)]);
+}
+
+function replicasNamed(server: Server, name: string | null): Result<readonly ActorId[]> {
+  const all =
+    server.role === 'writer'
+      ? server.replicas.map(({ id }) => id).toSorted()
+      : server.settings.instances.filter((id) => id !== server.writer);
+  if (all.length === 0) return bad('This cluster has no read replicas.');
+  const named = all.filter((id) => name === null || id === name.toUpperCase());
+  if (named.length > 0) return good(named);
+  return bad(`Replica ${name} does not exist. Available replicas: ${all.join(', ')}.`);
+}
+
+function segmentsIn({ groups, settings }: Server, disks: Disks): Result<readonly SegmentId[]> {
+  const members = [...groups].map((group) => group.members);
+  if (disks === null) return good(members.flat());
+  const { of, index } = disks;
+  const hosts = hostIds(settings.hostsPerZone);
+  const count = of === 'disk' ? members.length : hosts.length;
+  if (index >= count)
+    return bad(
+      `There is no ${of} ${index}: the highest index is ${count - 1}. See SHOW VOLUME STATUS.`,
+    );
+  if (of === 'disk') return good(members[index] ?? []);
+  const own = members
+    .flat()
+    .filter((id) => hostOfSegment(settings.hostsPerZone, id) === hosts[index]);
+  return own.length > 0
+    ? good(own)
+    : bad(`Storage node ${index} (${hosts[index]}) holds no segments.`);
+}
+
+/** So many in a million of them, at random and at least one, in their order. */
+function share(all: readonly ActorId[], ppm: number, luck: number): readonly ActorId[] {
+  const count = Math.max(1, Math.round((all.length * ppm) / MILLION));
+  const drawn = all
+    .map((id, i) => ({ id, lot: redraw(luck, i + 1) }))
+    .sort((a, b) => a.lot - b.lot);
+  const chosen = new Set(drawn.slice(0, count).map(({ id }) => id));
+  return all.filter((id) => chosen.has(id));
+}

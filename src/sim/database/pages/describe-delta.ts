@@ -1,0 +1,101 @@
+import { formatCount, formatList, plural } from '../../../text/format.ts';
+import type { Row, Value } from '../ids.ts';
+import { cataloguing, type Delta } from './delta.ts';
+import { pagesIn } from './layout.ts';
+import { NUMBER_BYTES, PAGE_BYTES, type UndoEntry } from './page.ts';
+
+const RECORD_HEADER_BYTES = 50;
+const ROW_HEADER_BYTES = 20;
+const DESCRIPTION_LIMIT = 60;
+
+/** Describes a change in at most 60 characters: "row 123 written". */
+export function describeDelta(delta: Delta): string {
+  const words = wordsOf(delta);
+  return words.length <= DESCRIPTION_LIMIT ? words : `${words.slice(0, DESCRIPTION_LIMIT - 1)}…`;
+}
+
+function wordsOf(delta: Delta): string {
+  switch (delta.kind) {
+    case 'put-row':
+      return `row ${delta.row.key} ${delta.row.deleted ? 'marked as deleted' : 'written'}`;
+    case 'remove-row':
+      return `row ${delta.key} removed`;
+    case 'format-leaf':
+      return `new leaf page with ${formatCount(delta.rows.length, 'row')}`;
+    case 'format-branch':
+      return `new branch page with ${formatCount(delta.children.length, 'child', 'children')}`;
+    case 'cut-from':
+      return `page split at key ${delta.key}`;
+    case 'add-child':
+      return `child page ${delta.child.page} linked at ${delta.child.from === null ? 'the lowest key' : `key ${delta.child.from}`}`;
+    case 'format-space':
+      return 'new free-space map';
+    case 'use-page':
+      return `page ${delta.index} of the protection group allocated`;
+    case 'append-undo':
+      return `${undoWords(delta.entry)}${delta.newPage ? ', on a new undo page' : ''}`;
+    case 'end':
+      return `transaction ${delta.txn} ${delta.outcome === 'committed' ? 'committed' : 'rolled back'}`;
+    case 'reset-undo':
+      return 'undo page emptied';
+    case 'touch':
+      return 'placeholder change';
+    case 'upgrade-leaf':
+      return `rows upgraded to schema version ${delta.schema.version}`;
+    case 'free-pages':
+      return `${plural(pagesIn(delta.freed).length, 'page')} ${formatList(pagesIn(delta.freed).map(String))} of the protection group freed`;
+    default:
+      return cataloguing.part.wordsOf(delta);
+  }
+}
+
+const undoWords = ({ key, before }: UndoEntry): string =>
+  before === null ? `undo record for new row ${key}` : `undo record with the old row ${key}`;
+
+/**
+ * Nominal size of the redo record of a change, in bytes, its header of about 50 bytes included. A record
+ * never says more than the page it changes holds.
+ */
+export function deltaBytes(delta: Delta): number {
+  return RECORD_HEADER_BYTES + Math.min(PAGE_BYTES, payloadBytes(delta));
+}
+
+function payloadBytes(delta: Delta): number {
+  switch (delta.kind) {
+    case 'put-row':
+      return rowBytes(delta.row);
+    case 'append-undo':
+      return 3 * NUMBER_BYTES + valueBytes(delta.entry.key) + rowBytes(delta.entry.before);
+    case 'format-leaf':
+      return delta.rows.reduce((sum, row) => sum + rowBytes(row), 0);
+    case 'format-branch':
+      return delta.children.reduce((sum, { from }) => sum + NUMBER_BYTES + valueBytes(from), 0);
+    case 'remove-row':
+    case 'cut-from':
+      return valueBytes(delta.key);
+    case 'add-child':
+      return NUMBER_BYTES + valueBytes(delta.child.from);
+    case 'upgrade-leaf':
+      return delta.schema.fill.reduce<number>(
+        (sum, value) => sum + valueBytes(value),
+        NUMBER_BYTES,
+      );
+    case 'format-space':
+    case 'use-page':
+    case 'end':
+    case 'reset-undo':
+    case 'touch':
+    case 'free-pages':
+      return NUMBER_BYTES;
+    default:
+      return cataloguing.part.payloadBytes(delta);
+  }
+}
+
+const valueBytes = (value: Value): number =>
+  typeof value === 'string' ? value.length + 1 : NUMBER_BYTES;
+
+function rowBytes(row: Row | null): number {
+  if (row === null) return 0;
+  return row.values.reduce<number>((sum, value) => sum + valueBytes(value), ROW_HEADER_BYTES);
+}

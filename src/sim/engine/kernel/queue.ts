@@ -1,0 +1,88 @@
+import type { Message } from '../effect.ts';
+import type { Flight } from '../happening.ts';
+import type { Link } from '../random/directory.ts';
+import type { Micros } from '../time.ts';
+
+/** What a queue orders by. */
+interface Timed {
+  readonly atUs: Micros;
+  readonly order: number;
+}
+
+/** A flight as it waits, with the link that it travels. */
+export interface Queued extends Timed {
+  readonly flight: Flight<Message>;
+  readonly link: Link;
+}
+
+/** A binary heap of flights, earliest first, ties in order of scheduling. */
+export class FlightQueue<T extends Timed> {
+  #items: T[] = [];
+
+  get size(): number {
+    return this.#items.length;
+  }
+
+  get first(): T | undefined {
+    return this.#items[0];
+  }
+
+  /** Everything waiting, in no particular order. The array is the queue's own: do not change it. */
+  get all(): readonly T[] {
+    return this.#items;
+  }
+
+  push(item: T): void {
+    const items = this.#items;
+    let hole = items.length;
+    items.push(item);
+    while (hole > 0) {
+      const parent = (hole - 1) >> 1;
+      const above = items[parent];
+      if (above === undefined || before(above, item)) break;
+      items[hole] = above;
+      hole = parent;
+    }
+    items[hole] = item;
+  }
+
+  pop(): T | undefined {
+    const items = this.#items;
+    const top = items[0];
+    const last = items.pop();
+    if (last !== undefined && items.length > 0) this.#sink(last);
+    return top;
+  }
+
+  #sink(item: T): void {
+    const items = this.#items;
+    const size = items.length;
+    let hole = 0;
+    for (;;) {
+      let child = 2 * hole + 1;
+      let least = items[child];
+      if (least === undefined) break;
+      const right = child + 1 < size ? items[child + 1] : undefined;
+      if (right !== undefined && before(right, least)) {
+        least = right;
+        child++;
+      }
+      if (before(item, least)) break;
+      items[hole] = least;
+      hole = child;
+    }
+    items[hole] = item;
+  }
+
+  /** A copy that later changes leave alone. */
+  save(): readonly T[] {
+    return this.#items.slice();
+  }
+
+  restore(saved: readonly T[]): void {
+    this.#items = saved.slice();
+  }
+}
+
+const before = (a: Timed, b: Timed): boolean =>
+  a.atUs < b.atUs || (a.atUs === b.atUs && a.order < b.order);

@@ -1,0 +1,27 @@
+import type { EventFrom } from 'xstate';
+import type { Happening } from '../engine/happening.ts';
+import type { Intervened, System } from '../engine/model.ts';
+import type { BaselineIntervention } from './act.ts';
+import type { blockVolumeMachine } from './block-volume.ts';
+import type { clientMachine } from './client.ts';
+import type { loadMachine } from './load.ts';
+import type { BaselineNetwork } from './network.ts';
+import type { BaselineNote } from './notes.ts';
+import type { activeMachine } from './server/mysql-chart.ts';
+
+/** Every chart of the mirrored database. */
+type Chart =
+  | typeof activeMachine
+  | typeof blockVolumeMachine
+  | typeof clientMachine
+  | typeof loadMachine;
+
+/** The mirrored database as the engine knows it. */
+export interface Baseline extends System {
+  readonly network: BaselineNetwork;
+  readonly intervention: BaselineIntervention;
+  readonly note: BaselineNote;
+  readonly message: EventFrom<Chart>['message'] | Intervened<BaselineIntervention>;
+}
+
+export type BaselineHappening = Happening<Baseline>;

@@ -1,0 +1,121 @@
+import { each, type SortedMap } from '../database/sorted-map.ts';
+import { begin } from '../engine/charts/driver.ts';
+import type { ActorId } from '../engine/effect.ts';
+import type { Kernel } from '../engine/kernel/kernel.ts';
+import { birthOf } from './baseline.ts';
+import type { Baseline } from './baseline-happening.ts';
+import type { BlockVolume } from './block-volume.ts';
+import { INSTANCES, MIRRORS, VOLUMES, ZONES, type Zone } from './places.ts';
+import type { BaselineCounters, Mysql } from './server/mysql.ts';
+
+export type BaselineWorld = Kernel<Baseline>;
+
+/** What may be shown of the mirrored database at one moment: plain data. */
+export interface BaselineView {
+  readonly instances: readonly BaselineInstanceView[];
+  readonly volumes: readonly VolumeView[];
+  /** No write can be answered until something changes. */
+  readonly isStopped: boolean;
+  /** Of whichever instance has done the writing so far. */
+  readonly counters: BaselineCounters;
+}
+
+interface BaselineInstanceView {
+  readonly id: ActorId;
+  readonly zone: Zone;
+  readonly role: 'active' | 'standby';
+  readonly state: string;
+  readonly dirtyPages: number;
+  /** Those of the group that is being written included. */
+  readonly waitingCommits: number;
+  readonly recovery: { readonly applied: number; readonly records: number } | null;
+}
+
+interface VolumeView {
+  readonly id: ActorId;
+  readonly zone: Zone;
+  readonly kind: 'volume' | 'mirror';
+  readonly state: 'up' | 'slow' | 'down';
+  /** Requests that wait for bandwidth. */
+  readonly queue: number;
+  readonly lastLsn: number;
+}
+
+/** Everything that may be shown of the present moment. Pure. */
+export function baselineViewOf(world: BaselineWorld): BaselineView {
+  const both = ZONES.map((zone) => seen<Mysql>(world, INSTANCES[zone]));
+  const active = both.map(({ context }) => context).filter(({ role }) => role === 'active');
+  const [newest] = active.toSorted((a, b) => b.term - a.term);
+  const volumes = ZONES.flatMap((zone) => [
+    volumeView(world, zone, 'volume'),
+    volumeView(world, zone, 'mirror'),
+  ]);
+  const writer = newest ?? (both[0] as Seen<Mysql>).context;
+  const instances = ZONES.map((zone, i) => instanceView(zone, both[i] as Seen<Mysql>));
+  const lead = instances.find(({ id }) => id === writer.setup.id);
+  // A chain needs every link: the instance, its two disks, and while the standby is in sync that and its two.
+  const isBroken = [...instances, ...volumes].some(
+    ({ state, zone }) => state === 'down' && (writer.standby === 'in sync' || zone === lead?.zone),
+  );
+  return {
+    instances,
+    isStopped: isBroken || lead?.state !== 'open',
+    volumes,
+    counters: writer.counters,
+  };
+}
+
+interface Seen<C> {
+  readonly context: C;
+  readonly state: string;
+}
+
+/** An actor as it is, or as it will begin. The last word of its chart's state says most. */
+function seen<C>(world: BaselineWorld, id: ActorId): Seen<C> {
+  const actor = world.actor(id);
+  if (actor !== undefined)
+    return { context: actor.context as C, state: lastWord(actor.snapshot.value) };
+  const { machine, input } = birthOf(world.network.cast, id);
+  const { context, snapshot } = begin(machine, input);
+  return { context: context as C, state: lastWord(snapshot.value) };
+}
+
+function lastWord(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return String(value);
+  return lastWord(Object.values(value)[0]);
+}
+
+function sizeOf<V>(map: SortedMap<number, V>): number {
+  let size = 0;
+  each(map, () => {
+    size++;
+  });
+  return size;
+}
+
+function instanceView(zone: Zone, { context, state }: Seen<Mysql>): BaselineInstanceView {
+  const { setup, group, recovery } = context;
+  return {
+    id: setup.id,
+    zone,
+    role: context.role,
+    state,
+    dirtyPages: sizeOf(context.dirty),
+    waitingCommits: context.commits.length + (group?.commits.length ?? 0),
+    recovery: recovery && { applied: recovery.next, records: recovery.records.length },
+  };
+}
+
+function volumeView(world: BaselineWorld, zone: Zone, kind: VolumeView['kind']): VolumeView {
+  const id = kind === 'volume' ? VOLUMES[zone] : MIRRORS[zone];
+  const { context, state } = seen<BlockVolume>(world, id);
+  const { queue, store } = context;
+  return {
+    id,
+    zone,
+    kind,
+    state: state === 'slow' || state === 'down' ? state : 'up',
+    queue: queue.length,
+    lastLsn: store.log.last?.lsn ?? store.checkpoint,
+  };
+}

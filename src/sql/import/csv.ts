@@ -1,0 +1,64 @@
+import { literal } from '../../sim/database/statements/print-words.ts';
+import { type Imported, imported } from './tables.ts';
+
+const quotedName = (name: string): string => `\`${name.replaceAll('`', '')}\``;
+
+/** A zero in front is part of a code, not of a number. */
+const WHOLE = /^(?:0|-?[1-9]\d{0,14})$/;
+const DECIMAL = /^-?(?:0|[1-9]\d{0,8})(?:\.(\d{1,6}))?$/;
+
+/** The narrowest type that loses no digit or letter of any cell. */
+function typeOf(cells: readonly string[]): string {
+  const given = cells.filter((cell) => cell !== '');
+  if (given.length > 0 && given.every((cell) => WHOLE.test(cell))) return 'BIGINT';
+  if (given.length > 0 && given.every((cell) => DECIMAL.test(cell))) {
+    const scale = given.reduce((most, cell) => Math.max(most, cell.split('.')[1]?.length ?? 0), 0);
+    return `DECIMAL(15, ${scale})`;
+  }
+  return given.every((cell) => cell.length <= 255) ? 'VARCHAR(255)' : 'TEXT';
+}
+
+/** Heads as names, of which no two are the same. */
+function namesOf(heads: readonly string[]): readonly string[] {
+  const names: string[] = [];
+  for (const [i, head] of heads.entries()) {
+    const name = head.replaceAll('`', '').trim().slice(0, 60);
+    const isTaken = names.some((other) => other.toLowerCase() === name.toLowerCase());
+    names.push(name === '' || isTaken ? `${name || 'column'}_${i + 1}` : name);
+  }
+  return names;
+}
+
+/** A sheet as one table, whose first row names its columns. Its first column is the key if it can be; else rows are numbered. */
+export function importedSheet(
+  name: string,
+  sheet: readonly (readonly string[])[],
+): Promise<Imported> {
+  const [heads = [], ...given] = sheet.filter((row) => row.some((cell) => cell !== ''));
+  const odd = given.findIndex((row) => row.slice(heads.length).some((cell) => cell !== ''));
+  if (odd >= 0)
+    return imported([], [`${name}: row ${odd + 2} has more cells than the header row.`]);
+  const firsts = given.map(([first = '']) => first);
+  const isKey = firsts.every((cell) => WHOLE.test(cell)) && new Set(firsts).size === firsts.length;
+  const names = namesOf(isKey ? heads : ['row_id', ...heads]);
+  const rows = isKey ? given : given.map((row, i) => [String(i + 1), ...row]);
+  const types = names.map((_, k) => (k === 0 ? 'BIGINT' : typeOf(rows.map((row) => row[k] ?? ''))));
+  const columns = names.map(
+    (each, k) => `${quotedName(each)} ${types[k]}${k ? '' : ' PRIMARY KEY'}`,
+  );
+  const literalOf = (cell: string, k: number): string => {
+    if (cell === '') return 'NULL';
+    return types[k] === 'BIGINT' ? cell : literal(cell);
+  };
+  const into = `INSERT INTO ${quotedName(name)} VALUES`;
+  return imported([
+    {
+      name,
+      create: `CREATE TABLE ${quotedName(name)} (${columns.join(', ')})`,
+      rows: rows.map((row) => [
+        into,
+        `(${names.map((_, k) => literalOf(row[k] ?? '', k)).join(', ')})`,
+      ]),
+    },
+  ]);
+}

@@ -1,0 +1,170 @@
+import { describe, expect, it } from 'vitest';
+import { submit } from '../../sim/database/database.ts';
+import type { Value } from '../../sim/database/ids.ts';
+import { CATALOGUE } from '../../sim/database/pages/layout.ts';
+import { versionOf } from '../../sim/database/statements/schema.ts';
+import { put, World } from '../../sim/database/world.testkit.ts';
+import { answers, last } from './typed.testkit.ts';
+
+const ADD = 'ALTER TABLE orders ADD n INT NOT NULL DEFAULT 7';
+const FIRST = 'SELECT * FROM orders WHERE id = 1000';
+
+/** Two sessions; each gives the answer to the last of its statements. */
+function sessions() {
+  const world = new World().open(1, 2);
+  const of =
+    (session: number) =>
+    async (...texts: readonly string[]) =>
+      (await answers(world, texts, session)).at(-1);
+  return { world, one: of(1), two: of(2) };
+}
+
+const leavesIn = (world: World) =>
+  world.leaves().flatMap(({ body }) => (body.kind === 'leaf' ? body : []));
+const versionsIn = (world: World): string =>
+  leavesIn(world)
+    .map(({ schema }) => versionOf(schema))
+    .join('');
+
+describe('ALTER TABLE', () => {
+  it.each<[clauses: string, inOlderRows: readonly Value[]]>([
+    ['ADD note TEXT', [null]],
+    ["add column `key` varchar(9) default 'a, (b' comment 'drop, it' after item;", ['a, (b']],
+    ['ADD price DECIMAL(6,2) NOT NULL DEFAULT 1.5, /* and, */ ADD paid BOOL', ['1.50', null]],
+    ['ADD COLUMN (a INT NOT NULL, b CHAR(2) NOT NULL)', [0, '']],
+    ['ADD(a INT NULL DEFAULT -1), ADD b INT AFTER a -- done', [-1, null]],
+    ['ALGORITHM = INSTANT,\nADD index_no INT, LOCK=NONE', [null]],
+    ['ADD column_no INT, ADD key2 INT', [null, null]],
+    [
+      'ADD seen TIMESTAMP NOT NULL DEFAULT NOW() ON UPDATE CURRENT_TIMESTAMP',
+      ['2000-01-01 00:00:00'],
+    ],
+  ])('%s', async (clauses, values) => {
+    expect(await last(`ALTER TABLE \`shop\`.orders ${clauses}`, FIRST)).toEqual([
+      [1000, 'book', ...values],
+    ]);
+  });
+
+  it.each([
+    ['ADD ITEM INT', 'already has a column ITEM'],
+    ['ADD a INT, ADD a INT', 'already has a column a'],
+    ['ADD a INT FIRST', 'only at the end'],
+    ['ADD a INT AFTER id', 'at the end, after item'],
+    ["ADD a INT DEFAULT 'x'", 'Invalid DEFAULT. Column a'],
+    ['ADD a DATE NOT NULL', 'give it a DEFAULT'],
+    ['ADD a JSON', 'use TEXT'],
+    ['ADD a INT UNIQUE', 'only the primary key can be unique'],
+    ['ADD a INT PRIMARY KEY', 'primary key order'],
+    ['ADD a INT REFERENCES orders (id)', 'foreign key'],
+    ['ADD COLUMN IF NOT EXISTS a INT', 'MySQL does not support it either'],
+    ['ADD a INT, ADD INDEX (a)', 'ADD INDEX is not supported in Redoscope: only the primary key'],
+    ['ADD CONSTRAINT c CHECK (id > 0)', 'NOT NULL are enforced'],
+    ['MODIFY item TEXT', 'columns can only be added'],
+    ['RENAME COLUMN item TO thing', 'columns can only be added'],
+    ['RENAME TO sales', 'cannot be renamed'],
+    ['ENGINE=InnoDB', 'options cannot be changed'],
+    ['ADD a INT, ALGORITHM=COPY', 'never copies or locks rows'],
+    ['ADD a INT, b INT', 'after each comma, not “b”'],
+    ['ADD a INT,', 'after each comma:'],
+    ['ADD a INT,\nADD b INT oops', 'Syntax error near “oops” at line 2, column 11'],
+    ['ADD a', 'ends unexpectedly'],
+    ['', 'ends unexpectedly'],
+    [`ADD (${Array.from({ length: 31 }, (_, i) => `c${i} INT`)})`, 'the limit is 32 per table'],
+  ])('refuses %s, and changes nothing', async (clauses, cause) => {
+    const { world, one } = sessions();
+    expect(await one(`ALTER TABLE orders ${clauses}`)).toContain(cause);
+    expect(world.log).toEqual([]);
+  });
+
+  it('reads the catalogue alone, and writes one record', async () => {
+    const { world, one } = sessions();
+    await one(ADD);
+    expect(world.misses).toBe(1);
+    expect(world.log).toMatchObject([{ page: CATALOGUE, kind: 'commit' }]);
+  });
+
+  it('shows in DESCRIBE and SHOW CREATE TABLE', async () => {
+    expect(await last(ADD, 'DESCRIBE orders')).toContainEqual(['n', 'int', 'NO', '', 7, '']);
+    expect(String(await last(ADD, 'SHOW CREATE TABLE orders'))).toContain(
+      'n INT NOT NULL DEFAULT 7',
+    );
+  });
+
+  it('warns of a column that every INSERT has to name', async () => {
+    const { one } = sessions();
+    expect(await one('ALTER TABLE orders ADD n INT NOT NULL')).toContain(
+      'INSERT must now give a value for n',
+    );
+    expect(await one("INSERT INTO orders VALUES (1, 'cup')")).toContain('has no default');
+  });
+
+  it('commits the open transaction first', async () => {
+    expect(
+      await last('BEGIN', 'DELETE FROM orders WHERE id = 1000', ADD, 'ROLLBACK', FIRST),
+    ).toEqual([]);
+  });
+});
+
+describe('a page of an altered table', () => {
+  it('keeps its version when it is read, and goes to the newest with its first write', async () => {
+    const { world, one } = sessions();
+    await one(ADD, 'SELECT * FROM orders', 'UPDATE orders SET n = 1 WHERE id < 1020');
+    await one('ALTER TABLE orders ADD m INT', 'DELETE FROM orders WHERE id = 2190');
+    expect(versionsIn(world)).toMatch(/^21{18}3$/);
+    expect(world.log.filter(({ delta }) => delta.kind === 'upgrade-leaf')).toHaveLength(2);
+    for (const { rows, schema } of leavesIn(world))
+      for (const { values } of rows) expect(values).toHaveLength(1 + versionOf(schema));
+  });
+
+  it.each([
+    [`${FIRST} AND n = 7 FOR UPDATE`, 7],
+    [`UPDATE orders SET n = n + 1 WHERE n = 7 ORDER BY n, id LIMIT 1; ${FIRST}`, 8],
+    [`INSERT INTO orders VALUES (1000) ON DUPLICATE KEY UPDATE n = n + 2; ${FIRST}`, 9],
+  ])('has the new column for %s', async (sql, n) => {
+    expect(await last(ADD, sql)).toEqual([[1000, 'book', n]]);
+  });
+
+  it('hands its version to both halves of a split, and is new after TRUNCATE', async () => {
+    const { world, one } = sessions();
+    await one(ADD, 'INSERT INTO orders VALUES (1), (2)', 'ALTER TABLE orders ADD m INT');
+    await one('INSERT INTO orders VALUES (3)');
+    expect(versionsIn(world)).toMatch(/^321{19}$/);
+    await one('TRUNCATE orders');
+    expect(versionsIn(world)).toBe('3');
+  });
+});
+
+describe('what began before an ALTER', () => {
+  it('reads its own columns to its end, and is told why', async () => {
+    const { one, two } = sessions();
+    await two('BEGIN', FIRST);
+    await one(ADD, "UPDATE orders SET item = 'cup', n = 1 WHERE id = 1000");
+    expect(await two(FIRST)).toEqual([[1000, 'book']]);
+    expect(await two('SELECT n FROM orders')).toContain('as of this transaction’s snapshot');
+    expect(await two('COMMIT', FIRST)).toEqual([[1000, 'cup', 1]]);
+  });
+
+  it.each(['ROLLBACK', 'a crash'])(
+    'is taken back by %s on a page that has gone forward',
+    async (end) => {
+      const { world, one, two } = sessions();
+      await two('BEGIN', "UPDATE orders SET item = 'cup' WHERE id = 1000");
+      await one(ADD, 'UPDATE orders SET n = 1 WHERE id = 1010');
+      expect(await one(FIRST)).toEqual([[1000, 'book', 7]]);
+      if (end === 'ROLLBACK') await two(end);
+      else for (const id of world.crash()) world.run(id);
+      expect(leavesIn(world)[0]?.rows[0]?.values).toEqual([1000, 'book', 7]);
+    },
+  );
+
+  it('writes on with the columns that it knows, and takes no page back', async () => {
+    const { world, one } = sessions();
+    await one(ADD);
+    world.set(submit(world.db, 2, put(1001, 'cup')));
+    expect(world.step(2).kind).toBe('miss');
+    await one('ALTER TABLE orders ADD m INT DEFAULT 3', 'UPDATE orders SET m = 1 WHERE id = 1000');
+    world.run(2);
+    expect(leavesIn(world)[0]?.rows[1]?.values).toEqual([1001, 'cup', 7, 3]);
+    expect(versionsIn(world)).toMatch(/^31+$/);
+  });
+});

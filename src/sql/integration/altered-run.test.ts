@@ -1,0 +1,89 @@
+import { expect, it } from 'vitest';
+import { at, config, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import { narrate } from '../../sim/aurora/narration/narrate.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import { select } from '../../sim/database/world.testkit.ts';
+import { afterAll, millis, START } from '../../sim/engine/time.ts';
+import { timelineOf } from '../../sim/mysql/baseline.testkit.ts';
+import { checked } from '../../verify/checked.testkit.ts';
+import { fuzzed } from '../../verify/fuzz/batch.ts';
+
+const ALTER: Statement = {
+  kind: 'alter-table',
+  name: { database: 'shop', table: 'orders' },
+  add: [{ name: 'n', type: { kind: 'int' }, notNull: true, default: 7 }],
+};
+const FIRST = select(1_000, 1_000);
+const BEFORE = { rows: [[1_000, expect.any(String)]] };
+const AFTER = { rows: [[1_000, expect.any(String), 7]] };
+
+it.each([
+  [30, 6, BEFORE],
+  [90, 6, AFTER],
+  [30, 7, BEFORE],
+  [90, 7, AFTER],
+] as const)(
+  'a column added under load is at replicas, outlives the writer, and is restored as of %d ms (engine %d)',
+  (toMs, engine, restored) => {
+    // From engine 7 on, the ALTER would end a transaction that has already read the table.
+    const opening: Statement[] =
+      engine === 6 ? [{ kind: 'begin' }, FIRST] : [FIRST, { kind: 'begin', snapshot: true }];
+    const trial = new Trial(config({ engine, segmentBytes: 1_000_000, backupEveryUs: 50_000 }), [
+      at(30, sql(102, opening, 'R1')),
+      at(50, sql(101, [ALTER])),
+      at(70, sql(102, [FIRST, { kind: 'commit' }, FIRST], 'R1')),
+      at(200, { op: 'restore-volume', toUs: millis(toMs) }),
+      at(230, sql(103, [FIRST], 'restored')),
+      at(240, { op: 'crash', target: 'W' }),
+      at(241, { op: 'restore', target: 'W' }),
+      at(300, sql(104, [FIRST], 'cluster')),
+    ]);
+    checked(trial);
+    const answers: unknown[] = [];
+    trial.watch(({ flight: { message, to } }) => {
+      if (message.type === 'REPLY' && to.startsWith('you') && message.result?.kind === 'rows')
+        answers.push(message.result);
+    });
+    // Only reads of the workload that are running when the ALTER arrives may fail.
+    const failed = trial.to(239).told('statement-failed');
+    expect(failed.map(({ atUs }) => atUs)).toEqual(
+      trial.told('ddl-disconnect').map(({ atUs }) => atUs),
+    );
+    trial.until(() => answers.length === 5, 5);
+    expect(answers).toMatchObject([BEFORE, BEFORE, AFTER, restored, AFTER]);
+  },
+);
+
+it('the ALTER is told, and each page that the workload brings forward', () => {
+  const lookups = { hostOf: () => 'A1', groupOf: () => 0, writer: 'W' } as const;
+  const told: string[] = [];
+  new Trial(config(), [at(5, sql(101, [ALTER]))])
+    .watch((happening) => {
+      for (const { source, sentence } of narrate(happening, lookups))
+        if (source.endsWith('§7.3')) told.push(sentence);
+    })
+    .to(600);
+  expect(told).toEqual([
+    expect.stringContaining('to add 1 column to table orders'),
+    ...Array(20).fill(expect.stringMatching(/upgrades page \d+ to schema version 2/)),
+  ]);
+});
+
+it('mirrored MySQL adds it too, and writes the table’s metadata', () => {
+  const timeline = timelineOf({}, [
+    [millis(10), { op: 'sql', session: 101, statements: [ALTER, FIRST], text: '' }],
+  ]);
+  timeline.seek(afterAll(millis(120)));
+  const events = timeline.happenings(START, timeline.position);
+  const answers = events.flatMap(({ flight: { message } }) =>
+    message.type === 'REPLY' && message.session === 101 ? [message.result] : [],
+  );
+  expect(answers).toMatchObject([{ kind: 'done' }, AFTER]);
+  expect(events.flatMap(({ notes }) => notes)).toContainEqual(
+    expect.objectContaining({ block: 'metadata' }),
+  );
+});
+
+it('every rule holds while columns are added at random', () => {
+  expect(fuzzed({ faults: 'schemas', mutations: [], from: 1, to: 5 }).failed).toEqual([]);
+});

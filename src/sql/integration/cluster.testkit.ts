@@ -1,0 +1,28 @@
+import { at, type Changes, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { checked } from '../../verify/checked.testkit.ts';
+import { parseSql } from '../parse-sql.ts';
+
+export type Step = readonly [ms: number, what: string | Act, session?: number, endpoint?: string];
+
+/** A quiet cluster with every rule looking on, in which people type. `said` is what they hear, and `saidMs` when. */
+export async function typedInto(steps: readonly Step[], changes: Changes = {}) {
+  const acts = steps.map(async ([ms, what, session = 101, endpoint = 'cluster']) => {
+    if (typeof what !== 'string') return at(ms, what);
+    const parsed = await parseSql(what);
+    if (!parsed.ok) throw new Error(parsed.problem);
+    return at(ms, sql(session, parsed.value, endpoint));
+  });
+  const trial = new Trial(quiet(changes), await Promise.all(acts));
+  checked(trial);
+  const said: unknown[] = [];
+  const saidMs: number[] = [];
+  trial.watch(({ flight: { type, message, to }, timeUs }) => {
+    if (type !== 'REPLY' || !to.startsWith('you')) return;
+    const { result, problem, refused } = message;
+    if (refused !== null && refused !== 'read-only') return;
+    said.push(result?.kind === 'rows' ? result.rows : (result?.says ?? problem));
+    saidMs.push(timeUs / 1_000);
+  });
+  return { trial, said, saidMs };
+}

@@ -1,0 +1,294 @@
+import { describe, expect, it } from 'vitest';
+import { messagesOf, tracesOf } from '../../scenario/sequence/ownership.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { at, type Changes, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { forwarding } from '../../sim/aurora/replica/replica-forwarding.ts';
+import { printStatement } from '../../sim/database/statements/print-statement.ts';
+import { checked } from '../../verify/checked.testkit.ts';
+import { parseSql } from '../parse-sql.ts';
+
+type Step = readonly [ms: number, what: string | Act, endpoint?: string, session?: number];
+
+const set = (level: string): string => `SET aurora_replica_read_consistency = '${level}'`;
+const ADD = "INSERT INTO orders VALUES (7, 'tea')";
+const READ = 'SELECT item FROM orders WHERE id = 7';
+const ADDED = '1 row inserted.';
+const cut = (from: string, to: string, on = true): Act => ({
+  op: 'partition',
+  from: [from],
+  to: [to],
+  on,
+});
+const DROP: Act = { op: 'drop-next', target: 'R1' };
+
+/** Session 101 at R1, which has read once, plays the steps; `said` is what clients hear from then on. */
+async function played(
+  level: string,
+  steps: readonly Step[],
+  untilMs = 1_000,
+  changes: Changes = {},
+) {
+  const all: readonly Step[] = [[0, `${READ}; ${set(level)}`], ...steps];
+  const acts = all.map(async ([ms, what, endpoint = 'R1', session = 101]) => {
+    if (typeof what !== 'string') return at(ms, what);
+    const parsed = await parseSql(what);
+    if (!parsed.ok) throw new Error(parsed.problem);
+    return at(ms, sql(session, parsed.value, endpoint));
+  });
+  const trial = new Trial(quiet(changes), await Promise.all(acts));
+  const checker = checked(trial);
+  const said: unknown[] = [];
+  trial.watch(({ flight: { type, message } }) => {
+    if (type !== 'REPLY') return;
+    const { result, problem } = message;
+    said.push(result?.kind === 'rows' ? result.rows.flat() : (result?.says ?? problem));
+  });
+  trial.to(untilMs);
+  return { trial, checker, said: said.slice(2), last: said.at(-1) };
+}
+
+describe('SET aurora_replica_read_consistency', () => {
+  it.each([
+    ["SET SESSION aurora_replica_read_consistency='GLOBAL'", 'global'],
+    ['set @@session.aurora_replica_read_consistency := eventual;', 'eventual'],
+    ['SET @@aurora_replica_read_consistency = DEFAULT', ''],
+  ] as const)('reads %s', async (text, level) => {
+    const statement = { kind: 'set-consistency', level } as const;
+    for (const each of [text, printStatement(statement)])
+      expect(await parseSql(each)).toEqual({ ok: true, value: [statement] });
+  });
+
+  it('names the levels to who gives another', async () => {
+    expect(await parseSql(set('strong'))).toMatchObject({
+      problem: expect.stringContaining("'session'"),
+    });
+  });
+
+  it('is not for runs of older engines', async () => {
+    const { said } = await played(
+      '',
+      [
+        [20, set('session')],
+        [30, ADD],
+      ],
+      50,
+      { engine: 4 },
+    );
+    expect(said).toEqual([
+      expect.stringContaining('has no write forwarding'),
+      expect.stringMatching(/writer endpoint\.$/),
+    ]);
+  });
+});
+
+describe('a read after a write', () => {
+  const OWN = [
+    ['eventual', []],
+    ['session', ['tea']],
+    ['global', ['tea']],
+  ] as const;
+  const ownCommit: readonly Step[] = [
+    [20, DROP],
+    [20, `${ADD}; ${READ}`],
+  ];
+  const othersCommit: readonly Step[] = [
+    [20, DROP],
+    [20, ADD, 'W', 102],
+    [26, READ],
+  ];
+
+  it.each(OWN)('in its transaction finds at %s %j, and others nothing', async (level, rows) => {
+    const { said } = await played(level, [
+      [20, `BEGIN; ${ADD}; ${READ}`],
+      [40, READ],
+      [50, READ, 'R1', 102],
+    ]);
+    expect(said.slice(1)).toEqual([ADDED, rows, ['tea'], []]);
+  });
+
+  it.each(OWN)('whose stream is late finds at %s %j', async (level, rows) => {
+    expect((await played(level, ownCommit)).said).toEqual([ADDED, rows]);
+  });
+
+  it.each([
+    ['session', []],
+    ['global', ['tea']],
+  ])('of somebody else finds at %s %j', async (level, rows) => {
+    expect((await played(level, othersCommit)).said).toEqual([ADDED, rows]);
+  });
+
+  it('waits from its arrival until the replica shows the commit', async () => {
+    const { trial } = await played('session', ownCommit);
+    const waitedUs =
+      trial.told('commit-noticed').find(({ replica }) => replica === 'R1')!.atUs -
+      trial.told('statement').at(-1)!.atUs;
+    expect(trial.told('read-admitted')).toMatchObject([{ waitedUs }]);
+  });
+
+  it.each([
+    ['session', ownCommit],
+    ['global', othersCommit],
+  ])('that does not wait at %s is caught by the checker', async (level, steps) => {
+    const rules = forwarding.part;
+    forwarding.bring({
+      ...rules,
+      takeStatement(replica, ...rest) {
+        const forwarders = replica.forwarders.map((each) => ({
+          ...each,
+          level: 'eventual' as const,
+        }));
+        return rules.takeStatement({ ...replica, forwarders }, ...rest);
+      },
+    });
+    await expect(played(level, steps).finally(() => forwarding.bring(rules))).rejects.toThrow(
+      'I37',
+    );
+  });
+});
+
+describe('a session that forwards', () => {
+  it.each([
+    ['DROP TABLE orders', 'DDL'],
+    ['ALTER TABLE orders ADD COLUMN n INT', 'DDL'],
+    ['BEGIN; SAVEPOINT a', 'Savepoints'],
+    ['SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED', 'REPEATABLE READ'],
+    [`START TRANSACTION READ ONLY; ${ADD}`, 'READ ONLY'],
+    [`BEGIN; ${set('global')}`, 'inside a transaction'],
+    [`${set('')}; ${ADD}`, 'SET aurora_replica_read_consistency'],
+  ])('is refused %s', async (text, cause) => {
+    const { last, trial } = await played('session', [[20, text]]);
+    expect(last).toContain(cause);
+    expect(trial.told('forwarded')).toEqual([]);
+  });
+
+  it('writes into its own database, and knows the number it was given', async () => {
+    const { last } = await played('session', [
+      [
+        20,
+        'CREATE DATABASE b; CREATE TABLE b.t (id INT AUTO_INCREMENT PRIMARY KEY, n INT)',
+        'W',
+        102,
+      ],
+      [200, 'USE b; INSERT INTO t (n) VALUES (5); SELECT LAST_INSERT_ID()'],
+    ]);
+    expect(last).toEqual([1]);
+  });
+
+  it('has both ways through the replica in the diagram of its transaction', async () => {
+    const { trial } = await played('session', [[20, ADD]], 19);
+    const events: AuroraHappening[] = [];
+    trial.watch((each) => events.push(each)).to(30);
+    const owned = messagesOf(tracesOf(trial.told('commit-returned')[0]!.txn, events)!, events);
+    const types = events.flatMap(({ flight }) => (owned.has(flight.order) ? [flight.type] : []));
+    expect(types).toEqual(expect.arrayContaining(['QUERY', 'FORWARD', 'FORWARDED', 'REPLY']));
+  });
+
+  it('commits with a second BEGIN', async () => {
+    expect(
+      (await played('session', [[20, `BEGIN; ${ADD}; BEGIN; ROLLBACK; ${READ}`]])).last,
+    ).toEqual(['tea']);
+  });
+
+  it('waits for a row for as long as another has locked it', async () => {
+    const { said } = await played(
+      'session',
+      [
+        [20, `BEGIN; ${ADD}`, 'W', 102],
+        [30, `${READ} FOR UPDATE`],
+        [8_000, 'COMMIT', 'W', 102],
+      ],
+      9_000,
+    );
+    expect(said).toContainEqual(['tea']);
+  });
+
+  it.each([
+    ['R1', 'W'],
+    ['W', 'R1'],
+  ])('writes once when %s is not heard by %s for a while', async (from, to) => {
+    const { said, trial } = await played('session', [
+      [20, cut(from, to)],
+      [20, ADD],
+      [500, cut(from, to, false)],
+    ]);
+    expect(said).toEqual([ADDED]);
+    expect(trial.told('commit-returned')).toHaveLength(1);
+  });
+
+  it('does not wait for ever for undo space that its own read view holds in engine 6', async () => {
+    const change = "UPDATE orders SET item = 'tea' WHERE id = 1010";
+    const others = Array.from(
+      { length: 50 },
+      (_, i): Step => [30, change.replace('tea', `${i}`), 'W', 102],
+    );
+    const { said, trial } = await played(
+      'session',
+      [[20, `BEGIN; ${READ}`], ...others, [500, change]],
+      52_000,
+      { undoEntries: 8, engine: 6 },
+    );
+    expect(said).toContainEqual(expect.stringContaining('50 s'));
+    expect(trial.told('commit-returned')).toHaveLength(others.length);
+  });
+
+  it('is told when the outcome is unknown', async () => {
+    expect(
+      (
+        await played(
+          'session',
+          [
+            [20, cut('W', 'R1')],
+            [20, ADD],
+          ],
+          6_000,
+        )
+      ).last,
+    ).toContain('may have committed');
+  });
+
+  it('gives up a read that the replica cannot serve', async () => {
+    const zones = (['B', 'C'] as const).flatMap((az) =>
+      [1, 2, 3, 4].map((n): Step => [15, { op: 'crash', target: `${az}${n}` }]),
+    );
+    expect(
+      (await played('session', [...zones, [20, `BEGIN; ${ADD}; ${READ}`]], 6_000)).last,
+    ).toContain('waiting for the replica to catch up');
+  });
+
+  it('cannot reach into its transaction at another instance', async () => {
+    expect(
+      (
+        await played('session', [
+          [20, `BEGIN; ${ADD}`],
+          [30, 'COMMIT', 'W'],
+        ])
+      ).last,
+    ).toContain('open transaction on R1');
+  });
+
+  const restart = (target: string): Step[] => [
+    [40, { op: 'crash', target }],
+    [50, { op: 'restore', target }],
+  ];
+  it.each<[string, Step[], number]>([
+    ['the replica restarts', restart('R1'), 3_000],
+    ['the writer restarts', restart('W'), 3_000],
+    ['another replica takes over', [[40, { op: 'promote', target: 'R2' }]], 9_000],
+    ['its replica takes over', [[40, { op: 'promote', target: 'R1' }]], 9_000],
+    ['it is idle', [], 61_000],
+    [
+      'the replica restarts unheard',
+      [[35, cut('R1', 'W')], ...restart('R1'), [60, cut('R1', 'W', false)]],
+      61_000,
+    ],
+  ])('loses its transaction and its locks when %s', async (_, faults, ms) => {
+    const { said, checker } = await played(
+      'session',
+      [[20, `BEGIN; ${ADD}`], ...faults, [ms, ADD, 'cluster', 102], [ms + 1_000, 'COMMIT']],
+      ms + 2_000,
+    );
+    expect(said.slice(-2)).toEqual([ADDED, expect.stringContaining('Start it again')]);
+    expect(checker.open()).toEqual([]);
+  });
+});

@@ -1,0 +1,57 @@
+import { readFileSync } from 'node:fs';
+import * as v from 'valibot';
+import { expect, it } from 'vitest';
+import { statementSchema } from '../../scenario/statements/statement-schema.ts';
+import { at, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import type { Reply } from '../../sim/aurora/messages/messages.ts';
+import type { Value } from '../../sim/database/ids.ts';
+import { printStatement } from '../../sim/database/statements/print-statement.ts';
+import { checked } from '../../verify/checked.testkit.ts';
+import { parseSql } from '../parse-sql.ts';
+import { answersOfMysql, changedText } from './mysql.testkit.ts';
+
+/** Each statement after `> `, and below it what MySQL 8.0.33 answered. */
+const RECORDED = readFileSync(new URL('mysql.txt', import.meta.url), 'utf8');
+const STATEMENTS = RECORDED.match(/(?<=^> ).*/gm) ?? [];
+
+const transcript = (answers: readonly string[]): string =>
+  STATEMENTS.map((statement, i) => `> ${statement}\n${answers[i]}\n`).join('');
+
+const cell = (value: Value): string =>
+  String(value ?? 'NULL')
+    .replaceAll('\\', '\\\\')
+    .replaceAll('\n', '\\n')
+    .replaceAll('\t', '\\t');
+
+function textOf(statement: string, reply: Reply | undefined): string {
+  if (reply === undefined) return 'no answer';
+  const { result } = reply;
+  if (result === null) return 'refused';
+  if (result.kind === 'done') return changedText(statement, result.changed);
+  return result.rows.map((row) => row.map(cell).join('\t')).join('\n') || 'no rows';
+}
+
+/** What a cluster answers, with every rule looking on. */
+async function answersHere(): Promise<readonly string[]> {
+  const read = await Promise.all(STATEMENTS.map(parseSql));
+  for (const [i, parsed] of read.entries()) {
+    for (const statement of parsed.ok ? parsed.value : []) {
+      expect(await parseSql(printStatement(statement)), STATEMENTS[i]).toEqual(parsed);
+      expect(v.parse(statementSchema, statement)).toEqual(statement);
+    }
+  }
+  const acts = read.flatMap((parsed, i) => (parsed.ok ? [at(50 * i, sql(101, parsed.value))] : []));
+  const trial = new Trial(quiet({ groups: 8 }), acts);
+  checked(trial);
+  const replies: Reply[] = [];
+  trial.watch(({ flight: { message } }) => message.type === 'REPLY' && replies.push(message));
+  trial.to(50 * read.length);
+  return STATEMENTS.map((text, i) => (read[i]?.ok ? textOf(text, replies.shift()) : 'refused'));
+}
+
+it('answers as a MySQL server did', async () => {
+  expect(transcript(await answersHere())).toBe(RECORDED);
+  // MYSQL="mysql -u root" asks a server again.
+  const client = process.env['MYSQL'];
+  if (client) expect(transcript(answersOfMysql(client, STATEMENTS))).toBe(RECORDED);
+});

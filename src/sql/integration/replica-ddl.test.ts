@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest';
+import { lowestReadPoint } from '../../sim/aurora/writer/read-floor.ts';
+import { fuzzed } from '../../verify/fuzz/batch.ts';
+import { type Step, typedInto } from './cluster.testkit.ts';
+
+const ADD = "INSERT INTO orders VALUES (7, 'tea')";
+const READ = 'SELECT item FROM orders WHERE id = 7';
+const ALTER = 'ALTER TABLE orders ADD COLUMN n INT';
+const FORWARD = "SET aurora_replica_read_consistency = 'session'";
+const onR1 = (ms: number, text: string): Step => [ms, text, 102, 'R1'];
+const lostTo = (ddl: string) => expect.stringMatching(`connection was lost.*${ddl}.*orders`);
+
+describe('DDL on the writer', () => {
+  it.each([
+    [ALTER, 'ALTER TABLE'],
+    ['TRUNCATE TABLE orders', 'TRUNCATE TABLE'],
+    ['DROP TABLE orders', 'DROP TABLE'],
+    ['DROP DATABASE shop', 'DROP TABLE'],
+  ])('%s ends a replica transaction that has read the table', async (ddl, name) => {
+    const { trial, said } = await typedInto([
+      [1, ADD],
+      onR1(50, `BEGIN; ${READ}`),
+      [100, ddl],
+      onR1(500, 'COMMIT'),
+      onR1(600, 'SELECT 1'),
+    ]);
+    const lost: boolean[] = [];
+    trial.to(499);
+    expect(lowestReadPoint(trial.writer)).toBe(trial.writer.volume.vdl);
+    trial.watch(({ flight }) => flight.type === 'REPLY' && lost.push(flight.message.lost)).to(700);
+    expect(said.slice(-2)).toEqual([lostTo(name), [[1]]]);
+    expect(lost).toEqual([true, false]);
+    expect(trial.told('ddl-disconnect')).toMatchObject([{ replica: 'R1', session: 102 }]);
+  });
+
+  it.each<[string, string, 6 | 7]>([
+    ['has read only another table', 'BEGIN; SELECT * FROM other', 7],
+    ['has not read yet', 'BEGIN', 7],
+    ['read the table in an earlier transaction', `BEGIN; ${READ}; COMMIT; BEGIN`, 7],
+    ['runs in engine 6', `BEGIN; ${READ}`, 6],
+  ])('spares a transaction that %s', async (_, before, engine) => {
+    const { trial, said } = await typedInto(
+      [
+        [1, `${ADD}; CREATE TABLE other (id INT PRIMARY KEY)`],
+        onR1(50, before),
+        [100, ALTER],
+        onR1(200, `${READ}; COMMIT`),
+      ],
+      { engine },
+    );
+    trial.to(300);
+    expect(said.slice(-2)).toEqual([[['tea']], 'Transaction committed.']);
+  });
+
+  it('interrupts a running SELECT at once, also outside a transaction', async () => {
+    const congest =
+      'ALTER SYSTEM SIMULATE 100 PERCENT DISK CONGESTION BETWEEN 30 AND 31 MILLISECONDS FOR INTERVAL 1 SECOND';
+    const { trial, said } = await typedInto(
+      [[1, congest], onR1(10, 'SELECT * FROM orders'), [100, ALTER], onR1(2_000, READ)],
+      { cachePages: 16 },
+    );
+    trial.to(2_100);
+    expect(said.slice(1)).toEqual(expect.arrayContaining([lostTo('ALTER TABLE')]));
+    expect(said).toHaveLength(4);
+    expect(said.at(-1)).toEqual([]);
+  });
+
+  it('is reported for a system query too', async () => {
+    const { trial, said } = await typedInto([
+      onR1(50, `BEGIN; ${READ}`),
+      [100, ALTER],
+      onR1(200, 'SELECT @@version'),
+    ]);
+    trial.to(300);
+    expect(said.at(-1)).toEqual(lostTo('ALTER TABLE'));
+  });
+
+  it('rolls back what the transaction forwarded to the writer', async () => {
+    const { trial, said } = await typedInto([
+      onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
+      [100, ALTER],
+      [200, "INSERT INTO orders VALUES (7, 'rum')"],
+      onR1(300, 'COMMIT'),
+      [400, READ],
+    ]);
+    trial.to(500);
+    expect(said.slice(-2)).toEqual([lostTo('ALTER TABLE'), [['rum']]]);
+  });
+
+  it('ends a transaction whose forwarded statement is waiting for a lock', async () => {
+    const { trial, said } = await typedInto([
+      [1, `BEGIN; ${ADD}`, 103],
+      onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
+      [100, ALTER],
+      [200, `ROLLBACK`, 103],
+      [300, READ],
+    ]);
+    trial.to(150);
+    expect(said.slice(-2)).toContainEqual(lostTo('ALTER TABLE'));
+    trial.to(400);
+    expect(said.at(-1)).toEqual([]);
+  });
+});
+
+it('every invariant holds while DDL meets transactions on replicas', () => {
+  expect(fuzzed({ faults: 'replica-sessions', mutations: [], from: 1, to: 3 }).failed).toEqual([]);
+});

@@ -1,0 +1,119 @@
+import { describe, expect, it } from 'vitest';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { type Step, typedInto } from './cluster.testkit.ts';
+
+const ADD = "INSERT INTO orders VALUES (7, 'tea')";
+const STATUS = `SELECT replica_lag_in_milliseconds, last_update_timestamp
+  FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
+const ISOLATE = { op: 'isolate', target: 'R1', on: true } as const;
+const CRASH: Act = { op: 'crash', target: 'R1' };
+const cut = (from: string, to: string, on = true): Act => ({
+  op: 'partition',
+  from: [from],
+  to: [to],
+  on,
+});
+
+/** R1's lag and timestamp, in whole seconds, as `endpoint` reports them at each of `atSeconds`. */
+async function statusAt(endpoint: string, steps: readonly Step[], atSeconds: readonly number[]) {
+  const queries = atSeconds.map((s): Step => [s * 1_000, STATUS, 120, endpoint]);
+  const { trial, said } = await typedInto([...steps, ...queries]);
+  trial.to(Math.max(...atSeconds) * 1_000 + 500);
+  return (said.filter(Array.isArray) as string[][][])
+    .flat()
+    .map(([lagMs, timestamp]) => [
+      Math.round(Number(lagMs) / 1_000),
+      Number(timestamp?.slice(17, 19)),
+    ]);
+}
+
+describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
+  it('advances the timestamp of a live replica in an idle cluster', async () => {
+    expect(await statusAt(endpoint, [], [5, 6, 45])).toEqual([
+      [0, 5],
+      [0, 6],
+      [0, 45],
+    ]);
+  });
+
+  it.each<[string, Step[]]>([
+    ['in an idle cluster', [[5_500, ISOLATE]]],
+    [
+      'that misses a write',
+      [
+        [5_500, ISOLATE],
+        [6_000, ADD],
+      ],
+    ],
+    [
+      'that can still send feedback',
+      [
+        [1, 'BEGIN; SELECT * FROM orders WHERE id = 7', 102, 'R1'],
+        [10, ADD],
+        [5_200, cut('W', 'R1')],
+        [5_300, 'DELETE FROM orders WHERE id = 7'],
+      ],
+    ],
+  ])('stops the timestamp of a partitioned replica %s', async (_, steps) => {
+    expect(await statusAt(endpoint, steps, [5, 25, 45])).toEqual([
+      [0, 5],
+      [20, 5],
+      [40, 5],
+    ]);
+  });
+
+  it.each([cut('W', 'R1'), cut('R1', 'W')])('advances it again after %j heals', async (fault) => {
+    const steps: Step[] = [
+      [500, fault],
+      [7_000, { ...fault, on: false } as Act],
+    ];
+    expect(await statusAt(endpoint, steps, [2, 10])).toEqual([
+      [2, 0],
+      [0, 10],
+    ]);
+  });
+
+  it('shows no lag once a replica has caught up', async () => {
+    const steps: Step[] = [
+      [1, ISOLATE],
+      [10, ADD],
+      [10_000, { ...ISOLATE, on: false }],
+    ];
+    expect(await statusAt(endpoint, steps, [20])).toEqual([[0, 20]]);
+  });
+
+  it('does not take a slow replica for a dead one', async () => {
+    const slow: Act = { op: 'slow', target: 'R1', on: true };
+    expect(await statusAt(endpoint, [[1, slow]], [9])).toEqual([[0, 9]]);
+  });
+
+  it('does not leave the client waiting if the instance crashes during the query', async () => {
+    const { trial } = await typedInto([
+      [1, ISOLATE],
+      [100, STATUS, 120, endpoint],
+      [120, { op: 'crash', target: endpoint }],
+    ]);
+    const problems: unknown[] = [];
+    trial.watch(({ flight }) => flight.type === 'REPLY' && problems.push(flight.message.problem));
+    trial.to(1_000);
+    expect(problems).toEqual([expect.stringContaining('was lost')]);
+  });
+});
+
+it('stops the timestamp of a dead replica in an idle cluster', async () => {
+  expect(await statusAt('W', [[5_500, CRASH]], [5, 45])).toEqual([
+    [0, 5],
+    [40, 5],
+  ]);
+});
+
+it('a patch waits for a status query', async () => {
+  const { trial, said } = await typedInto([
+    [1, CRASH],
+    [100, STATUS],
+    [120, { op: 'patch', target: 'W' }],
+  ]);
+  trial.to(1_000);
+  expect(said).toEqual([[expect.any(Array)]]);
+  expect(trial.told('writer-patch').at(-1)?.state).toBe('done');
+});

@@ -1,0 +1,241 @@
+import { describe, expect, it } from 'vitest';
+import type { Value } from '../../sim/database/ids.ts';
+import { World } from '../../sim/database/world.testkit.ts';
+import { type Answer, answers, last } from './typed.testkit.ts';
+
+describe('a column', () => {
+  it.each<[type: string, given: string, kept: Value]>([
+    ['DECIMAL(10,2)', '19.99', '19.99'],
+    ['DECIMAL(10,2)', "'-0.5'", '-0.50'],
+    ['DECIMAL(10,2)', '1.005', '1.01'],
+    ['DECIMAL', '7', '7'],
+    ['NUMERIC(15,15)', '0.000000000000001', '0.000000000000001'],
+    ['DOUBLE', '1.5', 1.5],
+    ['BIGINT', "'12'", 12],
+    ['INT(11)', '-2147483648', -2_147_483_648],
+    ['TINYINT UNSIGNED', '255', 255],
+    ['BOOLEAN', 'TRUE', 1],
+    ['TINYINT(1)', 'FALSE', 0],
+    ['VARCHAR(5)', '12345', '12345'],
+    ['CHAR(5)', "'ab  '", 'ab'],
+    ['TEXT', "'long'", 'long'],
+    ['DATE', "'2024-2-29'", '2024-02-29'],
+    ['DATE', 'CURDATE()', '2000-01-01'],
+    ['DATETIME', "'2024-02-29 12:30'", '2024-02-29 12:30:00'],
+    ['DATETIME(3)', "'2024-02-29T12:30:05.1239'", '2024-02-29 12:30:05.123'],
+    ['TIMESTAMP', 'NOW()', '2000-01-01 00:00:00'],
+  ])('of %s keeps %s as %s', async (type, given, kept) => {
+    const create = `CREATE TABLE t (id INT PRIMARY KEY, a ${type})`;
+    expect(await last(create, `INSERT INTO t VALUES (1, ${given})`, 'SELECT a FROM t')).toEqual([
+      [kept],
+    ]);
+  });
+
+  it.each([
+    ['DECIMAL(4,2)', '100', 'is DECIMAL(4,2): give it a number from -99.99 to 99.99'],
+    ['DECIMAL(4,2)', '99.995', 'give it a number from'],
+    ['SMALLINT UNSIGNED', '-1', 'from 0 to 65535'],
+    ['MEDIUMINT', '8388608', 'from -8388608 to 8388607'],
+    ['INT', "'1x'", 'give it a whole number'],
+    ['INT', "''", 'give it a whole number'],
+    ['DOUBLE', "'1e999'", 'give it a number'],
+    ['DATE', "'2023-02-29'", "give it a valid value in the format '2024-12-31'"],
+    ['DATETIME', "'2024-02-29 24:00'", "in the format '2024-12-31 23:59:59'"],
+    ['CHAR(2)', "'abc'", 'holds at most 2 characters'],
+  ])('of %s refuses %s', async (type, given, problem) => {
+    const create = `CREATE TABLE t (id INT PRIMARY KEY, a ${type})`;
+    expect(await last(create, `INSERT INTO t VALUES (1, ${given})`)).toContain(problem);
+  });
+
+  it.each([
+    ['a FLOAT', 'FLOAT is not supported in Redoscope: use DOUBLE, or DECIMAL'],
+    ["a ENUM('x')", 'ENUM is not supported in Redoscope: use VARCHAR(n)'],
+    ['a DECIMAL(20,2)', 'needs n to be from 1 to 15'],
+    ['a DECIMAL(4,5)', '1 to 15 digits, including those after the decimal point'],
+    ['a INT UNSIGNED ZEROFILL', 'INT ZEROFILL is not supported'],
+    ['a INT UNIQUE', 'UNIQUE is not supported in Redoscope: only the primary key can be unique'],
+    ['a INT, UNIQUE KEY (a)', 'UNIQUE KEY is not supported in Redoscope'],
+    ['a INT AUTO_INCREMENT', 'AUTO_INCREMENT works only on an integer primary key'],
+    ['a INT REFERENCES x (id)', 'A foreign key is not supported in Redoscope'],
+    ['a INT, FOREIGN KEY (a) REFERENCES x (id)', 'FOREIGN KEY is not supported in Redoscope'],
+    [
+      'a DATE DEFAULT CURRENT_TIMESTAMP',
+      'CURRENT_TIMESTAMP works only with DATETIME and TIMESTAMP',
+    ],
+    ["a INT DEFAULT 'x'", 'Invalid DEFAULT. Column a is INT'],
+    ['a INT, KEY (b)', 'Key column b does not exist'],
+  ])('defined as %s is refused', async (column, problem) => {
+    expect(await last(`CREATE TABLE t (id INT PRIMARY KEY, ${column})`)).toContain(problem);
+  });
+});
+
+const CREATE = `CREATE TABLE customers (
+  id INT(11) UNSIGNED NOT NULL AUTO_INCREMENT,
+  name VARCHAR(100) NOT NULL,
+  balance DECIMAL(10,2) NOT NULL DEFAULT 0.00,
+  changed TIMESTAMP NULL DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP,
+  PRIMARY KEY (id)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COMMENT='who buys'`;
+
+it('a table is described as it was defined', async () => {
+  expect(await last(CREATE, 'DESCRIBE customers')).toEqual([
+    ['id', 'int unsigned', 'NO', 'PRI', null, 'auto_increment'],
+    ['name', 'varchar(100)', 'NO', '', null, ''],
+    ['balance', 'decimal(10,2)', 'NO', '', '0.00', ''],
+    ['changed', 'timestamp', 'YES', '', 'CURRENT_TIMESTAMP', 'on update CURRENT_TIMESTAMP'],
+  ]);
+  const [row] = (await last(CREATE, 'SHOW CREATE TABLE customers')) as readonly string[][];
+  const again = String(row?.[1]);
+  expect(await last(again, 'SHOW CREATE TABLE customers')).toEqual([['customers', again]]);
+});
+
+it('DEFAULT is the time where that is the default, in SET as in VALUES', async () => {
+  const rows = await last(
+    CREATE,
+    "INSERT INTO customers (name, changed) VALUES ('a', NULL), ('b', DEFAULT)",
+    "UPDATE customers SET changed = DEFAULT WHERE name = 'a'",
+    'SELECT changed FROM customers',
+  );
+  expect(rows).toEqual([['2000-01-01 00:00:00'], ['2000-01-01 00:00:00']]);
+});
+
+it('what a table is made without is said', async () => {
+  const create = 'CREATE TABLE t (id INT PRIMARY KEY, a INT, INDEX i (a)) COLLATE=utf8mb4_bin';
+  expect(await last(create)).toBe(
+    'Table t created. Ignored KEY (a): Redoscope indexes only the primary key, so other lookups scan the table. Ignored COLLATE utf8mb4_bin: text comparisons are case- and accent-insensitive.',
+  );
+});
+
+describe('AUTO_INCREMENT', () => {
+  const insert = "INSERT INTO customers (name) VALUES ('a')";
+
+  it('goes on above what it gave and above keys that were given', async () => {
+    const told = await answers(new World().open(1), [
+      CREATE,
+      "INSERT INTO customers (name) VALUES ('a'), ('b')",
+      "INSERT INTO customers (id, name) VALUES (0, 'c'), (10, 'd'), (NULL, 'e')",
+      "INSERT INTO customers (id, name) VALUES (LAST_INSERT_ID() + 0, 'f')",
+      "INSERT INTO customers (id, name) VALUES (LAST_INSERT_ID(), 'f')",
+      'SELECT id FROM customers',
+    ]);
+    expect(told.slice(1)).toEqual([
+      '2 rows inserted. AUTO_INCREMENT assigned values starting at 1.',
+      '3 rows inserted. AUTO_INCREMENT assigned values starting at 3.',
+      expect.stringContaining('is not supported in Redoscope'),
+      'Table customers already has a row with id 3: use a different key, or UPDATE that row.',
+      [[1], [2], [3], [10], [11]],
+    ]);
+  });
+
+  it('leaves a gap where a transaction is taken back, and survives a crash', async () => {
+    const world = new World().open(1);
+    await answers(world, [CREATE, insert, 'BEGIN', insert, 'ROLLBACK', 'DELETE FROM customers']);
+    world.crash();
+    world.open(1);
+    expect(await answers(world, [insert])).toEqual(['1 row inserted. AUTO_INCREMENT assigned 3.']);
+  });
+});
+
+describe('a row whose key is there', () => {
+  it.each<[text: string, said: string, rows: Answer]>([
+    [
+      "INSERT IGNORE INTO t VALUES (1, 'new', 5), (2, 'b', 5)",
+      '1 row inserted. 1 row skipped: duplicate key.',
+      [
+        [1, 'old', 1],
+        [2, 'b', 5],
+      ],
+    ],
+    ["REPLACE INTO t (id, a) VALUES (1, 'new')", '1 row written.', [[1, 'new', null]]],
+    [
+      "INSERT INTO t VALUES (1, 'new', 5) ON DUPLICATE KEY UPDATE a = VALUES(a), n = n + 1",
+      '1 row inserted.',
+      [[1, 'new', 2]],
+    ],
+    [
+      "INSERT INTO t SET id = 2, a = 'b'",
+      '1 row inserted.',
+      [
+        [1, 'old', 1],
+        [2, 'b', null],
+      ],
+    ],
+  ])('%s', async (text, said, rows) => {
+    const create = 'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9), n INT)';
+    const first = "INSERT INTO t VALUES (1, 'old', 1)";
+    const told = await answers(new World().open(1), [create, first, text, 'SELECT * FROM t']);
+    expect(told.slice(2)).toEqual([said, rows]);
+  });
+});
+
+it('a decimal in a WHERE is one', async () => {
+  const create = 'CREATE TABLE t (id INT PRIMARY KEY, a DECIMAL(10,2))';
+  const rows = 'INSERT INTO t VALUES (1, 19.99), (2, 5)';
+  expect(await last(create, rows, 'SELECT id FROM t WHERE a > 9.99')).toEqual([[1]]);
+  expect(await last(create, rows, 'SELECT a FROM t WHERE id > 1.5')).toEqual([['5.00']]);
+});
+
+it('decimals are added exactly, and columns copied', async () => {
+  const create = 'CREATE TABLE t (id INT PRIMARY KEY, a DECIMAL(15,2), b TEXT, c DECIMAL(9,1))';
+  const set = 'UPDATE t SET a = a - 0.1, b = a, c = a + 0.25';
+  expect(
+    await last(create, 'INSERT INTO t (id, a) VALUES (1, 0.3)', set, 'SELECT * FROM t'),
+  ).toEqual([[1, '0.20', '0.30', '0.6']]);
+});
+
+describe('a transaction', () => {
+  it('goes back to a savepoint, and keeps what was before', async () => {
+    const told = await answers(new World().open(1), [
+      'START TRANSACTION',
+      "INSERT INTO orders VALUES (1, 'a')",
+      'SAVEPOINT one; INSERT INTO orders VALUES (2); SAVEPOINT two; DELETE FROM orders',
+      'ROLLBACK TO SAVEPOINT one; RELEASE SAVEPOINT one; ROLLBACK TO two',
+      'COMMIT WORK; SELECT id FROM orders WHERE id < 1010',
+    ]);
+    expect(told.slice(-5)).toEqual([
+      'Rolled back to savepoint one.',
+      'Savepoint one released.',
+      'Savepoint two does not exist.',
+      'Transaction committed.',
+      [[1], [1000]],
+    ]);
+  });
+
+  it('READ ONLY writes nothing, and a CONSISTENT SNAPSHOT is taken at once', async () => {
+    const world = new World().open(1, 2);
+    await answers(world, ['START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY']);
+    world.ok(2, { kind: 'delete', table: { database: null, table: 'orders' }, where: [] });
+    const told = await answers(world, ['SELECT COUNT(*) FROM orders', 'DELETE FROM orders']);
+    expect(told).toEqual([
+      [[120]],
+      'Cannot write in a READ ONLY transaction: COMMIT or ROLLBACK first.',
+    ]);
+  });
+});
+
+it.each<[string, Answer]>([
+  ["SHOW TABLES FROM shop LIKE 'o%'", [['orders']]],
+  ["SHOW TABLES LIKE 'x%'", []],
+  ["SHOW DATABASES LIKE '_hop'", [['shop']]],
+  [
+    'DROP TABLE IF EXISTS a, shop.b',
+    'Table a does not exist, so it was skipped. Table b does not exist, so it was skipped.',
+  ],
+  ['DROP DATABASE IF EXISTS `a b`', 'Database a b does not exist, so it was skipped.'],
+  ['TRUNCATE orders', 'Table orders truncated.'],
+  ['/* all */ ROLLBACK -- of it\n WORK', 'Transaction rolled back.'],
+  ['CREATE TABLE t (id SERIAL, done BOOL)', 'Table t created.'],
+])('%s', async (text, answered) => {
+  expect(await last(text)).toEqual(answered);
+});
+
+it.each([
+  [
+    'CREATE TRIGGER t BEFORE INSERT ON orders FOR EACH ROW SET @a = 1',
+    'CREATE TRIGGER is not supported',
+  ],
+  ["GRANT SELECT ON shop.* TO 'ann'", 'GRANT is not supported in Redoscope: users and privileges'],
+  ['COMMIT WORK; SELECT * FORT orders', 'Syntax error near “FORT orders” at line 1, column 23'],
+])('%s is refused', async (text, problem) => {
+  expect(await last(text)).toContain(problem);
+});

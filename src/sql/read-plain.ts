@@ -1,0 +1,131 @@
+import type { Statement } from '../sim/database/statements/statement.ts';
+import type { TableName } from '../sim/database/statements/table.ts';
+import { unsupported } from './ast.ts';
+import { readSet } from './read-set.ts';
+import { readAlterSystem } from './read-system.ts';
+import { readName, readValue } from './read-value.ts';
+
+const NAME = '(`[^`]+`|[\\w$]+)';
+const TABLE = `(?:${NAME}\\.)?${NAME}`;
+const QUOTED = String.raw`('(?:[^'\\]|\\.|'')*'|"[^"]*")`;
+const LIKE = `(?: like ${QUOTED})?`;
+const FROM = `(?:(?: from| in) ${NAME})?`;
+
+type Groups = readonly (string | undefined)[];
+
+/** Short statements that the parser lacks, by their words. */
+const PLAIN: readonly (readonly [pattern: string, read: (found: Groups) => Statement])[] = [
+  [
+    '(commit|rollback) work',
+    ([how]) => ({ kind: how?.toLowerCase() === 'commit' ? 'commit' : 'rollback' }),
+  ],
+  ['set (.+)', ([words = '']) => readSet(words)],
+  ['alter system ?(.*)', ([words = '']) => readAlterSystem(words)],
+  [
+    `show(?: (global)| session| local)? variables(?:(?: like| where variable_name(?: like| ?=)) ?${QUOTED})?`,
+    ([global, like]) => ({
+      kind: 'system',
+      does: 'show-variables',
+      like: pattern(like).like ?? '%',
+      ...(global ? { global: true } : {}),
+    }),
+  ],
+  ['show volume status', () => ({ kind: 'system', does: 'show-volume-status' })],
+  [`savepoint ${NAME}`, ([name]) => ({ kind: 'savepoint', name: plainName(name) })],
+  [
+    `rollback(?: work)? to(?: savepoint)? ${NAME}`,
+    ([name]) => ({ kind: 'rollback-to', name: plainName(name) }),
+  ],
+  [`release savepoint ${NAME}`, ([name]) => ({ kind: 'release-savepoint', name: plainName(name) })],
+  [
+    'start transaction ((?:with consistent snapshot|read only|read write)(?: ?, ?(?:with consistent snapshot|read only|read write))*)',
+    ([modes = '']) => ({
+      kind: 'begin',
+      ...(/only/i.test(modes) ? { readOnly: true } : {}),
+      ...(/snapshot/i.test(modes) ? { snapshot: true } : {}),
+    }),
+  ],
+  [
+    `(?:describe|desc|explain|show(?: full)? (?:columns|fields) (?:from|in)) ${TABLE}`,
+    ([database, table]) => ({ kind: 'describe', table: tableName(database, table) }),
+  ],
+  [
+    `show (?:columns|fields) (?:from|in) ${NAME} (?:from|in) ${NAME}`,
+    ([table, database]) => ({ kind: 'describe', table: tableName(database, table) }),
+  ],
+  [
+    `show(?: full)? tables${FROM}${LIKE}`,
+    ([database, like]) => ({
+      kind: 'show-tables',
+      ...(database === undefined ? {} : { database: plainName(database) }),
+      ...pattern(like),
+    }),
+  ],
+  [`show (?:databases|schemas)${LIKE}`, ([like]) => ({ kind: 'show-databases', ...pattern(like) })],
+  [
+    `drop (?:database|schema)( if exists)? ${NAME}`,
+    ([ifThere, name]) => ({
+      kind: 'drop-database',
+      name: plainName(name),
+      ifThere: ifThere !== undefined,
+    }),
+  ],
+];
+
+const READERS = PLAIN.map(([words, read]) => ({ words: new RegExp(`^${words}$`, 'is'), read }));
+
+const tableName = (database: string | undefined, table: string | undefined): TableName => ({
+  database: database === undefined ? null : plainName(database),
+  table: plainName(table),
+});
+
+const plainName = (word: string | undefined): string =>
+  readName(word?.replace(/^`|`$/g, ''), 'table, database or savepoint');
+
+function pattern(quoted: string | undefined): { readonly like?: string } {
+  if (quoted === undefined) return {};
+  const value = quoted.slice(1, -1);
+  return { like: String(readValue({ type: 'single_quote_string', value })) };
+}
+
+/** What MySQL has and this page has not, by how it begins, and what to do instead. */
+const INSTEAD: readonly (readonly [begins: string, instead: string])[] = [
+  ['alter (?!table\\b)\\w+', 'the only supported ALTER is ALTER TABLE … ADD COLUMN'],
+  ['rename table', 'create a new table and insert the rows into it'],
+  ['create (?:unique )?index', 'only the primary key is indexed'],
+  ['create(?: or replace)? view', 'run the SELECT directly'],
+  ['create(?: definer ?= ?\\S+)? trigger', 'put the trigger’s statements in your transaction'],
+  ['create (?:procedure|function|event)', 'run its statements directly'],
+  ['call mysql\\.\\w+', 'the RDS stored procedures are not simulated'],
+  ['call', 'run the procedure’s statements directly'],
+  ['create (?:user|role)|grant|revoke', 'users and privileges are not simulated'],
+  ['lock tables?', 'only row locks are simulated'],
+  ['commit and chain|rollback and chain', 'end the transaction, then run BEGIN'],
+  ['show (?:index|indexes|keys)', 'only the primary key is indexed, and DESCRIBE shows it'],
+  [
+    'show (?!create table|(?:full )?(?:tables|columns|fields)|databases|schemas)(?:(?:global|session|full|engine|create|table|replica|slave|master|binary) )?\\w+',
+    'use SHOW TABLES, DATABASES, COLUMNS, CREATE TABLE, VARIABLES LIKE, or VOLUME STATUS',
+  ],
+  ['load data', 'use INSERT'],
+  ['prepare|execute|deallocate', 'run the statement directly'],
+];
+
+const REFUSED = INSTEAD.map(([begins, instead]) => ({
+  begins: new RegExp(`^(?:${begins})\\b`, 'i'),
+  instead,
+}));
+
+/** Whether a statement is read by its words, or refused by them, without the parser. */
+export const isPlain = (words: string): boolean =>
+  READERS.some((reader) => reader.words.test(words)) ||
+  REFUSED.some(({ begins }) => begins.test(words));
+
+export function readPlain(words: string): Statement {
+  for (const reader of READERS) {
+    const found = reader.words.exec(words);
+    if (found !== null) return reader.read(found.slice(1));
+  }
+  const refused = REFUSED.find(({ begins }) => begins.test(words));
+  const what = refused?.begins.exec(words)?.[0].toUpperCase() ?? 'This statement';
+  return unsupported(what, refused?.instead ?? 'leave it out');
+}

@@ -1,0 +1,71 @@
+import { withoutExponent } from '../../sim/database/statements/arithmetic.ts';
+import { blanked } from './pieces.ts';
+import { unwrapped } from './unwrapped.ts';
+
+/** What word processors, chats, web pages and terminals do to SQL, taken back. Lines and columns stay where they can. */
+
+/** Signs as typesetters, web pages and keyboards for Chinese have them. */
+const SIGNS: Readonly<Record<string, string>> = {
+  ...{ '≥': '>=', '≤': '<=', '≠': '!=', '–': '-', '−': '-', '—': '--', '×': '*' },
+  ...{ '&gt;': '>', '&lt;': '<', '&nbsp;': ' ', '；': ';', '，': ',', '（': '(', '）': ')' },
+};
+
+const SINGLE = String.raw`'(?:[^'\\]|\\.|'')*'`;
+const DOUBLE = String.raw`"(?:[^"\\]|\\.|"")*"`;
+const TEXT = `(?:${SINGLE}|${DOUBLE})`;
+const PARTS = new RegExp(
+  [
+    // Texts in a row are one.
+    String.raw`(?<texts>${TEXT}(?:\s+${TEXT})*)`,
+    String.raw`\x60[^\x60]*\x60|--(?=\s|$)[^\n]*|#[^\n]*|/\*.*?\*/`,
+    // Before a letter a curl is an apostrophe.
+    String.raw`[‘’‚](?<single>(?:[^‘’']|[’'](?=\p{L}))*)[‘’']`,
+    '[“”„](?<double>[^“”"]*)[“”"]',
+    // What names a text's character set, and numbers with an exponent.
+    String.raw`(?<![\w$])(?:(?<charset>[nN]|_(?:utf8(?:mb[34])?|binary) ?)(?=')|(?<float>(?:\d+\.?\d*|\.\d+)[eE][+-]?\d{1,3})\b)`,
+    // The parser takes these for a comment, and MySQL for minus minus.
+    String.raw`(?<minus>(?<=[\w)])--|--(?=[\d(.]))`,
+    `(?<sign>${Object.keys(SIGNS).join('|')})`,
+    String.raw`(?<end>\\[gG])`,
+    String.raw`(?<space>[^\S\n\r\t ]|\p{Default_Ignorable_Code_Point})`,
+  ].join('|'),
+  'gsu',
+);
+
+type Found = Partial<
+  Record<
+    'texts' | 'single' | 'double' | 'charset' | 'float' | 'minus' | 'sign' | 'end' | 'space',
+    string
+  >
+>;
+
+/** What stands in a text's quotes, as it would in single ones. */
+const inSingleQuotes = (text: string): string =>
+  text.startsWith("'")
+    ? text.slice(1, -1)
+    : text.slice(1, -1).replace(/\\.|""|'/gs, (part) => ({ '""': '"', "'": "''" })[part] ?? part);
+
+function oneText(texts: string): string {
+  const each = texts.match(new RegExp(TEXT, 'gs')) ?? [];
+  const text = each.length === 1 ? texts : `'${each.map(inSingleQuotes).join('')}'`;
+  // The parser knows two escapes that MySQL has not.
+  return text.replace(/\\(.)/gs, (all, letter) => (/[uf]/.test(letter) ? letter : all));
+}
+
+function plainPart(part: string, found: Found): string {
+  const { texts, single, double, charset, float, minus, sign, end, space } = found;
+  if (texts !== undefined) return oneText(texts);
+  if (single !== undefined) return `'${single.replaceAll("'", "''")}'`;
+  if (double !== undefined) return `"${double}"`;
+  if (charset !== undefined) return blanked(charset);
+  // What is too large for a whole number stays text by its fraction.
+  if (float !== undefined) return withoutExponent(float).replace(/^\d{16,}$/, '$&.0');
+  if (minus !== undefined) return '- -';
+  if (sign !== undefined) return SIGNS[sign] ?? sign;
+  if (end !== undefined) return '; ';
+  return space === undefined ? part : ' ';
+}
+
+/** A text as it would have been typed. What stands in straight quotes stays as it is. */
+export const asTyped = (text: string): string =>
+  unwrapped(text).replace(PARTS, (part, ...rest) => plainPart(part, rest.at(-1) as Found));

@@ -1,0 +1,27 @@
+import type { DetectionConfig } from '../../sim/aurora/settings/config.ts';
+import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { Help } from './help.ts';
+
+/** What a cluster does and waits for, in one sentence, and what ends the wait. */
+export interface Situation {
+  readonly says: string;
+  /** One line more, for whoever has the room. */
+  readonly why: string;
+  /** What somebody can do about it; null where nothing is amiss, or nothing helps. */
+  readonly deed: Help | null;
+  /** Nobody is answered who writes, until something changes. */
+  readonly isHalted: boolean;
+  /** Time alone changes how the cluster stands. */
+  readonly awaits: boolean;
+}
+
+/** What a situation is made of. */
+export interface Standing {
+  readonly view: ClusterView;
+  readonly detection: DetectionConfig;
+  /** Who needs the copies: the writer, or whoever opens the volume. */
+  readonly asker: InstanceView | undefined;
+  /** The protection group that is worst off, and how many more copies it needs. */
+  readonly group: GroupView;
+  readonly lack: number;
+}

@@ -1,0 +1,30 @@
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { instanceIn, isOff, machineAnswers, writerOf } from '../components/machines.ts';
+
+/** The instance that a failover would promote now. `lostZone`: if that zone went down as well. */
+export function heirIn(
+  view: ClusterView,
+  lostZone: string | null = null,
+): InstanceView | undefined {
+  const { failover, failoverOrder } = view.control;
+  return [failover?.target ?? null, ...failoverOrder]
+    .map((id) => instanceIn(view, id))
+    .find(
+      (each) =>
+        each &&
+        each.id !== view.endpoint.writer &&
+        each.az !== lostZone &&
+        !isOff(each) &&
+        !each.isolated,
+    );
+}
+
+/** Why nobody takes over at once. */
+export const AWAITS_HEIR =
+  'Failover starts after a few seconds without heartbeats, in case the network is just slow.';
+
+/** Somebody will take over from a writer that nobody hears, once that has lasted. */
+export function awaitsHeir(view: ClusterView): boolean {
+  const writer = writerOf(view);
+  return writer !== undefined && !machineAnswers(writer) && heirIn(view) !== undefined;
+}

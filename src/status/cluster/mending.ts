@@ -1,0 +1,44 @@
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { isStarting, isWriting, writerOf } from '../components/machines.ts';
+import { isControlUp } from '../components/services.ts';
+import type { Situation, Standing } from './contract.ts';
+import { CONTROL_BACK, copyToBringBack } from './help.ts';
+import { filledPercent, replace, replaceable, restoreBackup } from './repair.ts';
+
+/** Something comes by itself: machines start, readers find the writer, copies are filled. */
+function isChanging(view: ClusterView): boolean {
+  const { hosts, instances, groups } = view;
+  if (hosts.some(isStarting)) return true;
+  if (!isControlUp(view)) return false;
+  const writer = writerOf(view);
+  const leads = ({ id, cutFrom }: InstanceView): boolean =>
+    writer !== undefined &&
+    isWriting(writer) &&
+    !cutFrom.includes(writer.id) &&
+    !writer.cutFrom.includes(id);
+  const comes = (each: InstanceView): boolean =>
+    !each.isolated && (isStarting(each) || (each.state === 'attaching' && leads(each)));
+  return (
+    instances.some(comes) ||
+    groups.some((group) => group.readsOk && filledPercent(view, group) !== null)
+  );
+}
+
+type Mending = Pick<Situation, 'deed' | 'awaits'>;
+
+/** What brings a group the copies that are away, and whether they come by themselves. */
+export function mending({ view, group, asker, detection }: Standing): Mending {
+  const [deed, awaits] = [copyToBringBack(view, asker), isChanging(view)];
+  // Too few know what was promised: nobody else can be told.
+  if (deed || awaits || !group.readsOk) return { deed, awaits };
+  const [lost] = replaceable(view, group);
+  if (!lost && filledPercent(view, group) === null) return { deed: null, awaits: false };
+  if (!isControlUp(view)) return { deed: CONTROL_BACK, awaits: false };
+  return { deed: lost ? replace(lost) : null, awaits: detection.on };
+}
+
+/** The same where nobody is answered before that: what is lost for good is left in the backup. */
+export function rescue(standing: Standing): Mending {
+  const { deed, awaits } = mending(standing);
+  return { deed: deed ?? (awaits ? null : restoreBackup(standing.view)), awaits };
+}

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { SIX_COPIES } from '../../scenario/six-copies.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { millis } from '../../sim/engine/time.ts';
+import { tellNewest } from './newest-write.ts';
+import { Walk } from './walk.testkit.ts';
+
+it('tells a write from nothing to all six copies, each time what is so', () => {
+  const { config } = SIX_COPIES;
+  const walk = new Walk({ ...config, workload: { ...config.workload, on: false } }, 114);
+  expect(tellNewest(viewOf(walk.world))).toBe('Nothing has been written yet.');
+  walk.act([{ op: 'write', count: 1 }]);
+  const told: string[] = [];
+  while (walk.world.position.timeUs < millis(5)) {
+    walk.pass(1);
+    const says = tellNewest(viewOf(walk.world));
+    if (says !== told.at(-1)) told.push(says);
+  }
+  expect(told).toEqual([
+    'Nothing has been written yet.',
+    'The latest redo record is on its way to six storage nodes.',
+    'One ack received. The write quorum needs three more.',
+    'Two acks received. The write quorum needs two more.',
+    'Three acks received. The write quorum needs one more.',
+    'The fourth ack made the write durable.',
+    'Five acks received. The write quorum is four.',
+    'All six segments have the latest redo record.',
+  ]);
+});

@@ -1,0 +1,53 @@
+import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { hostIn, isUp, machineAnswers } from '../components/machines.ts';
+import type { Help } from './help.ts';
+import { isKept } from './reach.ts';
+
+/** Machines of its zone that could carry a new copy in the place of one. */
+const hasRoom = ({ hosts }: ClusterView, { segments }: GroupView, { az }: SegmentView): boolean =>
+  hosts.some(
+    (host) => host.az === az && isUp(host) && !segments.some((segment) => segment.host === host.id),
+  );
+
+/** Copies that nobody has any more, and that another machine could have anew. */
+export const replaceable = (view: ClusterView, group: GroupView): readonly SegmentView[] =>
+  group.segments.filter(
+    (segment) =>
+      !isKept(view, segment) &&
+      group.places.some(
+        ({ segment: id, struck, replacement }) => id === segment.id && !struck && !replacement,
+      ) &&
+      hasRoom(view, group, segment),
+  );
+
+export const replace = ({ id, host }: SegmentView): Help => ({
+  words: `Replace the segment on ${host}`,
+  act: { op: 'replace', target: id, reason: 'suspected' },
+  target: host,
+});
+
+/** How full the fullest new copy of a group is whose machine hears those that have it; null without one. */
+export function filledPercent(view: ClusterView, { places }: GroupView): number | null {
+  const deaf = [...view.hosts, ...view.instances].flatMap(({ cutFrom }) => cutFrom);
+  const percents = places.flatMap(({ replacement }) => {
+    const machine = hostIn(view, replacement?.host ?? null);
+    const hears = machine && machineAnswers(machine) && !deaf.includes(machine.id);
+    return replacement && hears ? [replacement.percent] : [];
+  });
+  return percents.length > 0 ? Math.max(...percents) : null;
+}
+
+/** Records that only copies have: a restored volume is without them. */
+export function notBackedUp({ segments, tail }: GroupView): number {
+  return Math.max(0, tail - Math.max(...segments.map(({ backedUpTo }) => backedUpTo)));
+}
+
+/** A new volume of what the backup has; null where there is none, or one was made. */
+export const restoreBackup = ({ store, restored }: ClusterView): Help | null =>
+  store && !restored
+    ? {
+        words: 'Restore from backup',
+        act: { op: 'restore-volume', toUs: store.restorableToUs },
+        target: 'S3',
+      }
+    : null;

@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import { SIX_COPIES } from '../../scenario/six-copies.ts';
+import { millis } from '../../sim/engine/time.ts';
+import { misled, troubled, Walk } from './walk.testkit.ts';
+
+/** Seeds that each found a sentence that was wrong. */
+const ONCE_WRONG = [
+  ...[15, 19, 38, 44, 51, 55, 71, 149, 223, 257, 262, 431, 641, 680, 846, 913, 968, 972],
+  ...[1_031, 1_141, 1_267, 1_281, 1_580, 1_744, 1_814, 10_028, 10_094],
+];
+
+function expectRight(seed: number): void {
+  const walk = troubled(seed);
+  expect(misled(walk), `${seed}\n${walk.said.join('\n')}`).toBeNull();
+}
+
+describe('what a cluster waits for', () => {
+  it('is the fourth copy when a zone, one more copy and the writer are gone', () => {
+    const config = { ...SIX_COPIES.config, replicas: 2 };
+    const six = new Walk(config, 114);
+    six.pass(millis(10));
+    expect(six.situation()).toBeNull();
+    six.act([{ op: 'crash-zone', az: 'C' }]);
+    expect(six.situation()).toMatchObject({
+      says: 'Writes continue with four segments.',
+      isHalted: false,
+      deed: { words: 'Restart AZ C' },
+    });
+    six.act([{ op: 'crash', target: 'B1' }]);
+    expect(six.situation()).toMatchObject({
+      says: 'Writes are blocked: the write quorum needs one more segment.',
+      isHalted: true,
+      awaits: false,
+      deed: { words: 'Restart B1', target: 'B1' },
+    });
+    six.act([{ op: 'crash', target: 'W' }]);
+    expect(six.situation()).toMatchObject({
+      says: 'No writer: R1 will be promoted.',
+      awaits: true,
+      deed: { words: 'Restart B1' },
+    });
+    six.pass(millis(9_000));
+    expect(six.situation()).toMatchObject({
+      says: 'R1 cannot recover yet: it needs a fourth segment.',
+      isHalted: true,
+      awaits: false,
+      deed: { words: 'Restart B1', target: 'B1' },
+    });
+    six.act([{ op: 'restore', target: 'B1' }]);
+    six.pass(millis(2_000));
+    expect(six.situation()).toMatchObject({ says: 'Writes continue with four segments.' });
+    expect(six.answers()).toBe(true);
+  });
+
+  it('is copies that catch up when writes need them, and nobody once they confirm', () => {
+    const six = new Walk(SIX_COPIES.config, 114);
+    six.pass(millis(10));
+    six.act([
+      { op: 'crash', target: 'C1' },
+      { op: 'crash', target: 'A2' },
+      { op: 'crash-zone', az: 'B' },
+    ]);
+    six.act([{ op: 'write', count: 1 }]);
+    six.pass(millis(10));
+    six.act([{ op: 'restore-zone', az: 'B' }]);
+    six.pass(millis(60));
+    expect(six.situation()).toMatchObject({
+      says: expect.stringMatching(/^Writes are blocked: .* catching up\.$/),
+      isHalted: true,
+      awaits: true,
+    });
+    six.pass(millis(600));
+    expect(six.situation()).toMatchObject({ says: 'Writes continue with four segments.' });
+  });
+
+  it.each(ONCE_WRONG)('is freed by doing what is said, in trouble %i', (seed) => {
+    expectRight(seed);
+  });
+
+  it('is freed by doing what is said, whatever happens', () => {
+    for (let seed = 5_000; seed < 5_050; seed++) expectRight(seed);
+  });
+});

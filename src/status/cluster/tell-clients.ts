@@ -1,0 +1,20 @@
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { isWriting, writerOf } from '../components/machines.ts';
+import type { Situation } from './contract.ts';
+
+/** A new writer is there, and nobody who writes has found it yet; null otherwise. */
+export function tellClients(view: ClusterView): Situation | null {
+  const { clients, control } = view;
+  const writer = writerOf(view);
+  if (!control.failover || !writer || !isWriting(writer)) return null;
+  const applications = clients.filter(({ kind }) => kind === 'application');
+  const isFound = applications.some((client) => client.endpoint === writer.id);
+  if (applications.length === 0 || isFound) return null;
+  return {
+    says: `${writer.id} is the writer, but clients have not reconnected.`,
+    why: 'They keep using the old address until their DNS cache expires.',
+    deed: null,
+    isHalted: true,
+    awaits: true,
+  };
+}

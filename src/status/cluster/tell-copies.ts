@@ -1,0 +1,113 @@
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import { capitalize, formatCount, formatList, plural, spellCount } from '../../text/format.ts';
+import { isStarting } from '../components/machines.ts';
+import type { Situation, Standing } from './contract.ts';
+import { mending, rescue } from './mending.ts';
+import { lateIn } from './reach.ts';
+import { filledPercent, notBackedUp } from './repair.ts';
+
+/** Longer than a commit takes that waits for nothing but its answers. */
+const USUAL_US = 5_000;
+
+export const more = (count: number): string => spellCount(count, 'more segment');
+
+export const reachable = ({ healthy, copies }: GroupView): string =>
+  `${healthy} of ${copies} segments ${plural(healthy, 'is', 'are')} available.`;
+
+/** Which group, where others are better off. */
+export const inGroup = ({ groups }: ClusterView, { id, healthy }: GroupView): string =>
+  groups.every((each) => each.healthy === healthy) ? '' : ` in PG ${id}`;
+
+/** Storage nodes that come back just now. */
+export const startingIn = ({ hosts }: ClusterView): readonly string[] =>
+  hosts.filter(isStarting).map(({ id }) => id);
+
+/** "B1 and B2 are restarting", "three nodes are catching up". */
+function together(names: readonly string[], doing: string): string {
+  const subject = names.length > 2 ? spellCount(names.length, 'node') : formatList(names);
+  return `${subject} ${plural(names.length, 'is', 'are')} ${doing}`;
+}
+
+export const startWords = (names: readonly string[]): string => together(names, 'restarting');
+
+function tellStarting(names: readonly string[], isHalted: boolean): Situation {
+  return {
+    says: `${capitalize(startWords(names))}.`,
+    why: 'Gossip will then fill in any missed redo records.',
+    deed: null,
+    isHalted,
+    awaits: true,
+  };
+}
+
+export const repairProgress = (percent: number): string =>
+  `Repair is rebuilding a segment: ${percent}% copied.`;
+
+/** Too few copies answer for a write. */
+function tellLack(standing: Standing): Situation {
+  const { view, group, lack } = standing;
+  const { healthy } = group;
+  const mends = rescue(standing);
+  const which = inGroup(view, group);
+  const so = { isHalted: true, ...mends };
+  const only = notBackedUp(group);
+  const isAtRisk = healthy > 0 && !group.readsOk && only > 0;
+  const reads = healthy > 0 ? 'Reads continue.' : 'A node that is down keeps its data.';
+  const risk = `${formatCount(only, 'redo record is', 'redo records are')} not backed up yet.`;
+  const why = `${reachable(group)} ${isAtRisk ? risk : reads}`;
+  if (mends.deed === null && !mends.awaits)
+    return { ...so, says: `Too many segments are destroyed${which}.`, why };
+  if (mends.deed?.target === 'S3') {
+    const left =
+      only > 0
+        ? `The backup is missing up to ${formatCount(only, 'redo record')}.`
+        : 'The backup has every redo record.';
+    return {
+      ...so,
+      says: `Too many segments are destroyed${which}.`,
+      why: left,
+    };
+  }
+  const percent = filledPercent(view, group);
+  const comes = percent === null ? why : repairProgress(percent);
+  const says =
+    percent === null || mends.deed
+      ? `Writes are blocked: the write quorum needs ${more(lack)}${which}.`
+      : 'Writes are blocked until a segment is repaired.';
+  return { ...so, says, why: comes };
+}
+
+/** Enough copies answer, but some of them lack what others have, and confirm no write before. */
+function tellLate(standing: Standing): Situation | null {
+  const { view, asker } = standing;
+  const waits = asker?.waitingCommits.some(({ sinceUs }) => view.timeUs - sinceUs > USUAL_US);
+  if (!waits) return null;
+  const late = [...new Set(view.groups.flatMap((group) => lateIn(view, group, asker)))];
+  if (late.length === 0) return null;
+  return {
+    says: `Writes are blocked: ${together(late, 'catching up')}.`,
+    why: 'A segment counts toward the write quorum only after it has filled its gaps.',
+    deed: mending(standing).deed,
+    isHalted: true,
+    awaits: true,
+  };
+}
+
+/** Copies are away or on their way back; null while all of them answer. */
+export function tellCopies(standing: Standing): Situation | null {
+  const { view, group, lack, asker } = standing;
+  const { healthy, copies: all } = group;
+  const starting = startingIn(view);
+  if (starting.length > 0) return tellStarting(starting, lack > 0);
+  if (lack > 0) return tellLack(standing);
+  const late = tellLate(standing);
+  if (late) return late;
+  if (healthy === all) return null;
+  const rest = 'needs only a write quorum, not every segment.';
+  return {
+    says: `Writes continue with ${spellCount(healthy, 'segment')}${inGroup(view, group)}.`,
+    why: asker?.id === 'W' ? `The writer ${rest}` : `${asker?.id}, the new writer, ${rest}`,
+    isHalted: false,
+    ...mending(standing),
+  };
+}

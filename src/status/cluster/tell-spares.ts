@@ -1,0 +1,37 @@
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { conditionOf, isOff, isStarting, openReplicas } from '../components/machines.ts';
+import { isControlUp } from '../components/services.ts';
+import type { Situation } from './contract.ts';
+import { bringBack, CONTROL_BACK } from './help.ts';
+
+/** Writer and copies are well, but whoever would step in for them is not; null while all are. */
+export function tellSpares(view: ClusterView): Situation | null {
+  const { instances } = view;
+  const flows = { isHalted: false, awaits: false } as const;
+  if (!isControlUp(view)) {
+    const why = 'Failover and repair need the control plane, which is down.';
+    return {
+      ...flows,
+      says: 'Writes continue, but failover is unavailable.',
+      why,
+      deed: CONTROL_BACK,
+    };
+  }
+  const starts = instances.find(isStarting);
+  if (starts) {
+    const why = 'Next it asks the control plane for its role: writer or replica.';
+    return {
+      ...flows,
+      says: `Writes continue. ${starts.id} is ${conditionOf(starts).expert}.`,
+      why,
+      deed: null,
+      awaits: true,
+    };
+  }
+  const dead = instances.find(isOff);
+  if (!dead || openReplicas(view).length > 0) return null;
+  const why = 'A failover would have to create a new instance, which takes longer.';
+  // Whoever wrote once is one among others.
+  const deed = { ...bringBack(dead.id), words: `Restart ${dead.id}` };
+  return { ...flows, says: 'Writes continue. No read replica is left.', why, deed };
+}

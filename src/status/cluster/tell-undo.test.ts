@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { situationOf } from './situation.ts';
+
+function situationWith(entries: number, isAtLimit: boolean) {
+  const { kernel, config } = new Trial(quiet()).to(10);
+  const view = viewOf(kernel);
+  const undoOverflow = { entries, limit: 1_000, isAtLimit };
+  const instances = view.instances.map((each) =>
+    each.role === 'writer' ? { ...each, undoOverflow } : each,
+  );
+  return situationOf({ ...view, instances }, config.detection);
+}
+
+it('reports undo that has grown only once it is at its limit', () => {
+  expect(situationWith(500, false)).toBeNull();
+  expect(situationWith(992, true)).toMatchObject({
+    says: 'Writes fail: undo has reached its size limit.',
+    isHalted: true,
+  });
+});

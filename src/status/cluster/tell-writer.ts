@@ -1,0 +1,173 @@
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { capitalize, formatCount } from '../../text/format.ts';
+import { conditionOf, instanceIn, isOff, isStarting, isWriting } from '../components/machines.ts';
+import { isControlUp } from '../components/services.ts';
+import { nth } from '../components/words.ts';
+import { outageOf, zoneIn } from '../components/zones.ts';
+import type { Situation, Standing } from './contract.ts';
+import { heirIn } from './heir.ts';
+import {
+  bringBack,
+  CONTROL_BACK,
+  called,
+  type Help,
+  mendLinks,
+  reconnect,
+  restoreZone,
+} from './help.ts';
+import { rescue } from './mending.ts';
+import { canRead, reached } from './reach.ts';
+import { filledPercent } from './repair.ts';
+import { inGroup, more, repairProgress, startingIn, startWords } from './tell-copies.ts';
+import { tellPatch } from './tell-patch.ts';
+
+const halted = (
+  says: string,
+  why: string,
+  awaits: boolean,
+  deed: Help | null = null,
+): Situation => ({ says, why, awaits, deed, isHalted: true });
+
+const FAIL_OVER: Help = {
+  words: 'Fail over',
+  act: { op: 'promote', target: null },
+  target: 'control',
+};
+
+const nameOf = (id: string): string => capitalize(called(id));
+
+/** Whether somebody has yet to answer who can, or the next step needs no more than have. */
+function goesOn({ view }: Standing, opens: InstanceView): boolean {
+  const { recovery } = opens;
+  if (!recovery || recovery.phase === 'claiming') return true;
+  if (recovery.phase === 'polling' && view.groups.every((group) => canRead(view, group, opens)))
+    return true;
+  return recovery.groups.some(({ id, answered }) => {
+    const group = view.groups[id];
+    return group && reached(view, group, opens).some((copy) => !answered.includes(copy.id));
+  });
+}
+
+/** Somebody opens the volume. */
+function tellOpening(standing: Standing, opens: InstanceView): Situation {
+  const { view, group, lack, detection } = standing;
+  const who = nameOf(opens.id);
+  if (opens.isolated)
+    return halted(
+      `${who} cannot recover the volume: it is partitioned.`,
+      'After a timeout, the control plane tries another instance.',
+      detection.on,
+      reconnect(opens.id),
+    );
+  if (lack === 0) {
+    // Copies that lack something have it from each other.
+    const mends = view.hosts.some(({ cutFrom }) => cutFrom.length > 0) ? mendLinks(view) : null;
+    const why = 'It asks a read quorum of segments where the redo log ends.';
+    return halted(`${who} is recovering the volume.`, why, mends === null, mends);
+  }
+  const starting = startingIn(view);
+  if (starting.length > 0)
+    return halted(
+      `${who} cannot recover yet: ${startWords(starting)}.`,
+      'Until then, too few segments are available for a quorum.',
+      true,
+    );
+  const which = inGroup(view, group);
+  const { deed, awaits } = rescue(standing);
+  const comes = awaits || goesOn(standing, opens);
+  if (!canRead(view, group, opens)) {
+    const says = `${who} cannot recover yet: it needs ${more(lack)}${which}.`;
+    return halted(
+      says,
+      'Without a read quorum, it cannot find where the redo log ends.',
+      comes,
+      deed,
+    );
+  }
+  const percent = filledPercent(view, group);
+  const cause = percent === null ? 'no write quorum' : 'repair is in progress';
+  // Short enough for two lines on a phone, also while a membership change combines several quorums.
+  const missing =
+    lack === 1 && 'k' in group.write ? `it needs a ${nth(group.write.k)} segment` : cause;
+  const says = `${who} cannot recover yet: ${missing}${which}.`;
+  const why =
+    percent === null
+      ? 'A read quorum shows where the log ends, but truncating the log needs a write quorum.'
+      : repairProgress(percent);
+  return halted(says, why, comes, deed);
+}
+
+/** What makes an instance serve that is to write, or whoever else is dead; null where another has to be asked. */
+function revival(view: ClusterView, next: InstanceView | undefined): Help | null {
+  if (next?.isolated) return reconnect(next.id);
+  const dead = next && isOff(next) ? next : view.instances.find(isOff);
+  if (!dead) return null;
+  const az = outageOf(view, dead.id);
+  return az ? restoreZone(az) : bringBack(dead.id);
+}
+
+/** No instance is alive, and the control plane cannot create one, because the zone for that is unavailable. */
+function blockedFailover(view: ClusterView, next: InstanceView | undefined): Situation | null {
+  const home = zoneIn(view, instanceIn(view, 'W')?.az ?? null);
+  if (!home?.unavailable || heirIn(view)) return null;
+  const az = view.zones.find((zone) => !zone.unavailable && !zone.isFull)?.az;
+  const create: Help | undefined = az && {
+    words: `Create an instance in AZ ${az}`,
+    act: { op: 'add-instance', az },
+    target: 'control',
+  };
+  return halted(
+    `No writer: Availability Zone ${home.az} is ${home.unavailable === 'outage' ? 'down' : 'partitioned'}.`,
+    'There is no replica to promote.',
+    false,
+    create ?? revival(view, next),
+  );
+}
+
+/** Nobody writes, and nobody opens the volume yet. */
+function tellSilence(standing: Standing): Situation {
+  const { view, detection, lack } = standing;
+  const { control, endpoint } = view;
+  const next = instanceIn(view, control.failover?.target ?? endpoint.writer);
+  const missing = lack > 0 ? rescue(standing).deed : null;
+  if (next && isStarting(next)) {
+    const why = next.isNew
+      ? 'Creating an instance takes much longer than promoting a replica.'
+      : 'Next it asks a read quorum of segments where the redo log ends.';
+    return halted(`${nameOf(next.id)} is ${conditionOf(next).expert}.`, why, true, missing);
+  }
+  const blocked = blockedFailover(view, next);
+  if (blocked) return blocked;
+  const heir = heirIn(view);
+  const seconds = detection.instanceUs / 1_000_000;
+  if (detection.on && heir)
+    return halted(
+      `No writer: ${heir.id} will be promoted.`,
+      `Failover starts after ${formatCount(seconds, 'second')} without a heartbeat, in case the network is just slow.`,
+      true,
+      // It could not open with too few copies.
+      missing,
+    );
+  const why = 'Storage still has every committed write.';
+  return halted('No writer is available.', why, detection.on, revival(view, next) ?? FAIL_OVER);
+}
+
+/** Whether an instance that restarts has all it needs to open the volume again. */
+const isUnhindered = ({ view, lack }: Standing, { isolated }: InstanceView): boolean =>
+  lack === 0 && !isolated && !view.control.failover;
+
+/** Somebody opens the volume, or will; null while there is a writer. */
+export function tellWriter(standing: Standing): Situation | null {
+  const { view, asker } = standing;
+  const { control, endpoint } = view;
+  const isThere = asker !== undefined && isWriting(asker);
+  const isKnown = asker?.id === endpoint.writer && control.failover?.phase !== 'reconnecting';
+  if (isThere && (isKnown || isControlUp(view))) return null;
+  if (!isControlUp(view)) {
+    const who = isThere ? `Clients cannot find ${called(asker.id)}` : 'No failover';
+    const why = 'The control plane chooses the writer and points the cluster endpoint at it.';
+    return halted(`${who}: the control plane is down.`, why, false, CONTROL_BACK);
+  }
+  if (asker?.patching && isUnhindered(standing, asker)) return tellPatch(asker);
+  return asker?.state === 'recovering' ? tellOpening(standing, asker) : tellSilence(standing);
+}

@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import { actDone, flagText, OFFERS } from '../../scenario/acts/acts.ts';
+import { at, quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { situationOf } from './situation.ts';
+
+const KILL = ['Kill', 'killed'] as const;
+const RESTART = ['Restart', 'restarted'] as const;
+
+/** The verb of a fault or of its reversal, as a command and as a past participle. */
+function verbOf(act: Act): readonly [command: string, past: string] | null {
+  switch (act.op) {
+    case 'crash':
+    case 'crash-zone':
+      return KILL;
+    case 'restore':
+    case 'restore-zone':
+      return RESTART;
+    case 'control':
+      return act.on ? RESTART : KILL;
+    case 'isolate':
+    case 'isolate-zone':
+    case 'partition':
+      return act.on ? ['Partition', 'partitioned'] : ['Reconnect', 'reconnected'];
+    case 'slow':
+      return act.on ? ['Slow down', 'slowed down'] : ['Restore speed', 'restored'];
+    case 'lose':
+      return ['Destroy', 'destroyed'];
+    default:
+      return null;
+  }
+}
+
+const CONFIG = quiet();
+const viewAfter = (...acts: readonly Act[]): ClusterView =>
+  viewOf(
+    new Trial(
+      CONFIG,
+      acts.map((act) => at(1, act)),
+    ).to(2).kernel,
+  );
+
+/** Every action that the menus or the caption offer, with its labels. */
+function offeredIn(view: ClusterView): readonly { act: Act; labels: readonly string[] }[] {
+  const deeds = OFFERS.flatMap((offer) => ['A1', 'W', 'A'].map((id) => offer.deed(view, id)));
+  const help = situationOf(view, CONFIG.detection)?.deed;
+  return [
+    ...deeds.flatMap((deed) =>
+      deed?.act ? [{ act: deed.act, labels: [deed.title, deed.short ?? deed.title] }] : [],
+    ),
+    ...(help ? [{ act: help.act, labels: [help.words] }] : []),
+  ];
+}
+
+it('an action has the same verb in menus, captions, toasts and timeline flags', () => {
+  const healthy = offeredIn(viewAfter());
+  const faults = healthy.filter(({ act }) => verbOf(act));
+  const commands = new Set<string>();
+  for (const { act, labels } of [
+    ...healthy,
+    ...faults.flatMap(({ act }) => offeredIn(viewAfter(act))),
+  ]) {
+    const [command, past] = verbOf(act) ?? [];
+    if (!command) continue;
+    commands.add(command);
+    for (const label of labels) expect(label).toMatch(new RegExp(`^${command}\\b`));
+    for (const text of [flagText(act), actDone(act, 0, 'W')]) expect(text).toContain(past);
+  }
+  expect([...commands].sort()).toEqual([
+    'Destroy',
+    'Kill',
+    'Partition',
+    'Reconnect',
+    'Restart',
+    'Restore speed',
+    'Slow down',
+  ]);
+});

@@ -1,0 +1,153 @@
+import { auroraModel } from '../../sim/aurora/aurora.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { viewOf, type World } from '../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { compiled } from '../../sim/engine/charts/driver.ts';
+import { Kernel } from '../../sim/engine/kernel/kernel.ts';
+import { type Micros, millis } from '../../sim/engine/time.ts';
+import { smallCluster } from '../../verify/fuzz/cluster.ts';
+import { Dice } from '../../verify/fuzz/dice.ts';
+import * as f from '../../verify/fuzz/faults.ts';
+import type { Situation } from './contract.ts';
+import { situationOf } from './situation.ts';
+
+const driver = compiled();
+
+const TROUBLE: readonly f.Fault[] = [
+  ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.loseHost, f.loseRestarting],
+  ...[f.crashWriter, f.crashWriter, f.crashInstance, f.restoreInstance, f.crashReplica],
+  ...[f.crashZone, f.crashZone, f.restoreZone, f.isolate(f.hostsOf), f.isolate(f.instancesOf)],
+  ...[f.control, f.control, f.promote, f.replace, f.patch, f.extendedLoss, f.grow, f.corrupt],
+  ...[f.slow, f.dropNext, f.loss, f.duplicates, f.partitionWriter, f.partition, f.mend],
+  (dice) => [
+    { op: 'isolate-zone', az: dice.pick(['A', 'B', 'C'] as const), on: dice.permille(700) },
+  ],
+];
+
+/** How long anything may take in so small a cluster: a new instance, a new copy. */
+const PATIENCE_US = millis(8_000);
+const LOOK_US = millis(50);
+const MOST_TURNS = 60;
+
+const runTo = (world: World, untilUs: Micros): void => {
+  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) world.step();
+  world.settle(untilUs);
+};
+
+const commitsIn = (world: World): number => viewOf(world).counters.commits;
+
+const spoken = (situation: Situation | null): string =>
+  situation
+    ? `${situation.says} [${situation.deed?.words ?? '-'}]${situation.awaits ? ' …' : ''}${situation.isHalted ? ' !' : ''}`
+    : 'all is well';
+
+/** How a cluster stands, as far as somebody sees it who waits. */
+const standing = ({ hosts, instances, groups, clients }: ClusterView): string =>
+  JSON.stringify([
+    clients.map(({ endpoint }) => endpoint),
+    hosts.map(({ state }) => state),
+    instances.map(({ role, state, recovery }) => [
+      role,
+      state,
+      recovery?.phase,
+      recovery?.groups.map(({ answered }) => answered.length),
+    ]),
+    groups.map(({ places, segments }) => [places, segments.map(({ state }) => state)]),
+  ]);
+
+/** A cluster, and what was done and said in it. */
+export class Walk {
+  readonly said: string[] = [];
+  readonly config: ClusterConfig;
+  #world: World;
+
+  constructor(config: ClusterConfig, seed: number) {
+    this.config = config;
+    this.#world = new Kernel(auroraModel(config), seed, [], driver) as World;
+  }
+
+  get world(): World {
+    return this.#world;
+  }
+
+  situation(world = this.#world): Situation | null {
+    return situationOf(viewOf(world), this.config.detection);
+  }
+
+  pass(us: Micros): void {
+    runTo(this.#world, this.#world.position.timeUs + us);
+  }
+
+  act(acts: readonly Act[]): void {
+    const at = this.#world.position;
+    this.#world = this.#world.fork(acts.map((act) => ({ at, act }))) as World;
+    this.pass(0);
+    this.say(acts.map((act) => JSON.stringify(act)).join(' '));
+  }
+
+  say(what: string): void {
+    this.said.push(`${this.#world.position.timeUs} ${what}`);
+  }
+
+  /** Whether a write that is asked for now is answered, or it is said later why not. */
+  answers(): boolean {
+    const at = this.#world.position;
+    const fork = this.#world.fork([{ at, act: { op: 'write', count: 1 } }]) as World;
+    const before = commitsIn(fork);
+    while (fork.position.timeUs < at.timeUs + PATIENCE_US) {
+      runTo(fork, fork.position.timeUs + LOOK_US);
+      if (commitsIn(fork) > before || this.situation(fork)?.isHalted) return true;
+    }
+    return false;
+  }
+
+  /** Whether time alone changes how the cluster stands. */
+  changes(): boolean {
+    const before = standing(viewOf(this.#world));
+    const fork = this.#world.fork([]) as World;
+    const untilUs = fork.position.timeUs + PATIENCE_US;
+    while (fork.position.timeUs < untilUs) {
+      runTo(fork, fork.position.timeUs + LOOK_US);
+      if (standing(viewOf(fork)) !== before) return true;
+    }
+    return false;
+  }
+}
+
+/** A small cluster that got into trouble by chance. */
+export function troubled(seed: number): Walk {
+  const dice = new Dice(seed);
+  const quorumModel = dice.pick(['4/6', '4/6', '4/6', '3/4', '2/3', 'full-tail', '6/6'] as const);
+  const drawn = smallCluster(dice, { detects: dice.permille(850), steady: true, perSecond: 40 });
+  const config: ClusterConfig = { ...drawn, quorumModel, tailPpm: 0 };
+  const walk = new Walk(config, seed);
+  walk.pass(millis(10));
+  for (let i = dice.between(1, 6); i > 0; i--) {
+    walk.act(dice.pick(TROUBLE)?.(dice, config) ?? []);
+    walk.pass(millis(dice.pick([0, 1, 20, 200])));
+  }
+  return walk;
+}
+
+/** What is wrong with what is said now; null when it is right. */
+function wrongNow(walk: Walk, situation: Situation | null): string | null {
+  if (situation?.awaits && !walk.changes()) return 'time does not help';
+  if (!situation?.isHalted) return walk.answers() ? null : 'writes do not go on';
+  const isRescued = viewOf(walk.world).restored?.state === 'open';
+  return situation.awaits || situation.deed || isRescued ? null : 'nothing is proposed';
+}
+
+/** Does what the sentence says until writes go on again; what was wrong with it, or null. */
+export function misled(walk: Walk): string | null {
+  for (let turns = 0; turns <= MOST_TURNS; turns++) {
+    const situation = walk.situation();
+    walk.say(spoken(situation));
+    const why = wrongNow(walk, situation);
+    if (why !== null) return why;
+    if (!situation?.isHalted || (!situation.deed && !situation.awaits)) return null;
+    if (situation.deed) walk.act([situation.deed.act]);
+    walk.pass(situation.deed ? LOOK_US : 4 * LOOK_US);
+  }
+  return 'it never ends';
+}

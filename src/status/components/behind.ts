@@ -1,0 +1,16 @@
+import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { hostIn, machineAnswers } from './machines.ts';
+
+/** Whether a copy lacks records that others will bring. */
+export const isBehind = ({ state }: Pick<SegmentView, 'state'>): boolean => state === 'catching up';
+
+/** Copies of a group that lack records. */
+export const behindIn = ({ segments }: GroupView): readonly SegmentView[] =>
+  segments.filter(isBehind);
+
+/** Whether any copy answers that has all that is safe: it makes every page of the group. */
+export const servesReads = (view: ClusterView, { pgcl, segments }: GroupView): boolean =>
+  segments.some(({ scl, host }) => {
+    const machine = hostIn(view, host);
+    return scl >= pgcl && machine !== undefined && machineAnswers(machine);
+  });

@@ -1,0 +1,91 @@
+import { expect, it } from 'vitest';
+import { newsOf } from '../../graphics/scene/layout/service-news.ts';
+import { at, quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import type { HostView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { groupStatus } from './groups.ts';
+import { conditionOf, isOff, machineAnswers } from './machines.ts';
+
+const HOST = { id: 'A1', az: 'A', state: 'up', isolated: false, cutFrom: [], segments: [] };
+const host = (more: object) => ({ ...HOST, ...more }) as unknown as HostView;
+const instance = (more: object) =>
+  ({
+    id: 'W',
+    role: 'writer',
+    state: 'open',
+    isolated: false,
+    cutFrom: [],
+    ...more,
+  }) as unknown as InstanceView;
+
+it('of all that is true of a machine, the gravest is how it stands', () => {
+  const worst = { slow: true, isolated: true, dropNext: true, cutFrom: ['W'], patching: true };
+  const told = [
+    host({ ...worst, state: 'lost' }),
+    host({ ...worst, state: 'restarting' }),
+    host({ ...worst, patching: false, state: 'down' }),
+    host({ ...worst, patching: false }),
+    host({ slow: true, cutFrom: ['W'] }),
+    host({ dropNext: true }),
+    instance({ role: 'zombie', isolated: true }),
+    instance({ state: 'recovering' }),
+    instance({}),
+  ].map((machine) => conditionOf(machine).name);
+  expect(told).toEqual([
+    'lost',
+    'patching',
+    'down',
+    'isolated',
+    'slow',
+    'drops next',
+    'fenced',
+    'recovering',
+    'well',
+  ]);
+  expect(conditionOf(host({}), true).name).toBe('catching up');
+});
+
+it('labels use the standard terms', () => {
+  const hosts = [host({ state: 'down' }), host({ state: 'lost' }), host({ isolated: true })];
+  expect(hosts.map((each) => conditionOf(each).expert)).toEqual([
+    'down',
+    'destroyed',
+    'partitioned',
+  ]);
+});
+
+it('a new instance is starting, and one that was killed is restarting', () => {
+  const labelsAt = (ms: number, acts: readonly Intervention[]) =>
+    viewOf(new Trial(quiet({ replicas: 0 }), acts).to(ms).kernel).instances.map(
+      (each) => `${each.id} ${conditionOf(each).expert}`,
+    );
+  const add = at(1, { op: 'add-instance', az: 'B' });
+  const kill = (target: string) => at(10, { op: 'crash', target });
+  const restart = (target: string) => at(11, { op: 'restore', target });
+  const failOver = at(11, { op: 'promote', target: null });
+  expect(labelsAt(15, [add])).toContain('R1 starting');
+  expect(labelsAt(15, [kill('W'), failOver])).toContain('W2 starting');
+  expect(labelsAt(15, [kill('W'), restart('W')])).toContain('W restarting');
+  expect(labelsAt(15, [add, kill('R1'), restart('R1')])).toContain('R1 restarting');
+});
+
+it('a protection group does not say that writes continue while there is no writer', () => {
+  const statusAfter = (...acts: readonly Intervention[]) => {
+    const view = viewOf(new Trial(quiet(), acts).to(2).kernel);
+    return groupStatus(view, view.groups[0]!);
+  };
+  expect(statusAfter()).toBe('writes continue');
+  expect(statusAfter(at(1, { op: 'crash', target: 'W' }))).toBe('write quorum intact, no writer');
+});
+
+it('a blocked failover is not labeled as choosing a writer', () => {
+  const acts = [at(1, { op: 'crash-zone', az: 'A' }), at(2, { op: 'promote', target: null })];
+  const view = viewOf(new Trial(quiet({ replicas: 0 }), acts).to(10).kernel);
+  expect(newsOf(view, 'control')?.words).toContain('failover blocked');
+});
+
+it('what is cut off runs and answers nobody', () => {
+  const cut = host({ isolated: true });
+  expect([isOff(cut), machineAnswers(cut), machineAnswers(host({}))]).toEqual([false, false, true]);
+});

@@ -1,0 +1,42 @@
+import type { ClusterView, HostView, ZoneView } from '../../sim/aurora/view/view.ts';
+import { thingConditions } from './condition.ts';
+import { isOff } from './machines.ts';
+
+/** The first that is true of a zone is how it stands. */
+const ZONE = thingConditions({
+  down: ['cross', 'fail', 'down'],
+  restarting: ['catching', 'warn', 'restarting'],
+  isolated: ['unlink', 'fail', 'partitioned'],
+  'partly down': ['cross', 'fail', 'partly down'],
+  well: [null, 'well', 'up'],
+});
+
+export type ZoneCondition = (typeof ZONE)[keyof typeof ZONE];
+
+export const zoneIn = ({ zones }: ClusterView, az: string | null): ZoneView | undefined =>
+  zones.find((zone) => zone.az === az);
+
+export const hostsOfZone = ({ hosts }: ClusterView, az: string): readonly HostView[] =>
+  hosts.filter((host) => host.az === az);
+
+/** How a zone stands: as all of its storage nodes do. */
+export function zoneCondition(view: ClusterView, { az, state }: ZoneView): ZoneCondition {
+  const here = hostsOfZone(view, az);
+  if (state === 'down') return here.some(isOff) ? ZONE.down : ZONE.restarting;
+  if (here.length > 0 && here.every(({ isolated }) => isolated)) return ZONE.isolated;
+  return state === 'up' ? ZONE.well : ZONE[state];
+}
+
+/** Whether none of its storage nodes runs. */
+export const isZoneDown = (view: ClusterView, az: string): boolean =>
+  zoneIn(view, az)?.state === 'down';
+
+/** The zones of which that is true. */
+export const zonesDown = ({ zones }: ClusterView): readonly ZoneView['az'][] =>
+  zones.filter(({ state }) => state === 'down').map(({ az }) => az);
+
+/** The zone of an instance, if an outage there keeps the instance from starting. */
+export function outageOf({ instances, zones }: ClusterView, id: string): ZoneView['az'] | null {
+  const az = instances.find((instance) => instance.id === id)?.az;
+  return zones.find((zone) => zone.az === az && zone.unavailable === 'outage')?.az ?? null;
+}

@@ -1,5 +1,0 @@
-import { killsHere } from '../../store/slices/look.ts';
-import { useApp } from './page.ts';
-
-/** Whether a click on the picture in sight kills. */
-export const useKillMode = (): boolean => useApp(killsHere);

@@ -1,7 +1,0 @@
-import type { ConsoleApi } from '../store/console/console-api.ts';
-
-declare global {
-  interface Window {
-    redoscope?: ConsoleApi;
-  }
-}

@@ -1,0 +1,211 @@
+import type { AuroraFlight, AuroraHappening } from '../sim/aurora/aurora-happening.ts';
+import type { AuroraNote, NoteOf } from '../sim/aurora/notes/notes.ts';
+import type { World } from '../sim/aurora/view/view-actors.ts';
+import { LOAD, RESTORED, WRITER } from '../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../sim/engine/effect.ts';
+import type { StallError } from '../sim/engine/stall.ts';
+import { ClientHistory } from './client-history/client-history.ts';
+import { HISTORY_RULES } from './client-history/rules.ts';
+import { INVARIANTS } from './invariants/catalogue.ts';
+import type { Breach, Checks, Invariant, Violation } from './invariants/invariant.ts';
+import { AFTER_HEALING, type Liveness } from './invariants/liveness.ts';
+import { Bookkeeper } from './ledger/bookkeeper.ts';
+import { Books } from './ledger/books.ts';
+import type { SegmentDisk } from './ledger/copies.ts';
+import type { Issue, Truncation } from './ledger/entries.ts';
+import { STALL, stallViolation } from './stall-violation.ts';
+
+const NONE: readonly Violation[] = [];
+
+/** Costly checks are made once in so many events. */
+const SELDOM = 1_024;
+
+type Check<S> = readonly [invariant: Invariant, check: (subject: S, books: Books) => Breach | null];
+type Table<S> = ReadonlyMap<string, readonly Check<S>[]>;
+
+/**
+ * Holds a run to every invariant after each event. It looks only at what the event touched, keeps books
+ * of its own, and never changes anything. Call `see` after every event of the run, from its first one.
+ */
+export class Checker {
+  readonly #books: Books;
+  readonly #keeper: Bookkeeper;
+  readonly #history: ClientHistory;
+  readonly #found = new Map<string, Violation>();
+  #events = 0;
+
+  constructor(world: World) {
+    this.#books = new Books(world);
+    this.#history = new ClientHistory(world.network.cluster.config.volume, WRITER);
+    this.#keeper = new Bookkeeper(this.#books, {
+      issued: (issue) => this.#each(ISSUED, issue),
+      truncated: (truncation) => this.#each(TRUNCATED, truncation),
+      opened: (writer) => this.#each(OPENED, writer),
+    });
+  }
+
+  /** The first violation of each invariant, in the order they were found. */
+  get violations(): readonly Violation[] {
+    return this.#found.size === 0 ? NONE : [...this.#found.values()];
+  }
+
+  /** How many invariants are watched. */
+  readonly rules: number = INVARIANTS.length;
+
+  /** What happened, and the world as it is after it. */
+  see(happening: AuroraHappening, world: World): void {
+    const books = this.#books;
+    books.turnTo(happening, world);
+    const { flight, accepted } = happening;
+    this.#keeper.before(happening);
+    for (const note of happening.notes) {
+      this.#all(NOTES.get(note.type), note);
+      this.#keeper.noted(note);
+    }
+    if (accepted) this.#all(ARRIVED.get(flight.type), flight);
+    this.#actor(flight, accepted);
+    for (const sent of happening.sent) this.#all(SENT.get(sent.type), sent);
+    this.#keeper.after(happening);
+    this.#clients(happening);
+    this.#events++;
+    if (this.#events % SELDOM === 0) this.finish();
+  }
+
+  /** Makes the costly checks now, as at the end of a run. */
+  finish(): void {
+    this.#memberships();
+    for (const [invariant, check] of SELDOM_CHECKS) this.#report(invariant, check(this.#books));
+  }
+
+  /** Members of groups that were not seen before. */
+  #memberships(): void {
+    for (const configuration of this.#books.newMemberships())
+      this.#each(MEMBERSHIPS, configuration);
+  }
+
+  /** Promises of progress that are not kept yet: for a run that was healed some time ago. */
+  open(promises: readonly Liveness[] = AFTER_HEALING): readonly Violation[] {
+    return promises.flatMap((promise) => {
+      const found = promise.open(this.#books);
+      return found === null ? [] : [this.#violation(promise, found)];
+    });
+  }
+
+  /** The engine has found the simulation to contradict itself. */
+  contradicted(says: string): void {
+    const evidence = {};
+    const title = 'An internal assertion failed';
+    this.#found.set('engine', this.#violation({ id: 'engine', title }, { says, evidence }));
+  }
+
+  /** The kernel cannot get past the next event. */
+  stalled(error: StallError): void {
+    this.#found.set(STALL, stallViolation(error, this.#books.world.count));
+  }
+
+  /** Says so of every promise that is not kept. */
+  demand(promises: readonly Liveness[] = AFTER_HEALING): void {
+    for (const violation of this.open(promises)) this.#found.set(violation.invariant, violation);
+  }
+
+  /** Passes on what clients can observe of an event, and nothing else. A restored volume has a history of its own. */
+  #clients({ flight, accepted, sent }: AuroraHappening): void {
+    if (accepted && flight.type === 'REPLY') {
+      const anomaly = this.#history.reply(flight.to, flight.from, flight.message);
+      if (anomaly) {
+        const { rule: id, says } = anomaly;
+        this.#report({ id, ...HISTORY_RULES[id], checks: {} }, { says, evidence: {} });
+      }
+    }
+    for (const each of sent) {
+      if (each.type === 'ENDPOINT' && each.to === LOAD)
+        this.#history.endpointMoved(each.message.writer);
+      // An instance sends itself the queries that it held during a patch.
+      else if (each.type === 'QUERY' && each.from !== each.to && each.to !== RESTORED)
+        this.#history.request(each.from, each.to, each.message);
+    }
+  }
+
+  /** The actor that the event happened to. What its chart did not accept has not changed it. */
+  #actor({ to }: AuroraFlight, accepted: boolean): void {
+    const copy = this.#books.copyHere;
+    if (copy !== null) this.#segment(copy);
+    else if (accepted) this.#instance(to);
+  }
+
+  #segment(copy: SegmentDisk): void {
+    const books = this.#books;
+    const segment = books.segmentIn(copy.id);
+    if (segment === null) return;
+    for (const [invariant, check] of SEGMENTS) this.#report(invariant, check(segment, copy, books));
+  }
+
+  #instance(id: ActorId): void {
+    const books = this.#books;
+    const writer = books.writerIn(id);
+    const incarnation = writer && books.isOpen(id) ? books.writing(id) : undefined;
+    if (writer && incarnation)
+      for (const [invariant, check] of WRITERS)
+        this.#report(invariant, check(writer, incarnation, books));
+    const replica = books.replicaIn(id);
+    // What one that is not attached remembers is of the time before.
+    if (replica !== null && books.isFollowing(id))
+      for (const [invariant, check] of FOLLOWERS) this.#report(invariant, check(replica, books));
+  }
+
+  #each<S>(checks: readonly Check<S>[], subject: S): void {
+    for (const [invariant, check] of checks) this.#report(invariant, check(subject, this.#books));
+  }
+
+  #all<S>(checks: readonly Check<S>[] | undefined, subject: S): void {
+    if (checks !== undefined) this.#each(checks, subject);
+  }
+
+  #report(invariant: Invariant, found: Breach | null): void {
+    if (found === null || this.#found.has(invariant.id)) return;
+    this.#found.set(invariant.id, this.#violation(invariant, found));
+  }
+
+  #violation(
+    { id, title }: { readonly id: string; readonly title: string },
+    found: Breach,
+  ): Violation {
+    const { timeUs, n } = this.#books.world.position;
+    return { ...found, invariant: id, title, at: { timeUs, n }, count: this.#books.world.count };
+  }
+}
+
+/** The checks of one kind, with the invariants they belong to. */
+function those<K extends keyof Checks>(
+  kind: K,
+): readonly (readonly [Invariant, NonNullable<Checks[K]>])[] {
+  return INVARIANTS.flatMap((invariant) => {
+    const check = invariant.checks[kind];
+    return check === undefined ? [] : [[invariant, check] as const];
+  });
+}
+
+const ISSUED: readonly Check<Issue>[] = those('issued');
+const OPENED = those('opened');
+const TRUNCATED: readonly Check<Truncation>[] = those('truncated');
+const MEMBERSHIPS = those('membership');
+const SEGMENTS = those('segment');
+const WRITERS = those('writer');
+const FOLLOWERS = those('replica');
+const SELDOM_CHECKS = those('seldom');
+
+/** Checks by the name of what they look at. */
+function byName<S>(kind: 'notes' | 'arrived' | 'sent'): Table<S> {
+  const table = new Map<string, Check<S>[]>();
+  for (const invariant of INVARIANTS)
+    for (const [name, check] of Object.entries(invariant.checks[kind] ?? {})) {
+      const list = table.get(name) ?? [];
+      list.push([invariant, check as Check<S>[1]]);
+      table.set(name, list);
+    }
+  return table;
+}
+
+const NOTES = byName<NoteOf<AuroraNote['type']>>('notes');
+const ARRIVED = byName<AuroraFlight>('arrived');
+const SENT = byName<AuroraFlight>('sent');

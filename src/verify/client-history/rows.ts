@@ -1,0 +1,71 @@
+import type { Key, Lsn, Value } from '../../sim/database/ids.ts';
+
+/** A column's value; undefined where it is unknown. */
+export type Cell = Value | undefined;
+
+/** A row's cells; null if the row does not exist; undefined if even that is unknown. */
+export type RowState = readonly Cell[] | null | undefined;
+
+/** What a statement does to one row. Given an unknown row, it returns what holds whatever the row was. */
+export type Change = (before: RowState) => RowState;
+
+/** The order in which clients sent requests and received replies. */
+export type Tick = number;
+
+/** A change by an acknowledged transaction. */
+export interface Commit {
+  readonly lsn: Lsn;
+  /** When the client asked to commit. No earlier snapshot can contain the change. */
+  readonly sentAt: Tick;
+  readonly change: Change;
+}
+
+export interface Version extends Commit {
+  row: RowState;
+}
+
+/** True unless the two states contradict each other. */
+export function isCompatible(a: RowState, b: RowState): boolean {
+  if (a === undefined || b === undefined) return true;
+  if (a === null || b === null) return a === b;
+  return a.every((cell, i) => cell === undefined || b[i] === undefined || cell === b[i]);
+}
+
+/** The acknowledged versions of one row, in commit order. */
+export class RowHistory {
+  readonly table: string;
+  readonly key: Key;
+  readonly #versions: Version[];
+
+  constructor(table: string, key: Key, initial: RowState) {
+    this.table = table;
+    this.key = key;
+    this.#versions = [{ lsn: 0, sentAt: 0, change: () => initial, row: initial }];
+  }
+
+  /** Replies can overtake each other, so a commit may belong before others. */
+  add({ lsn, sentAt, change }: Commit): void {
+    const versions = this.#versions;
+    const at = this.#indexAt(lsn) + 1;
+    versions.splice(at, 0, { lsn, sentAt, change, row: undefined });
+    for (let i = at; i < versions.length; i++) {
+      const version = versions[i] as Version;
+      version.row = version.change(versions[i - 1]?.row);
+    }
+  }
+
+  /** The newest version at or below an LSN. */
+  at(lsn: Lsn): Version {
+    return this.#versions[this.#indexAt(lsn)] as Version;
+  }
+
+  #indexAt(lsn: Lsn): number {
+    let [low, high] = [0, this.#versions.length - 1];
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      if ((this.#versions[middle] as Version).lsn <= lsn) low = middle;
+      else high = middle - 1;
+    }
+    return low;
+  }
+}

@@ -1,0 +1,125 @@
+import type { Key, Value } from '../../sim/database/ids.ts';
+import type { ColumnDefinition, CreateTable } from '../../sim/database/statements/definition.ts';
+import type { Given } from '../../sim/database/statements/statement.ts';
+import type { TableName } from '../../sim/database/statements/table.ts';
+import type { VolumeSpec } from '../../sim/database/volume.ts';
+import { type Cell, type Commit, RowHistory } from './rows.ts';
+
+const INTEGERS = ['tinyint', 'smallint', 'mediumint', 'int', 'bigint'];
+
+/** The value that a column stores for a literal; unknown wherever the database would convert or generate it. */
+export function storedCell(column: ColumnDefinition, given: Given | undefined): Cell {
+  const value = given === undefined ? (column.default ?? null) : given;
+  const { type } = column;
+  if (column.counts && !value) return undefined;
+  if (INTEGERS.includes(type.kind)) return asIs(column, value, Number.isSafeInteger(value));
+  if (type.kind !== 'varchar' && type.kind !== 'text') return undefined;
+  const fits = typeof value === 'string' && (type.kind === 'text' || value.length <= type.length);
+  return asIs(column, value, fits);
+}
+
+const asIs = ({ notNull }: ColumnDefinition, value: Given, isExact: boolean): Cell =>
+  isExact || (value === null && !notNull) ? (value as Value) : undefined;
+
+/** The rows that a statement may have touched, or did return: a list of keys, or a test. */
+export type KeySet = readonly Key[] | ((key: Key) => boolean);
+
+export const hasKey = (keys: KeySet, key: Key): boolean =>
+  typeof keys === 'function' ? keys(key) : keys.includes(key);
+
+/** A table as its CREATE TABLE describes it. Columns that ALTER TABLE appends are ignored. */
+export class TableModel {
+  readonly name: string;
+  readonly columns: readonly ColumnDefinition[];
+  readonly keyColumn: number;
+  readonly #rows = new Map<Key, RowHistory>();
+  /** Commits without a list of keys. They also apply to rows that are first mentioned later. */
+  readonly #rangeCommits: { readonly keys: KeySet; readonly commit: Commit }[] = [];
+
+  constructor({ name, columns, primaryKey }: CreateTable) {
+    this.name = name.table;
+    this.columns = columns;
+    this.keyColumn = this.columnIndex(primaryKey);
+  }
+
+  /** -1 for a column that the model does not have. */
+  columnIndex(name: string): number {
+    const wanted = name.toLowerCase();
+    return this.columns.findIndex((column) => column.name.toLowerCase() === wanted);
+  }
+
+  /** The key that a literal stands for, unless it would be converted or generated. */
+  keyOf(given: Given | undefined): Key | undefined {
+    const column = this.columns[this.keyColumn];
+    return (column && storedCell(column, given)) ?? undefined;
+  }
+
+  /** Adds the rows that the scenario starts with; false if a key cannot be modeled. */
+  load(rows: readonly (readonly Value[])[]): boolean {
+    for (const values of rows) {
+      const key = this.keyOf(values[this.keyColumn]);
+      if (key === undefined) return false;
+      const cells = this.columns.map((column, i) => storedCell(column, values[i]));
+      this.#rows.set(key, new RowHistory(this.name, key, cells));
+    }
+    return true;
+  }
+
+  row(key: Key): RowHistory {
+    const known = this.#rows.get(key);
+    if (known) return known;
+    const row = new RowHistory(this.name, key, null);
+    for (const { keys, commit } of this.#rangeCommits) if (hasKey(keys, key)) row.add(commit);
+    this.#rows.set(key, row);
+    return row;
+  }
+
+  /** The listed rows, or those mentioned so far that pass the test. */
+  rows(keys: KeySet): readonly RowHistory[] {
+    if (typeof keys !== 'function') return keys.map((key) => this.row(key));
+    const rows: RowHistory[] = [];
+    for (const row of this.#rows.values()) if (keys(row.key)) rows.push(row);
+    return rows;
+  }
+
+  commit(keys: KeySet, commit: Commit): void {
+    for (const row of this.rows(keys)) row.add(commit);
+    if (typeof keys === 'function') this.#rangeCommits.push({ keys, commit });
+  }
+}
+
+/**
+ * The tables that can be judged, by name alone: a client cannot be sure of its current database after a reconnect.
+ * A name that could mean two tables, in two databases or one after the other, is given up for the rest of the run.
+ */
+export class Tables {
+  readonly #byName = new Map<string, TableModel | null>();
+
+  constructor({ databases }: VolumeSpec) {
+    for (const { create, rows } of databases.flatMap(({ tables }) => tables)) {
+      this.creating(create);
+      if (!this.find(create.name)?.load(rows)) this.giveUp(create.name);
+    }
+  }
+
+  find(name: TableName): TableModel | null {
+    return this.#byName.get(idOf(name)) ?? null;
+  }
+
+  /** Called when the statement is sent, because other sessions can use the table before the reply arrives. */
+  creating(create: CreateTable): void {
+    const id = idOf(create.name);
+    this.#byName.set(id, this.#byName.has(id) ? null : new TableModel(create));
+  }
+
+  /** The statement has failed, so the name is free again, unless it was given up. */
+  notCreated({ name }: CreateTable): void {
+    if (this.find(name)) this.#byName.delete(idOf(name));
+  }
+
+  giveUp(name: TableName): void {
+    this.#byName.set(idOf(name), null);
+  }
+}
+
+const idOf = ({ table }: TableName): string => table.toLowerCase();

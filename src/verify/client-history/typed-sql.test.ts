@@ -1,0 +1,143 @@
+import { describe, expect, it } from 'vitest';
+import '../../scenario/whole.ts';
+import { at, type Changes, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { type Step, typedInto } from '../../sql/integration/cluster.testkit.ts';
+import { parseSql } from '../../sql/parse-sql.ts';
+import { Checker } from '../checker.ts';
+import { fuzzed } from '../fuzz/batch.ts';
+import { Dice } from '../fuzz/dice.ts';
+import { USER_PROFILES } from '../fuzz/profiles/users/user-profiles.ts';
+
+async function violationsOf(steps: readonly Step[], untilMs: number, changes: Changes = {}) {
+  const acts = steps.map(async ([ms, what, session = 101, endpoint = 'cluster']) => {
+    if (typeof what !== 'string') return at(ms, what);
+    const parsed = await parseSql(what);
+    if (!parsed.ok) throw new Error(`${what}: ${parsed.problem}`);
+    return at(ms, sql(session, parsed.value, endpoint));
+  });
+  const trial = new Trial(quiet(changes), await Promise.all(acts));
+  const checker = new Checker(trial.kernel);
+  trial.watch((happening) => checker.see(happening, trial.kernel)).to(untilMs);
+  return checker.violations;
+}
+
+describe('a COMMIT after a failover', () => {
+  const steps: readonly Step[] = [
+    [1, "BEGIN; INSERT INTO orders VALUES (7, 'tea')"],
+    [20, { op: 'promote', target: null }],
+    [5_000, 'COMMIT'],
+    [6_000, 'SELECT * FROM orders WHERE id = 7'],
+  ];
+  const rules = async (untilMs: number, changes?: Changes) =>
+    (await violationsOf(steps, untilMs, changes)).map(({ invariant }) => invariant);
+
+  it('is a violation in engine 6 at once, and again when the row is missing', async () => {
+    expect(await rules(5_900, { engine: 6 })).toEqual(['H1']);
+    expect(await rules(7_000, { engine: 6 })).toEqual(['H1', 'H2']);
+  });
+
+  it('is none in the current engine', async () => {
+    expect(await rules(7_000)).toEqual([]);
+  });
+
+  it('is found by fuzzing engine 6', () => {
+    const task = { faults: 'user-failover', mutations: [], shows: ['H1'], from: 1, to: 100 };
+    expect(fuzzed({ ...task, engine: 6 }, true).failed).toHaveLength(1);
+  });
+});
+
+describe('the late reply to a statement that the client gave up', () => {
+  const detection = { ...quiet().detection, endpointUs: 20_000 };
+  // Session 101 waits for a row at W, gives up after the failover, and asks W again just as the row is released.
+  const steps: readonly Step[] = [
+    [1, "BEGIN; REPLACE INTO orders VALUES (1, 'a')", 102, 'W'],
+    [5, "BEGIN; REPLACE INTO orders VALUES (1, 'b')"],
+    [10, { op: 'isolate', target: 'W', on: true }],
+    [10, { op: 'promote', target: null }],
+    [200, 'ROLLBACK', 102, 'W'],
+    [200, "REPLACE INTO orders VALUES (2, 'c')", 101, 'W'],
+  ];
+
+  it('is taken for the reply to the next statement in engine 6', async () => {
+    const violations = await violationsOf(steps, 300, { detection, engine: 6 });
+    expect(violations).toMatchObject([{ invariant: 'H1' }]);
+  });
+
+  it('is dropped, and the session can use the instance again afterward', async () => {
+    const look: Step = [220, 'SELECT * FROM orders WHERE id = 2', 101, 'W'];
+    const { trial, said } = await typedInto([...steps, look, [230, look[1], 101, 'W']], {
+      detection,
+    });
+    trial.to(300);
+    expect(said).toContainEqual(expect.stringContaining('has not answered'));
+    expect(said.at(-1)).toEqual([]);
+  });
+});
+
+it.each(USER_PROFILES)('$id breaks no rule', ({ id }) => {
+  expect(fuzzed({ faults: id, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
+});
+
+const TABLES = [
+  "CREATE TABLE t (id INT PRIMARY KEY, n INT DEFAULT 5, s VARCHAR(4) DEFAULT 'd', c CHAR(4), p DECIMAL(5,2), u DATETIME DEFAULT NOW() ON UPDATE NOW())",
+  'CREATE TABLE a (id INT AUTO_INCREMENT PRIMARY KEY, n INT)',
+  'CREATE TABLE w (id VARCHAR(5) PRIMARY KEY, n INT)',
+];
+
+/** `#` stands for a small number. Many of these are outside what the checker models. */
+const STATEMENTS = [
+  ...['BEGIN', 'BEGIN', 'COMMIT', 'COMMIT', 'ROLLBACK', 'START TRANSACTION READ ONLY'],
+  ...['START TRANSACTION WITH CONSISTENT SNAPSHOT', 'SAVEPOINT s#', 'ROLLBACK TO S#'],
+  ...['RELEASE SAVEPOINT s#', "SET aurora_replica_read_consistency = 'session'"],
+  ...["SET aurora_replica_read_consistency = 'global'", 'CREATE DATABASE d#'],
+  'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED',
+  'SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ',
+  ...['INSERT INTO t (id) VALUES (#)', "INSERT INTO t VALUES ('#', '#', #, 'x  ', #.5)"],
+  "INSERT INTO T (N, ID, s) VALUES (#, #, 'ab    '), (#.4, #, NULL)",
+  'INSERT IGNORE INTO t (id, n) VALUES (#, #), (#, #)',
+  'REPLACE INTO t (id, n) VALUES (#, #), (#, DEFAULT)',
+  'INSERT INTO t (id, n) VALUES (#, #), (#, #) ON DUPLICATE KEY UPDATE n = VALUES(n)',
+  'INSERT INTO t (id, n) VALUES (#, #) ON DUPLICATE KEY UPDATE n = n + 1',
+  'INSERT INTO t (id, n) VALUES (#, #) ON DUPLICATE KEY UPDATE id = id',
+  ...['UPDATE t SET n = n + # WHERE id = #', 'UPDATE t SET n = n * 2, s = n WHERE id IN (#, #)'],
+  ...['UPDATE t SET n = # WHERE id = # OR id = #', 'UPDATE t SET n = DEFAULT WHERE id = #'],
+  ...['UPDATE t SET n = 1, n = n + 1 WHERE id = # AND n > 1', "UPDATE t SET s = 'e' WHERE n < #"],
+  ...['UPDATE t SET n = n - 1 ORDER BY n DESC LIMIT 1', 'DELETE FROM t WHERE id = #'],
+  ...['DELETE FROM t WHERE id IN (#, #) LIMIT 1', 'DELETE FROM t WHERE id > # AND n != #'],
+  ...['INSERT INTO a (n) VALUES (#)', 'INSERT INTO a VALUES (0, #), (#, #)'],
+  ...['DELETE FROM a WHERE id = #', 'UPDATE a SET n = # WHERE id = #', 'SELECT * FROM a'],
+  ...["REPLACE INTO w VALUES ('k#', #), ('K#', #), (#, #)", "DELETE FROM w WHERE id = 'k#'"],
+  ...["SELECT * FROM w WHERE id >= 'K#'", "SELECT * FROM w WHERE id LIKE 'k%'"],
+  ...['SELECT * FROM t', 'SELECT * FROM t', 'SELECT * FROM t', 'SELECT * FROM shop.t'],
+  ...['SELECT n AS id FROM t WHERE id = #', 'SELECT n, id FROM t WHERE id != # ORDER BY n LIMIT #'],
+  ...['SELECT * FROM t LIMIT 9 OFFSET 1', 'SELECT DISTINCT n FROM t', 'SELECT MAX(n) FROM t'],
+  ...['SELECT * FROM t WHERE id < #.5', 'SELECT * FROM t WHERE n = # OR id = #'],
+  ...['SELECT * FROM t WHERE id = # FOR UPDATE', 'ALTER TABLE t ADD COLUMN x# INT DEFAULT #'],
+];
+
+const FAULTS: readonly Act[] = [
+  { op: 'promote', target: null },
+  { op: 'crash', target: 'W' },
+  { op: 'patch', target: 'W' },
+  { op: 'isolate', target: 'R1', on: true },
+];
+
+it('raises no false alarm for random SQL from three sessions', async () => {
+  for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 12); seed++) {
+    const dice = new Dice(seed);
+    const random = Array.from({ length: 120 }, (): Step => {
+      const text = (dice.pick(STATEMENTS) ?? '').replaceAll('#', () => `${dice.between(1, 4)}`);
+      const session = dice.between(101, 103);
+      return [dice.between(30, 400), text, session, session === 103 ? 'R1' : 'cluster'];
+    });
+    const faultMs = dice.between(30, 300);
+    const steps: readonly Step[] = [
+      ...TABLES.map((text): Step => [1, text]),
+      [faultMs, dice.pick(FAULTS) ?? { op: 'grow' }],
+      [faultMs + 20, { op: 'restore', target: 'W' }],
+      ...random,
+    ];
+    expect(await violationsOf(steps, 1_000), `seed ${seed}`).toEqual([]);
+  }
+}, 600_000);

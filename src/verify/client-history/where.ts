@@ -1,0 +1,50 @@
+import type { Key } from '../../sim/database/ids.ts';
+import type { Comparison, Condition } from '../../sim/database/statements/select.ts';
+import { hasKey, type KeySet, type TableModel } from './tables.ts';
+
+/** The keys that a WHERE can select. `isExact` if it selects every existing row among them. */
+export interface KeyFilter {
+  readonly keys: KeySet;
+  readonly isExact: boolean;
+}
+
+export const EVERY_KEY: KeySet = () => true;
+const UNMODELED: KeyFilter = { keys: EVERY_KEY, isExact: false };
+
+const COMPARE: Readonly<Record<Exclude<Comparison, '='>, (a: Key, b: Key) => boolean>> = {
+  '!=': (a, b) => a !== b,
+  '<': (a, b) => a < b,
+  '<=': (a, b) => a <= b,
+  '>': (a, b) => a > b,
+  '>=': (a, b) => a >= b,
+};
+
+/** Only comparisons of the primary key are evaluated. Any other condition may hold for any row. */
+export function keyFilter(table: TableModel, where: readonly Condition[]): KeyFilter {
+  const filters = where.map((condition) => filterOf(table, condition));
+  const passes = (key: Key): boolean => filters.every(({ keys }) => hasKey(keys, key));
+  const listed = filters.map(({ keys }) => keys).find((keys) => typeof keys !== 'function');
+  return { keys: listed?.filter(passes) ?? passes, isExact: filters.every(isExact) };
+}
+
+const isExact = (filter: KeyFilter): boolean => filter.isExact;
+
+function filterOf(table: TableModel, condition: Condition): KeyFilter {
+  if (condition.is === 'any') return union(condition.of.map((all) => keyFilter(table, all)));
+  const { is, column } = condition;
+  if (!('value' in condition) || table.columnIndex(column) !== table.keyColumn) return UNMODELED;
+  const bound = table.keyOf(condition.value);
+  if (bound === undefined) return UNMODELED;
+  if (is === '=') return { keys: [bound], isExact: true };
+  if (!(is in COMPARE)) return UNMODELED;
+  const compare = COMPARE[is as keyof typeof COMPARE];
+  return { keys: (key) => compare(key, bound), isExact: true };
+}
+
+function union(filters: readonly KeyFilter[]): KeyFilter {
+  const sets = filters.map(({ keys }) => keys);
+  const keys: KeySet = sets.every((set) => typeof set !== 'function')
+    ? [...new Set(sets.flat())]
+    : (key) => sets.some((set) => hasKey(set, key));
+  return { keys, isExact: filters.every(isExact) };
+}

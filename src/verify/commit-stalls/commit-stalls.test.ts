@@ -1,0 +1,133 @@
+/**
+ * Checks the bound on commit stalls for every preset and every question's settings. By default it runs each kind
+ * of fault briefly on one target. `COMMIT_STALLS_MS=3000` runs every fault on every target for that long.
+ */
+import { describe, expect, it } from 'vitest';
+import { loadQuestion } from '../../lessons/questions/load.ts';
+import { type StopName, stopBeside } from '../../lessons/questions/names.ts';
+import { BASE } from '../../scenario/demonstrations/base-config.ts';
+import { PRESETS } from '../../scenario/presets.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
+import { fuzzed } from '../fuzz/batch.ts';
+import { promisesProgress, type SingleFault, singleFaults } from './single-faults.ts';
+import { COMMIT_STALL, commitStallViolations, stallBoundUs } from './stall-bound.ts';
+import { longestStall } from './stall-run.ts';
+
+const EXHAUSTIVE_US = millis(Number(process.env['COMMIT_STALLS_MS'] ?? 0));
+
+const configs = new Map(PRESETS.map(({ id, config }) => [id, config]));
+for (let name: StopName | null = 'copies'; name !== null; name = stopBeside(name, 1)) {
+  const opening = (await loadQuestion(name))?.opening();
+  if (opening) configs.set(`question ${name}`, opening.run.scenario.config);
+}
+
+function configOf(id: string): ClusterConfig {
+  const config = configs.get(id);
+  if (config === undefined) throw new Error(`no settings are named ${id}`);
+  return config;
+}
+
+/** Several presets and questions share their settings, apart from whether the workload is on at first. */
+const keyOf = (config: ClusterConfig): string =>
+  JSON.stringify({ ...config, workload: { ...config.workload, on: true } });
+const keys = [...configs.values()].map(keyOf);
+const distinct = [...configs.keys()].filter((id, i) => keys.indexOf(keyOf(configOf(id))) === i);
+
+const promised = (config: ClusterConfig): readonly SingleFault[] =>
+  singleFaults(config).filter((fault) => promisesProgress(config, fault));
+
+/** One fault of each kind; `turn` picks its target. */
+function sample(faults: readonly SingleFault[], turn: number): readonly SingleFault[] {
+  return [...new Set(faults.map(({ kind }) => kind))].flatMap((kind) => {
+    const targets = faults.filter((fault) => fault.kind === kind);
+    return targets[turn % targets.length] ?? [];
+  });
+}
+
+/** The faults after which commits stall for longer than the bound. */
+const exceeding = (config: ClusterConfig, faults: readonly SingleFault[], lengthUs: Micros) =>
+  faults.flatMap((fault) => {
+    const stall = longestStall(config, fault, { seed: 1, lengthUs });
+    return commitStallViolations(config, stall, 0).map(({ says }) => `${fault.name}: ${says}`);
+  });
+
+const named = (config: ClusterConfig, name: string): readonly SingleFault[] =>
+  singleFaults(config).filter((fault) => fault.name === name);
+
+/** About as long as the workload needs to fill the busiest group's three undo pages, plus the bound. */
+function undoFillUs(config: ClusterConfig): Micros {
+  const { groups, undoEntries, workload } = config;
+  const transactions = 4 * undoEntries * Math.min(groups, 4);
+  return Math.ceil(seconds(transactions) / workload.perSecond) + stallBoundUs(config);
+}
+
+describe('commits do not stall after a single fault', () => {
+  const cases = distinct
+    .filter((id) => configOf(id).mutations.length === 0)
+    .map((id, turn) => [id, turn] as const);
+
+  it.each(cases)('%s', { timeout: 0 }, (id, turn) => {
+    const config = configOf(id);
+    const faults = promised(config);
+    expect(faults.length).toBeGreaterThan(20);
+    if (EXHAUSTIVE_US > 0) {
+      expect(exceeding(config, faults, EXHAUSTIVE_US)).toEqual([]);
+      return;
+    }
+    expect(exceeding(config, sample(faults, turn), millis(35) + stallBoundUs(config))).toEqual([]);
+    const longRead = faults.filter(({ kind }) => kind.startsWith('long read')).slice(-1);
+    expect(exceeding(config, longRead, undoFillUs(config))).toEqual([]);
+  });
+});
+
+describe.each([
+  ['one-group', 'crash zone C', 2_500],
+  ['one-group', 'long read on W', 500],
+  ['question reader', 'no fault', 250],
+  ['question reader', 'isolate R1', 250],
+  ['tiny-cache', 'isolate R1', 500],
+])('%s with %s', (id, name, ms) => {
+  it.each([
+    ['stalls in engine 6', 6, 1],
+    ['does not stall in engine 7', 7, 0],
+  ] as const)('%s', (_, engine, stalls) => {
+    const config = { ...configOf(id), engine };
+    expect(exceeding(config, named(config, name), millis(ms))).toHaveLength(stalls);
+  });
+});
+
+it.each(['crash A1', 'crash zone C'])('the volume grows within the bound after %s', (name) => {
+  const config = configOf('question growth');
+  expect(exceeding(config, named(config, name), millis(600))).toEqual([]);
+  const old = { ...config, engine: 6 } as const;
+  expect(exceeding(old, named(old, name), millis(600))).toHaveLength(1);
+});
+
+describe('progress is promised', () => {
+  const unpromised = (changes: Partial<ClusterConfig>): readonly string[] => {
+    const config = { ...BASE, ...changes };
+    const faults = singleFaults(config).filter((fault) => !promisesProgress(config, fault));
+    return [...new Set(faults.map(({ kind }) => kind))];
+  };
+  const zones = ['crash zone', 'lose zone', 'isolate zone'];
+
+  it('exactly where every group keeps a write quorum', () => {
+    expect(unpromised({})).toEqual([]);
+    expect(unpromised({ quorumModel: '2/3' })).toEqual([]);
+    expect(unpromised({ quorumModel: '3/4' })).toEqual(zones);
+    const nodes = ['crash node', 'lose node', 'isolate node'];
+    expect(unpromised({ quorumModel: '6/6' })).toEqual([...nodes, ...zones]);
+  });
+
+  it('never with a rule that is broken on purpose', () => {
+    expect(unpromised({ mutations: ['three-writes'] })).toContain('no fault');
+  });
+});
+
+it('the fuzzer finds commit stalls in engine 6, and none in engine 7', () => {
+  const task = { faults: 'single-fault', mutations: [], from: 1, to: 6 };
+  const [failed] = fuzzed({ ...task, engine: 6 }, true).failed;
+  expect(failed?.violation.invariant).toBe(COMMIT_STALL);
+  expect(fuzzed(task).failed).toEqual([]);
+});

@@ -1,0 +1,127 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { firstMembership, writeSet } from '../../sim/aurora/volume/membership.ts';
+import { satisfies } from '../../sim/aurora/volume/quorum.ts';
+import {
+  AZS,
+  type Az,
+  hostIds,
+  hostOfSegment,
+  replicaId,
+  WRITER,
+  zoneOfHost,
+  zoneOfInstance,
+} from '../../sim/aurora/volume/topology.ts';
+import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+
+/** One thing that goes wrong and stays so. It never hits the writer. */
+export interface SingleFault {
+  /** What goes wrong, such as `crash replica`: the same for every target. */
+  readonly kind: string;
+  /** With its target, such as `crash R1`. */
+  readonly name: string;
+  readonly acts: readonly Act[];
+  /** Storage nodes that stop acknowledging. */
+  readonly silences: readonly ActorId[];
+}
+
+const SCAN: Statement = {
+  kind: 'select',
+  table: { database: 'shop', table: 'orders' },
+  columns: 'count',
+  where: [],
+  limit: null,
+};
+
+const actOn = (op: 'crash' | 'lose' | 'slow' | 'isolate', target: ActorId): Act =>
+  op === 'slow' || op === 'isolate' ? { op, target, on: true } : { op, target };
+
+const nodeFaults = (node: ActorId): readonly SingleFault[] =>
+  (['crash', 'lose', 'slow', 'isolate'] as const).map((op) => ({
+    kind: `${op} node`,
+    name: `${op} ${node}`,
+    acts: [actOn(op, node)],
+    silences: op === 'slow' ? [] : [node],
+  }));
+
+/** A replica has no disk to lose. */
+const replicaFaults = (replica: ActorId): readonly SingleFault[] =>
+  (['crash', 'slow', 'isolate'] as const).map((op) => ({
+    kind: `${op} replica`,
+    name: `${op} ${replica}`,
+    acts: [actOn(op, replica)],
+    silences: [],
+  }));
+
+function zoneFaults(
+  az: Az,
+  allNodes: readonly ActorId[],
+  allReplicas: readonly ActorId[],
+): readonly SingleFault[] {
+  const nodes = allNodes.filter((node) => zoneOfHost(node) === az);
+  const replicas = allReplicas.filter((replica) => zoneOfInstance(replica) === az);
+  const crash: Act = { op: 'crash-zone', az };
+  const acts: Readonly<Record<string, readonly Act[]>> = {
+    crash: [crash],
+    lose: [crash, ...nodes.map((node) => actOn('lose', node))],
+    slow: [...nodes, ...replicas].map((target) => actOn('slow', target)),
+    isolate: [{ op: 'isolate-zone', az, on: true }],
+  };
+  return Object.entries(acts).map(([op, all]) => ({
+    kind: `${op} zone`,
+    name: `${op} zone ${az}`,
+    acts: all,
+    silences: op === 'slow' ? [] : nodes,
+  }));
+}
+
+function longRead(endpoint: ActorId): SingleFault {
+  const statements: readonly Statement[] = [{ kind: 'begin' }, SCAN];
+  return {
+    kind: `long read on ${endpoint === WRITER ? 'writer' : 'replica'}`,
+    name: `long read on ${endpoint}`,
+    acts: [{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements, text: '' }],
+    silences: [],
+  };
+}
+
+const only = (name: string, ...acts: Act[]): SingleFault => ({
+  kind: name,
+  name,
+  acts,
+  silences: [],
+});
+
+/** Every single fault of a cluster that spares the writer, and no fault at all. */
+export function singleFaults(config: ClusterConfig): readonly SingleFault[] {
+  const nodes = hostIds(config.hostsPerZone);
+  const replicas = Array.from({ length: config.replicas }, (_, i) => replicaId(i));
+  const zones = AZS.filter((az) => az !== zoneOfInstance(WRITER));
+  return [
+    only('no fault'),
+    only('control plane down', { op: 'control', on: false }),
+    ...[WRITER, ...replicas].map(longRead),
+    ...replicas.flatMap(replicaFaults),
+    ...nodes.flatMap(nodeFaults),
+    ...zones.flatMap((az) => zoneFaults(az, nodes, replicas)),
+  ];
+}
+
+/**
+ * Whether the papers promise that commits continue: no rule is broken on purpose, and the fault leaves every
+ * protection group a write quorum (SIGMOD'17 §2.1).
+ */
+export function promisesProgress(config: ClusterConfig, { silences }: SingleFault): boolean {
+  const groups = Array.from({ length: config.groups }, (_, group) => group);
+  return (
+    config.mutations.length === 0 &&
+    groups.every((group) =>
+      satisfies(
+        writeSet(firstMembership(config, group)),
+        (segment) => !silences.includes(hostOfSegment(config.hostsPerZone, segment)),
+      ),
+    )
+  );
+}

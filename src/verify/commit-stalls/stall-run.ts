@@ -1,0 +1,38 @@
+import { auroraModel } from '../../sim/aurora/aurora.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { compiled } from '../../sim/engine/charts/driver.ts';
+import { Kernel } from '../../sim/engine/kernel/kernel.ts';
+import { type Micros, millis } from '../../sim/engine/time.ts';
+import type { SingleFault } from './single-faults.ts';
+import { type Stall, StallMeter } from './stall-meter.ts';
+
+/** By then the workload is under way. */
+const FAULT_AT_US = millis(20);
+
+const driver = compiled();
+
+/**
+ * The longest commit stall of a cluster under its own workload, switched on if need be, and one lasting fault.
+ * The measurement ends early if the volume has to grow while the control plane, which adds groups, is down.
+ */
+export function longestStall(
+  config: ClusterConfig,
+  fault: SingleFault,
+  { seed, lengthUs }: { readonly seed: number; readonly lengthUs: Micros },
+): Stall {
+  // A read-only workload has no commits to measure, so half of it writes.
+  const readPermille = config.workload.readPermille < 1_000 ? config.workload.readPermille : 500;
+  const loaded = { ...config, workload: { ...config.workload, on: true, readPermille } };
+  const interventions = fault.acts.map((act) => ({ at: { timeUs: FAULT_AT_US, n: 0 }, act }));
+  const world = new Kernel(auroraModel(loaded), seed, interventions, driver);
+  const stopsAtGrowth = fault.acts.some(({ op }) => op === 'control');
+  const meter = new StallMeter();
+  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= lengthUs) {
+    const happening = world.step();
+    if (happening === null) break;
+    meter.see(happening);
+    if (stopsAtGrowth && happening.notes.some(({ type }) => type === 'growth-asked'))
+      return meter.longest(happening.timeUs);
+  }
+  return meter.longest(lengthUs);
+}

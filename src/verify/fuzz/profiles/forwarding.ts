@@ -1,0 +1,92 @@
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+import type { Dice } from '../dice.ts';
+import * as f from '../faults.ts';
+import type { Profile } from './profile.ts';
+
+const table = { database: 'shop', table: 'orders' } as const;
+
+/** Few rows, so that sessions meet, and below those that others keep locked for ever. */
+const KEYS = [-3, -1] as const;
+
+const LOOK: Statement = {
+  kind: 'select',
+  table,
+  columns: 'all',
+  where: [{ column: 'id', is: '<', value: 0 }],
+  limit: null,
+};
+
+function change(dice: Dice): Statement {
+  const key = dice.between(...KEYS);
+  if (dice.permille(200))
+    return { kind: 'delete', table, where: [{ column: 'id', is: '=', value: key }] };
+  const rows = [[key, `knot ${dice.below(1_000)}`]];
+  return {
+    kind: 'insert',
+    table,
+    columns: null,
+    rows,
+    onDuplicate: dice.permille(100) ? [] : 'replace',
+  };
+}
+
+/** A session writes through its replica and reads at once; after a failure it rolls back. */
+function session(dice: Dice, replicas: number): readonly Act[] {
+  const number = dice.below(6);
+  const level = dice.pick(['eventual', 'session', 'global'] as const);
+  const work = Array.from({ length: dice.between(1, 3) }, () =>
+    dice.permille(800) ? [change(dice), LOOK] : [LOOK],
+  ).flat();
+  const begin: Statement = dice.permille(200)
+    ? { kind: 'begin', snapshot: true }
+    : { kind: 'begin' };
+  const end: Statement = { kind: dice.pick(['commit', 'commit', 'rollback', 'begin'] as const) };
+  const ask = (...statements: Statement[]): Act => ({
+    op: 'sql',
+    session: 120 + number,
+    endpoint: `R${1 + (number % replicas)}`,
+    statements,
+    text: '',
+  });
+  return [
+    ask(
+      { kind: 'set-consistency', level },
+      ...(dice.permille(500) ? work : [begin, ...work, end, LOOK]),
+    ),
+    ask({ kind: 'rollback' }),
+  ];
+}
+
+const dropAtInstance: f.Fault = (dice, cluster) =>
+  dice.some(f.instancesOf(cluster), 1).map((target) => ({ op: 'drop-next', target }));
+
+export const FORWARDING: Profile = {
+  id: 'forwarding',
+  title: 'Write forwarding',
+  says: 'Sessions write through read replicas and read back immediately, at every consistency level, while instances crash, are partitioned, and fail over.',
+  rows: [],
+  changes: (dice) => ({ source: 'sql', replicas: dice.between(1, 3), detects: dice.permille(300) }),
+  always: (dice, { replicas }) =>
+    Array.from({ length: 10 }, () => {
+      const atPermille = dice.below(1_000);
+      return session(dice, replicas).map((act) => ({ atPermille, act }));
+    }).flat(),
+  faults: [
+    dropAtInstance,
+    dropAtInstance,
+    f.crashInstance,
+    f.restoreInstance,
+    f.promote,
+    f.deafReplica,
+    f.isolate(f.instancesOf),
+    f.partitionWriter,
+    f.mend,
+    f.crashHost,
+    f.slow,
+  ],
+  count: [1, 6],
+  // Each of the ten may take a minute to time out, one after the other.
+  patienceUs: seconds(630),
+};

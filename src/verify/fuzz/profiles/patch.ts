@@ -1,0 +1,23 @@
+import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import * as f from '../faults.ts';
+import type { Profile } from './profile.ts';
+
+/** Whoever may be the writer by then. */
+const patchWriter: f.Fault = (_, cluster) =>
+  [WRITER, ...f.replicasOf(cluster)].map((target) => ({ op: 'patch', target }));
+
+export const WRITER_PATCH: Profile = {
+  id: 'writer-patch',
+  title: 'The writer is patched',
+  says: 'The writer is patched under load, and may crash, be partitioned, or fail over during the patch.',
+  rows: [],
+  changes: (dice) => ({ detects: dice.permille(700), perSecond: dice.pick([50, 200]) }),
+  // A restart takes 100 ms.
+  lengthMs: [150, 350],
+  always: (dice) => [{ atPermille: dice.between(20, 300), act: { op: 'patch', target: WRITER } }],
+  faults: [
+    ...[patchWriter, patchWriter, f.crashInstance, f.restoreInstance, f.promote, f.control],
+    ...[f.isolate(() => [WRITER]), f.crashHost, f.loss],
+  ],
+  count: [0, 6],
+};

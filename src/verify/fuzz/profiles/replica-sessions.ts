@@ -1,0 +1,74 @@
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+import type { Dice } from '../dice.ts';
+import * as f from '../faults.ts';
+import type { Profile } from './profile.ts';
+
+/** The table of the built-in workload. */
+const table = { database: 'shop', table: 'orders' };
+const SCAN: Statement = { kind: 'select', table, columns: 'all', where: [], limit: null };
+const STATUS: Statement = {
+  kind: 'system',
+  does: 'select-replicas',
+  select: { ...SCAN, table: { database: 'information_schema', table: 'replica_host_status' } },
+};
+
+/** Each session stays on one replica, so that its transaction spans several faults. */
+function onReplica(dice: Dice, cluster: ClusterConfig, statements: readonly Statement[]): Act[] {
+  const replicas = f.replicasOf(cluster);
+  const index = dice.below(3);
+  const endpoint = replicas[index % replicas.length] ?? CLUSTER;
+  return [{ op: 'sql', session: 140 + index, endpoint, statements, text: '' }];
+}
+
+const beginReading: f.Fault = (dice, cluster) =>
+  onReplica(dice, cluster, [
+    { kind: 'set-read-committed', on: dice.permille(600) },
+    { kind: 'set-isolation', level: dice.pick(['repeatable-read', 'read-committed'] as const) },
+    { kind: 'begin' },
+    SCAN,
+  ]);
+
+const beginForwarding: f.Fault = (dice, cluster) =>
+  onReplica(dice, cluster, [
+    { kind: 'set-consistency', level: 'session' },
+    { kind: 'begin' },
+    SCAN,
+    {
+      kind: 'insert',
+      table,
+      columns: null,
+      rows: [[dice.below(9), 'knot']],
+      onDuplicate: 'replace',
+    },
+  ]);
+
+const proceed: f.Fault = (dice, cluster) =>
+  onReplica(dice, cluster, [dice.pick<Statement>([SCAN, SCAN, STATUS, { kind: 'commit' }])]);
+
+const ddl: f.Fault = (dice) => {
+  const column = { name: `c${dice.below(1_000)}`, type: { kind: 'int' }, notNull: false } as const;
+  const statement: Statement = dice.permille(800)
+    ? { kind: 'alter-table', name: table, add: [column] }
+    : { kind: 'truncate-table', name: table };
+  return [{ op: 'sql', session: 143, endpoint: CLUSTER, statements: [statement], text: '' }];
+};
+
+export const REPLICA_SESSIONS: Profile = {
+  id: 'replica-sessions',
+  title: 'Transactions on replicas',
+  says: 'Transactions on replicas read at both isolation levels and forward writes, while the writer runs DDL and instances fail.',
+  rows: [],
+  changes: (dice) => ({ source: 'sql', detects: dice.permille(300), perSecond: 100 }),
+  lengthMs: [100, 300],
+  faults: [
+    ...[beginReading, beginReading, beginReading, beginForwarding, proceed, proceed, proceed],
+    ...[ddl, ddl, f.isolate(f.replicasOf), f.promote],
+  ],
+  count: [8, 20],
+  // The three sessions may leave forwarded transactions open, each of which times out after a minute.
+  patienceUs: seconds(210),
+};

@@ -1,0 +1,32 @@
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import * as f from '../faults.ts';
+import type { Profile } from './profile.ts';
+
+const CRASH_ENGINE: Statement = { kind: 'system', does: 'crash', what: 'instance' };
+
+const crashEngine: f.Fault = (dice, cluster): Act[] => [
+  {
+    op: 'sql',
+    session: dice.between(130, 139),
+    endpoint: dice.pick([WRITER, ...f.instancesOf(cluster)]),
+    statements: [CRASH_ENGINE],
+    text: '',
+  },
+];
+
+export const ENGINE_RESTARTS: Profile = {
+  id: 'engine-restarts',
+  title: 'Engines restart with their caches',
+  says: 'Database engines crash under load and keep their buffer caches, while redo records are lost, read replicas are partitioned, and failovers happen.',
+  rows: [],
+  changes: (dice) => ({ source: 'sql', detects: dice.permille(500), perSecond: 300 }),
+  // A restart takes 100 ms.
+  lengthMs: [200, 500],
+  faults: [
+    ...[crashEngine, crashEngine, crashEngine, crashEngine, f.promote, f.loss],
+    ...[f.isolate(f.instancesOf), f.crashInstance, f.restoreInstance],
+  ],
+  count: [3, 9],
+};

@@ -1,0 +1,75 @@
+import type { Act } from '../../../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../../../sim/aurora/settings/config.ts';
+import { WRITER, zoneOfInstance } from '../../../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../../../sim/engine/effect.ts';
+import type { Dice } from '../../dice.ts';
+import * as f from '../../faults.ts';
+
+/** A fault, and the acts that end it. */
+export type Disruption = (
+  dice: Dice,
+  cluster: ClusterConfig,
+) => { readonly start: readonly Act[]; readonly end: readonly Act[] };
+
+/** No script uses this session, so it never waits for a row. */
+const ADMIN_SESSION = 110;
+
+const anyReplica = (dice: Dice, cluster: ClusterConfig): ActorId =>
+  dice.pick(f.replicasOf(cluster)) ?? WRITER;
+
+const crashOf = (target: ActorId): ReturnType<Disruption> => ({
+  start: [{ op: 'crash', target }],
+  end: [{ op: 'restore', target }],
+});
+
+const isolationOf = (target: ActorId): ReturnType<Disruption> => ({
+  start: [{ op: 'isolate', target, on: true }],
+  end: [{ op: 'isolate', target, on: false }],
+});
+
+export const promote: Disruption = (dice, cluster) => ({
+  start: f.promote(dice, cluster),
+  end: [],
+});
+
+export const crashWriter: Disruption = () => crashOf(WRITER);
+export const crashReplica: Disruption = (dice, cluster) => crashOf(anyReplica(dice, cluster));
+export const isolateWriter: Disruption = () => isolationOf(WRITER);
+export const isolateReplica: Disruption = (dice, cluster) => isolationOf(anyReplica(dice, cluster));
+
+export const restartWriter: Disruption = () => {
+  const { start, end } = crashOf(WRITER);
+  return { start: [...start, ...end], end: [] };
+};
+
+/** The old writer misses the failover, so it keeps serving the clients that still reach it. */
+export const promoteBehindPartition: Disruption = (dice, cluster) => {
+  const { start, end } = isolationOf(WRITER);
+  return { start: [...start, ...f.promote(dice, cluster)], end };
+};
+
+export const loseWriterZone: Disruption = () => {
+  const az = zoneOfInstance(WRITER);
+  return { start: [{ op: 'crash-zone', az }], end: [{ op: 'restore-zone', az }] };
+};
+
+export const alterSystemCrash: Disruption = (dice) => {
+  const what = dice.pick(['instance', 'dispatcher', 'node'] as const);
+  const statements = [{ kind: 'system', does: 'crash', what } as const];
+  return {
+    start: [{ op: 'sql', session: ADMIN_SESSION, endpoint: WRITER, statements, text: '' }],
+    end: [],
+  };
+};
+
+/** Only the writer accepts a patch, whichever instance that is by now. */
+export const patchWriter: Disruption = (_, cluster) => ({
+  start: f.instancesOf(cluster).map((target) => ({ op: 'patch', target })),
+  end: [],
+});
+
+/** Forwarded statements reach the writer, but their answers are lost. */
+export const dropAnswers: Disruption = (_, cluster) => {
+  const link = { op: 'partition', from: [WRITER], to: f.replicasOf(cluster) } as const;
+  return { start: [{ ...link, on: true }], end: [{ ...link, on: false }] };
+};

@@ -1,0 +1,80 @@
+/** The conditions under which the papers promise progress, judged from which machines really work. */
+
+import { membershipsIn } from '../../sim/aurora/control/control-work.ts';
+import {
+  controlIn,
+  instanceIds,
+  nodeIn,
+  segmentIn,
+  type World,
+} from '../../sim/aurora/view/view-actors.ts';
+import {
+  type Membership,
+  membersOf,
+  readSet,
+  writeSet,
+} from '../../sim/aurora/volume/membership.ts';
+import { satisfies } from '../../sim/aurora/volume/quorum.ts';
+import {
+  azOfSlot,
+  hostOfSegment,
+  isInstance,
+  type SegmentId,
+  WRITER,
+  zoneOfHost,
+  zoneOfInstance,
+} from '../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Books } from '../ledger/books.ts';
+
+/** True for a storage node or instance that has power and a network. */
+export function isInService(world: World, machine: ActorId): boolean {
+  const { state } = nodeIn(world, machine);
+  // An instance whose launch crossed the start of an outage never finishes starting.
+  if (isInstance(machine) && world.network.outages.includes(zoneOfInstance(machine))) return false;
+  return state !== 'down' && state !== 'lost' && !world.network.isolated.includes(machine);
+}
+
+/** True if every protection group has a read quorum and enough nodes for a write quorum, and an instance can run. */
+export function isProgressPossible(books: Books): boolean {
+  const { state, context } = controlIn(books.world);
+  if (state === 'unavailable' || !books.cluster.config.detection.on) return false;
+  return (
+    canRunInstance(books) &&
+    membershipsIn(context.repair).every((each) => canHeal(books.world, each))
+  );
+}
+
+/** An instance is alive, or the control plane can create one in the first writer's zone. */
+function canRunInstance(books: Books): boolean {
+  const { world, outages } = books;
+  const az = zoneOfInstance(WRITER);
+  const canCreate = !outages.has(az) && !world.network.isolated.includes(az);
+  return canCreate || instanceIds(world).some((id) => isInService(world, id));
+}
+
+const hostOf = ({ network }: World, id: SegmentId) =>
+  hostOfSegment(network.cluster.config.hostsPerZone, id);
+
+export const isSegmentAlive = (world: World, id: SegmentId): boolean =>
+  isInService(world, hostOf(world, id)) && segmentIn(world, id).state !== 'absent';
+
+/** True if the group has a read quorum, and spare nodes enough to get back to a write quorum. */
+export function canHeal(world: World, membership: Membership): boolean {
+  const isAlive = (id: SegmentId): boolean => isSegmentAlive(world, id);
+  if (!satisfies(readSet(membership), isAlive)) return false;
+  const taken = membersOf(membership).map((id) => hostOf(world, id));
+  const spares = world.network.cluster.hosts.filter(
+    (host) => !taken.includes(host) && isInService(world, host),
+  );
+  // A place can be held by its member, by a replacement that is under way, or by a spare node of its zone.
+  const held = membership.places.filter(({ slot, member, replacement }) => {
+    if (isAlive(member) || (replacement !== null && isAlive(replacement.segment))) return true;
+    const spare = spares.findIndex((host) => zoneOfHost(host) === azOfSlot(slot));
+    return spare >= 0 && spares.splice(spare, 1).length > 0;
+  });
+  const places = membership.places.map((place) => ({ ...place, replacement: null }));
+  return satisfies(writeSet({ ...membership, places }), (id) =>
+    held.some(({ member }) => member === id),
+  );
+}

@@ -1,0 +1,101 @@
+import type { Lsn } from '../../sim/database/ids.ts';
+import type { Books } from '../ledger/books.ts';
+import { lackingReaders } from './durable.ts';
+import { type Breach, breach, type Invariant } from './invariant.ts';
+
+/** I11 to I15: what was acknowledged or shown stays. */
+export const DURABILITY_INVARIANTS: readonly Invariant[] = [
+  {
+    id: 'I11',
+    title: 'Commits are acknowledged only when durable',
+    says: 'The writer acknowledges a commit only when its commit record is at or below the VDL, counting only acks from the writer’s own epoch.',
+    checks: {
+      sent: {
+        REPLY: ({ from, message }, books) => early(books, from, message.commit?.lsn),
+        FORWARDED: ({ from, message: { answer } }, books) =>
+          answer.kind === 'ran' ? early(books, from, answer.reply.commit?.lsn) : null,
+      },
+    },
+  },
+  {
+    id: 'I12',
+    title: 'Durable records stay readable',
+    says: 'Every read quorum holds at least one copy of each redo record at or below the highest VDL ever reached.',
+    checks: {
+      notes: { vdl: ({ from, to }, books) => lackingReaders(books, from, to) },
+      opened: ({ vdl }, books) => lackingReaders(books, books.cluster.firstLsn, vdl),
+      seldom: (books) => lackingReaders(books, books.cluster.firstLsn, books.incarnation.vdl),
+    },
+  },
+  {
+    id: 'I13',
+    title: 'Acknowledged commits survive',
+    says: 'Crash recovery finds a VDL at or above every acknowledged commit, so none of them is ever truncated.',
+    checks: {
+      truncated({ epoch, above }, { acknowledged }) {
+        if (above >= acknowledged) return null;
+        return breach(
+          `Recovery in epoch ${epoch} truncated the log after LSN ${above}, but the commit at LSN ${acknowledged} had been acknowledged.`,
+          { lsns: [above, acknowledged] },
+        );
+      },
+      sent: {
+        REPLY({ from, message }, { line, cluster }) {
+          const lsn = message.commit?.lsn;
+          if (lsn === undefined || lsn <= cluster.firstLsn || line.record(lsn) !== undefined)
+            return null;
+          return breach(
+            `${from} acknowledged the commit at LSN ${lsn}, which recovery had truncated.`,
+            {
+              lsns: [lsn],
+              instances: [from],
+            },
+          );
+        },
+      },
+    },
+  },
+  {
+    id: 'I14',
+    title: 'Transactions are atomic',
+    says: 'A transaction that is rolled back, even by crash recovery, leaves no row versions behind. Only transactions with a commit record are visible.',
+    checks: { notes: { 'rolled-back': ({ txn }, books) => nothingLeft(books, txn) } },
+  },
+  {
+    id: 'I15',
+    title: 'Data that a client has read is never lost',
+    says: 'Committed data that any client has read survives crash recovery: the recovered VDL is at or above the LSN of that read.',
+    checks: {
+      truncated({ epoch, above }, { shown }) {
+        if (above >= shown) return null;
+        return breach(
+          `Recovery in epoch ${epoch} truncated the log after LSN ${above}, but a client had already read data as of LSN ${shown}.`,
+          { lsns: [above, shown] },
+        );
+      },
+    },
+  },
+];
+
+/** Rows that a transaction wrote, on the pages it changed. */
+function nothingLeft(books: Books, txn: number): Breach | null {
+  const line = books.lineOf(books.happening?.flight.to ?? '');
+  const found: Lsn[] = [];
+  for (const no of line.pageNumbers()) {
+    const { body, lsn } = line.page(no);
+    if (body.kind === 'leaf' && body.rows.some((row) => row.txn === txn)) found.push(lsn);
+  }
+  if (found.length === 0) return null;
+  return breach(`Transaction ${txn} was rolled back, but some of its rows remain.`, {
+    lsns: found,
+  });
+}
+
+function early(books: Books, from: string, lsn: Lsn | undefined): Breach | null {
+  const vdl = books.writing(from)?.vdl;
+  if (lsn === undefined || vdl === undefined || lsn <= vdl) return null;
+  return breach(`${from} acknowledged the commit at LSN ${lsn} while the VDL was only ${vdl}.`, {
+    lsns: [lsn, vdl],
+    instances: [from],
+  });
+}

@@ -1,0 +1,79 @@
+import type { AuroraMessage } from '../../sim/aurora/aurora-happening.ts';
+import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
+import type { Replica } from '../../sim/aurora/replica/replica.ts';
+import type { Segment } from '../../sim/aurora/storage/segment.ts';
+import type { Writer } from '../../sim/aurora/writer/writer.ts';
+import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Flight } from '../../sim/engine/happening.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import type { Books } from '../ledger/books.ts';
+import type { SegmentDisk } from '../ledger/copies.ts';
+import type { Configuration, Issue, Truncation } from '../ledger/entries.ts';
+import type { Incarnation } from '../ledger/incarnation.ts';
+
+/** What a violation can be shown by. */
+export interface Evidence {
+  readonly lsns?: readonly Lsn[];
+  readonly pages?: readonly PageNo[];
+  readonly segments?: readonly ActorId[];
+  readonly instances?: readonly ActorId[];
+}
+
+/** How a statement was found not to hold: a sentence, and what shows it. */
+export interface Breach {
+  readonly says: string;
+  readonly evidence: Evidence;
+}
+
+/** A statement of the protocol that did not hold, and where in the run that was first seen. */
+export interface Violation extends Breach {
+  /** I1 to I38, H1 to H8, L1 to L6. */
+  readonly invariant: string;
+  readonly title: string;
+  /** The position after the event that broke it, and that event's number. */
+  readonly at: Position;
+  readonly count: number;
+}
+
+type Found = Breach | null;
+
+type ByMessage = {
+  readonly [T in AuroraMessage['type']]?: (
+    flight: Flight<Extract<AuroraMessage, { readonly type: T }>>,
+    books: Books,
+  ) => Found;
+};
+
+/** What an invariant looks at; each function is handed the books as they are after the event. */
+export interface Checks {
+  /** Before a record enters the books. */
+  readonly issued?: (issue: Issue, books: Books) => Found;
+  readonly truncated?: (truncation: Truncation, books: Books) => Found;
+  /** An instance has the volume open for writing, in an epoch of its own. */
+  readonly opened?: (writer: Incarnation, books: Books) => Found;
+  readonly membership?: (configuration: Configuration, books: Books) => Found;
+  readonly notes?: { readonly [T in NoteType]?: (note: NoteOf<T>, books: Books) => Found };
+  /** Messages that their receiver's chart accepted, by type. */
+  readonly arrived?: ByMessage;
+  /** Messages on their way, by type. */
+  readonly sent?: ByMessage;
+  /** After every event at one of them. */
+  readonly segment?: (segment: Segment, copy: SegmentDisk, books: Books) => Found;
+  readonly writer?: (writer: Writer, incarnation: Incarnation, books: Books) => Found;
+  readonly replica?: (replica: Replica, books: Books) => Found;
+  /** Costly ones: every few hundred events, and at the end. */
+  readonly seldom?: (books: Books) => Found;
+}
+
+/** A statement of the protocol that holds at every moment of every run. */
+export interface Invariant {
+  readonly id: string;
+  readonly title: string;
+  /** The statement in words. */
+  readonly says: string;
+  readonly checks: Checks;
+}
+
+/** What is wrong, and where it can be seen. */
+export const breach = (says: string, evidence: Evidence = {}): Breach => ({ says, evidence });

@@ -1,0 +1,204 @@
+import type { Client } from '../../sim/aurora/client/client-connection.ts';
+import { membershipsIn } from '../../sim/aurora/control/control-work.ts';
+import {
+  clientIds,
+  clientIn,
+  controlIn,
+  instanceIds,
+  nodeIn,
+} from '../../sim/aurora/view/view-actors.ts';
+import { type Membership, membersOf } from '../../sim/aurora/volume/membership.ts';
+import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
+import type { Writer } from '../../sim/aurora/writer/writer.ts';
+import { get } from '../../sim/database/sorted-map.ts';
+import { clientOf } from '../../sim/database/statements/connections.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import { formatCount, formatList } from '../../text/format.ts';
+import type { Books } from '../ledger/books.ts';
+import { isInService, isProgressPossible } from './availability.ts';
+import { type Breach, breach } from './invariant.ts';
+
+/** Something that must come to an end, within a bound, once nothing is broken any more. */
+export interface Liveness {
+  readonly id: string;
+  readonly title: string;
+  readonly says: string;
+  /** What is still open; null when the promise is kept. */
+  readonly open: (books: Books) => Breach | null;
+}
+
+/** L1 to L5: what has to come true after everything was healed and the load has stopped. */
+export const AFTER_HEALING: readonly Liveness[] = [
+  {
+    id: 'L1',
+    title: 'Every write becomes durable',
+    says: 'When every protection group has a write quorum, the VDL reaches the latest consistency point and every waiting commit is acknowledged.',
+    open(books) {
+      const writer = openWriter(books);
+      if (writer === null) return null;
+      const { volume, commits, prevVolumeLsn, id } = writer;
+      if (volume.vdl >= prevVolumeLsn && commits.length === 0) return null;
+      const waiting = formatCount(commits.length, 'commit');
+      return breach(
+        `${id} is stuck at VDL ${volume.vdl} (latest LSN ${prevVolumeLsn}), with ${waiting} waiting.`,
+        {
+          instances: [id],
+          lsns: [volume.vdl, prevVolumeLsn],
+        },
+      );
+    },
+  },
+  {
+    id: 'L2',
+    title: 'Segments converge',
+    says: 'Gossip brings every healthy segment of a protection group to the same SCL.',
+    open(books) {
+      if (openWriter(books) === null) return null;
+      // By the metadata: a writer may learn only when it writes again who keeps a group.
+      for (const membership of membershipsIn(controlIn(books.world).context.repair)) {
+        const { group } = membership;
+        const { last } = books.line.chain(group);
+        const behind = membersOf(membership).filter((id) => !books.copy(id).isCompleteTo(last));
+        if (behind.length > 0)
+          return breach(
+            `In protection group ${group}, ${formatList(behind)} never caught up to LSN ${last}.`,
+            {
+              segments: behind,
+              lsns: [last],
+            },
+          );
+      }
+      return null;
+    },
+  },
+  {
+    id: 'L3',
+    title: 'Reads and recovery finish',
+    says: 'When every protection group has a read quorum and a full segment, one instance becomes the writer, the others become its read replicas, and every read and forwarded statement completes.',
+    open(books) {
+      const writer = openWriter(books);
+      if (writer === null) return breach('No instance is open for writing.');
+      for (const id of books.instances) {
+        const found = stuckReader(books, writer, id) ?? stuckForwarding(books, writer, id);
+        if (found !== null) return breach(found, { instances: [id] });
+      }
+      return null;
+    },
+  },
+  {
+    id: 'L4',
+    title: 'Membership changes finish',
+    says: 'While enough segments are healthy, every membership change either completes or is rolled back.',
+    open(books) {
+      const membership = unfinished(books);
+      if (membership === undefined) return null;
+      const { group, epoch } = membership;
+      return breach(
+        `Protection group ${group} is stuck in a membership change, at membership epoch ${epoch}.`,
+        {
+          segments: membersOf(membership),
+        },
+      );
+    },
+  },
+  {
+    id: 'L5',
+    title: 'Back-pressure does not last forever',
+    says: 'A writer stalled at the LSN allocation limit resumes once every protection group has a write quorum.',
+    open(books) {
+      const writer = openWriter(books);
+      if (writer === null || writer.stalled.length === 0) return null;
+      return breach(
+        `${writer.id} still has ${formatCount(writer.stalled.length, 'session')} stalled at the LSN allocation limit.`,
+        {
+          instances: [writer.id],
+        },
+      );
+    },
+  },
+];
+
+/** L6: what has to come true although some machines never return. */
+export const WITHOUT_HEALING: Liveness = {
+  id: 'L6',
+  title: 'Writes resume despite permanent faults',
+  says: 'If every protection group has a read quorum and enough spare storage nodes, and an instance is up or can be created, then a writer recovers the volume, commits resume, and running read replicas catch up.',
+  open(books) {
+    const found = lackOfProgress(books);
+    return found !== null && isProgressPossible(books) ? found : null;
+  },
+};
+
+export const LIVENESS: readonly Liveness[] = [...AFTER_HEALING, WITHOUT_HEALING];
+
+function lackOfProgress(books: Books): Breach | null {
+  const { world } = books;
+  const writer = openWriter(books);
+  const alive = instanceIds(world).filter((id) => isInService(world, id));
+  if (writer === null || !alive.includes(writer.id)) {
+    const states = alive.map((id) => ` ${id} is in state "${nodeIn(world, id).chart}".`).join('');
+    return breach(`No live instance is open for writing.${states}`, { instances: alive });
+  }
+  const instances = [writer.id];
+  if (writer.volume.vdl < writer.prevVolumeLsn)
+    return breach(
+      `${writer.id} is stuck at VDL ${writer.volume.vdl} (latest LSN ${writer.prevVolumeLsn}).`,
+      {
+        instances,
+      },
+    );
+  for (const id of alive) {
+    const found = stuckReader(books, writer, id);
+    if (found !== null) return breach(found, { instances: [id] });
+  }
+  const waiting = clientIds(world).find((id) => awaitsWriter(clientIn(world, id).context, writer));
+  return waiting ? breach(`${waiting} has no reply from the writer.`, { instances }) : null;
+}
+
+/** A transaction that a user left open may hold a row lock for good, which is no failure of the cluster. */
+const awaitsWriter = ({ current }: Client, { db }: Writer): boolean =>
+  current?.endpoint === CLUSTER &&
+  !db.waiting.some((id) => get(db.sessions, id)?.waiting?.wait.reason === 'row-lock');
+
+/** A group with a place that has two members, or with two quorum models. */
+function unfinished({ world }: Books): Membership | undefined {
+  return membershipsIn(controlIn(world).context.repair).find(
+    ({ places, towards }) =>
+      towards !== null || places.some(({ replacement }) => replacement !== null),
+  );
+}
+
+/** The instance that is open for writing in the newest epoch. */
+function openWriter(books: Books): Writer | null {
+  const { instance } = books.incarnation;
+  const writer = books.writerIn(instance);
+  return writer !== null && nodeIn(books.world, instance).state === 'open' ? writer : null;
+}
+
+function stuckReader(books: Books, writer: Writer, id: ActorId): string | null {
+  if (books.world.actor(id) === undefined) return null;
+  const { state, chart } = nodeIn(books.world, id);
+  if (state === 'absent') return null;
+  if (id === writer.id)
+    return writer.reads.length === 0
+      ? null
+      : `${id} is still waiting for ${formatCount(writer.reads.length, 'page')}.`;
+  const replica = books.replicaIn(id);
+  if (replica === null || state !== 'following') return `${id} is stuck in state "${chart}".`;
+  if (replica.reads.length > 0)
+    return `${id} is still waiting for ${formatCount(replica.reads.length, 'page')}.`;
+  if (replica.vdl >= writer.volume.vdl) return null;
+  return `${id} is stuck at LSN ${replica.vdl}, behind the writer’s VDL of ${writer.volume.vdl}.`;
+}
+
+/** Who forwards through a replica and is not answered, or still has a transaction at the writer. */
+function stuckForwarding(books: Books, { db, forwarded }: Writer, replica: ActorId): string | null {
+  const through = forwarded.filter((each) => each.replica === replica);
+  const open = through.find(({ id }) => get(db.sessions, id)?.txn);
+  if (open)
+    return `The transaction that ${replica} forwarded for session ${open.id} is still open.`;
+  const waiting = [...through, ...(books.replicaIn(replica)?.forwarders ?? [])].find(
+    ({ id }) => clientIn(books.world, clientOf(id)).context.current !== null,
+  );
+  return waiting ? `Session ${waiting.id} got no reply from ${replica}.` : null;
+}

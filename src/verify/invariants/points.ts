@@ -1,0 +1,129 @@
+import { lowestReadPoint } from '../../sim/aurora/writer/read-floor.ts';
+import { formatCount } from '../../text/format.ts';
+import { breach, type Invariant } from './invariant.ts';
+import { ackIsTrue, pgclGrows, pgclIsSound } from './points-pgcl.ts';
+
+/** I5 to I10: SCL, PGCL, VCL, VDL and PGMRPL. */
+export const POINT_INVARIANTS: readonly Invariant[] = [
+  {
+    id: 'I5',
+    title: 'SCL is exact',
+    says: 'A segment has no gaps in its redo log between its garbage collection point and its SCL. It does not yet have the first record after its SCL.',
+    checks: {
+      segment({ id, scl, floor, log, ahead }, copy) {
+        const wrong =
+          (!copy.isCompleteTo(scl) &&
+            `its SCL is ${scl}, but its disk is complete only up to LSN ${copy.scl}`) ||
+          (floor > scl && `it garbage collected up to LSN ${floor}, above its SCL of ${scl}`) ||
+          (log.length !== copy.keptAbove(floor) &&
+            `it holds ${formatCount(log.length, 'redo record')} instead of ${copy.keptAbove(floor)}`) ||
+          (ahead[0] !== undefined &&
+            ahead[0].prevSegmentLsn <= scl &&
+            `its SCL should have advanced to LSN ${ahead[0].lsn}`);
+        return wrong ? breach(`${id}: ${wrong}.`, { segments: [id], lsns: [scl] }) : null;
+      },
+    },
+  },
+  {
+    id: 'I6',
+    title: 'PGCL is backed by a write quorum',
+    says: 'The PGCL advances only when a write quorum of the protection group is complete up to it. The writer never overestimates a segment’s SCL.',
+    checks: {
+      arrived: { ACK: (flight, books) => ackIsTrue(flight, books) ?? pgclIsSound(flight, books) },
+    },
+  },
+  {
+    id: 'I7',
+    title: 'VCL is exact',
+    says: 'The VCL is the highest LSN up to which every redo record is at or below the PGCL of its protection group.',
+    checks: {
+      writer({ volume }, { vcl, instance }) {
+        if (volume.vcl === vcl) return null;
+        return breach(`The VCL of ${instance} is ${volume.vcl}, but should be ${vcl}.`, {
+          lsns: [volume.vcl, vcl],
+          instances: [instance],
+        });
+      },
+    },
+  },
+  {
+    id: 'I8',
+    title: 'VDL is the last consistency point',
+    says: 'The VDL is the highest consistency point at or below the VCL or, just after crash recovery, the end of the truncation range.',
+    checks: {
+      writer({ volume }, { vdl, instance }) {
+        if (volume.vdl === vdl && volume.vdl <= volume.vcl) return null;
+        return breach(`The VDL of ${instance} is ${volume.vdl}, but should be ${vdl}.`, {
+          lsns: [volume.vdl, vdl],
+          instances: [instance],
+        });
+      },
+    },
+  },
+  {
+    id: 'I9',
+    title: 'Log positions stay in order',
+    says: 'Garbage collection point ≤ minimum read point (PGMRPL) ≤ every read point in use ≤ VDL ≤ VCL ≤ latest LSN ≤ VDL plus the allocation limit.',
+    checks: {
+      segment({ id, floor, pgmrpl }, { line }, books) {
+        const known = books.writerOf(line)?.pgmrpl ?? pgmrpl;
+        if (floor <= pgmrpl && pgmrpl <= known) return null;
+        return breach(
+          `${id} garbage collected up to LSN ${floor} with a minimum read point (PGMRPL) of ${pgmrpl}, but the writer’s PGMRPL is ${known}.`,
+          {
+            segments: [id],
+            lsns: [floor, pgmrpl],
+          },
+        );
+      },
+      writer(writer, { instance }) {
+        const { volume, prevVolumeLsn, settings } = writer;
+        const lowest = lowestReadPoint(writer);
+        const issued = Math.max(prevVolumeLsn, volume.vcl);
+        const inOrder =
+          lowest <= volume.vdl &&
+          volume.vdl <= volume.vcl &&
+          volume.vcl <= issued &&
+          issued <= volume.vdl + settings.allocationLimit;
+        if (inOrder) return null;
+        return breach(
+          `The log positions of ${instance} are out of order or too far apart: PGMRPL ${lowest}, VDL ${volume.vdl}, VCL ${volume.vcl}, latest LSN ${issued}.`,
+          { instances: [instance], lsns: [lowest, volume.vdl, volume.vcl] },
+        );
+      },
+    },
+  },
+  {
+    id: 'I10',
+    title: 'Log positions never decrease',
+    says: 'A writer’s PGCL, VCL, VDL, and PGMRPL never decrease, nor does a segment’s garbage collection point. An SCL decreases only when recovery truncates records.',
+    checks: {
+      arrived: { ACK: pgclGrows },
+      segment({ id, scl, floor, pgmrpl, epochs }, copy) {
+        // A copy that was not begun yet, or whose disk is gone, holds nothing and promises nothing.
+        if (scl === 0) return null;
+        const { volume, membership, geometry } = copy.epochs;
+        if (epochs.volume < volume || epochs.membership < membership || epochs.geometry < geometry)
+          return breach(`${id} went back to an older epoch.`, { segments: [id] });
+        if (floor >= copy.floor && pgmrpl >= copy.pgmrpl) return null;
+        return breach(
+          `${id} moved backward, to garbage collection point ${floor} and PGMRPL ${pgmrpl}.`,
+          {
+            segments: [id],
+          },
+        );
+      },
+      writer(writer, { instance, pgmrpl }) {
+        const now = lowestReadPoint(writer);
+        if (now >= pgmrpl) return null;
+        return breach(
+          `The minimum read point (PGMRPL) of ${instance} decreased from ${pgmrpl} to ${now}.`,
+          {
+            instances: [instance],
+            lsns: [pgmrpl, now],
+          },
+        );
+      },
+    },
+  },
+];

@@ -1,0 +1,238 @@
+import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
+import type { ReadPage, Reply } from '../../sim/aurora/messages/messages.ts';
+import { soundImage } from '../../sim/aurora/storage/rebuild-page.ts';
+import { partsOf } from '../../sim/aurora/volume/topology.ts';
+import { cached, pagesOf } from '../../sim/database/pages/page-cache.ts';
+import type { Flight } from '../../sim/engine/happening.ts';
+import type { Books } from '../ledger/books.ts';
+import { isSame } from '../oracle/fold.ts';
+import { expected } from '../oracle/select.ts';
+import { type Breach, breach, type Invariant } from './invariant.ts';
+
+/** I16 to I21: pages and rows are what the log makes of them. */
+export const READ_INVARIANTS: readonly Invariant[] = [
+  {
+    id: 'I16',
+    title: 'Pages match the redo log',
+    says: 'A page served as of a read point equals its initial content with all of its redo records up to that point applied.',
+    checks: {
+      notes: {
+        'page-answered'({ segment, instance, readPoint }, books) {
+          const answer = books.happening?.sent.find((each) => each.type === 'PAGE');
+          if (answer === undefined) return null;
+          const { page } = answer.message;
+          const wrong = books.wrongPage(books.lineOf(instance), page, readPoint);
+          if (wrong === null) return null;
+          return breach(`${segment} answered a read as of LSN ${readPoint} with ${wrong}.`, {
+            segments: [segment],
+            pages: [page.no],
+            lsns: [readPoint],
+          });
+        },
+      },
+      seldom: (books) => storedTruly(books),
+    },
+  },
+  {
+    id: 'I17',
+    title: 'Only up-to-date segments serve reads',
+    says: 'A segment serves a read only if it is complete up to the read point, has not garbage collected past it, and the request’s epochs are current.',
+    checks: {
+      arrived: { READ_PAGE: answersOld },
+      notes: {
+        'page-base'({ segment, readPoint, lsn }, books) {
+          const copy = books.copy(segment);
+          const tail = copy.line.tail(partsOf(segment).group, readPoint);
+          const { floor } = copy;
+          if (copy.scl >= tail && readPoint >= floor && lsn <= readPoint) return null;
+          return breach(
+            `${segment} served a read as of LSN ${readPoint}, which needs records up to LSN ${tail}. Its SCL is ${copy.scl}, and it has garbage collected up to LSN ${floor}.`,
+            { segments: [segment], lsns: [readPoint, tail] },
+          );
+        },
+      },
+    },
+  },
+  {
+    id: 'I18',
+    title: 'Only durable pages are evicted',
+    says: 'The writer evicts a page from its buffer cache only if the page has no change above the VDL.',
+    checks: {
+      notes: {
+        evicted({ instance, page, lsn }, books) {
+          const writing = books.writing(instance);
+          if (writing === undefined || lsn <= writing.vdl) return null;
+          return breach(
+            `${instance} evicted page ${page} at LSN ${lsn} while the VDL was only ${writing.vdl}.`,
+            {
+              instances: [instance],
+              pages: [page],
+              lsns: [lsn],
+            },
+          );
+        },
+      },
+    },
+  },
+  {
+    id: 'I19',
+    title: 'Buffer caches are current',
+    says: 'A page cached by the writer has all of its redo records applied. A page cached by a read replica has exactly those at or below the replica’s VDL. A cache that survives a restart has only durable changes.',
+    checks: {
+      notes: {
+        'page-admitted': ({ instance, page }, books) => admitted(books, instance, page),
+        instance: ({ instance, cachedPages }, books) =>
+          cachedPages ? cacheIsCurrent(books, instance) : null,
+        // A restarted writer must have refreshed its surviving cache before the first statement.
+        'volume-opened': ({ instance }, books) =>
+          books.writerIn(instance)?.boot === 1 ? null : cacheIsCurrent(books, instance),
+      },
+      seldom: (books) => cachesAreCurrent(books),
+    },
+  },
+  {
+    id: 'I20',
+    title: 'No read sees half a mini-transaction',
+    says: 'Every read point and read view is a consistency point, so it includes either all or none of each mini-transaction.',
+    checks: {
+      sent: {
+        READ_PAGE({ from, message }, books) {
+          const { readPoint } = message;
+          return isPoint(books, from, readPoint);
+        },
+      },
+      notes: { 'read-view': ({ replica, to }, books) => isPoint(books, replica, to) },
+      replica: ({ id, vdl }, books) => isPoint(books, id, vdl),
+    },
+  },
+  {
+    id: 'I21',
+    title: 'A snapshot shows exactly what was committed',
+    says: 'A SELECT sees exactly the transactions committed at or below its read view, plus its own transaction’s changes.',
+    checks: { sent: { REPLY: answersTruly } },
+  },
+];
+
+/** What one segment would answer for one of its pages as of the newest VDL it has; others follow by turns. */
+function storedTruly(books: Books): Breach | null {
+  const { copy, turn } = books.nextCopy();
+  const segment = copy && books.segmentIn(copy.id);
+  if (copy === null || segment === null || segment.pages.length === 0) return null;
+  const readPoint = Math.min(books.incarnation.vdl, copy.scl);
+  if (copy.line !== books.line || readPoint < segment.floor) return null;
+  const page = soundImage(segment, turn % segment.pages.length, readPoint);
+  // A damaged version is never answered: whoever needs it mends it first.
+  const wrong = page && books.wrongPage(copy.line, page, readPoint);
+  if (page === null || wrong === null) return null;
+  return breach(`${copy.id} would answer a read as of LSN ${readPoint} with ${wrong}.`, {
+    segments: [copy.id],
+    pages: [page.no],
+    lsns: [readPoint],
+  });
+}
+
+/** A reader that knows less than the segment is told so, and not answered. */
+function answersOld({ to, from, message }: Flight<ReadPage>, books: Books): Breach | null {
+  const { epochs } = message;
+  const known = isSegment(to) ? books.copy(to).epochs.volume : 0;
+  if (epochs.volume >= known) return null;
+  const isRefused = books.happening?.sent.some(({ type }) => type.endsWith('REFUSED'));
+  if (isRefused) return null;
+  return breach(
+    `${to} served a read for ${from} in epoch ${epochs.volume}, although it had accepted epoch ${known}.`,
+    {
+      segments: [to],
+      instances: [from],
+    },
+  );
+}
+
+function isPoint(books: Books, instance: string, lsn: number): Breach | null {
+  if (books.lineOf(instance).isPoint(lsn)) return null;
+  return breach(`${instance} read as of LSN ${lsn}, in the middle of a mini-transaction.`, {
+    instances: [instance],
+    lsns: [lsn],
+  });
+}
+
+/** A page that has just come from storage is as new as its reader. */
+function admitted(books: Books, instance: string, no: number): Breach | null {
+  const cache = books.cacheOf(instance);
+  const page = cache && cached(cache, no);
+  return page === undefined || page === null ? null : wrongIn(books, instance, page);
+}
+
+function wrongIn(
+  books: Books,
+  instance: string,
+  page: Parameters<Books['wrongPage']>[1],
+): Breach | null {
+  const line = books.lineOf(instance);
+  const reads = books.replicaIn(instance) !== null;
+  // What one that is not attached remembers is of the time before.
+  if (reads && !books.isFollowing(instance)) return null;
+  const upTo = reads ? replicaCacheLsn(books, instance) : writerCacheLsn(books, instance);
+  const wrong = books.wrongPage(line, page, upTo);
+  if (wrong === null) return null;
+  return breach(`${instance} has cached ${wrong}.`, { instances: [instance], pages: [page.no] });
+}
+
+/** The replica's VDL at the end of the event: one that attaches may apply more redo in the same event. */
+function replicaCacheLsn(books: Books, instance: string): number {
+  const moved = books.happening?.notes.findLast((note) => note.type === 'read-view');
+  return moved?.replica === instance ? moved.to : books.replica(instance).vdl;
+}
+
+/** A running writer caches every record that it issued; a stopped one only those up to its VDL. */
+function writerCacheLsn(books: Books, instance: string): number {
+  const writer = books.writerIn(instance);
+  const isStopped = writer?.recovery === null && !books.isOpen(instance);
+  return isStopped ? writer.volume.vdl : books.lineOf(instance).lastLsn;
+}
+
+function cacheIsCurrent(books: Books, instance: string): Breach | null {
+  const cache = books.cacheOf(instance);
+  for (const page of cache === null ? [] : pagesOf(cache)) {
+    const wrong = wrongIn(books, instance, page);
+    if (wrong !== null) return wrong;
+  }
+  return null;
+}
+
+function cachesAreCurrent(books: Books): Breach | null {
+  for (const instance of books.instances) {
+    const wrong = cacheIsCurrent(books, instance);
+    if (wrong !== null) return wrong;
+  }
+  return null;
+}
+
+/** The answer to a SELECT is what the transactions committed at its snapshot made. */
+function answersTruly({ from, message }: Flight<Reply>, books: Books): Breach | null {
+  const { session, result } = message;
+  const asked = session === null ? undefined : books.askedAt(from).get(session);
+  if (asked === undefined || result?.kind !== 'rows') return null;
+  const line = books.lineOf(from);
+  const wanted = expected(line, asked.statement, asked);
+  if (wanted === null || isSame(result, wanted)) return null;
+  const difference = differenceOf(result.rows, wanted.kind === 'rows' ? wanted.rows : []);
+  return breach(
+    `${from} returned a wrong result to session ${session} as of LSN ${asked.lsn}: ${difference}.`,
+    {
+      instances: [from],
+      lsns: [asked.lsn],
+    },
+  );
+}
+
+/** Which rows are missing and which should not be there, the first of each. */
+function differenceOf(given: readonly unknown[], wanted: readonly unknown[]): string {
+  const [have, want] = [given, wanted].map((rows) => rows.map((row) => JSON.stringify(row)));
+  const first = (rows: string[] = [], others: string[] = [], says: string): string[] => {
+    const [row, ...more] = rows.filter((each) => !others.includes(each));
+    if (row === undefined) return [];
+    return [`${says} ${row}${more.length === 0 ? '' : ` and ${more.length} more`}`];
+  };
+  const all = [...first(want, have, 'it is missing'), ...first(have, want, 'it wrongly includes')];
+  return all.length === 0 ? 'its rows are in the wrong order' : all.join('; ');
+}

@@ -1,0 +1,88 @@
+import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import { pagesOf } from '../../sim/database/pages/page-cache.ts';
+import type { Books } from '../ledger/books.ts';
+import { type Breach, breach, type Invariant } from './invariant.ts';
+
+/** I22 to I25: replicas follow the log, never ahead of what is durable. */
+export const REPLICA_INVARIANTS: readonly Invariant[] = [
+  {
+    id: 'I22',
+    title: 'Read replicas apply redo in order, up to the VDL',
+    says: 'A read replica applies redo records in LSN order, in whole mini-transactions, and its VDL never exceeds the writer’s.',
+    checks: {
+      notes: {
+        'replica-applied': ({ replica, lsn, page }, books) => inOrder(books, replica, lsn, page),
+        'replica-skipped': ({ replica, lsn, page }, books) => inOrder(books, replica, lsn, page),
+        'read-view'({ replica, from, to }, books) {
+          const { vdl, at } = books.replica(replica);
+          if (from === vdl && to === at) return null;
+          return breach(
+            `${replica} reported advancing from LSN ${from} to ${to}, but it was at LSN ${vdl} and had applied records up to LSN ${at}.`,
+            {
+              instances: [replica],
+              lsns: [from, to],
+            },
+          );
+        },
+      },
+      replica({ id, vdl }, books) {
+        const writer = books.writerOf(books.lineOf(id));
+        if (writer === undefined || vdl <= writer.vdl) return null;
+        return breach(
+          `${id} has advanced to LSN ${vdl}, but the VDL of ${writer.instance} is only ${writer.vdl}.`,
+          {
+            instances: [id],
+            lsns: [vdl, writer.vdl],
+          },
+        );
+      },
+    },
+  },
+  {
+    id: 'I23',
+    title: 'Read replicas cache only durable changes',
+    says: 'No page in a read replica’s buffer cache has a change above the replica’s VDL, so crash recovery never truncates a cached change.',
+    checks: {
+      replica({ id, cache, vdl }, books) {
+        if (books.happening?.notes.length === 0) return null;
+        const ahead = pagesOf(cache).find(({ lsn }) => lsn > vdl);
+        if (ahead === undefined) return null;
+        return breach(
+          `${id} has cached page ${ahead.no} at LSN ${ahead.lsn}, but its VDL is only ${vdl}.`,
+          {
+            instances: [id],
+            pages: [ahead.no],
+            lsns: [ahead.lsn],
+          },
+        );
+      },
+    },
+  },
+  {
+    id: 'I24',
+    title: 'Commits do not wait for replicas',
+    says: 'Every commit is acknowledged at exactly the same time whether or not the read replicas are partitioned from the writer.',
+    checks: {},
+  },
+  {
+    id: 'I25',
+    title: 'Read replicas may return stale data',
+    says: 'Unless a session requests stronger consistency, a read replica may miss a commit that was just acknowledged. This is allowed, and is never reported as a violation.',
+    checks: {},
+  },
+];
+
+/** The next record of the line, and no other, is looked at. */
+function inOrder(books: Books, replica: string, lsn: Lsn, page: PageNo): Breach | null {
+  const line = books.lineOf(replica);
+  const { at } = books.replica(replica);
+  const next = line.log.at(line.log.indexAbove(at));
+  if (next?.lsn === lsn && next.page === page) return null;
+  return breach(
+    `${replica} processed redo record ${lsn} after LSN ${at}, but ${next ? `the next record is ${next.lsn}` : 'the log ends there'}.`,
+    {
+      instances: [replica],
+      lsns: [at, lsn],
+    },
+  );
+}

@@ -1,0 +1,54 @@
+import { auroraModel } from '../../sim/aurora/aurora.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { replicaId, WRITER } from '../../sim/aurora/volume/topology.ts';
+import { Kernel } from '../../sim/engine/kernel/kernel.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { type Breach, breach } from './invariant.ts';
+
+/**
+ * I24 as two runs of one scenario: in the second the replicas hear nothing of the writer. Every commit is
+ * answered at the same moment in both, because the luck of a message depends on its own link alone. What
+ * it finds at most is the first commit that differs; for loads that do not wait for purge, which does wait
+ * for the oldest read view of replicas.
+ */
+export function waitsForReplicas(
+  config: ClusterConfig,
+  seed: number,
+  untilUs: Micros,
+): Breach | null {
+  const replicas = Array.from({ length: config.replicas }, (_, i) => replicaId(i));
+  const cut: Intervention = {
+    at: { timeUs: 0, n: 0 },
+    act: { op: 'partition', from: [WRITER], to: replicas, on: true },
+  };
+  const usual = commitsOf(config, seed, [], untilUs);
+  const alone = commitsOf(config, seed, [cut], untilUs);
+  for (const [lsn, atUs] of usual)
+    if (alone.get(lsn) !== atUs)
+      return breach(
+        `The commit at LSN ${lsn} is acknowledged at ${atUs} µs with read replicas, but at ${alone.get(lsn)} µs without them.`,
+        {
+          lsns: [lsn],
+          instances: replicas,
+        },
+      );
+  return null;
+}
+
+/** When each commit was answered. */
+function commitsOf(
+  config: ClusterConfig,
+  seed: number,
+  interventions: readonly Intervention[],
+  untilUs: Micros,
+): ReadonlyMap<number, Micros> {
+  const world = new Kernel(auroraModel(config), seed, interventions);
+  const commits = new Map<number, Micros>();
+  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
+    const happening = world.step();
+    for (const note of happening?.notes ?? [])
+      if (note.type === 'commit-returned') commits.set(note.lsn, world.position.timeUs);
+  }
+  return commits;
+}

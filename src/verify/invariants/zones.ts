@@ -1,0 +1,26 @@
+import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Books } from '../ledger/books.ts';
+import { type Breach, breach, type Invariant } from './invariant.ts';
+
+function runsInFailedZone(instance: ActorId, books: Books): Breach | null {
+  const az = zoneOfInstance(instance);
+  const sinceUs = books.outages.get(az);
+  // The outage reaches each instance in an event of its own, within the same microsecond.
+  if (sinceUs === undefined || sinceUs === books.world.position.timeUs) return null;
+  return breach(`${instance} runs in Availability Zone ${az}, which is down.`, {
+    instances: [instance],
+  });
+}
+
+export const ZONE_INVARIANT: Invariant = {
+  id: 'I38',
+  title: 'No instance runs in a failed Availability Zone',
+  says: 'Until a failed Availability Zone or one of its storage nodes is restarted, no instance in it opens the volume or attaches to the writer.',
+  checks: {
+    sent: {
+      OPEN_VOLUME: ({ from }, books) => runsInFailedZone(from, books),
+      ATTACH: ({ from }, books) => runsInFailedZone(from, books),
+    },
+  },
+};

@@ -1,0 +1,64 @@
+import type { Query, Reply } from '../../sim/aurora/messages/messages.ts';
+import type { Lsn, SessionId } from '../../sim/database/ids.ts';
+import type { ReadConsistency } from '../../sim/database/statements/statement.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Flight } from '../../sim/engine/happening.ts';
+
+/** What a replica has promised a session, by what its client asked and was told. */
+interface Promised {
+  level: ReadConsistency | '';
+  /** What it asked last. */
+  query: Query;
+  /** Its last commit through this replica. */
+  own: Lsn;
+  /** The last commit that anybody had been told of when it asked for its present read view. */
+  anybodys: Lsn;
+  /** `viewing` once its transaction has a read view, which it keeps. */
+  transaction: 'none' | 'begun' | 'viewing';
+}
+
+/** Sessions that have asked a replica for a read consistency. */
+export class SessionBook {
+  readonly #promised = new Map<ActorId, Map<SessionId, Promised>>();
+
+  at(replica: ActorId, session: SessionId | null): Promised | undefined {
+    return session === null ? undefined : this.#promised.get(replica)?.get(session);
+  }
+
+  asked({ to, message: query }: Flight<Query>, acknowledged: Lsn): void {
+    const { session, statement } = query;
+    const known = this.at(to, session);
+    if (known) {
+      known.query = query;
+      if (known.transaction !== 'viewing') known.anybodys = acknowledged;
+    } else if (statement.kind === 'set-consistency') {
+      const fresh: Promised = { level: '', query, own: 0, anybodys: 0, transaction: 'none' };
+      this.#promised.set(to, new Map(this.#promised.get(to)).set(session, fresh));
+    }
+  }
+
+  answered({ from, message: { session, commit, result } }: Flight<Reply>): void {
+    const known = this.at(from, session);
+    if (!known) return;
+    const { statement } = known.query;
+    if (commit !== null) known.own = commit.lsn;
+    // One that fails may have taken the view nevertheless.
+    if (statement.kind === 'select' && !statement.lock && known.transaction === 'begun')
+      known.transaction = 'viewing';
+    if (result !== null) succeeded(known);
+  }
+
+  /** A replica that becomes the writer ends its connections. */
+  promoted(replica: ActorId): void {
+    this.#promised.delete(replica);
+  }
+}
+
+function succeeded(known: Promised): void {
+  const { statement } = known.query;
+  if (statement.kind === 'begin') known.transaction = statement.snapshot ? 'viewing' : 'begun';
+  if (statement.kind === 'commit' || statement.kind === 'rollback') known.transaction = 'none';
+  if (statement.kind !== 'set-consistency') return;
+  known.level = statement.level;
+  if (statement.level === '') known.own = 0;
+}

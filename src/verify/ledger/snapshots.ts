@@ -1,0 +1,69 @@
+import type { RestoredVolume } from '../../sim/aurora/backup/restored-volume.ts';
+import type { Query } from '../../sim/aurora/messages/messages.ts';
+import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { RESTORED } from '../../sim/aurora/volume/topology.ts';
+import type { SessionId } from '../../sim/database/ids.ts';
+import { get } from '../../sim/database/sorted-map.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Books, OpenSelect } from './books.ts';
+
+/** Remembers at which snapshot a statement reads, as soon as its instance has chosen one. */
+export function remember(
+  books: Books,
+  to: ActorId,
+  { session, statement }: Pick<Query, 'session' | 'statement'>,
+): void {
+  // What locks rows reads the newest versions, which no snapshot has.
+  if (statement.kind !== 'select' || statement.lock) return;
+  const snapshot =
+    ofWriter(books, to, session) ?? ofReplica(books, to, session) ?? ofRestored(books, to, session);
+  if (snapshot !== null) books.askedAt(to).set(session, { statement, ...snapshot });
+}
+
+/** A statement that had to wait for a vCPU gets its snapshot with its turn. */
+export function rememberTurn(books: Books, to: ActorId, session: SessionId): void {
+  const asked = books.askedAt(to).get(session);
+  if (asked?.waits) remember(books, to, { session, statement: asked.statement });
+}
+
+/** A session that forwards gets its snapshot when its wait is over. */
+export function rememberAdmitted(
+  books: Books,
+  { replica, session, vdl, written }: NoteOf<'read-admitted'>,
+): void {
+  const promised = books.sessions.at(replica, session);
+  if (promised === undefined) return;
+  remember(books, replica, promised.query);
+  const asked = books.askedAt(replica);
+  // Of its open transaction, an eventual read may see any part.
+  if (promised.level === 'eventual' && written > vdl && asked.get(session)?.own)
+    asked.delete(session);
+}
+
+/** A restored volume shows one point for ever. */
+function ofRestored({ world }: Books, instance: string, id: SessionId): Snapshot | null {
+  if (instance !== RESTORED) return null;
+  const volume = world.actor(instance)?.context as RestoredVolume | undefined;
+  if (!volume?.mark) return null;
+  const database = volume.sessions.find((each) => each.id === id)?.database;
+  return { lsn: volume.mark.vdl, own: null, database: database ?? volume.firstDatabase };
+}
+
+type Snapshot = Omit<OpenSelect, 'statement'>;
+
+/** A transaction keeps the view of its first SELECT; a statement alone reads at VDL. */
+function ofWriter(books: Books, instance: string, id: SessionId): Snapshot | null {
+  const writer = books.writerIn(instance);
+  const session = writer && get(writer.db.sessions, id);
+  if (!writer || !session) return null;
+  const { txn, database, work } = session;
+  const waits = work?.phase.kind === 'start';
+  return { lsn: txn?.view ?? writer.volume.vdl, own: txn?.id ?? null, database, waits };
+}
+
+function ofReplica(books: Books, instance: string, id: SessionId): Snapshot | null {
+  const replica = books.replicaIn(instance);
+  const session = replica?.sessions.find((each) => each.id === id);
+  const own = replica?.forwarders.find((each) => each.id === id)?.open?.txn ?? null;
+  return session ? { lsn: session.view, own, database: session.database } : null;
+}

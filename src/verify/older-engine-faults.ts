@@ -1,0 +1,107 @@
+import type { AuroraHappening } from '../sim/aurora/aurora-happening.ts';
+import { membershipIn, workIn } from '../sim/aurora/control/control-work.ts';
+import { type EngineVersion, playsBy } from '../sim/aurora/settings/engine-version.ts';
+import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
+import {
+  clientIn,
+  controlIn,
+  instanceIn,
+  nodeIn,
+  type World,
+} from '../sim/aurora/view/view-actors.ts';
+import { recoveryView } from '../sim/aurora/view/view-recovery.ts';
+import { type Az, azOfSlot, zoneOfHost, zoneOfInstance } from '../sim/aurora/volume/topology.ts';
+import type { SessionId } from '../sim/database/ids.ts';
+import type { ActorId } from '../sim/engine/effect.ts';
+import { canHeal, isInService, isSegmentAlive } from './invariants/availability.ts';
+
+/** Each completes the sentence "This run was made with an older engine, in which …". */
+const FAULTS = {
+  'lost-commit': 'a demoted writer acknowledges the COMMIT of a transaction that it lost',
+  'recovery-hangs': 'recovery hangs after a membership change',
+  'no-repair': 'no repair starts while the cluster has no writer',
+  'instance-in-failed-zone': 'an instance starts in an Availability Zone that is down',
+  'undo-full': 'commits stall when the undo space is full',
+} as const;
+
+export type OlderEngineFault = keyof typeof FAULTS;
+
+export const olderEngineNotice = (fault: OlderEngineFault): string =>
+  `This run was made with an older version of the simulator, in which ${FAULTS[fault]}.`;
+
+/** True for an engine that has these faults. Its runs keep them, so that their links never change. */
+const hasKnownFaults = (engine: EngineVersion): boolean => !playsBy(engine, 'undo grows');
+
+/** Finds the first point at which a run of engines 2 to 6 contradicts Aurora. Call `see` after every event. */
+export class OlderEngineFaults {
+  #found: OlderEngineFault | null = null;
+  /** Sessions whose last BEGIN went to a writer. */
+  readonly #begunAtWriter = new Set<SessionId>();
+
+  get found(): OlderEngineFault | null {
+    return this.#found;
+  }
+
+  see(event: AuroraHappening, world: World): void {
+    if (this.#found !== null || !hasKnownFaults(world.network.cluster.config.engine)) return;
+    if (this.#acknowledgesLostCommit(event, world)) this.#found = 'lost-commit';
+    else if (launchesInFailedZone(event, world)) this.#found = 'instance-in-failed-zone';
+    else if (waitsForUndoSpace(event, world)) this.#found = 'undo-full';
+    else if (event.flight.type === 'RECOVERY_AGAIN')
+      this.#found = stuckRecovery(event.flight.to, world);
+  }
+
+  #acknowledgesLostCommit({ flight, sent }: AuroraHappening, world: World): boolean {
+    if (flight.type !== 'QUERY') return false;
+    const { session, statement } = flight.message;
+    if (statement.kind !== 'begin' && statement.kind !== 'commit') return false;
+    const { role } = instanceIn(world, flight.to).context;
+    if (statement.kind === 'begin') {
+      this.#begunAtWriter[role === 'writer' ? 'add' : 'delete'](session);
+      return false;
+    }
+    return (
+      role === 'replica' &&
+      this.#begunAtWriter.has(session) &&
+      clientIn(world, flight.from).context.inTransaction &&
+      sent.some(({ type, message }) => type === 'REPLY' && message.problem === null)
+    );
+  }
+}
+
+function launchesInFailedZone({ notes }: AuroraHappening, world: World): boolean {
+  return notes.some((note) => {
+    if (note.type !== 'failover' || note.step !== 'launching' || note.to === null) return false;
+    const az = zoneOfInstance(note.to);
+    const hosts = world.network.cluster.hosts.filter((host) => zoneOfHost(host) === az);
+    return hosts.every((host) => nodeIn(world, host).state === 'down');
+  });
+}
+
+function stuckRecovery(instance: ActorId, world: World): OlderEngineFault | null {
+  const { context, chart } = instanceIn(world, instance);
+  const recovery = context.role === 'writer' ? recoveryView(world, context, chart) : null;
+  if (recovery === null) return null;
+  if (recovery.hangs) return 'recovery-hangs';
+  const { detection } = world.network.cluster.config;
+  const isOverdue =
+    detection.on && world.position.timeUs - recovery.sinceUs > 2 * detection.segmentUs;
+  const lacksRepair = ({ id, complete }: (typeof recovery.groups)[number]) =>
+    !complete && needsRepair(world, id);
+  return isOverdue && recovery.groups.some(lacksRepair) ? 'no-repair' : null;
+}
+
+/** True if spare nodes could restore the group's write quorum, but a dead member is not being replaced. */
+function needsRepair(world: World, group: number): boolean {
+  const { repair } = controlIn(world).context;
+  const membership = membershipIn(repair, group);
+  const wanted = workIn(repair, group)?.wanted.map(({ segment }) => segment) ?? [];
+  const { hosts } = world.network.cluster;
+  const hasLiveNode = (az: Az) =>
+    hosts.some((host) => zoneOfHost(host) === az && isInService(world, host));
+  const isIgnored = membership.places.some(
+    ({ slot, member }) =>
+      !wanted.includes(member) && !isSegmentAlive(world, member) && hasLiveNode(azOfSlot(slot)),
+  );
+  return isIgnored && canHeal(world, membership);
+}

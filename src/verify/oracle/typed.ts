@@ -1,0 +1,40 @@
+import type { Key, Value } from '../../sim/database/ids.ts';
+import type { Column } from '../../sim/database/statements/table.ts';
+
+/** What people see of a value that a row keeps: of a decimal it keeps the digits alone. */
+export function shownValue(type: Column['type'] | undefined, value: Value): Value {
+  if (type?.kind !== 'decimal' || type.scale === 0 || value === null) return value;
+  const [digits = '', rest = ''] = `${value}`.replace('-', '').split('.');
+  const all = digits.padStart(type.scale + 1, '0');
+  const point = all.length - type.scale;
+  return `${`${value}`.startsWith('-') ? '-' : ''}${all.slice(0, point)}.${all.slice(point)}${rest}`;
+}
+
+/** A value as SQL writes it in the form that rows keep, to compare with. */
+export function kept(type: Column['type'] | undefined, value: Key): Key {
+  switch (type?.kind) {
+    case undefined:
+    case 'varchar':
+    case 'char':
+    case 'text':
+      return value;
+    case 'date':
+    case 'datetime':
+    case 'timestamp':
+      return moment(`${value}`, type.kind === 'date' ? null : (type.fraction ?? 0));
+    case 'decimal':
+      return Number(`${value}e${type.scale}`);
+    default:
+      return Number(value);
+  }
+}
+
+/** Each part of a date with all its digits; `fraction` is null where a day alone is kept. */
+export function moment(text: string, fraction: number | null): string {
+  const [year = '', month, day, hour, minute, second, rest = ''] = text.match(/\d+/g) ?? [];
+  const two = (part = '0'): string => part.padStart(2, '0');
+  const date = `${year}-${two(month)}-${two(day)}`;
+  if (fraction === null && hour === undefined) return date;
+  const time = `${date} ${two(hour)}:${two(minute)}:${two(second)}`;
+  return fraction ? `${time}.${rest.padEnd(fraction, '0').slice(0, fraction)}` : time;
+}

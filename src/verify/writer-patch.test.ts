@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest';
+import { alreadySo } from '../scenario/acts/already.ts';
+import { FAST } from '../sim/aurora/integration/charts-instances.testkit.ts';
+import { begin, commit, insert, select } from '../sim/aurora/integration/faults.testkit.ts';
+import { at, config, quiet, sql, Trial } from '../sim/aurora/integration/trial.testkit.ts';
+import type { Act, Intervention } from '../sim/aurora/intervention.ts';
+import type { Reply } from '../sim/aurora/messages/messages.ts';
+import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
+import { viewOf } from '../sim/aurora/view/cluster-view.ts';
+import { get } from '../sim/database/sorted-map.ts';
+import { situationOf } from '../status/cluster/situation.ts';
+import { checked } from './checked.testkit.ts';
+
+const PATCH: Act = { op: 'patch', target: 'W' };
+const CALM = quiet({ detection: FAST });
+
+function played(cluster: ClusterConfig, ...acts: readonly Intervention[]) {
+  const trial = new Trial(cluster, acts);
+  const replies: Reply[] = [];
+  checked(trial);
+  trial.watch(({ flight }) => flight.type === 'REPLY' && replies.push(flight.message));
+  const view = () => viewOf(trial.kernel);
+  return {
+    trial,
+    replies,
+    view,
+    problems: () => replies.flatMap(({ problem }) => problem ?? []),
+    states: () => trial.told('writer-patch').map(({ state }) => state),
+    saysAt: (ms: number) => trial.to(ms) && situationOf(view(), FAST)?.says,
+  };
+}
+
+describe("a writer's patch", () => {
+  it('waits for the open transaction, keeps the session, and then runs what was asked meanwhile', () => {
+    const { trial, replies, problems, states, saysAt } = played(
+      CALM,
+      at(
+        1,
+        sql(101, [{ kind: 'set-isolation', level: 'read-committed' }, begin, insert([7, 'bell'])]),
+      ),
+      at(20, PATCH),
+      at(90, sql(101, [commit])),
+      at(120, sql(101, [select(7)])),
+    );
+    expect(saysAt(80)).toBe('The patch is waiting until no transaction is open.');
+    expect(saysAt(150)).toBe('The writer is restarting for its patch.');
+    expect(replies).toHaveLength(4);
+    expect(saysAt(600)).toBe('The writer is patched.');
+    expect(states()).toEqual(['waiting', 'restarting', 'done']);
+    expect(replies[4]?.result).toMatchObject({ rows: [[7, 'bell']] });
+    expect(get(trial.writer.db.sessions, 101)?.isolation).toBe('read-committed');
+    expect([trial.writer.epoch, problems(), trial.told('failover')]).toEqual([2, [], []]);
+  });
+
+  it('answers as much of a load as a run without it, and fails nothing', () => {
+    const cluster = config({ detection: FAST, workload: { perSecond: 200, readPermille: 0 } });
+    const stop = at(300, { op: 'workload', workload: { ...cluster.workload, on: false } });
+    const [patched, plain] = [played(cluster, at(50, PATCH), stop), played(cluster, stop)];
+    expect(patched.saysAt(400)).toBe(plain.saysAt(400));
+    expect(patched.trial.told('writer-patch').at(-1)).toMatchObject({ state: 'done', held: 4 });
+    expect(patched.problems()).toEqual([]);
+    expect(patched.replies).toHaveLength(plain.replies.length);
+  });
+
+  it('says when it finds no moment, harms nobody, and can be tried again', () => {
+    const { problems, states, saysAt } = played(
+      CALM,
+      at(1, sql(101, [begin, select(7)])),
+      at(20, PATCH),
+      at(5_100, sql(101, [commit])),
+      at(6_200, PATCH),
+    );
+    expect(saysAt(5_050)).toBe('The patch timed out waiting for open transactions.');
+    expect(saysAt(6_100)).toBeUndefined();
+    expect(saysAt(6_400)).toBe('The writer is patched.');
+    expect([states(), problems()]).toEqual([['waiting', 'given up', 'restarting', 'done'], []]);
+  });
+
+  const troubles: readonly Act[] = [
+    { op: 'crash', target: 'W' },
+    { op: 'promote', target: 'R1' },
+    { op: 'isolate', target: 'W', on: true },
+  ];
+  it.each(troubles.flatMap((act) => [50, 111, 113].map((ms) => [act.op, ms, act] as const)))(
+    'with %s at %i ms runs what waited at most once, and leaves no client waiting',
+    (op, ms, act) => {
+      const { trial, view, states } = played(
+        CALM,
+        at(10, PATCH),
+        at(20, sql(101, [insert([7, 'bell'])], 'cluster')),
+        at(ms, act),
+        at(1_500, { op: 'restore', target: 'W' }),
+      );
+      trial.to(2_500);
+      expect(states()).toEqual(['restarting', 'abandoned']);
+      // A client that hears nothing cannot know that it may ask again.
+      expect(trial.told('commit-returned')).toHaveLength(op === 'isolate' ? 0 : 1);
+      expect(view().clients.map(({ waitingSinceUs }) => waitingSinceUs)).toEqual([null]);
+    },
+  );
+
+  it('is refused for a replica, and while one is under way', () => {
+    const { trial, view } = played(CALM, at(10, PATCH));
+    expect(alreadySo(view, PATCH)).toBeNull();
+    expect(alreadySo(view, { op: 'patch', target: 'R1' })).toBe('R1 is not a running writer.');
+    trial.to(20);
+    expect(alreadySo(view, PATCH)).toBe('A patch is already in progress.');
+  });
+});

@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest';
+import { press } from '../../scenario/acts/press.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { ThingCondition } from '../../status/components/condition.ts';
+import { copyCondition, machineCondition } from '../../status/components/copies.ts';
+import { groupStatus } from '../../status/components/groups.ts';
+import { machineAnswers, machineIn } from '../../status/components/machines.ts';
+import { serviceCondition } from '../../status/components/services.ts';
+import { zoneCondition, zoneIn } from '../../status/components/zones.ts';
+import { FACES, type Face, type Subject } from './faces.testkit.ts';
+import { meantBy } from './meaning.testkit.ts';
+import { CASES } from './moments.testkit.ts';
+import { type Pressed, SWITCHES } from './switches.testkit.ts';
+
+const copiesIn = ({ groups }: ClusterView) => groups.flatMap(({ segments }) => segments);
+
+/** How a thing stands; of a group, what follows from it for writes. */
+function truthOf({
+  kind,
+  id,
+  view,
+}: Subject): Pick<ThingCondition, 'name'> & Partial<ThingCondition> {
+  const machine = machineIn(view, id);
+  if (machine) return machineCondition(view, machine);
+  const zone = zoneIn(view, id);
+  if (zone) return zoneCondition(view, zone);
+  const copy = copiesIn(view).find((each) => each.id === id);
+  if (copy) return copyCondition(view, copy);
+  const group = kind === 'group' ? view.groups[Number(id)] : undefined;
+  const truth = group
+    ? { name: group.health, expert: groupStatus(view, group) }
+    : serviceCondition(view, id);
+  if (truth) return truth;
+  throw new Error(`Nobody knows how ${id} stands.`);
+}
+
+/** What does not keep a copy, a zone or a service from its work. */
+const TRIFLES = new Set(['catching up', 'damaged', 'suspected', 'partly down', 'well']);
+
+/** Whether a thing does its work: a face need not tell of what does not keep it from that. */
+function works({ id, view }: Subject, name: string): boolean {
+  const machine = machineIn(view, id);
+  return machine ? machineAnswers(machine) : TRIFLES.has(name);
+}
+
+function isTrue(says: string, { omits, usesLabel }: Face, subject: Subject): boolean {
+  const { name, sign, expert } = truthOf(subject);
+  const meant = meantBy(says);
+  if (omits === 'the living') return meant.length > 0 === ['down', 'lost'].includes(name);
+  if (meant.length === 0) return omits !== 'trifles' || works(subject, name);
+  const isInVoice = !usesLabel || name === 'well' || says.includes(expert ?? name);
+  // A narrow badge shows only the sign, or only the phase of a recovery.
+  const isAbridged = says === `(${sign})` || says === 'raising the epoch';
+  return meant.includes(name) && (isInVoice || isAbridged);
+}
+
+/** Faces that say something else of a thing than the source. */
+const liars = (subject: Subject): readonly string[] =>
+  FACES.filter(({ of }) => of.includes(subject.kind)).flatMap((face) => {
+    const says = face.says(subject);
+    return says === null || isTrue(says, face, subject)
+      ? []
+      : [`${face.name} says “${says}”, and it is ${truthOf(subject).name}`];
+  });
+
+/** Switches by which a press does something else than the source says. */
+function strays(subject: Subject): readonly string[] {
+  const { kind, id, view } = subject;
+  if (!['node', 'instance', 'zone', 'segment'].includes(kind)) return [];
+  const wanted = press(view, copiesIn(view).find((copy) => copy.id === id)?.host ?? id);
+  const isWanted = ({ act, reason }: Pressed): boolean =>
+    JSON.stringify([act, reason]) === JSON.stringify([wanted.act, wanted.reason]);
+  return SWITCHES.flatMap(({ name, offers }) => {
+    const all = offers(subject);
+    return all.length === 0 || all.some(isWanted)
+      ? []
+      : [`${name} does ${JSON.stringify(all[0])}, and not: ${JSON.stringify(wanted)}`];
+  });
+}
+
+it.each(CASES)('of $kind $id, $is, all faces say and do the same', ({ kind, id, reach }) => {
+  const subject = { kind, id, view: reach() };
+  expect([...liars(subject), ...strays(subject)]).toEqual([]);
+});

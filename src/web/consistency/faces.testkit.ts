@@ -1,0 +1,216 @@
+import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
+import { statusNow } from '../../app/feeds/announcer.ts';
+import { whatIsDown } from '../../app/reading/cluster-words.ts';
+import type { ThingKind, ThingRef } from '../../app/store/app-store.ts';
+import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
+import { DEFAULT_LOOK } from '../../graphics/scene/drawing/look.ts';
+import { groupWords, stateWords } from '../../graphics/scene/fleet/fleet-words.ts';
+import { layoutSimple } from '../../graphics/scene/landing/layout.ts';
+import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
+import { createSimpleScene } from '../../graphics/scene/landing/simple-scene.ts';
+import { leadOf } from '../../graphics/scene/landing/writer.ts';
+import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
+import { measure } from '../../graphics/scene/measure.testkit.ts';
+import { clusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
+import { GENTLE } from '../../scenario/demonstrations/base-config.ts';
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import { readMoment } from '../landing/read-moment.ts';
+import { sentenceOf } from '../landing/sentence.ts';
+import { deadOf } from '../landing/share-card.ts';
+import { factsOf } from '../workbench/inspector/facts/facts.ts';
+import { spotName } from '../workbench/stage/spot-names.ts';
+import { clusterRows } from '../workbench/views/cluster-rows.ts';
+import { hostTarget, targetWords, zoneTarget } from '../workbench/views/fleet/targets.ts';
+
+/** A thing at a moment. */
+export interface Subject extends ThingRef {
+  readonly view: ClusterView;
+}
+
+/** A place on the page that says how a thing stands. */
+export interface Face {
+  readonly name: string;
+  readonly of: readonly ThingKind[];
+  /** What it leaves unsaid: what does not keep a thing from its work, whatever it likes, or all but the dead. */
+  readonly omits: 'trifles' | 'anything' | 'the living';
+  /** True if it shows the condition's own label rather than a paraphrase. */
+  readonly usesLabel?: true;
+  /** Null where it does not show this very thing. */
+  says(subject: Subject): string | null;
+}
+
+const ROOM = { widthPx: 1_200, heightPx: 860 } as const;
+
+const textsOf = ({ ground, actors, front }: Scene, isMeant: (item: DisplayItem) => boolean) =>
+  [...ground, ...actors, ...front]
+    .flatMap((item) => (item.kind === 'text' && isMeant(item) ? [item.text] : []))
+    .join(' ');
+
+/** The words of a thing's badge, or the name of its sign where there is no room for words. */
+function badgeIn(scene: Scene, id: string): string {
+  const words = textsOf(scene, (item) => [`${id}.badge`, `${id}.state`].includes(item.id));
+  const signs = scene.actors.flatMap((item) => item.id.split(`${id}.icon-`)[1] ?? []);
+  const told = signs.filter((sign) => sign !== 'power').map((sign) => `(${sign})`);
+  // What has no power is hatched, and needs no words.
+  const isHatched = [...scene.ground, ...scene.actors].some((item) => item.id === `${id}.down`);
+  return words || told.join(' ') || (isHatched ? 'down' : '');
+}
+
+function stageScene(view: ClusterView): Scene {
+  const layout = layoutCluster(topologyOf(view), ROOM, { coarse: false, focusGroup: 0 });
+  return clusterScene(view, view.timeUs, layout, DEFAULT_LOOK, measure);
+}
+
+export const SIMPLE = layoutSimple(1_280, 720);
+
+const simpleRead = (view: ClusterView, group = 0) =>
+  readMoment(view, { write: null, page: null }, group, { page: null, asked: null });
+
+export const simpleMoment = (view: ClusterView, group = 0): SimpleMoment =>
+  simpleRead(view, group).moment;
+
+function simpleScene(view: ClusterView, group = 0): Scene {
+  const look = { theme: 'dark', shownUs: view.timeUs, rateUs: 500, reducedMotion: true } as const;
+  return createSimpleScene(measure).frame(simpleMoment(view, group), SIMPLE, look).scene;
+}
+
+/** The group that a node has no copy of: there it stands among the others. */
+export const groupWithout = ({ groups }: ClusterView, host: string): GroupView =>
+  groups.find(({ segments }) => segments.every((each) => each.host !== host))!;
+
+export const FACES: readonly Face[] = [
+  {
+    name: 'simple stage: plate',
+    of: ['node'],
+    omits: 'trifles',
+    usesLabel: true,
+    says: ({ id, view }) => badgeIn(simpleScene(view), id),
+  },
+  {
+    name: 'simple stage: small plate',
+    of: ['node'],
+    omits: 'the living',
+    says: ({ id, view }) => {
+      const { actors } = simpleScene(view, groupWithout(view, id).id);
+      return actors.some((item) => item.id === `${id}.down`) ? 'dead' : '';
+    },
+  },
+  {
+    name: 'simple stage: writer',
+    of: ['instance'],
+    omits: 'trifles',
+    usesLabel: true,
+    says: ({ id, view }) =>
+      leadOf(simpleMoment(view), SIMPLE, measure)?.id === id
+        ? textsOf(simpleScene(view), (item) => ['writer-name', 'writer-detail'].includes(item.id))
+        : null,
+  },
+  {
+    name: 'simple stage: sentence',
+    of: ['node', 'instance', 'zone', 'group'],
+    omits: 'anything',
+    says: ({ kind, id, view }) => {
+      const { says } = sentenceOf({ ...simpleRead(view), done: [], lost: null });
+      const isMeant = id === 'W' ? /writer|database/i : new RegExp(`\\b${id}\\b`);
+      return kind === 'group' || isMeant.test(says) ? says : '';
+    },
+  },
+  {
+    name: 'Share: what is dead',
+    of: ['node', 'instance'],
+    omits: 'the living',
+    says: ({ id, view }) => {
+      const name = id === 'W' ? /writer/ : new RegExp(`\\b${id}\\b`);
+      return name.test(deadOf(view)) ? 'dead' : '';
+    },
+  },
+  {
+    name: 'stage: badge',
+    of: ['node', 'instance', 'zone'],
+    omits: 'trifles',
+    usesLabel: true,
+    says: ({ id, view }) => badgeIn(stageScene(view), id),
+  },
+  {
+    name: 'stage: mark of a service',
+    of: ['service'],
+    omits: 'trifles',
+    says: ({ id, view }) => badgeIn(stageScene(view), id),
+  },
+  {
+    name: 'stage: badge of a copy, in its node',
+    of: ['segment'],
+    omits: 'anything',
+    says: ({ id, view }) => badgeIn(stageScene(view), id),
+  },
+  {
+    name: 'stage: name that is read out',
+    of: ['node', 'instance', 'zone', 'segment', 'service'],
+    omits: 'trifles',
+    usesLabel: true,
+    says: ({ kind, id, view }) => spotName(view, { kind, id }),
+  },
+  {
+    name: 'inspector',
+    of: ['node', 'instance', 'zone', 'segment', 'group', 'service'],
+    omits: 'trifles',
+    usesLabel: true,
+    says: ({ kind, id, view }) => {
+      const facts = factsOf(view, { kind, id });
+      return facts?.stands?.expert ?? facts?.says ?? '';
+    },
+  },
+  {
+    name: 'table of the cluster',
+    of: ['node'],
+    omits: 'trifles',
+    usesLabel: true,
+    says: ({ id, view }) => String(clusterRows(view).find(([name]) => name === id)?.[2]),
+  },
+  {
+    name: 'Fleet: list of nodes',
+    of: ['node', 'zone'],
+    omits: 'trifles',
+    usesLabel: true,
+    says: ({ kind, id, view }) => {
+      const fleet = liveFleet(view);
+      return targetWords(
+        fleet,
+        kind === 'zone' ? zoneTarget(fleet, id as 'A') : hostTarget({ id }),
+      ).split(' with')[0]!;
+    },
+  },
+  {
+    name: 'Fleet: copy, and its table',
+    of: ['segment'],
+    omits: 'trifles',
+    usesLabel: true,
+    says: ({ view }) => {
+      const fleet = liveFleet(view);
+      return stateWords(fleet, 0, fleet.copy(0, 0)!);
+    },
+  },
+  {
+    name: 'Fleet: group',
+    of: ['group'],
+    omits: 'trifles',
+    says: ({ id, view }) => groupWords(liveFleet(view), Number(id)),
+  },
+  {
+    name: 'status that is read out: group',
+    of: ['group'],
+    omits: 'trifles',
+    says: ({ view }) => statusNow(view, { shownUs: 0, state: 'paused', workload: GENTLE }),
+  },
+  {
+    name: 'status that is read out',
+    of: ['node', 'instance', 'zone'],
+    omits: 'the living',
+    says: ({ id, view }) => {
+      const names = { W: 'the writer', A: 'Availability Zone A' } as Readonly<
+        Record<string, string>
+      >;
+      return whatIsDown(view).includes(names[id] ?? id) ? 'down' : '';
+    },
+  },
+];

@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { testApp } from '../../app/app.testkit.ts';
+import { perform } from '../../app/commands/acts.ts';
+import { open } from '../../node/package/redoscope.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { answerTo, commandsFor } from '../embed/commands.ts';
+import { MESSAGES_VERSION } from '../embed/messages.ts';
+
+/** A way to do something to a run, and the run as it is then. */
+interface Way {
+  doing(act: Act): Promise<string | undefined>;
+  run(): Run;
+}
+
+const WAYS: Readonly<Record<string, () => Promise<Way>>> = {
+  'the console API': async () => {
+    const { api } = await testApp();
+    return { doing: (act) => api.intervene(act), run: api.run };
+  },
+  'a message to an embedded run': async () => {
+    const { app } = await testApp();
+    const unheard = { begun: Promise.resolve(), begin() {}, tellNow() {}, says: () => '' };
+    const commands = commandsFor(app.player, unheard);
+    const asked = { redoscope: MESSAGES_VERSION, type: 'intervene' };
+    const doing = (act: Act) => answerTo({ ...asked, act }, commands);
+    return { doing, run: () => app.player.run() };
+  },
+  'menus, keys and the palette': async () => {
+    const { app } = await testApp();
+    const doing = async (act: Act) => {
+      perform(app.player, app.store, act);
+      return app.store.getState().toasts.at(-1)?.text;
+    };
+    return { doing, run: () => app.player.run() };
+  },
+  'the package': async () => {
+    const run = open('first-write');
+    return { doing: async (act) => run.intervene(act), run: () => run.run() };
+  },
+};
+
+const TWICE: readonly (readonly [Act, string])[] = [
+  [{ op: 'crash', target: 'A1' }, 'A1 is already down.'],
+  [{ op: 'crash', target: 'W' }, 'Writer is already down.'],
+  [{ op: 'crash-zone', az: 'B' }, 'Availability Zone B is already down.'],
+  [{ op: 'lose', target: 'C1' }, 'C1 is already destroyed.'],
+  [{ op: 'isolate', target: 'A1', on: true }, 'A1 is already partitioned.'],
+  [{ op: 'grow' }, 'A protection group is already being added.'],
+];
+
+describe.each(Object.entries(WAYS))('by %s', (_, begin) => {
+  it.each(TWICE)('%j done twice says so and adds nothing to the run', async (act, says) => {
+    const { doing, run } = await begin();
+    await doing(act);
+    const { interventions } = run();
+    expect(interventions).toHaveLength(1);
+    expect(await doing(act)).toBe(says);
+    expect(run().interventions).toEqual(interventions);
+  });
+});

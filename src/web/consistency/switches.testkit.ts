@@ -1,0 +1,57 @@
+import { hostsInSlots } from '../../graphics/scene/landing/simple-scene.ts';
+import { measure } from '../../graphics/scene/measure.testkit.ts';
+import type { Deed } from '../../scenario/acts/act-kind.ts';
+import type { GroupView } from '../../sim/aurora/view/view.ts';
+import { machines } from '../landing/machines.ts';
+import { actionsFor } from '../workbench/actions/actions.ts';
+import { type Action, powerAction } from '../workbench/actions/power-action.ts';
+import { deedsIn } from '../workbench/dialogs/palette/palette-deeds.ts';
+import { groupWithout, SIMPLE, type Subject, simpleMoment } from './faces.testkit.ts';
+
+/** What a press does, or why it does nothing. */
+export type Pressed = Pick<Deed, 'act' | 'reason'>;
+
+const pressed = ({ does, blocked }: Action): Pressed => ({
+  act: 'act' in does ? does.act : null,
+  reason: blocked ?? null,
+});
+
+/** A place on the page where things can be switched off and on; empty where this one has no switch. */
+export interface Switch {
+  readonly name: string;
+  offers(subject: Subject): readonly Pressed[];
+}
+
+function simpleSwitch({ id, view }: Subject, group: GroupView): readonly Pressed[] {
+  const spots = machines(
+    { ...simpleMoment(view), group },
+    hostsInSlots({ group }),
+    SIMPLE,
+    measure,
+  );
+  return spots.flatMap(({ id: name, deed }) => (name === id && deed ? [deed] : []));
+}
+
+export const SWITCHES: readonly Switch[] = [
+  { name: 'simple stage', offers: (subject) => simpleSwitch(subject, subject.view.groups[0]!) },
+  {
+    name: 'simple stage: small plate',
+    offers: (subject) =>
+      subject.kind === 'node' ? simpleSwitch(subject, groupWithout(subject.view, subject.id)) : [],
+  },
+  {
+    name: 'power switch of the workbench',
+    offers: ({ kind, id, view }) => (kind === 'segment' ? [] : [pressed(powerAction(view, id))]),
+  },
+  {
+    name: 'menu and inspector',
+    offers: ({ kind, id, view }) => actionsFor(view, { kind, id }).map(pressed),
+  },
+  {
+    name: 'palette',
+    offers: ({ kind, id, view }) =>
+      deedsIn(view, '', { selection: { kind, id }, commands: [] }).map(({ action }) =>
+        pressed(action),
+      ),
+  },
+];

@@ -1,0 +1,61 @@
+import { carriedOut, commandsOf } from '../../app/console/console-api.ts';
+import { must } from '../../app/console/console-arguments.ts';
+import { readIntervention } from '../../app/console/console-runs.ts';
+import { runFullMessage } from '../../app/run/run-history.ts';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { quoted } from '../../scenario/quoted.ts';
+import { formatList } from '../../text/format.ts';
+import { type EmbedRequests, MESSAGES_VERSION } from './messages.ts';
+
+/** Each comes true with a sentence. */
+export type Commands = {
+  readonly [Type in keyof EmbedRequests]: (asked: EmbedRequests[Type]) => Promise<string>;
+};
+
+/** Who tells the page around the run what happens in it. */
+interface Teller {
+  readonly begun: Promise<void>;
+  begin(): void;
+  tellNow(): void;
+  says(): string;
+}
+
+/** What can be asked of a run. Each begins at once, so that they are done in the order in which they come. */
+export function commandsFor(player: RunPlayer, teller: Teller): Commands {
+  const { seek, play, pause } = commandsOf({ player });
+  /** What came of a request is told before its answer. */
+  const told = (): string => {
+    teller.tellNow();
+    return teller.says();
+  };
+  return {
+    seek: ({ at }) => seek(at as number).then(told),
+    play: ({ rateUs }) => play(rateUs as number | undefined).then(told),
+    pause: () => pause().then(told),
+    intervene: async ({ act, at }) => {
+      const asked = readIntervention(at === undefined ? act : { act, at }, player.run());
+      const says = await carriedOut(player, must(asked));
+      if (says === runFullMessage()) throw new Error(says);
+      teller.tellNow();
+      return says;
+    },
+    ready: () => teller.begun.then(() => teller.begin()).then(told),
+  };
+}
+
+/** Does what a message asks for; commands that are a text say why there are none. */
+export async function answerTo(
+  asked: { readonly [key: string]: unknown },
+  commands: Commands | string,
+): Promise<string> {
+  const { redoscope, type } = asked;
+  if (typeof commands === 'string') throw new Error(commands);
+  if (redoscope !== MESSAGES_VERSION)
+    throw new Error(`Unsupported message version. Set "redoscope" to ${MESSAGES_VERSION}.`);
+  if (typeof type !== 'string' || !Object.hasOwn(commands, type)) {
+    const known = formatList(Object.keys(commands), 'disjunction');
+    throw new Error(`Unknown request type ${quoted(type)}. Use ${known}.`);
+  }
+  // Each command checks what it is given.
+  return commands[type as 'pause'](asked);
+}

@@ -1,0 +1,159 @@
+import { browserFrames } from '../../app/browser/browser.ts';
+import { ALONE, beginPlaying, type Playing } from '../../app/player/begin-playing.ts';
+import { waitsForSomebody } from '../../app/reading/standstill.ts';
+import type { ThingRef } from '../../app/store/app-store.ts';
+import { browserAddress } from '../../app/url/browser-address.ts';
+import { element } from '../../graphics/host/dom.ts';
+import { actDone } from '../../scenario/acts/acts.ts';
+import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../../scenario/first-run.ts';
+import { decodeLink, encodeLink, engineNotice } from '../../scenario/links/link.ts';
+import type { LinkContent } from '../../scenario/links/payload.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import type { Result } from '../../sim/engine/result.ts';
+import { LongWay } from '../landing/long-way.ts';
+import { SimpleStage } from '../landing/simple-stage.ts';
+import { explainTerms } from '../landing/terms/term-popover.ts';
+import { commandsFor } from './commands.ts';
+import styles from './embed.module.css';
+import { type Embedding, readEmbedding } from './embedding.ts';
+import { inSight, onceInSight } from './in-sight.ts';
+import { embeddedHeader, wordsRoom } from './surrounding.ts';
+import { listen, passKeysOn, tell } from './talk.ts';
+import { EmbedTeller } from './teller.ts';
+
+interface Read {
+  readonly link: LinkContent;
+  readonly problems: readonly string[];
+}
+
+/** The run of an address; what a first visit sees where it names none. */
+function readLink({ run, from, problems }: Embedding): Result<Read> {
+  if (run === '') {
+    const link = { run: firstRun(), at: from ?? FIRST_MOMENT, play: false, title: '', ui: {} };
+    return { ok: true, value: { link, problems } };
+  }
+  const opened = decodeLink(run);
+  if (!opened.ok) return opened;
+  const { link, adjusted, madeWith } = opened.value;
+  const notice = engineNotice(madeWith) ?? [];
+  return {
+    ok: true,
+    value: { link: { ...link, at: from }, problems: [...problems, ...adjusted].concat(notice) },
+  };
+}
+
+/** Opens the run at the beginning of its stretch; it plays by itself once it is in sight, if it was asked to. */
+function play(
+  { run, at, ui }: LinkContent,
+  embedding: Embedding,
+  reducedMotion: () => boolean,
+): Playing {
+  const playing: Playing = beginPlaying(inSight(browserFrames), run, {
+    ...ALONE,
+    reducedMotion,
+    guided: () => !waitsForSomebody(playing.player.view()),
+    say: actDone,
+  });
+  const { player } = playing;
+  const rate = ui['rate'];
+  player.setRate(typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : FIRST_RATE_US);
+  player.open(run, at ?? undefined, embedding.until?.timeUs);
+  if (embedding.plays && !reducedMotion())
+    onceInSight(document.body, async () => {
+      // The way to a late moment takes longer than a frame.
+      if (await player.settled()) player.play();
+    });
+  return playing;
+}
+
+/** The simple stage with less around it. */
+function show({ link, problems }: Read, embedding: Embedding, playing: Playing): void {
+  const { player } = playing;
+  const linkHere = (): string => {
+    const here = { ...link, run: player.run(), at: player.position() };
+    return `${browserAddress.base()}${encodeLink(here)}&simple=1`;
+  };
+  let selected = '';
+  const select = ({ kind, id }: ThingRef): void => {
+    if (selected === `${kind} ${id}`) return;
+    selected = `${kind} ${id}`;
+    tell('select', { kind, id });
+  };
+  const header = embeddedHeader(problems, linkHere);
+  const stage = new SimpleStage(document.body, playing, {
+    header,
+    // What the page around it is mainly about is that page's business.
+    stage:
+      parent === window
+        ? element('main', undefined)
+        : Object.assign(element('div', undefined), { role: 'group' }),
+    openQuestions: null,
+    openMenu: select,
+  });
+  // A press does not give every browser's buttons the focus.
+  for (const turn of ['focusin', 'click'])
+    stage.root.addEventListener(turn, ({ target }) => {
+      const { kind, target: id } = (target as HTMLElement).dataset;
+      if (kind && id) select({ kind: kind as ThingRef['kind'], id });
+    });
+  stage.root.classList.add(styles['embedded'] ?? '');
+  stage.root.dataset['show'] = embedding.show;
+  stage.makeRoom(wordsRoom(embedding.show));
+  stage.show(true);
+  new LongWay(player).show(true);
+  explainTerms(player, { appUrl: browserAddress.base(), opensNewTab: true });
+  const teller = new EmbedTeller(player, () => stage.says, problems);
+  // A press may change the sentence and leave the run where it is.
+  new MutationObserver(() => teller.changed()).observe(stage.root.querySelector('#says') as Node, {
+    childList: true,
+  });
+  listen(commandsFor(player, teller));
+  if (link.run.scenario.config.engine !== ENGINE_VERSION)
+    void import('./older-engine.ts').then(({ watchOlderEngine }) =>
+      watchOlderEngine(playing, header),
+    );
+}
+
+/** Nothing else is shown in place of a run that cannot be opened: whoever embeds it has to see why. */
+function showProblem(problem: string, { problems, run }: Embedding): void {
+  const whole = (): string => browserAddress.base() + run;
+  const header = embeddedHeader([problem, ...problems], whole);
+  header.classList.add(styles['alone'] ?? '');
+  document.body.append(header);
+  listen(problem);
+  tell('ready', { problems: [problem, ...problems] });
+}
+
+function wear(theme: unknown): void {
+  const { dataset } = document.documentElement;
+  if (theme === 'light' || theme === 'dark') dataset['theme'] = theme;
+  else delete dataset['theme'];
+}
+
+/** Goes where the page around this one leads: to other colours at once, to anything else by beginning anew. */
+function follow(embedding: Embedding): void {
+  const all = (of: Embedding): string => JSON.stringify({ ...of, theme: null });
+  addEventListener('hashchange', () => {
+    const next = readEmbedding(location.hash);
+    if (all(next) === all(embedding)) wear(next.theme);
+    else location.reload();
+  });
+}
+
+/** A run in somebody else's page, as its address asks for it. Keeps nothing in the browser. */
+export function embed(root: HTMLElement, reducedMotion: () => boolean): void {
+  // Whoever talks to an embedded run does so by messages.
+  delete window.redoscope;
+  const embedding = readEmbedding(location.hash);
+  follow(embedding);
+  passKeysOn();
+  const read = readLink(embedding);
+  root.replaceChildren();
+  if (!read.ok) {
+    showProblem(read.problem, embedding);
+    return;
+  }
+  const { link } = read.value;
+  wear(embedding.theme ?? link.ui['theme']);
+  show(read.value, embedding, play(link, embedding, reducedMotion));
+}

@@ -1,0 +1,54 @@
+import { element, svg } from '../../graphics/host/dom.ts';
+import { layoutSimple, type SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import type { WordsRoom } from '../landing/simple-stage.ts';
+import styles from './embed.module.css';
+import type { ShownParts } from './embedding.ts';
+
+/** What words and buttons take below the picture, by how the stage is laid out. */
+const BELOW_PX = {
+  narrow: { picture: 8, sentence: 132, steps: 216, controls: 216 },
+  short: { picture: 8, sentence: 72, steps: 128, controls: 128 },
+  usual: { picture: 16, sentence: 108, steps: 168, controls: 168 },
+} as const;
+
+/** A page leaves words a share of its height. Here they get what they need, and the picture has the rest. */
+export const wordsRoom =
+  (show: ShownParts): WordsRoom =>
+  (widthPx, heightPx) => {
+    const laidOut = (wordsPx: number): SimpleLayout => layoutSimple(widthPx, heightPx, wordsPx);
+    const { narrow, short } = laidOut(0);
+    const wantedY = heightPx - BELOW_PX[narrow ? 'narrow' : short ? 'short' : 'usual'][show];
+    let wordsPx = 0;
+    // Where the sentence stands follows the room, but on a small phone not as on a large one.
+    for (let i = 0; i < 2; i++) {
+      const { sentenceY } = laidOut(wordsPx);
+      wordsPx += (sentenceY - wantedY) / (sentenceY - laidOut(wordsPx + 1).sentenceY);
+    }
+    return wordsPx;
+  };
+
+const ARROW = 'M9 5H5v14h14v-4M13 4h7v7M20 4l-9 9';
+
+/** The one way from here to the whole page. `link`: asked for anew whenever somebody turns to it. */
+export function wayOut(link: () => string): HTMLElement {
+  const words = element('span', undefined, 'Open in Redoscope');
+  const out = element('a', styles['out'], words, svg('0 0 24 24', ARROW));
+  const turnedTo = (): void => {
+    out.href = link();
+  };
+  turnedTo();
+  for (const turn of ['pointerdown', 'focus', 'click']) out.addEventListener(turn, turnedTo);
+  return Object.assign(out, { target: '_blank', rel: 'noopener', title: 'Opens in a new tab' });
+}
+
+/** What stands above an embedded run: what of its address could not be taken as it was, and the way out. */
+export function embeddedHeader(problems: readonly string[], link: () => string): HTMLElement {
+  const header = element('header', styles['header'], wayOut(link));
+  if (problems.length > 0) {
+    const notice = element('div', styles['problems']);
+    notice.role = 'alert';
+    notice.append(...problems.map((problem) => element('p', undefined, problem)));
+    header.append(notice);
+  }
+  return header;
+}

@@ -1,0 +1,105 @@
+import { PAGE_STATIONS } from '../../analysis/history/page-tale.ts';
+import { WRITE_STATIONS } from '../../analysis/history/write-tale.ts';
+import { nextTask } from '../../app/clock/next-task.ts';
+import { TaleReader } from '../../app/reading/tales.ts';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { actDone } from '../../scenario/acts/acts.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import type { EmbedNews } from './messages.ts';
+import { tell } from './talk.ts';
+
+/** While time runs, that is as fast as anybody reads. */
+const APART_MS = 100;
+
+/** Tells what happens in a run, once it stands where its address says. */
+export class EmbedTeller {
+  /** Comes true when `ready` has been told. */
+  readonly begun: Promise<void>;
+  /** The sentence about the moment. */
+  readonly says: () => string;
+  readonly #player: RunPlayer;
+  readonly #tales: TaleReader;
+  readonly #problems: readonly string[];
+  #acts: readonly Intervention[];
+  #told = { at: '', step: '' };
+  #toldMs = 0;
+  #toldPlaying = false;
+  #hasBegun = false;
+  #isDue = false;
+
+  constructor(player: RunPlayer, says: () => string, problems: readonly string[]) {
+    this.#player = player;
+    this.#tales = new TaleReader(player);
+    this.says = says;
+    this.#problems = problems;
+    this.#acts = player.run().interventions;
+    player.subscribe(() => this.changed());
+    this.begun = player.settled().then(() => this.begin());
+  }
+
+  /** Tells all that there is to know, as to somebody who has heard nothing yet. */
+  begin(): void {
+    this.#hasBegun = true;
+    this.#told = { at: '', step: '' };
+    tell('ready', { problems: this.#problems });
+    this.tellNow();
+  }
+
+  /** The run has moved, or its sentence is another. One press may do several things: what came of them is told. */
+  changed(): void {
+    if (this.#isDue) return;
+    this.#isDue = true;
+    void nextTask().then(() => {
+      this.#isDue = false;
+      this.tellNow();
+    });
+  }
+
+  tellNow(): void {
+    if (!this.#hasBegun) return;
+    this.#tellActs();
+    this.#tellAt();
+    // What a long way passes is no step of anybody's.
+    if (this.#player.state() === 'seeking') return;
+    const { write, page } = this.#tales.now();
+    this.#tellNew('step', {
+      says: this.says(),
+      write: WRITE_STATIONS[(write?.passed.length ?? 0) - 1] ?? null,
+      page: PAGE_STATIONS[(page?.passed.length ?? 0) - 1] ?? null,
+    });
+  }
+
+  #tellAt(): void {
+    const player = this.#player;
+    const playing = player.plays();
+    const nowMs = performance.now();
+    // Out of sight no frame follows that would tell of a change later.
+    const isSame = playing === this.#toldPlaying && this.#told.at !== '';
+    if (isSame && player.state() !== 'paused' && nowMs - this.#toldMs < APART_MS) return;
+    this.#toldMs = nowMs;
+    this.#toldPlaying = playing;
+    this.#tellNew('at', { ...player.position(), playing });
+  }
+
+  #tellNew<T extends 'at' | 'step'>(type: T, told: EmbedNews[T]): void {
+    const text = JSON.stringify(told);
+    if (this.#told[type] === text) return;
+    this.#told[type] = text;
+    tell(type, told);
+  }
+
+  #tellActs(): void {
+    const before = this.#acts;
+    const now = this.#player.run().interventions;
+    if (now === before) return;
+    this.#acts = now;
+    const [gone, come] = [new Set(before), new Set(now)];
+    for (const each of before) if (!come.has(each)) this.#tellAct(each, true);
+    for (const each of now) if (!gone.has(each)) this.#tellAct(each, false);
+  }
+
+  #tellAct({ at, act }: Intervention, undone: boolean): void {
+    const says = actDone(act, at.timeUs, this.#player.writerAt(at));
+    tell('act', { at, act, says, undone });
+  }
+}

@@ -1,0 +1,61 @@
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { element } from '../../graphics/host/dom.ts';
+import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { afterAll } from '../../sim/engine/time.ts';
+import styles from './simple.module.css';
+
+type Rule = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
+
+/** How many copies have to answer for a change, of how many there are. */
+const RULES: readonly (readonly [words: string, rule: Rule])[] = [
+  ['4 of 6 (Aurora)', { quorumModel: '4/6', mutations: [] }],
+  ['3 of 6', { quorumModel: '4/6', mutations: ['three-writes'] }],
+  ['6 of 6', { quorumModel: '6/6', mutations: [] }],
+  ['2 of 3', { quorumModel: '2/3', mutations: [] }],
+];
+
+const isRule = (config: Rule, { quorumModel, mutations }: Rule): boolean =>
+  config.quorumModel === quorumModel &&
+  config.mutations.includes('three-writes') === mutations.includes('three-writes');
+
+const under = (run: Run, rule: Rule): Run => ({
+  ...run,
+  scenario: { ...run.scenario, config: { ...run.scenario.config, ...rule } },
+});
+
+/** The number in the middle of the quorum can be turned: the same run, at the same moment, under another rule. */
+export class Dial {
+  readonly root = element('select', styles['dial']);
+  readonly #player: RunPlayer;
+  #shown: unknown = null;
+  #layout: SimpleLayout | null = null;
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+    this.root.ariaLabel = 'Write quorum';
+    this.root.append(...RULES.map(([words], k) => new Option(words, String(k))));
+    this.root.addEventListener('change', () => this.#turn(Number(this.root.value)));
+  }
+
+  #turn(k: number): void {
+    const rule = RULES[k]?.[1];
+    if (!rule) return;
+    const player = this.#player;
+    player.beginAnew(under(player.run(), rule), afterAll(player.position().timeUs));
+  }
+
+  /** Lies upon the number that it turns, and shows the rule of the run. */
+  show(layout: SimpleLayout): void {
+    const { config } = this.#player.run().scenario;
+    if (config === this.#shown && layout === this.#layout) return;
+    this.#shown = config;
+    this.#layout = layout;
+    const { centre, r } = layout;
+    this.root.value = String(RULES.findIndex(([, rule]) => isRule(config, rule)));
+    const size = Math.max(44, r * 0.8);
+    const [left, top] = [centre.x - size / 2, centre.y - size / 2];
+    this.root.style.cssText = `left:${left}px;top:${top}px;width:${size}px;height:${size}px`;
+  }
+}

@@ -1,0 +1,48 @@
+import type { ThingRef } from '../../app/store/app-store.ts';
+import { button, element, iconSvg, svg } from '../../graphics/host/dom.ts';
+import { hexagonMark } from '../../graphics/scene/drawing/hexagon.ts';
+import styles from './simple.module.css';
+import type { Surrounding } from './simple-stage.ts';
+
+/** What the rest of the page does for the simple stage, once it is there. */
+export interface RestOfPage {
+  /** Copies the link of this moment, and offers more to take away. */
+  share(): void;
+  openTools(): void;
+  /** Opens the list of the twelve questions. */
+  openQuestions(): void;
+  openMenu(subject: ThingRef): void;
+}
+
+/** The way to the workbench. */
+export const TOOLS_ID = 'all-tools';
+
+export function brand(): HTMLElement {
+  const { lit, unlit, viewBox } = hexagonMark(['a', 'b', 'c', 'd']);
+  const mark = svg(viewBox, lit.join(''), unlit.join(''));
+  const tagline = element('p', styles['tagline'], 'How Amazon Aurora stores your data');
+  return element('div', styles['brand'], mark, element('h1', undefined, 'Redoscope'), tagline);
+}
+
+/** Words that a phone leaves out are the button's name all the same. */
+function named(name: string, look: string, symbol: 'share' | 'tools', press: () => void) {
+  const made = button(look, press, iconSvg(symbol), element('span', undefined, name));
+  made.ariaLabel = name;
+  return made;
+}
+
+/** The name of the page, and the ways out of this stage. */
+export function surroundingOf(around: RestOfPage): Surrounding {
+  const { share, openTools, openQuestions, openMenu } = around;
+  const plain = styles['button'] ?? '';
+  const sharing = named('Share', plain, 'share', share);
+  sharing.ariaHasPopup = 'dialog';
+  const tools = named('All tools', plain, 'tools', openTools);
+  tools.id = TOOLS_ID;
+  return {
+    header: element('header', styles['header'], brand(), sharing, tools),
+    stage: element('main', undefined),
+    openQuestions,
+    openMenu,
+  };
+}

@@ -1,0 +1,82 @@
+import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
+import type { Spot, ThingKind } from '../../graphics/scene/drawing/picture.ts';
+import { zoneLabelWidth } from '../../graphics/scene/landing/ground.ts';
+import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import { otherHosts } from '../../graphics/scene/landing/others.ts';
+import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
+import { leadOf } from '../../graphics/scene/landing/writer.ts';
+import { type Press, press } from '../../scenario/acts/press.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+
+/** What can be pressed, and where. */
+interface Place {
+  readonly id: string;
+  readonly kind: ThingKind;
+  readonly name: string;
+  readonly rect: Rect;
+}
+
+/** Fingers need so much. */
+const LEAST_PX = 44;
+
+const nodes = (hosts: readonly string[], { plates }: SimpleLayout): readonly Place[] =>
+  hosts.flatMap((id, k) => {
+    const rect = plates[k];
+    return rect && id ? [{ id, kind: 'node', name: id, rect }] : [];
+  });
+
+function tallEnough(box: Rect): Rect {
+  const h = Math.max(box.h, LEAST_PX);
+  return { ...box, y: box.y - (h - box.h) / 2, h };
+}
+
+const zones = ({ zones: names }: SimpleLayout, measure: Measure): readonly Place[] =>
+  names.map((zone) => {
+    const w = zoneLabelWidth(zone, measure) + 16;
+    const rect = tallEnough({ ...zone.box, x: zone.x - w / 2, w });
+    return { id: zone.az, kind: 'zone', name: `Availability Zone ${zone.az}`, rect };
+  });
+
+function lead(moment: SimpleMoment, layout: SimpleLayout, measure: Measure): readonly Place[] {
+  const found = leadOf(moment, layout, measure);
+  if (!found) return [];
+  const { id, room } = found;
+  return [{ id, kind: 'instance', name: id === 'W' ? 'the writer' : id, rect: tallEnough(room) }];
+}
+
+/** Nodes that have no copy of this group, beside the name of their zone. */
+const others = (
+  view: ClusterView,
+  hosts: readonly string[],
+  layout: SimpleLayout,
+): readonly Place[] =>
+  otherHosts(view, hosts, layout).map(({ id, box }) => ({ id, kind: 'node', name: id, rect: box }));
+
+function verbOf({ on, act }: Press): string {
+  if (!on) return 'Kill';
+  return act?.op === 'isolate' || act?.op === 'isolate-zone' ? 'Reconnect' : 'Restart';
+}
+
+/** Everything that can be switched off and on. */
+export function machines(
+  moment: SimpleMoment,
+  hosts: readonly string[],
+  layout: SimpleLayout,
+  measure: Measure,
+): readonly Spot[] {
+  const { view } = moment;
+  const named = [...zones(layout, measure), ...lead(moment, layout, measure)];
+  // The last one at a place is pressed.
+  const all = [...named, ...others(view, hosts, layout), ...nodes(hosts, layout)];
+  return all.map(({ id, kind, name, rect }) => {
+    const deed = press(view, id);
+    return {
+      id,
+      name: `${verbOf(deed)} ${name}`,
+      stands: { kind, id },
+      deed,
+      comesLater: kind === 'zone',
+      ...rect,
+    };
+  });
+}

@@ -1,0 +1,46 @@
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+
+/** Whether an act makes somebody fall silent: a machine or a zone crashed, or was cut off. */
+export const silences = (act: Act): boolean =>
+  /^(crash|isolate)/.test(act.op) && (!('on' in act) || act.on);
+
+const isFault = ({ flight }: AuroraHappening): boolean =>
+  flight.type === 'INTERVENTION' && silences(flight.message.intervention.act);
+
+/** Which events of a run have a mark on the track, by their number. */
+export class TrackMarks {
+  readonly #player: RunPlayer;
+  #run: unknown = null;
+  #upTo = 0;
+  acts: readonly number[] = [];
+  commits: readonly number[] = [];
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+  }
+
+  /** Looks at what has happened since it was last asked. True when there is more to show. */
+  refresh(): boolean {
+    const { from, to } = this.#player.kept();
+    const run = this.#player.run();
+    if (run !== this.#run || to < this.#upTo) {
+      this.#run = run;
+      this.#upTo = Math.max(0, from - 1);
+      this.acts = [];
+      this.commits = [];
+    } else if (to === this.#upTo) return false;
+    const acts: number[] = [];
+    const commits: number[] = [];
+    for (let count = this.#upTo + 1; count <= to; count++) {
+      const happening = this.#player.happening(count);
+      if (happening && isFault(happening)) acts.push(count);
+      if (happening?.notes.some(({ type }) => type === 'commit-returned')) commits.push(count);
+    }
+    this.#upTo = to;
+    if (acts.length > 0) this.acts = [...this.acts, ...acts];
+    if (commits.length > 0) this.commits = [...this.commits, ...commits];
+    return true;
+  }
+}

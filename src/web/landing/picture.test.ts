@@ -1,0 +1,145 @@
+import { describe, expect, it } from 'vitest';
+import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
+import { HandFrames } from '../../app/player/player.testkit.ts';
+import { lackedRow } from '../../app/reading/lacked-row.ts';
+import { TaleReader } from '../../app/reading/tales.ts';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { DisplayItem, Rect } from '../../graphics/scene/drawing/display.ts';
+import { bottom, right } from '../../graphics/scene/drawing/geometry.ts';
+import { layoutSimple } from '../../graphics/scene/landing/layout.ts';
+import { measure } from '../../graphics/scene/measure.testkit.ts';
+import { firstRun } from '../../scenario/first-run.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
+import { createSimplePicture } from './picture.ts';
+import { readMoment } from './read-moment.ts';
+import { stepCaption } from './stepping/step-captions.ts';
+
+const SIZES = [
+  [1_440, 900],
+  [1_280, 720],
+  [390, 844],
+] as const;
+
+/** The first run as it stands then, when these acts were done one after another. */
+function runAt(timeUs: Micros, acts: readonly Act[] = [], fromMs = 3): RunPlayer {
+  const interventions = acts.map(
+    (act, k): Intervention => ({ at: { timeUs: millis(fromMs) + k, n: 0 }, act }),
+  );
+  const { player } = beginPlaying(new HandFrames(), { ...firstRun(), interventions }, ALONE);
+  player.seek({ timeUs, n: 0 });
+  return player;
+}
+
+function pictureOf(
+  player: RunPlayer,
+  [widthPx, heightPx]: readonly [number, number],
+  showsPage = false,
+) {
+  const tales = new TaleReader(player).now();
+  const read = readMoment(player.view(), tales, null, {
+    page: showsPage ? tales.page : null,
+    asked: null,
+  });
+  const look = { theme: 'light', shownUs: 0, rateUs: 500, reducedMotion: true } as const;
+  const { scene, spots } = createSimplePicture(measure)(
+    read.moment,
+    layoutSimple(widthPx, heightPx),
+    look,
+  );
+  const items = [...scene.ground, ...scene.actors];
+  return { read, items, spots, text: (id: string) => textOf(items, id) };
+}
+
+const textOf = (items: readonly DisplayItem[], id: string): string | undefined =>
+  items.flatMap((item) => (item.kind === 'text' && item.id === id ? item.text : []))[0];
+
+/** Where letters and signs begin and end. */
+function extent(items: readonly DisplayItem[], ids: readonly string[]): Rect {
+  const boxes = items.flatMap((item): readonly Rect[] => {
+    if (!ids.includes(item.id)) return [];
+    if (item.kind === 'path') return [{ x: item.x, y: item.y, w: 13, h: 13 }];
+    if (item.kind !== 'text') return [];
+    const w = measure(item.text, item.font);
+    return [{ x: item.x - (item.align === 'right' ? w : 0), y: item.y - 10, w, h: 12 }];
+  });
+  expect(boxes).toHaveLength(ids.length);
+  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))];
+  return { x, y, w: Math.max(...boxes.map(right)) - x, h: Math.max(...boxes.map(bottom)) - y };
+}
+
+const inside = (small: Rect, large: Rect | undefined): boolean =>
+  large !== undefined &&
+  small.x >= large.x &&
+  small.y >= large.y &&
+  right(small) <= right(large) &&
+  bottom(small) <= bottom(large);
+
+const WRITERS: readonly (readonly [says: string, id: string, player: () => RunPlayer])[] = [
+  ['Writer', 'W', () => runAt(millis(3.5))],
+  ['Writer down', 'W', () => runAt(millis(5), [{ op: 'crash', target: 'W' }])],
+  ['Writer partitioned', 'W', () => runAt(millis(5), [{ op: 'isolate', target: 'W', on: true }])],
+  ['Writer R1', 'R1', () => runAt(seconds(9), [{ op: 'crash', target: 'W' }])],
+];
+
+describe.each(WRITERS)('“%s”', (says, id, player) => {
+  it.each(SIZES.map((size) => [size]))('stands in its own button at %j', (size) => {
+    const { items, spots, text } = pictureOf(player(), size);
+    expect(`${text('writer-name')} ${text('writer-detail') ?? ''}`.trim()).toBe(says);
+    const name = extent(items, ['writer-name', 'icon-power']);
+    expect(
+      inside(
+        name,
+        spots.find((spot) => spot.id === id),
+      ),
+    ).toBe(true);
+  });
+});
+
+it.each(SIZES.map((size) => [size]))(
+  'a zone’s name has its power sign in its button at %j',
+  (size) => {
+    const { items, spots } = pictureOf(runAt(millis(3.5)), size);
+    for (const az of ['A', 'B', 'C']) {
+      const name = extent(
+        items,
+        ['word', 'name', 'icon-power'].map((part) => `zone:${az}.${part}`),
+      );
+      expect(
+        inside(
+          name,
+          spots.find(({ id }) => id === az),
+        ),
+      ).toBe(true);
+    }
+  },
+);
+
+it('whoever asks for a page is in the picture, by the name in the sentence', () => {
+  const player = runAt(millis(12));
+  const question = lackedRow(player)?.read;
+  if (!question) throw new Error('a replica has every page');
+  player.intervene(question);
+  player.seek({ timeUs: millis(13), n: 0 });
+  const { read, text } = pictureOf(player, [1_280, 720], true);
+  expect([text('writer-name'), text('writer-detail')]).toEqual(['R1', 'read replica']);
+  expect(stepCaption(read)?.says).toContain('R1');
+});
+
+describe('the number in the middle', () => {
+  const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
+  const count = (dead: number) => {
+    const acts = HOSTS.slice(0, dead).map((target): Act => ({ op: 'crash', target }));
+    // All six had the newest change by then.
+    const { text } = pictureOf(runAt(millis(6.5), acts, 6), [1_280, 720]);
+    return `${text('count')} ${text('needed')}`;
+  };
+
+  it.each([
+    [0, '6 durable'],
+    [1, '5 durable'],
+    [2, '4 durable'],
+    [3, '3 nodes up'],
+    [6, '0 nodes up'],
+  ])('does not count the dead: %d of them', (dead, says) => expect(count(dead)).toBe(says));
+});

@@ -1,0 +1,92 @@
+import { themeNow } from '../../../graphics/host/theme-now.ts';
+import { paintItems } from '../../../graphics/render/canvas-painter.ts';
+import { createSheet, resizeSheet, type Sheet } from '../../../graphics/render/layers.ts';
+import { createSprites } from '../../../graphics/render/sprites.ts';
+import { shades } from '../../../graphics/scene/theme/shades.ts';
+import { between, type Passage, type Sight } from '../../../graphics/scene/world/between.ts';
+
+const MOVE_MS = 760;
+/** What is new takes the first frames longer: the way begins when one comes as soon as this, or after a while. */
+const FLOWS_MS = 40;
+const MOST_WAIT_MS = 500;
+/** More pixels a side than this cost frames while everything moves. */
+const MOST_DENSITY = 2;
+
+/** What moves need not be sharp: half as many pixels are painted twice as fast. */
+const SHARPNESS = 0.7;
+
+/** Begins gently and ends more gently still. */
+const eased = (share: number): number => 1 - (1 - share) ** 3 * (1 + 3 * share * (1 - share));
+
+/** Moves from one picture to the next in one space, over what is drawn below. */
+export class Camera {
+  readonly #drawing: HTMLElement;
+  readonly #covers: (on: boolean) => void;
+  readonly #sprites = createSprites();
+  /** Kept between two moves: memory that is new costs several frames. */
+  #sheet: Sheet<HTMLCanvasElement> | null = null;
+  #frame = 0;
+
+  /** `covers`: hears whether it hides what is drawn below. */
+  constructor(drawing: HTMLElement, covers: (on: boolean) => void = () => {}) {
+    this.#drawing = drawing;
+    this.#covers = covers;
+  }
+
+  #laid(): Sheet<HTMLCanvasElement> {
+    this.#sheet ??= createSheet(document.createElement('canvas'));
+    const { canvas } = this.#sheet;
+    // After a fault the picture below has a new canvas.
+    if (canvas === this.#drawing.lastChild) return this.#sheet;
+    canvas.style.cssText = 'position:absolute;inset:0;inline-size:100%;block-size:100%';
+    canvas.setAttribute('aria-hidden', 'true');
+    this.#drawing.append(canvas);
+    return this.#sheet;
+  }
+
+  /** `to` may change on the way: time goes on meanwhile. */
+  move(from: Sight, to: () => Sight): void {
+    cancelAnimationFrame(this.#frame);
+    const sheet = this.#laid();
+    const { clientWidth, clientHeight } = this.#drawing;
+    const density = Math.min(MOST_DENSITY, devicePixelRatio || 1) * SHARPNESS;
+    resizeSheet(sheet, Math.round(clientWidth * density), Math.round(clientHeight * density));
+    const paint = (share: number): void =>
+      this.#paint(sheet, between(from, to(), eased(share)), density);
+    const untilMs = performance.now() + MOST_WAIT_MS;
+    let lastMs: number | null = null;
+    let beganMs: number | null = null;
+    const next = (nowMs: number): void => {
+      const flows = lastMs !== null && nowMs - lastMs < FLOWS_MS;
+      if (flows || nowMs > untilMs) beganMs ??= nowMs;
+      lastMs = nowMs;
+      const share = beganMs === null ? 0 : (nowMs - beganMs) / MOVE_MS;
+      if (share < 1) {
+        paint(share);
+        this.#frame = requestAnimationFrame(next);
+        return;
+      }
+      sheet.canvas.hidden = true;
+      this.#covers(false);
+    };
+    paint(0);
+    sheet.canvas.hidden = false;
+    this.#covers(true);
+    this.#frame = requestAnimationFrame(next);
+  }
+
+  #paint({ canvas, context }: Sheet, passages: readonly Passage[], density: number): void {
+    context.resetTransform();
+    context.fillStyle = shades(themeNow()).stage;
+    context.fillRect(0, 0, canvas.width, canvas.height);
+    for (const { items, k, x, y, strength } of passages) {
+      if (strength === 0) continue;
+      context.setTransform(density * k, 0, 0, density * k, density * x, density * y);
+      const faded =
+        strength === 1
+          ? items
+          : items.map((item) => ({ ...item, alpha: (item.alpha ?? 1) * strength }));
+      paintItems(context, faded, this.#sprites);
+    }
+  }
+}

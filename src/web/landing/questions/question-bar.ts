@@ -1,0 +1,110 @@
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { button, element, iconSvg } from '../../../graphics/host/dom.ts';
+import { numberOf, type StopName, stopBeside } from '../../../lessons/questions/names.ts';
+import type { Telling } from '../../../lessons/questions/question.ts';
+import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import simple from '../simple.module.css';
+import styles from './questions.module.css';
+
+/** The track of a question is at least so many events long, and always a little longer than what has happened. */
+const LEAST_EVENTS = 200;
+const ROOM = 1.15;
+const SKIP = 'Skip to what happens next';
+
+/** The way back, time, and the way on. */
+export class QuestionBar {
+  readonly root = element('footer', styles['bar']);
+  readonly #player: RunPlayer;
+  readonly #back: HTMLButtonElement;
+  readonly #on: HTMLButtonElement;
+  readonly #film = element('div', styles['film']);
+  readonly #slider = element('input', undefined);
+  readonly #clock = element('output', simple['clock']);
+  #name: StopName | null = null;
+  /** In a cluster of one's own the way on is to what happens next. */
+  #skips = false;
+  #shown = '';
+  /** How many events were over when the question was asked. */
+  #from = 0;
+
+  constructor(player: RunPlayer, acts: { go(by: 1 | -1): void; skip(): void }) {
+    this.#player = player;
+    const line = `${simple['button']} ${simple['line']}`;
+    this.#back = button(
+      `${line} ${simple['round']} ${styles['back']}`,
+      () => acts.go(-1),
+      iconSvg('back'),
+    );
+    this.#on = button(line, () => {
+      if (this.#on.ariaDisabled === 'true') return;
+      if (this.#skips) acts.skip();
+      else acts.go(1);
+    });
+    Object.assign(this.#slider, { type: 'range', step: '1' });
+    this.#slider.ariaLabel = 'Time';
+    this.#slider.addEventListener('input', () => this.#goTo(this.#slider.valueAsNumber));
+    this.root.ariaLabel = 'Playback';
+    this.root.append(this.#back, this.#film, this.#clock, this.#on);
+  }
+
+  #goTo(count: number): void {
+    // Whoever drags the slider has moved it: it may have to go back.
+    this.#shown = '';
+    const { from, to } = this.#player.kept();
+    const happening = this.#player.happening(Math.max(from, Math.min(count, to)));
+    if (happening) this.#player.seek({ timeUs: happening.timeUs, n: happening.n });
+  }
+
+  show(name: StopName, { answers = false, awaits, fields = [] }: Telling): void {
+    // What sliders tell is true at any time.
+    const hasTime = !fields.some(({ kind }) => kind === 'slider');
+    if (name !== this.#name) this.#turn(name, hasTime);
+    const filled = awaits === true || answers;
+    this.#on.dataset['answered'] = String(answers);
+    this.#on.ariaDisabled = String(awaits === false);
+    this.#on.className = `${simple['button']} ${simple[filled ? 'filled' : 'line']} ${styles['on']}`;
+    this.#showTime();
+  }
+
+  #turn(name: StopName, hasTime: boolean): void {
+    this.#name = name;
+    this.#from = this.#player.count();
+    this.#skips = name === 'own';
+    this.#clock.hidden = !this.#skips;
+    const here = (numberOf(name) ?? QUESTIONS.length + 1) - 1;
+    const stretches = (this.#skips ? [here] : QUESTIONS.map((_, i) => i)).map((i) => {
+      const isTime = i === here && hasTime;
+      const stretch = element(
+        'span',
+        isTime ? simple['time'] : undefined,
+        ...(isTime ? [this.#slider] : []),
+      );
+      stretch.dataset['is'] = isTime ? 'here' : i > here ? 'ahead' : 'over';
+      return stretch;
+    });
+    this.#film.replaceChildren(...stretches);
+    const [before, next] = [stopBeside(name, -1), stopBeside(name, 1)];
+    this.#back.ariaLabel = before ? `Back: ${titleOf(before)}` : 'Back';
+    this.#back.hidden = before === null || this.#skips;
+    const onward = this.#skips ? SKIP : next && titleOf(next);
+    this.#on.hidden = onward === null;
+    this.#on.replaceChildren(onward ?? '', iconSvg('next'));
+  }
+
+  #showTime(): void {
+    const player = this.#player;
+    const count = player.count();
+    const from = Math.min(this.#from, count);
+    const length = Math.max(LEAST_EVENTS, Math.ceil((player.kept().to - from) * ROOM));
+    const key = `${from}/${count}/${length}`;
+    if (key === this.#shown) return;
+    this.#shown = key;
+    Object.assign(this.#slider, { min: String(from), max: String(from + length) });
+    this.#slider.valueAsNumber = count;
+    const time = clockText(player.position().timeUs);
+    this.#slider.ariaValueText = time;
+    this.#clock.textContent = time;
+    this.#slider.style.setProperty('--done', `${((100 * (count - from)) / length).toFixed(1)}%`);
+  }
+}

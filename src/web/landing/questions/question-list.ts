@@ -1,0 +1,109 @@
+import { button, element, iconSvg, svg } from '../../../graphics/host/dom.ts';
+import { isMove, neighbour } from '../../../graphics/scene/drawing/neighbour.ts';
+import type { QuestionName, StopName } from '../../../lessons/questions/names.ts';
+import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
+import simple from '../simple.module.css';
+import { glyphOf } from './glyphs.ts';
+import styles from './question-list.module.css';
+import { referenceLinks } from './reference-links.ts';
+
+interface ListActs {
+  open(name: StopName): void;
+  /** Called instead of `open` for the current question. */
+  stay?(): void;
+  /** Opens one of the lists that the story has. */
+  read(page: 'chapters' | 'puzzles'): void;
+}
+
+const CROSS = 'M6 6l12 12M18 6L6 18';
+
+/** All questions in place of the stage: which were seen, and where somebody is. */
+export class QuestionList {
+  readonly root = element('dialog', styles['list']);
+  readonly #acts: ListActs;
+
+  constructor(acts: ListActs) {
+    this.#acts = acts;
+    this.root.ariaLabel = 'Questions';
+    this.root.addEventListener('keydown', (event) => this.#move(event));
+  }
+
+  /** Where the browser gives the focus back when it closes is where it was. */
+  open(here: StopName, seen: readonly StopName[]): void {
+    const close = button(
+      `${simple['button']} ${styles['close']}`,
+      () => this.root.close(),
+      svg('0 0 24 24', CROSS),
+      element('span', undefined, 'Close'),
+    );
+    close.ariaLabel = 'Close';
+    const rows = QUESTIONS.map(({ name }) =>
+      element('li', undefined, this.#row(name, name === here, seen.includes(name))),
+    );
+    this.root.replaceChildren(close, element('ol', undefined, ...rows), this.#more(here));
+    this.root.showModal();
+    this.root.querySelector<HTMLElement>('[aria-current]')?.focus();
+  }
+
+  #row(name: QuestionName, isHere: boolean, isSeen: boolean): HTMLElement {
+    const row = this.#leadsTo(name, isHere);
+    const glyph = glyphOf(name);
+    glyph.classList.add(styles['glyph'] ?? '');
+    row.prepend(glyph);
+    if (isHere) row.append(element('small', undefined, 'current'));
+    else if (isSeen) {
+      const mark = element('small', undefined, iconSvg('done'));
+      mark.role = 'img';
+      mark.ariaLabel = 'answered';
+      row.append(mark);
+    }
+    row.dataset['is'] = isHere ? 'here' : isSeen ? 'seen' : 'ahead';
+    return row;
+  }
+
+  #leadsTo(name: StopName, isHere: boolean): HTMLButtonElement {
+    const made = this.#closes(titleOf(name), () =>
+      isHere ? this.#acts.stay?.() : this.#acts.open(name),
+    );
+    if (isHere) made.ariaCurrent = 'step';
+    return made;
+  }
+
+  #closes(words: string, then: () => void): HTMLButtonElement {
+    return button(
+      undefined,
+      () => {
+        this.root.close();
+        then();
+      },
+      element('span', undefined, words),
+    );
+  }
+
+  /** What else there is, quietly. */
+  #more(here: StopName): HTMLElement {
+    const stops = ['answers', 'own'] as const;
+    return element(
+      'nav',
+      undefined,
+      ...stops.map((name) => this.#leadsTo(name, name === here)),
+      this.#closes('Chapters', () => this.#acts.read('chapters')),
+      this.#closes('Puzzles', () => this.#acts.read('puzzles')),
+      ...referenceLinks(),
+    );
+  }
+
+  /** Arrow keys go to the nearest button or link that way. */
+  #move(event: KeyboardEvent): void {
+    const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
+    if (!isMove(key) || altKey || ctrlKey || metaKey || shiftKey) return;
+    if (!(target instanceof HTMLElement)) return;
+    event.preventDefault();
+    const rectOf = (each: Element) => {
+      const { x, y, width: w, height: h } = each.getBoundingClientRect();
+      return { x, y, w, h };
+    };
+    const all = [...this.root.querySelectorAll<HTMLElement>('button, a')];
+    neighbour(all, rectOf(target), key, rectOf)?.focus();
+  }
+}

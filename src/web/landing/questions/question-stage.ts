@@ -1,0 +1,279 @@
+import type { SqlRunner } from '../../../app/answers/sql-runner.ts';
+import type { Playing } from '../../../app/player/begin-playing.ts';
+import type { Asking } from '../../../app/questions/asking.ts';
+import type { AppStore } from '../../../app/store/app-store.ts';
+import { openStoryList } from '../../../app/story/story-list.ts';
+import type { StoryShelf } from '../../../app/story/story-shelf.ts';
+import { element } from '../../../graphics/host/dom.ts';
+import { PictureHost } from '../../../graphics/host/picture-host.ts';
+import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
+import type { Spot } from '../../../graphics/scene/drawing/picture.ts';
+import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
+import { hasMoved, type Sight, thingAt } from '../../../graphics/scene/world/between.ts';
+import { sightOf } from '../../../graphics/scene/world/first-sight.ts';
+import {
+  clientY,
+  type QuestionRoom,
+  questionRoom,
+} from '../../../graphics/scene/world/question-room.ts';
+import { readPlace } from '../../../lessons/place.ts';
+import { type StopName, stopBeside } from '../../../lessons/questions/names.ts';
+import type {
+  Deed,
+  DrawMoment,
+  Question,
+  Telling,
+  WorldPicture,
+} from '../../../lessons/questions/question.ts';
+import simple from '../simple.module.css';
+import type { SimpleStage, StageLook, Surrounding } from '../simple-stage.ts';
+import { anythingTold } from './anything-told.ts';
+import { Camera } from './camera.ts';
+import { listenForClicker } from './clicker.ts';
+import { QuestionBar } from './question-bar.ts';
+import { QuestionList } from './question-list.ts';
+import styles from './questions.module.css';
+import { SqlLine } from './sql-line.ts';
+import { TellingBox } from './telling-box.ts';
+import { listenForZoom } from './zoom-input.ts';
+
+/** Between the line for SQL and the client that it stands for. */
+const SQL_GAP_PX = 12;
+
+/** A phone held sideways: words stand beside the picture. */
+const SIDEWAYS = { leastWidthPx: 600, mostHeightPx: 480 };
+
+/** By then what the present question takes is there. */
+const PREPARE_MS = 1_000;
+
+interface StageParts {
+  readonly playing: Playing;
+  readonly asking: Asking;
+  readonly store: AppStore;
+  readonly sqlRunner: SqlRunner;
+  readonly story: StoryShelf;
+}
+
+/** One question at a time: its picture, its sentence, what to do, and the way on. Knows no React. */
+export class QuestionStage {
+  readonly root: HTMLElement;
+  readonly #parts: StageParts;
+  readonly #container: HTMLElement;
+  readonly #host: PictureHost<Spot>;
+  readonly #words: TellingBox;
+  readonly #sql: SqlLine;
+  readonly #bar: QuestionBar;
+  readonly #list: QuestionList;
+  readonly #fade = element('div', simple['fade']);
+  #isShown = false;
+  #isInHall = false;
+  /** The question after which the next one was brought. */
+  #prepared: StopName | null = null;
+  #room: QuestionRoom;
+  readonly #camera: Camera;
+  /** Moves on the first stage. */
+  #cameraHome: Camera | null = null;
+  /** What was drawn last. */
+  #sight: Sight | null = null;
+  /** The question that is drawn, and what draws it. */
+  #drawn: { readonly question: Question; readonly draw: DrawMoment } | null = null;
+
+  constructor(container: HTMLElement, parts: StageParts, { header, stage, openMenu }: Surrounding) {
+    const { playing, asking, store, story } = parts;
+    this.#container = container;
+    this.#parts = parts;
+    this.#words = new TellingBox({
+      press: (deed) => this.#press(deed),
+      choose: (slider, step) => {
+        // Where a slider leads is shown at once.
+        this.#sight = null;
+        asking.choose(slider, step);
+      },
+      undo: () => playing.player.undo(),
+      readOn: (chapter) => {
+        asking.keep();
+        void story.open(readPlace(chapter));
+      },
+      list: () => this.#list.open(store.getState().question, store.getState().settings.seen),
+    });
+    this.#list = new QuestionList({
+      open: (name) => void asking.open(name),
+      read: (page) => {
+        asking.keep();
+        openStoryList(store, story, page);
+      },
+    });
+    this.#bar = new QuestionBar(playing.player, {
+      go: (by) => this.#go(by),
+      skip: () => void asking.skip(),
+    });
+    stage.setAttribute('aria-labelledby', 'says');
+    const regions = { header, stage, playback: this.#bar.root };
+    for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
+    this.root = element(
+      'div',
+      `${simple['simple']} ${styles['asking']}`,
+      ...Object.values(regions),
+      this.#list.root,
+    );
+    container.append(this.root);
+    this.#host = new PictureHost(stage, {
+      changed: () => this.#arrange(),
+      // What has no power can be looked into.
+      press: ({ deed, id }) => void (deed?.act ? asking.act(deed.act) : asking.zoom(1, id)),
+      openMenu,
+    });
+    this.#camera = new Camera(this.#host.drawing, (on) => this.#host.cover(on));
+    this.#host.drawing.after(this.#fade);
+    this.#sql = new SqlLine({ ...parts, player: playing.player });
+    stage.append(this.#sql.root, this.#words.root);
+    this.#room = questionRoom(this.#host.room.widthPx, this.#host.room.heightPx);
+    playing.player.subscribe(() => this.paint());
+    asking.subscribe(() => this.paint());
+    listenForZoom(stage, (by, at) => void asking.zoom(by, at && thingAt(this.#sight, at)));
+    listenForClicker({
+      isOn: () => this.#isShown && this.#isInHall,
+      onward: () => this.#onward(),
+      back: () => this.#backward(),
+      leave: () => store.getState().setPresenting(false),
+    });
+  }
+
+  /** For people who sit further away: the picture and its sentence alone. */
+  wear({ presents }: Pick<StageLook, 'presents'>): void {
+    if (this.#isInHall === presents) return;
+    this.#isInHall = presents;
+    this.root.toggleAttribute('data-hall', presents);
+    this.#arrange();
+  }
+
+  /** Does what is proposed; where nothing is, or it was done, the next question comes. */
+  #onward(): void {
+    const { deed, answers } = this.#telling();
+    if (deed && !answers) this.#press(deed);
+    else this.#go(1);
+  }
+
+  #backward(): void {
+    if (!this.#parts.playing.player.undo()) this.#go(-1);
+  }
+
+  /** Steps aside for another picture of the same run, or comes back. */
+  show(on: boolean, from?: readonly DisplayItem[]): void {
+    if (this.#isShown === on) return;
+    this.#isShown = on;
+    if (!on) {
+      this.root.remove();
+      return;
+    }
+    if (!this.root.isConnected) this.#container.append(this.root);
+    this.#arrange(from && sightOf(from));
+  }
+
+  /** The first stage takes over: what both show goes to its place there. */
+  leadTo(first: Pick<SimpleStage, 'root' | 'displayList'>): void {
+    const from = this.#sight;
+    const drawing = first.root.querySelector<HTMLElement>('[role=img]');
+    if (!from || !drawing || this.#parts.playing.reducedMotion()) return;
+    this.#cameraHome ??= new Camera(drawing);
+    this.#cameraHome.move(from, () => sightOf(first.displayList()));
+  }
+
+  /** Puts what lies upon the picture to where it has its place. */
+  #arrange(from: Sight | null = null): void {
+    const { widthPx, heightPx } = this.#host.room;
+    // Another size is no way to go.
+    this.#sight = from;
+    const isSideways =
+      this.root.clientWidth >= SIDEWAYS.leastWidthPx && heightPx < SIDEWAYS.mostHeightPx;
+    const words = this.#isInHall ? 'hall' : isSideways ? 'beside' : 'below';
+    this.#room = questionRoom(widthPx, heightPx, words);
+    const { narrow, wordsY } = this.#room;
+    this.root.toggleAttribute('data-narrow', narrow);
+    // The picture has half of the width then, and is arranged once more.
+    this.root.toggleAttribute('data-sideways', words === 'beside');
+    this.#words.root.style.insetBlockStart = words === 'beside' ? '' : `${wordsY}px`;
+    this.#sql.root.style.insetBlockEnd = `calc(100% - ${clientY(this.#room) - SQL_GAP_PX}px)`;
+    this.#fade.hidden = words === 'beside';
+    this.#fade.style.blockSize = `${heightPx - wordsY + 56}px`;
+    this.paint();
+  }
+
+  #telling(): Telling {
+    const { asking } = this.#parts;
+    return asking.telling() ?? anythingTold(asking.moment());
+  }
+
+  /** Paints the present moment: called for every frame in which something moves. */
+  paint(): void {
+    const { playing, asking, store } = this.#parts;
+    const { question } = asking;
+    if (!this.#isShown || !question) return;
+    const { player } = playing;
+    if (this.#drawn?.question !== question) {
+      this.#drawn = { question, draw: question.picture(this.#host.room.measure) };
+    }
+    const { draw } = this.#drawn;
+    const moment = asking.moment();
+    const time = {
+      shownUs: player.shownUs(),
+      rateUs: player.rateUs(),
+      reducedMotion: playing.reducedMotion(),
+    };
+    this.#host.show(({ theme }) => this.#seen(draw(moment, this.#room, { ...time, theme })));
+    const { question: name } = store.getState();
+    const telling = this.#telling();
+    this.#words.show(name, telling, player.canUndo());
+    this.#bar.show(name, telling);
+    if (telling.answers) store.getState().keepSeen(name);
+    this.#prepare(name);
+    this.#sql.root.hidden = name !== 'own';
+  }
+
+  /** The next question is there before it is asked. */
+  #prepare(name: StopName): void {
+    const next = stopBeside(name, 1);
+    if (this.#prepared === name || !next) return;
+    this.#prepared = name;
+    setTimeout(() => void this.#parts.asking.prepare(next), PREPARE_MS);
+  }
+
+  /** What stands elsewhere now than a moment ago goes there. */
+  #seen(picture: WorldPicture): WorldPicture {
+    const { scene, places } = picture;
+    const before = this.#sight;
+    const { ground, actors, front } = scene;
+    this.#sight = { items: [...ground, ...actors, ...front], places };
+    if (before && !this.#parts.playing.reducedMotion() && hasMoved(before.places, places)) {
+      this.#camera.move(before, () => this.#sight ?? before);
+    }
+    return picture;
+  }
+
+  #press(deed: Deed): void {
+    void this.#parts.asking.press(deed);
+  }
+
+  #go(by: 1 | -1): void {
+    const { asking, store } = this.#parts;
+    const next = stopBeside(store.getState().question, by);
+    if (next) void asking.open(next);
+  }
+
+  /** The sentence about this moment. */
+  get says(): string {
+    return this.#words.says;
+  }
+
+  /** The picture of this moment, for whoever takes it elsewhere. */
+  snapshot(theme: Theme): Scene | null {
+    const scene = this.#host.snapshot(theme);
+    // Words begin there.
+    return scene && { ...scene, height: this.#room.wordsY };
+  }
+
+  /** Everything drawn last, bottom first. */
+  displayList(): readonly DisplayItem[] {
+    return this.#host.displayList();
+  }
+}

@@ -1,0 +1,12 @@
+import { element } from '../../../graphics/host/dom.ts';
+
+const PAGES = [
+  ['glossary.html', 'Glossary'],
+  ['papers.html', 'Guide to the papers'],
+] as const;
+
+/** Links to the static pages beside the app. */
+export const referenceLinks = (): readonly HTMLAnchorElement[] =>
+  PAGES.map(([href, label]) =>
+    Object.assign(element('a', undefined, element('span', undefined, label)), { href }),
+  );

@@ -1,0 +1,66 @@
+import { askTyped } from '../../../app/answers/answering.ts';
+import { type SqlRunner, TAKEN_BACK } from '../../../app/answers/sql-runner.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { AppStore, SqlOutcome } from '../../../app/store/app-store.ts';
+import { element } from '../../../graphics/host/dom.ts';
+import simple from '../simple.module.css';
+import styles from './questions.module.css';
+
+interface SqlParts {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  readonly sqlRunner: SqlRunner;
+}
+
+const EXAMPLE = "UPDATE shop.orders SET item = 'tea' WHERE id = 1000";
+
+/** What became of a statement, short enough to stand beside it. */
+function answerOf(outcome: SqlOutcome | undefined): string {
+  // The history also holds statements from the other questions, which say nothing about this run.
+  if (outcome === TAKEN_BACK) return '';
+  switch (outcome?.kind) {
+    case 'waiting':
+      return 'no reply yet';
+    case 'result':
+      return outcome.tables.at(-1)?.sentence ?? '';
+    case 'problem':
+      return outcome.sentence;
+    case undefined:
+      return '';
+  }
+}
+
+/** One line for SQL, where the client stands: its answer comes back there. */
+export class SqlLine {
+  readonly root = element('form', styles['sql']);
+  readonly #store: AppStore;
+  readonly #input = element('input', undefined);
+  readonly #answer = element('output', undefined);
+  readonly #run: HTMLButtonElement;
+
+  constructor(parts: SqlParts) {
+    const { store } = parts;
+    this.#store = store;
+    Object.assign(this.#input, { value: EXAMPLE, spellcheck: false, autocapitalize: 'none' });
+    this.#input.ariaLabel = 'SQL';
+    this.#answer.ariaLive = 'polite';
+    this.#run = element('button', simple['link'], 'Run');
+    this.root.append(this.#input, this.#answer, this.#run);
+    this.root.addEventListener('submit', (event) => {
+      event.preventDefault();
+      const { activeSession, setDraft } = store.getState();
+      setDraft(activeSession, this.#input.value);
+      void askTyped(parts, activeSession);
+    });
+    store.subscribe(() => this.#show());
+  }
+
+  #show(): void {
+    const { sessions, activeSession } = this.#store.getState();
+    const last = sessions.find(({ id }) => id === activeSession)?.history.at(-1);
+    const answer = answerOf(last?.outcome);
+    if (this.#answer.textContent === answer) return;
+    this.#answer.textContent = answer;
+    this.#answer.dataset['is'] = last?.outcome.kind ?? '';
+  }
+}

@@ -1,0 +1,149 @@
+import { button, element, svg } from '../../../graphics/host/dom.ts';
+import { withTerms } from '../../../graphics/host/terms.ts';
+import { numberOf, type StopName } from '../../../lessons/questions/names.ts';
+import type { Deed, Telling } from '../../../lessons/questions/question.ts';
+import { chapterAbout, titleOf } from '../../../lessons/questions/words.ts';
+import type { CaptionTerm } from '../../../text/terms.ts';
+import simple from '../simple.module.css';
+import styles from './questions.module.css';
+import { type FieldOf, Sliders } from './sliders.ts';
+
+interface TellingActs {
+  press(deed: Deed): void;
+  choose(slider: number, step: number): void;
+  undo(): void;
+  /** Opens all questions. */
+  list(): void;
+  /** Opens what the story has about this one. */
+  readOn(chapter: string): void;
+}
+
+const LINES = 'M4 6h16M4 12h16M4 18h10';
+
+/** What figures rest on, over the picture until somebody presses elsewhere. */
+function assumptions(words: string): HTMLElement {
+  const link = element('summary', simple['link'], 'Assumptions');
+  const made = element('details', styles['assumes'], link, element('p', undefined, words));
+  made.addEventListener('focusout', () => {
+    made.open = false;
+  });
+  return made;
+}
+
+/** The question, one sentence, one line of why, and what to do. */
+export class TellingBox {
+  readonly root = element('section', styles['telling']);
+  readonly #acts: TellingActs;
+  readonly #number = element('b', undefined);
+  readonly #asks = new Text();
+  readonly #says = element('h2', styles['says']);
+  readonly #why = element('p', styles['why']);
+  readonly #does = element('form', styles['does']);
+  readonly #sliders: Sliders;
+  readonly #rendered = new Map<HTMLElement, string>();
+  #telling: Telling | null = null;
+  /** What somebody types; null where there is nothing to type. */
+  #input: HTMLInputElement | null = null;
+  #shown = '';
+  #example: string | undefined;
+
+  constructor(acts: TellingActs) {
+    this.#acts = acts;
+    this.#sliders = new Sliders(acts.choose);
+    const list = button(
+      styles['asks'],
+      acts.list,
+      svg('0 0 24 24', LINES),
+      this.#number,
+      this.#asks,
+    );
+    list.ariaHasPopup = 'dialog';
+    this.#says.id = 'says';
+    this.#says.tabIndex = -1;
+    this.#says.ariaLive = 'polite';
+    const told = element('div', undefined, this.#says, this.#why);
+    this.#does.addEventListener('submit', (event) => {
+      event.preventDefault();
+      this.#press();
+    });
+    this.root.append(list, told, this.#sliders.root, this.#does);
+  }
+
+  get says(): string {
+    return this.#says.textContent;
+  }
+
+  show(name: StopName, telling: Telling, canUndo: boolean): void {
+    const { says, why, deed, fields = [], assumes, answers } = telling;
+    this.#telling = telling;
+    this.#sliders.show(fields.filter((field) => field.kind === 'slider'));
+    const typed = fields.find((field) => field.kind === 'text');
+    const key = JSON.stringify([name, says, why, deed?.words, typed, assumes, canUndo, answers]);
+    if (key === this.#shown) return;
+    this.#shown = key;
+    this.#number.textContent = String(numberOf(name) ?? '');
+    this.#asks.data = titleOf(name);
+    this.#showCaption(says, why);
+    this.#offer(telling, canUndo, telling.answers ? chapterAbout(name) : null);
+  }
+
+  /** A line is rendered only when it changes, so a focused term keeps the focus and is not announced again. */
+  #showCaption(says: string, why: string): void {
+    const seen = new Set<CaptionTerm>();
+    for (const [line, text] of [
+      [this.#says, says],
+      [this.#why, why],
+    ] as const) {
+      // Each term is marked once, so the second line also depends on the terms of the first.
+      const key = JSON.stringify([text, ...seen]);
+      const content = withTerms(text, seen);
+      if (this.#rendered.get(line) !== key) line.replaceChildren(...content);
+      this.#rendered.set(line, key);
+    }
+  }
+
+  /** Keys go on from the button that takes the place of the one that was pressed. */
+  #offer({ deed, fields, assumes, answers }: Telling, canUndo: boolean, more: string | null): void {
+    const had = this.#does.contains(document.activeElement);
+    const typed = fields?.find((field) => field.kind === 'text');
+    this.#keepInput(typed);
+    // One button at a time is filled: once the answer is there, the way on.
+    const look = `${simple['button']} ${simple[answers ? 'line' : 'filled']} ${styles['deed']}`;
+    const does = deed && button(look, () => this.#press(), deed.words);
+    if (does) does.dataset['is'] = 'deed';
+    this.#does.replaceChildren(
+      ...(this.#input ? [this.#input] : []),
+      ...(does ? [does] : []),
+      ...(canUndo ? [button(simple['link'], this.#acts.undo, 'Undo')] : []),
+      ...(assumes ? [assumptions(assumes)] : []),
+      ...(more ? [moreAbout(() => this.#acts.readOn(more))] : []),
+    );
+    if (had) (this.#does.querySelector('button') ?? this.#says).focus();
+  }
+
+  /** What somebody has begun to type stays. */
+  #keepInput(typed: FieldOf<'text'> | undefined): void {
+    if (typed?.example !== this.#example) this.#input = typed ? inputFor(typed) : null;
+    this.#example = typed?.example;
+  }
+
+  #press(): void {
+    const { deed, fields } = this.#telling ?? {};
+    const typed = fields?.find((field) => field.kind === 'text');
+    const does = typed && this.#input ? typed.deed(this.#input.value) : deed;
+    if (does) this.#acts.press(does);
+  }
+}
+
+/** A phone has room for one word of it. */
+const moreAbout = (open: () => void): HTMLButtonElement =>
+  button(simple['link'], open, 'More', element('span', styles['about'], ' about this'));
+
+/** With an example, which goes with the first key. */
+function inputFor({ label, example }: FieldOf<'text'>): HTMLInputElement {
+  const input = element('input', styles['typed']);
+  Object.assign(input, { value: example, maxLength: 40, spellcheck: false, autocomplete: 'off' });
+  input.ariaLabel = label;
+  input.addEventListener('focus', () => input.select());
+  return input;
+}

@@ -1,0 +1,120 @@
+import { expect, it } from 'vitest';
+import { asked } from '../../../app/questions/asking.testkit.ts';
+import { measure } from '../../../graphics/scene/measure.testkit.ts';
+import { questionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { StopName } from '../../../lessons/questions/names.ts';
+import { QUESTIONS } from '../../../lessons/questions/words.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { anythingTold } from './anything-told.ts';
+import { disagreements } from './truth/picture.testkit.ts';
+import { isTrue } from './truth.testkit.ts';
+
+/** `SEEDS=100` tries more runs of each question. */
+const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 2) }, (_, i) => i + 1);
+const STEPS = 7;
+const SUGGESTED_STEPS = 4;
+const NAMES: readonly StopName[] = [...QUESTIONS.slice(1).map(({ name }) => name), 'own'];
+
+/** The same numbers for the same seed. */
+function dice(seed: number) {
+  let state = seed * 2_654_435_761;
+  return (sides: number): number => {
+    state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
+    return (state >>> 16) % sides;
+  };
+}
+
+type Asked = Awaited<ReturnType<typeof asked>>;
+
+const ROOMS = [questionRoom(1_440, 900), questionRoom(1_280, 720), questionRoom(390, 844)];
+/** Playback that takes longer than this many frames never ends. */
+const MAX_FRAMES = 4_000;
+
+/** Checks the caption against the run, and against the picture at each screen size. */
+function expectTrue({ asking, player }: Asked, done: readonly string[]): void {
+  const moment = asking.moment();
+  const own = asking.telling();
+  const told = own ?? anythingTold(moment);
+  const about = `“${told.says} ${told.why}” after ${done.join(', ')} (${player.position().timeUs} µs)`;
+  expect.soft(isTrue(told, moment), about).toBe(true);
+  const look = {
+    theme: 'light',
+    shownUs: player.shownUs(),
+    rateUs: player.rateUs(),
+    reducedMotion: false,
+  } as const;
+  const draw = asking.question?.picture(measure);
+  if (!draw) throw new Error('no question is open');
+  for (const room of ROOMS) {
+    const found = disagreements(told, own !== null, draw(moment, room, look), moment);
+    expect.soft(found, `${about} at ${room.widthPx} px: ${found.join('; ')}`).toEqual([]);
+  }
+}
+
+/** Plays until playback stops. Checks each headline when it appears, and the last one again at the end. */
+function playAndCheck(question: Asked, done: readonly string[]): void {
+  const { asking, player, frames } = question;
+  let shown = '';
+  for (let frame = 0; player.state() !== 'paused'; frame++) {
+    if (frame > MAX_FRAMES) throw new Error('playback never stops');
+    frames.pass(32);
+    const { says } = asking.telling() ?? anythingTold(asking.moment());
+    if (says !== shown) expectTrue(question, done);
+    shown = says;
+  }
+  expectTrue(question, done);
+}
+
+async function askedWithSeed(name: StopName, seed: number): Promise<Asked> {
+  const question = await asked(name);
+  const { player, rest } = question;
+  player.open({ ...player.run(), seed }, player.position());
+  await player.settled();
+  rest();
+  expectTrue(question, []);
+  return question;
+}
+
+const CASES = NAMES.flatMap((name) => SEEDS.map((seed) => [name, seed] as const));
+
+it.each(CASES)(
+  'matches the run and the picture along the suggested actions: %s, seed %i',
+  async (name, seed) => {
+    const question = await askedWithSeed(name, seed);
+    const done: string[] = [];
+    for (let step = 0; step < SUGGESTED_STEPS; step++) {
+      const { deed, answers } = question.asking.telling() ?? {};
+      // Repeating an action after the answer shows no new caption, and is slow.
+      if (!deed || (answers && done.includes(deed.words))) break;
+      done.push(deed.words);
+      await question.asking.press(deed);
+      playAndCheck(question, done);
+    }
+  },
+);
+
+/** Kills something, or brings it back. */
+function anyAct({ hosts, instances }: ClusterView, roll: (sides: number) => number): Act {
+  const machines = [...hosts, ...instances];
+  const target = machines[roll(machines.length)];
+  if (!target) throw new Error('every cluster has machines');
+  const { id, az, state } = target;
+  const isDead = state === 'down';
+  if (roll(6) === 0) return { op: isDead ? 'restore-zone' : 'crash-zone', az };
+  return { op: isDead ? 'restore' : 'crash', target: id };
+}
+
+it.each(CASES)('says only what is so, whatever somebody does: %s, seed %i', async (name, seed) => {
+  const question = await askedWithSeed(name, seed);
+  const { asking, player } = question;
+  const roll = dice(seed);
+  const done: string[] = [];
+  for (let step = 0; step < STEPS; step++) {
+    const deed = roll(2) === 0 ? asking.telling()?.deed : undefined;
+    const act = anyAct(player.view(), roll);
+    done.push(deed?.words ?? JSON.stringify(act));
+    await (deed ? asking.press(deed) : asking.act(act));
+    playAndCheck(question, done);
+  }
+});

@@ -1,0 +1,50 @@
+import { button, element, iconSvg } from '../../graphics/host/dom.ts';
+import { withTerms } from '../../graphics/host/terms.ts';
+import type { CaptionTerm } from '../../text/terms.ts';
+import type { Caption } from './sentence.ts';
+import styles from './simple.module.css';
+
+/** A link at the end of the second line. */
+export type CaptionLink = readonly [label: string, follow: () => void];
+
+/** The headline and the line under it. Each part is replaced only when its text changes, so it keeps the focus. */
+export class SentenceBox {
+  readonly root = element('section', styles['words']);
+  readonly #says = element('h2', styles['says']);
+  readonly #detail = element('span', undefined);
+  readonly #prompt = element('span', undefined);
+  readonly #link = button(styles['link'], () => this.#follow?.());
+  #follow: (() => void) | undefined;
+  #shown = '';
+
+  constructor() {
+    this.#says.ariaLive = 'polite';
+    this.#says.id = 'says';
+    this.#says.tabIndex = -1;
+    const action = element('span', styles['prompt'], this.#prompt, ' ', this.#link);
+    this.root.append(this.#says, element('p', styles['act'], this.#detail, ' ', action));
+  }
+
+  get says(): string {
+    return this.#says.textContent;
+  }
+
+  show({ says, detail, prompt = '' }: Caption, link: CaptionLink | null): void {
+    const [label = '', follow] = link ?? [];
+    this.#follow = follow;
+    const key = [says, detail, prompt, label].join('|');
+    if (key === this.#shown) return;
+    this.#shown = key;
+    const focused = this.root.querySelector(':focus');
+    const seen = new Set<CaptionTerm>();
+    const put = (line: HTMLElement, text: string, parts = withTerms(text, seen)): void => {
+      if (line.textContent !== text) line.replaceChildren(...parts);
+    };
+    put(this.#says, says);
+    put(this.#detail, detail);
+    put(this.#prompt, prompt, prompt ? [iconSvg('power'), prompt] : []);
+    put(this.#link, label, [label]);
+    this.#link.hidden = link === null;
+    if (focused?.matches('[hidden]') || focused?.isConnected === false) this.#says.focus();
+  }
+}

@@ -1,0 +1,297 @@
+import type { GroupStanding } from '../../analysis/history/group-standing.ts';
+import type { Intervention } from '../../sim/aurora/intervention.ts';
+import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import { heirIn } from '../../status/cluster/heir.ts';
+import { behindIn } from '../../status/components/behind.ts';
+import {
+  conditionOf,
+  isStarting,
+  isUp,
+  machineAnswers,
+  recoveringIn,
+  writerOf,
+} from '../../status/components/machines.ts';
+import { outageOf, zoneCondition, zonesDown } from '../../status/components/zones.ts';
+import { capitalize, formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
+import { silences } from './marks.ts';
+
+/** A headline and the line under it. */
+export interface Caption {
+  readonly says: string;
+  readonly detail: string;
+  /** What to kill, restart or reconnect next; shown after a power icon. */
+  readonly prompt?: string;
+}
+
+/** The state of the cluster that a caption describes. */
+export type CaptionState =
+  | 'healthy'
+  | 'other-quorum'
+  | 'nodes-down'
+  | 'bare-quorum'
+  | 'unsafe-quorum'
+  | 'zone-down'
+  | 'writes-stop'
+  | 'below-read-quorum'
+  | 'no-current-node'
+  | 'all-down'
+  | 'partitioned'
+  | 'restarting'
+  | 'catching-up'
+  | 'node-back'
+  | 'all-back'
+  | 'writer-away'
+  | 'writer-restarting'
+  | 'recovery-blocked'
+  | 'promoting'
+  | 'promoted'
+  | 'commit-lost';
+
+interface StageSentence extends Caption {
+  readonly state: CaptionState;
+}
+
+/** What a sentence is made of. */
+export interface SentenceFacts {
+  readonly view: ClusterView;
+  readonly group: GroupView;
+  readonly standing: GroupStanding;
+  /** What was done up to this moment. */
+  readonly done: readonly Intervention[];
+  /** A change that was committed and is gone. */
+  readonly lost: Lsn | null;
+  /** Prompts say "Tap" instead of "Click". */
+  readonly touch?: boolean;
+}
+
+const sentence = (
+  state: CaptionState,
+  says: string,
+  detail: string,
+  prompt = '',
+): StageSentence => ({
+  state,
+  says: capitalize(says),
+  detail: capitalize(detail),
+  prompt,
+});
+
+const click = ({ touch }: SentenceFacts): string => (touch ? 'Tap' : 'Click');
+const restartPrompt = (facts: SentenceFacts): string =>
+  `${click(facts)} a failed node to restart it.`;
+const nodesLeft = (count: number): string => `${spellCount(count, 'node')} left`;
+const writes = ({ writesOk }: GroupStanding): string => `writes ${writesOk ? 'continue' : 'stop'}`;
+const quorumRule = ({ needed, copies }: GroupStanding): string =>
+  `The write quorum is ${needed} of ${copies}.`;
+
+/** `A1 is`, `A1 and B1 are`, `four nodes are`. */
+const nodesAre = (names: readonly string[]): string =>
+  `${names.length > 2 ? spellCount(names.length, 'node') : formatList(names)} ${plural(names.length, 'is', 'are')}`;
+
+/** Two sets of so few may have no machine in common: what one has, the other never hears of. */
+const isRisky = ({ copies, needed }: GroupStanding): boolean => 2 * needed <= copies;
+
+/** Nothing has been broken yet: the rule, and what to try it with. */
+function aboutRule(facts: SentenceFacts): StageSentence {
+  const { copies, needed } = facts.standing;
+  const sends = `sends each redo record to ${spellCount(copies, 'storage node')}`;
+  const acks = spellCount(needed, 'ack');
+  const kill = `${click(facts)} a node to kill it.`;
+  if (needed === 4 && copies === 6)
+    return sentence('healthy', `Aurora ${sends}.`, `${acks} make a write quorum.`, kill);
+  return sentence(
+    'other-quorum',
+    `What if the write quorum were ${needed} of ${copies}?`,
+    `The writer ${sends} and waits for ${acks}.`,
+    isRisky(facts.standing) ? `Kill any ${spellCount(needed, 'node')}.` : kill,
+  );
+}
+
+/** Nobody writes, and nobody is on the way to. */
+function aboutSilence(
+  facts: SentenceFacts,
+  writer: InstanceView,
+  heir: InstanceView | undefined,
+): StageSentence {
+  const says = isUp(writer)
+    ? 'The writer is running, but partitioned.'
+    : 'The writer is down. Storage still has the data.';
+  if (heir) {
+    const detail = isStarting(heir)
+      ? `${heir.id} is starting and will become the writer.`
+      : 'Failover to a read replica begins once the writer has missed enough heartbeats.';
+    return sentence('writer-away', says, detail);
+  }
+  const outage = outageOf(facts.view, writer.id);
+  const target = outage ? `AZ ${outage}` : 'the writer';
+  const prompt = `${click(facts)} ${target} to ${isUp(writer) ? 'reconnect' : 'restart'} it.`;
+  return sentence('writer-away', says, 'No read replica is available for failover.', prompt);
+}
+
+/** The database itself is gone, or on its way back; null while somebody writes. */
+function aboutWriter(facts: SentenceFacts): StageSentence | null {
+  const { view, standing } = facts;
+  const writer = writerOf(view);
+  if (!writer || machineAnswers(writer)) return null;
+  const next = recoveringIn(view);
+  const heir = heirIn(view);
+  if ((next ?? heir) && !standing.writesOk) {
+    const { left, toOpen, needed, copies } = standing;
+    return sentence(
+      'recovery-blocked',
+      `${nodesLeft(left)}: a new writer cannot start.`,
+      `It needs a read quorum (${toOpen} of ${copies}) to recover, and a write quorum (${needed} of ${copies}) to resume.`,
+      restartPrompt(facts),
+    );
+  }
+  const recovers = 'It asks a read quorum of storage nodes which redo records are durable.';
+  if (next && next !== writer)
+    return sentence('promoting', `Failover: ${next.id} is being promoted.`, recovers);
+  return next || isStarting(writer)
+    ? sentence('writer-restarting', 'The writer is restarting.', recovers)
+    : aboutSilence(facts, writer, heir);
+}
+
+/** What a client was told is safe is not there any more. */
+const aboutLoss = ({ view }: SentenceFacts): StageSentence =>
+  sentence(
+    'commit-lost',
+    `${writerOf(view)?.id} recovered, but a committed write is lost.`,
+    'None of the storage nodes in its read quorum had that write.',
+  );
+
+/** Another writes now. */
+function aboutHeir({ view }: SentenceFacts): StageSentence | null {
+  const writer = writerOf(view)?.id;
+  if (writer === 'W') return null;
+  return sentence(
+    'promoted',
+    `${writer} is now the writer. No commit was lost.`,
+    'A failover copies no data, because all instances share the same storage.',
+  );
+}
+
+/** A machine that was switched on again answers once it has started and caught up. */
+function aboutReturn({ view, group, standing }: SentenceFacts): StageSentence | null {
+  const starting = view.hosts.filter(isStarting).map(({ id }) => id);
+  const behind = behindIn(group).map(({ host }) => host);
+  const meanwhile = standing.writesOk && !standing.waits ? 'continue' : 'wait for a write quorum';
+  const detail = `Writes ${meanwhile}. Playback speeds up in the meantime.`;
+  if (starting.length > 0)
+    return sentence('restarting', `${nodesAre(starting)} restarting.`, detail);
+  if (behind.length === 0) return null;
+  return sentence('catching-up', `${nodesAre(behind)} catching up by gossip.`, detail);
+}
+
+/** Copies that live and cannot be reached. */
+function aboutCut(facts: SentenceFacts): StageSentence | null {
+  const { view, group, standing } = facts;
+  const cut = view.hosts.filter(
+    (machine) =>
+      conditionOf(machine).name === 'isolated' &&
+      group.segments.some(({ host }) => host === machine.id),
+  );
+  const [first] = cut;
+  if (!first) return null;
+  const isZone = cut.length === 2 && cut.every(({ az }) => az === first.az);
+  const subject = isZone ? `Availability Zone ${first.az} is` : nodesAre(cut.map(({ id }) => id));
+  return sentence(
+    'partitioned',
+    `${subject} partitioned: ${writes(standing)}.`,
+    `The writer can reach ${spellCount(standing.left, 'node')}. ${quorumRule(standing)}`,
+    `${click(facts)} ${cut.length > 1 ? 'a partitioned node' : first.id} to reconnect it.`,
+  );
+}
+
+/** A whole zone and nothing else is gone: the case that six copies were made for. */
+function zoneGone(view: ClusterView): string | null {
+  const hurt = view.zones.filter((zone) => zoneCondition(view, zone).name !== 'well');
+  const [only] = zonesDown(view);
+  return hurt.length === 1 && only ? only : null;
+}
+
+/** Who came back last, when that is the last thing that was done. */
+function lastBack({ done, group }: SentenceFacts): string | null {
+  const act = done.at(-1)?.act;
+  if (act?.op === 'restore')
+    return group.segments.some(({ host }) => host === act.target) ? act.target : null;
+  return act?.op === 'restore-zone' ? `Availability Zone ${act.az}` : null;
+}
+
+/** Copies are dead, and enough are left. */
+function aboutSurvival(facts: SentenceFacts): StageSentence {
+  const { view, standing } = facts;
+  const { left, needed } = standing;
+  const rule = quorumRule(standing);
+  const back = lastBack(facts);
+  if (back !== null) {
+    const says = `${back} is back: writes continue.`;
+    return sentence('node-back', says, `${nodesAreUp(left)} ${rule}`, restartPrompt(facts));
+  }
+  const continues = `${nodesLeft(left)}: writes continue.`;
+  if (left === needed && isRisky(standing)) {
+    const prompt = 'Kill these, restart the others, then kill the writer.';
+    return sentence('unsafe-quorum', continues, 'The other nodes miss these writes.', prompt);
+  }
+  const zone = zoneGone(view);
+  if (zone !== null) {
+    const says = `Availability Zone ${zone} is down: writes continue.`;
+    return sentence('zone-down', says, `${nodesAreUp(left)} ${rule}`, 'Kill one more.');
+  }
+  if (left > needed) return sentence('nodes-down', continues, rule, 'Kill another.');
+  return sentence(
+    'bare-quorum',
+    `${nodesLeft(left)}: just enough for a write quorum.`,
+    `Every write now waits for the slowest of the ${spellNumber(left)}.`,
+    'Kill one more.',
+  );
+}
+
+const nodesAreUp = (count: number): string =>
+  `${spellCount(count, 'node')} ${plural(count, 'is', 'are')} up.`;
+
+/** Too few copies are left for a write. */
+function aboutStandstill(facts: SentenceFacts): StageSentence {
+  const { left, copies, toOpen, readsOk } = facts.standing;
+  const prompt = restartPrompt(facts);
+  const cachedOnly = 'Only pages already in a buffer cache can be read.';
+  if (left === 0)
+    return sentence('all-down', `All ${spellNumber(copies)} nodes are down.`, cachedOnly, prompt);
+  if (!readsOk) {
+    const detail = `No running node has the latest writes. ${cachedOnly}`;
+    return sentence('no-current-node', `${nodesLeft(left)}: writes stop.`, detail, prompt);
+  }
+  if (left < toOpen)
+    return sentence(
+      'below-read-quorum',
+      `${nodesLeft(left)}: below the read quorum of ${spellNumber(toOpen)}.`,
+      'A running instance can still read from an up-to-date node, but a new writer could not recover.',
+      prompt,
+    );
+  const detail = `Nothing is lost. A read quorum (${toOpen} of ${copies}) still has every committed write.`;
+  return sentence('writes-stop', `${nodesLeft(left)}: writes stop.`, detail, prompt);
+}
+
+/** What is true of a moment, in words for somebody who sees it for the first time. */
+export function sentenceOf(facts: SentenceFacts): StageSentence {
+  const { standing, done, group } = facts;
+  const special = aboutWriter(facts) ?? aboutReturn(facts) ?? aboutCut(facts);
+  if (special) return special;
+  if (!standing.writesOk) return aboutStandstill(facts);
+  if (facts.lost !== null) return aboutLoss(facts);
+  if (standing.left < standing.copies) return aboutSurvival(facts);
+  const heir = aboutHeir(facts);
+  if (heir) return heir;
+  const broke = done.some(
+    ({ act }) =>
+      silences(act) &&
+      (!('target' in act) || group.segments.some(({ host }) => host === act.target)),
+  );
+  if (!broke) return aboutRule(facts);
+  return sentence(
+    'all-back',
+    `All ${spellNumber(standing.copies)} nodes are up again.`,
+    'They fetch any redo records they missed from their peers, by gossip.',
+  );
+}

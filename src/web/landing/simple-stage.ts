@@ -1,0 +1,315 @@
+import type { Playing } from '../../app/player/begin-playing.ts';
+import { faultSentence } from '../../app/player/fault-sentence.ts';
+import { TaleReader } from '../../app/reading/tales.ts';
+import type { ThingRef } from '../../app/store/app-store.ts';
+import { element } from '../../graphics/host/dom.ts';
+import { PictureHost } from '../../graphics/host/picture-host.ts';
+import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
+import { layoutSimple, type SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import type { Theme } from '../../graphics/scene/theme/palettes.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { afterAll, comparePositions } from '../../sim/engine/time.ts';
+import { Dial } from './dial.ts';
+import { Hurry } from './hurry.ts';
+import { TrackMarks } from './marks.ts';
+import { createSimplePicture, type SimpleSpot } from './picture.ts';
+import { type Read, readMoment } from './read-moment.ts';
+import { sentenceOf } from './sentence.ts';
+import { type CaptionLink, SentenceBox } from './sentence-box.ts';
+import styles from './simple.module.css';
+import type { OriginQuestion } from './stepping/origins.ts';
+import type { Stepping } from './stepping/stepping.ts';
+import { TimeBar } from './time-bar.ts';
+
+/** What stands around the picture and its words. */
+export interface Surrounding {
+  readonly header: HTMLElement;
+  /** For the picture and its words. */
+  readonly stage: HTMLElement;
+  /** Null on pages that do not have the questions. */
+  readonly openQuestions: (() => void) | null;
+  /** Everything that can be done to a thing. */
+  openMenu(subject: ThingRef): void;
+}
+
+/** What the rest of the page has to say about this stage's look. */
+export interface StageLook {
+  /** The story is read here. */
+  readonly reads: boolean;
+  /** In larger type, for people who sit further away. */
+  readonly presents: boolean;
+  /** The protection group to show; null for the one written to last. */
+  readonly group: GroupId | null;
+}
+
+/** Where the story's words are put. */
+export const STORY_ID = 'stage-story';
+/** The share of the height that its words need beyond a sentence. */
+const STORY_SHARE = 0.2;
+
+const TOUCH = matchMedia('(hover: none)');
+
+/** How much more room than for a sentence words need in a picture of this size. */
+export type WordsRoom = (widthPx: number, heightPx: number) => number;
+
+/** The quorum is the stage: six copies, one sentence, one act. Knows no React. */
+export class SimpleStage {
+  readonly root: HTMLElement;
+  readonly #container: HTMLElement;
+  readonly #playing: Playing;
+  readonly #host: PictureHost<SimpleSpot>;
+  readonly #picture;
+  readonly #words = new SentenceBox();
+  readonly #bar: TimeBar;
+  readonly #dial: Dial;
+  /** Where whoever has the story puts it. */
+  readonly #story = element('section', styles['story']);
+  readonly #fade = element('div', styles['fade']);
+  readonly #reader: TaleReader;
+  readonly #marks: TrackMarks;
+  readonly #hurry: Hurry;
+  /** Loaded by the first step. */
+  #steps: Stepping | null = null;
+  #asked: (OriginQuestion & { readonly count: number }) | null = null;
+  #read: Read | null = null;
+  #fault: Error | null = null;
+  #group: GroupId | null = null;
+  readonly #openQuestions: Surrounding['openQuestions'];
+  /** Somebody has seen how many copies may die. */
+  #isAnswered = false;
+  #isShown = false;
+  #wordsPx: WordsRoom = () => 0;
+  #layout: SimpleLayout;
+
+  /** There but empty: what it shows is painted when it is told to show itself. */
+  constructor(
+    container: HTMLElement,
+    playing: Playing,
+    { header, stage, openQuestions, openMenu }: Surrounding,
+  ) {
+    const { player } = playing;
+    this.#container = container;
+    this.#playing = playing;
+    this.#openQuestions = openQuestions;
+    this.#reader = new TaleReader(player);
+    this.#marks = new TrackMarks(player);
+    this.#hurry = new Hurry(player);
+    this.#dial = new Dial(player);
+    this.#bar = new TimeBar(player, {
+      play: () => (player.plays() ? player.pause() : player.play()),
+      forward: () => void this.#step(),
+      back: () => this.#steps?.walk.back(),
+      openQuestions,
+    });
+    stage.setAttribute('aria-labelledby', 'says');
+    this.#story.id = STORY_ID;
+    this.#story.hidden = true;
+    // Where keys lead that go from region to region, in the workbench and here.
+    const regions = { header, stage, playback: this.#bar.root };
+    for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
+    this.root = element('div', styles['simple'], ...Object.values(regions));
+    container.append(this.root);
+    this.#host = new PictureHost(stage, {
+      changed: () => this.#arrange(),
+      press: (spot) => this.#press(spot),
+      openMenu,
+    });
+    this.#host.drawing.after(this.#fade);
+    stage.append(this.#dial.root, this.#story, this.#words.root);
+    this.#picture = createSimplePicture(this.#host.room.measure);
+    this.#layout = this.#laidOut();
+    player.subscribe(() => this.paint());
+  }
+
+  /** The story's words stand in place of the sentence, and need more room. */
+  wear({ reads, presents, group }: StageLook): void {
+    this.root.toggleAttribute('data-presenting', presents);
+    if (reads === this.#story.hidden) {
+      this.#words.root.hidden = reads;
+      this.#story.hidden = !reads;
+      this.root.toggleAttribute('data-reading', reads);
+      this.makeRoom((_, heightPx) => (reads ? STORY_SHARE * heightPx : 0));
+    }
+    if (group === this.#group) return;
+    this.#group = group;
+    this.#refresh();
+  }
+
+  /** Leaves words more room than a sentence needs, or less. */
+  makeRoom(wordsPx: WordsRoom): void {
+    this.#wordsPx = wordsPx;
+    this.#arrange();
+  }
+
+  /** Steps aside for another picture of the same run, or comes back. */
+  show(on: boolean): void {
+    if (this.#isShown === on) return;
+    this.#isShown = on;
+    if (on) {
+      if (!this.root.isConnected) this.#container.append(this.root);
+    } else {
+      this.root.remove();
+      this.#hurry.end();
+    }
+    this.#arrange();
+  }
+
+  #laidOut(): SimpleLayout {
+    const { widthPx, heightPx } = this.#host.room;
+    return layoutSimple(widthPx, heightPx, this.#wordsPx(widthPx, heightPx));
+  }
+
+  /** Puts what lies upon the picture to where the picture has its places. */
+  #arrange(): void {
+    this.#layout = this.#laidOut();
+    const { narrow, short, sentenceY, heightPx } = this.#layout;
+    this.root.toggleAttribute('data-narrow', narrow);
+    this.root.toggleAttribute('data-short', short);
+    this.#words.root.style.insetBlockStart = `${sentenceY}px`;
+    this.#story.style.insetBlockStart = `${sentenceY}px`;
+    this.#fade.style.blockSize = `${heightPx - sentenceY + 20}px`;
+    this.#refresh();
+  }
+
+  /** The present moment, read once for each event. */
+  #now(): Read {
+    const { player } = this.#playing;
+    const view = player.view();
+    const tales = this.#reader.now();
+    const known = this.#read;
+    if (known?.view === view && known.tales === tales && this.#fault === player.fault())
+      return known;
+    this.#fault = player.fault();
+    // What was asked about one moment is no answer in the next.
+    if (this.#asked?.count !== player.count()) this.#asked = null;
+    const mode = this.#steps?.walk.mode;
+    this.#read = readMoment(view, tales, this.#group, {
+      page: mode === 'page' ? tales.page : null,
+      stepping: mode === 'write',
+      asked: this.#asked?.lsn ?? null,
+    });
+    this.#dial.show(this.#layout);
+    if (this.#marks.refresh()) this.#bar.mark(this.#marks.acts, this.#marks.commits);
+    this.#bar.showSteps(this.#stepping()?.stepState(this.#read, this.#layout.narrow));
+    this.#say(this.#read);
+    return this.#read;
+  }
+
+  /** Defined while the user steps through a write or a read. */
+  #stepping(): Stepping | undefined {
+    return this.#steps && this.#steps.walk.mode !== 'play' ? this.#steps : undefined;
+  }
+
+  #say(read: Read): void {
+    const { player } = this.#playing;
+    const { standing } = read;
+    const step = this.#stepping()?.stepCaption(read);
+    if (this.#fault) {
+      const detail = faultSentence(this.#fault);
+      this.#words.show({ says: 'The simulation has stopped.', detail }, null);
+    } else if (this.#asked) {
+      this.#words.show({ says: this.#asked.says, detail: this.#asked.statement }, null);
+    } else if (step) {
+      const open = step.isLast ? this.#openQuestions : null;
+      this.#words.show(step, open && ['Continue with the questions', open]);
+    } else {
+      const now = player.position();
+      const done = player.run().interventions.filter(({ at }) => comparePositions(at, now) <= 0);
+      const canUndo = standing.left < standing.copies && player.canUndo();
+      const undo: CaptionLink | null = canUndo ? ['Undo', () => this.#undo()] : null;
+      const lost = this.#reader.lost();
+      this.#words.show(sentenceOf({ ...read, done, lost, touch: TOUCH.matches }), undo);
+    }
+  }
+
+  /** Paints the present moment: called for every frame in which something moves. */
+  paint(): void {
+    if (!this.#isShown) return;
+    const { player } = this.#playing;
+    // Keys and commands let time run as well.
+    if (player.state() === 'playing') this.#steps?.walk.watch();
+    const read = this.#now();
+    this.#hurry.follow(read.view);
+    const layout = this.#layout;
+    const steps = this.#stepping();
+    const time = {
+      shownUs: player.shownUs(),
+      rateUs: player.rateUs(),
+      reducedMotion: this.#playing.reducedMotion(),
+    };
+    this.#host.show(({ theme }) => this.#picture(read.moment, layout, { ...time, theme }, steps));
+    this.#isAnswered ||= !read.standing.writesOk;
+    this.#bar.show();
+  }
+
+  /** True once the user has seen writes stop, which answers the first question. */
+  goesOn(): boolean {
+    return this.#isAnswered && this.#story.hidden === true && !this.#stepping();
+  }
+
+  /** Returns from the steps of a write to the running cluster. */
+  stopStepping(): void {
+    const steps = this.#stepping();
+    if (!steps) return;
+    steps.walk.watch();
+    if (!this.#playing.reducedMotion()) this.#playing.player.play();
+    this.paint();
+  }
+
+  async #step(): Promise<void> {
+    const { createStepping } = await import('./stepping/stepping.ts');
+    this.#steps ??= createStepping(this.#playing.player, this.#reader, () => {
+      this.#read = null;
+    });
+    this.#steps.forward(this.#now());
+    this.paint();
+  }
+
+  /** Another rule may be what is taken back: the run before it is shown at this moment, not at its beginning. */
+  #undo(): void {
+    const { player } = this.#playing;
+    const { timeUs } = player.position();
+    const { scenario } = player.run();
+    player.goOnIn(() => {
+      player.undo();
+      if (player.run().scenario !== scenario) player.seek(afterAll(timeUs));
+    });
+  }
+
+  #press(spot: SimpleSpot): void {
+    const { player } = this.#playing;
+    if (spot.deed?.act) {
+      // The last step's caption would not change, whatever is killed.
+      const isFinished = this.#stepping()?.stepCaption(this.#now())?.isLast;
+      player.carryOut(spot.deed.act);
+      if (isFinished) this.stopStepping();
+    } else if ('lsn' in spot && this.#steps) {
+      const asked = this.#steps.askedOf(spot, this.#now().moment, this.#reader);
+      this.#asked = { ...asked, count: player.count() };
+      this.#refresh();
+    }
+  }
+
+  /** The moment has to be read anew. */
+  #refresh(): void {
+    this.#read = null;
+    this.paint();
+  }
+
+  /** The sentence about this moment. */
+  get says(): string {
+    return this.#words.says;
+  }
+
+  /** The picture of this moment, for whoever takes it elsewhere. */
+  snapshot(theme: Theme): Scene | null {
+    const scene = this.#host.snapshot(theme);
+    // Words begin there.
+    return scene && { ...scene, height: this.#layout.sentenceY };
+  }
+
+  /** Everything drawn last, bottom first. */
+  displayList(): readonly DisplayItem[] {
+    return this.#host.displayList();
+  }
+}

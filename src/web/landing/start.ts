@@ -1,0 +1,42 @@
+import { browserFrames } from '../../app/browser/browser.ts';
+import { ALONE, beginPlaying, type Playing } from '../../app/player/begin-playing.ts';
+import { waitsForSomebody } from '../../app/reading/standstill.ts';
+import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../../scenario/first-run.ts';
+import { type RestOfPage, surroundingOf } from './header.ts';
+import { SimpleStage } from './simple-stage.ts';
+
+/** What is there at once: a run that plays, and the stage that shows it. */
+export interface FirstStage {
+  readonly playing: Playing;
+  readonly stage: SimpleStage;
+}
+
+/** Opens the first run at the moment that is shown first; `say`: the words for what is done in it. */
+export function playFirst(reducedMotion: () => boolean, say = ALONE.say): Playing {
+  const playing: Playing = beginPlaying(browserFrames, firstRun(), {
+    ...ALONE,
+    say,
+    reducedMotion,
+    guided: () => !waitsForSomebody(playing.player.view()),
+  });
+  const { player } = playing;
+  player.setRate(FIRST_RATE_US);
+  player.seek(FIRST_MOMENT);
+  return playing;
+}
+
+/** Shows it, in a page that has nothing else yet, and lets time run. */
+export function beginSimply(
+  container: HTMLElement,
+  playing: Playing,
+  around: RestOfPage,
+): FirstStage {
+  const stage = new SimpleStage(container, playing, surroundingOf(around));
+  requestAnimationFrame(() => {
+    // First, so that the picture is painted once.
+    if (!playing.reducedMotion()) playing.player.play();
+    stage.show(true);
+    performance.mark('redoscope:first-picture');
+  });
+  return { playing, stage };
+}

@@ -1,0 +1,77 @@
+import { copyOriginOf, originOf } from '../../../analysis/history/record-origin.ts';
+import type { TaleReader } from '../../../app/reading/tales.ts';
+import type { Spot } from '../../../graphics/scene/drawing/picture.ts';
+import type { SimpleLayout } from '../../../graphics/scene/landing/layout.ts';
+import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
+import { logRect } from '../../../graphics/scene/landing/plate.ts';
+import type { SimpleMoment } from '../../../graphics/scene/landing/simple-moment.ts';
+import { membersInSlots, newest, plateRect } from '../../../graphics/scene/landing/simple-scene.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
+
+/** A row or a log: where its newest record came from can be asked. */
+export interface Origin extends Spot {
+  readonly lsn: Lsn;
+  /** The copy that has it; null for a row, which only one record wrote. */
+  readonly holder: SegmentView | null;
+}
+
+function rows({ page, ...moment }: SimpleMoment, layout: SimpleLayout): readonly Origin[] {
+  const plate = page && plateRect(moment, layout, page.segment);
+  if (!page || !plate) return [];
+  const places = rowRects(layout, pageRect(layout, plate, page.rows.length), page.rows.length);
+  return page.rows.flatMap(({ key }, k) => {
+    const [rect, lsn] = [places[k], page.wroteBy.get(key)];
+    if (!rect || lsn === undefined) return [];
+    const name = `Show which redo record wrote row ${key}`;
+    return { id: `row-${key}`, name, stands: null, ...rect, lsn, holder: null };
+  });
+}
+
+/** The newest record that a copy holds. */
+const newestOf = ({ scl, ahead }: SegmentView, records: readonly Lsn[]): Lsn | undefined =>
+  records.findLast(
+    (lsn) => lsn <= scl || ahead.some(({ first, last }) => lsn >= first && lsn <= last),
+  );
+
+function logs(moment: SimpleMoment, layout: SimpleLayout): readonly Origin[] {
+  const segments = membersInSlots(moment);
+  const known = newest(segments);
+  return segments.flatMap((holder) => {
+    const plate = plateRect(moment, layout, holder.id);
+    const lsn = newestOf(holder, known);
+    if (!plate || lsn === undefined) return [];
+    const { host } = holder;
+    const name = `Show where ${host} got its latest redo record`;
+    return { id: `log-${host}`, name, stands: null, ...logRect(plate), lsn, holder };
+  });
+}
+
+/** Rows and records that tell where they came from: while somebody goes step by step. */
+export const origins = (moment: SimpleMoment, layout: SimpleLayout): readonly Origin[] => [
+  ...logs(moment, layout),
+  ...rows(moment, layout),
+];
+
+/** Where a record came from. */
+export interface OriginQuestion {
+  readonly lsn: Lsn;
+  readonly says: string;
+  /** The statement that it was written for. */
+  readonly statement: string;
+}
+
+/** Says where it came from. */
+export function askedOf(
+  { lsn, holder }: Origin,
+  { group }: SimpleMoment,
+  reader: TaleReader,
+): OriginQuestion {
+  const statement =
+    originOf(reader.back(), lsn) ?? 'The statement that wrote it is no longer in the history.';
+  if (!holder) return { lsn, says: `Redo record ${lsn} wrote this row.`, statement };
+  const from = copyOriginOf(reader.back(), holder.id, lsn)?.from ?? 'writer';
+  const other = group.segments.find(({ id }) => id === from)?.host ?? from;
+  const by = from === 'writer' ? 'the writer' : `${other}, by gossip`;
+  return { lsn, says: `${holder.host} received redo record ${lsn} from ${by}.`, statement };
+}

@@ -1,0 +1,109 @@
+import type { PageTale } from '../../../analysis/history/page-tale.ts';
+import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import { tallyOf } from '../../../graphics/scene/landing/tally.ts';
+import { instanceIn, isWriting, writerOf } from '../../../status/components/machines.ts';
+import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import type { Read } from '../read-moment.ts';
+import type { Caption } from '../sentence.ts';
+import { isOver } from '../steps.ts';
+
+function statementName({ text }: WriteTale): string {
+  const verb = /^\s*(INSERT|UPDATE|DELETE)\b/i.exec(text)?.[1]?.toUpperCase() ?? 'write';
+  return `${/^[IU]/.test(verb) ? 'an' : 'a'} ${verb}`;
+}
+
+function quorumCaption({ view, moment, standing }: Read): Caption {
+  const { acked } = tallyOf(moment);
+  const pending = standing.left - acked;
+  const last = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
+  const later = pending > 0 ? ` The last ${last} later.` : '';
+  return {
+    says: `${capitalize(spellCount(acked, 'ack'))}: the write is durable.`,
+    detail: `The volume durable LSN (VDL) advances to ${view.volume.vdl}.${later}`,
+  };
+}
+
+function writeCaption(write: WriteTale, read: Read): Caption {
+  switch (write.passed.length) {
+    case 1:
+      return {
+        says: `A client sends ${statementName(write)} to the writer.`,
+        detail:
+          'The writer changes the page in its buffer cache and logs the change as redo records.',
+      };
+    case 2:
+      return {
+        says: 'Only the redo records cross the network.',
+        detail: 'Each has a log sequence number (LSN). The 16 KB page is never sent.',
+      };
+    case 3:
+      return {
+        says: `${write.storedBy} writes the records to disk, then acknowledges.`,
+        detail: 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
+      };
+    case 4:
+      return quorumCaption(read);
+    default:
+      return {
+        says: 'The writer confirms the commit to the client.',
+        detail: 'Storage nodes apply the redo records to the page later, in the background.',
+      };
+  }
+}
+
+/** Several records may change one row, so the caption counts both. */
+function appliedRecords({ changes, rows, wroteBy }: PageTale): string {
+  const count = changes ?? 0;
+  const changed = rows.filter(({ key }) => wroteBy.has(key)).length;
+  const applied = `It applied ${spellCount(count, 'redo record')}${count > 1 ? ' in LSN order' : ''}`;
+  const highlighted = plural(
+    changed,
+    'highlighted row',
+    `${spellNumber(changed)} highlighted rows`,
+  );
+  return changed > 0 ? `${applied}, which changed the ${highlighted}.` : `${applied}.`;
+}
+
+function pageCaption(page: PageTale, { view, group }: Read): Caption {
+  const { passed, instance, changes } = page;
+  const host = group.segments.find(({ id }) => id === page.segment)?.host ?? page.segment;
+  const isReplica = instanceIn(view, instance)?.role === 'replica';
+  const reader = isReplica ? `Read replica ${instance}` : 'The writer';
+  switch (passed.length) {
+    case 1:
+      return {
+        says: `${reader} needs page ${page.page}.`,
+        detail: `The page is not in its buffer cache, so it asks one up-to-date storage node, ${host}.`,
+      };
+    case 2:
+      return {
+        says: `${host} finds an older version of the page.`,
+        detail: `Its log holds ${spellCount(changes ?? 0, 'newer redo record')} for this page.`,
+      };
+    case 3:
+      return changes === 0
+        ? {
+            says: `${host} already has the current page.`,
+            detail: 'No redo records need applying.',
+          }
+        : {
+            says: `${host} reconstructs the page from its redo log.`,
+            detail: appliedRecords(page),
+          };
+    default:
+      return {
+        says: `${reader} receives the page.`,
+        detail: 'A normal read asks one storage node, not a quorum.',
+      };
+  }
+}
+
+/** The caption of the current step; null if a failure has stopped the write, which then needs explaining first. */
+export function stepCaption(read: Read): (Caption & { readonly isLast: boolean }) | null {
+  const { page, write, stepping, waits, group } = read.moment;
+  if (page) return { ...pageCaption(page, read), isLast: isOver(page) };
+  const writer = writerOf(read.view);
+  const canProceed = group.writesOk && !waits && writer !== undefined && isWriting(writer);
+  if (!stepping || !write || !canProceed) return null;
+  return { ...writeCaption(write, read), isLast: isOver(write) };
+}

@@ -1,0 +1,112 @@
+import type { GroupStanding } from '../../../analysis/history/group-standing.ts';
+import { nextOfPage, nextOfWrite } from '../../../analysis/history/next-station.ts';
+import { lackedRow } from '../../../app/reading/lacked-row.ts';
+import type { TaleReader } from '../../../app/reading/tales.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
+import { isStarting } from '../../../status/components/machines.ts';
+import { isOver, stationBefore } from '../steps.ts';
+
+/** Whether time runs, or somebody goes through a write or a page station by station. */
+type Mode = 'play' | 'write' | 'page';
+
+/** A write that waits can be stepped on only when a copy is on its way back. */
+export const isStuck = (standing: GroupStanding, { hosts }: ClusterView): boolean =>
+  standing.waits && !standing.writesOk && !hosts.some(isStarting);
+
+/** A replica learns that a commit may be read. */
+const hearsOf =
+  (commit: Lsn) =>
+  ({ notes }: AuroraHappening): boolean =>
+    notes.some((note) => note.type === 'stream-received' && note.vdl >= commit);
+
+/** Goes through a write, then through a page that is made of it, by what matters in them; and back. */
+export class Walk {
+  readonly #player: RunPlayer;
+  readonly #reader: TaleReader;
+  /** Called whenever it is about something else. */
+  readonly #turned: () => void;
+  mode: Mode = 'play';
+
+  constructor(player: RunPlayer, reader: TaleReader, turned: () => void) {
+    this.#player = player;
+    this.#reader = reader;
+    this.#turned = turned;
+  }
+
+  #turn(mode: Mode): void {
+    if (mode === this.mode) return;
+    this.mode = mode;
+    this.#turned();
+  }
+
+  /** Time runs: nobody steps any more. */
+  watch(): void {
+    this.#turn('play');
+  }
+
+  /** What the next step is called. */
+  get next(): string {
+    const { write, page } = this.#reader.now();
+    if (this.mode === 'page') return isOver(page) ? 'Resume' : 'Next step';
+    return isOver(write) && lackedRow(this.#player) ? 'Read it back' : 'Next step';
+  }
+
+  /** Pauses on a write that cannot proceed, to show the step at which it is stuck. */
+  inspect(): void {
+    this.#player.pause();
+    this.#turn('write');
+  }
+
+  /** To the next station; who has only watched begins with the next write, unless the present one `waits`. */
+  forward(waits: boolean): void {
+    const { write, page } = this.#reader.now();
+    if (this.mode === 'play' && !waits) {
+      void this.#begin();
+    } else if (this.mode === 'page') {
+      if (isOver(page)) this.#player.play();
+      else this.#player.stepTo(nextOfPage(page));
+    } else if (this.mode === 'write' && isOver(write) && lackedRow(this.#player)) {
+      void this.#askForPage(write?.commit ?? 0);
+    } else {
+      this.#turn('write');
+      this.#player.stepTo(nextOfWrite(write));
+    }
+  }
+
+  /** Nobody asked to see what is left of the write before. */
+  async #begin(): Promise<void> {
+    this.#turn('write');
+    this.#player.stepTo(nextOfWrite(null));
+    if (await this.#player.settled()) this.#player.finishStep();
+  }
+
+  /** Reads at a replica what has just been written, once the replica has heard of it. */
+  async #askForPage(commit: Lsn): Promise<void> {
+    const player = this.#player;
+    this.#turn('page');
+    const isBehind = player
+      .view()
+      .instances.some(({ role, readPoint }) => role === 'replica' && readPoint < commit);
+    if (isBehind) {
+      player.stepTo(hearsOf(commit));
+      if (!(await player.settled())) return;
+      player.finishStep();
+    }
+    const row = lackedRow(player);
+    if (row) player.intervene(row.read);
+    player.stepTo(nextOfPage(this.#reader.now().page));
+    // Until the request leaves, the picture would show the previous read.
+    if (await player.settled()) player.finishStep();
+  }
+
+  back(): void {
+    const { page } = this.#reader.now();
+    const inPage = this.mode === 'page' ? stationBefore(page, this.#player.position()) : null;
+    const to = inPage ?? this.#reader.stationBefore();
+    this.#turn(inPage ? 'page' : 'write');
+    if (to) this.#player.seek(to);
+  }
+}

@@ -1,0 +1,68 @@
+import { element } from '../../../graphics/host/dom.ts';
+import {
+  anchorOf,
+  GLOSSARY,
+  type GlossaryEntry,
+  type TermKey,
+} from '../../../lessons/glossary/glossary.ts';
+import styles from './definition-card.module.css';
+
+export { isTerm } from '../../../lessons/glossary/glossary.ts';
+
+/** Where the links of a definition lead. */
+export interface TermLinks {
+  /** The URL of the app, without a fragment; null if this page cannot link to it. */
+  readonly appUrl: string | null;
+  /** True in an embedded or exported run, which must not navigate away. */
+  readonly opensNewTab: boolean;
+}
+
+export const DEFINITION_ID = 'term-definition';
+
+function link(text: string, href: string, opensNewTab: boolean): HTMLAnchorElement {
+  const target = opensNewTab ? { target: '_blank', rel: 'noopener noreferrer' } : {};
+  return Object.assign(element('a', undefined, text), { href, ...target });
+}
+
+function footer(key: TermKey, { appUrl, opensNewTab }: TermLinks): HTMLElement {
+  const { source, showMe }: GlossaryEntry = GLOSSARY[key];
+  const cited = source.url ? link(source.label, source.url, true) : source.label;
+  const row = element('p', styles['footer'], element('span', styles['source'], cited));
+  if (appUrl === null) return row;
+  const glossaryUrl = new URL(`glossary.html#${anchorOf(key)}`, appUrl).href;
+  row.append(
+    link('Show me', appUrl + showMe, opensNewTab),
+    link('Glossary', glossaryUrl, opensNewTab),
+  );
+  return row;
+}
+
+/** A term's glossary entry as a popover that has not been shown yet. */
+export function definitionCard(key: TermKey, links: TermLinks): HTMLElement {
+  const { term, says }: GlossaryEntry = GLOSSARY[key];
+  const definition = element('p', undefined, element('strong', undefined, term), ' ', says);
+  Object.assign(definition, { id: DEFINITION_ID, role: 'tooltip' });
+  return Object.assign(element('div', styles['card'], definition, footer(key, links)), {
+    popover: 'manual',
+    role: 'dialog',
+    ariaLabel: `Definition: ${term}`,
+    tabIndex: -1,
+  });
+}
+
+const GAP_PX = 6;
+const MARGIN_PX = 8;
+
+/** Shows the card below its term, or above it if there is no room. */
+export function showCard(card: HTMLElement, term: HTMLElement): void {
+  // A modal dialog blocks the pointer and the focus outside itself.
+  (term.closest('[role=dialog], dialog') ?? document.body).append(card);
+  card.showPopover();
+  const { width, height } = card.getBoundingClientRect();
+  const { left, right, top, bottom } = term.getBoundingClientRect();
+  const fitsBelow = bottom + GAP_PX + height + MARGIN_PX <= innerHeight;
+  const x = Math.min((left + right - width) / 2, innerWidth - width - MARGIN_PX);
+  const y = fitsBelow ? bottom + GAP_PX : top - GAP_PX - height;
+  card.style.left = `${Math.max(MARGIN_PX, x)}px`;
+  card.style.top = `${Math.max(MARGIN_PX, y)}px`;
+}

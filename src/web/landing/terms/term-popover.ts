@@ -1,0 +1,145 @@
+/**
+ * One popover explains every `[data-term]` element, in plain DOM and in React alike. Hovering or focusing a term
+ * previews its definition; a click, a tap or Enter keeps it open. Playback pauses meanwhile, so that the caption
+ * does not change under the reader.
+ */
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { TermLinks } from './definition-card.ts';
+
+/** Long enough to move the pointer across a term, and from a term to its definition. */
+const OPEN_DELAY_MS = 150;
+const CLOSE_DELAY_MS = 250;
+
+const termAt = (target: EventTarget | null): HTMLElement | null =>
+  target instanceof Element ? target.closest<HTMLElement>('[data-term]') : null;
+
+class TermPopover {
+  readonly #player: RunPlayer;
+  readonly #links: TermLinks;
+  #term: HTMLElement | null = null;
+  #card: HTMLElement | null = null;
+  /** A pinned definition stays open when the pointer leaves. */
+  #isPinned = false;
+  /** The term that the mouse is on, or whose definition it is on. */
+  #hovered: HTMLElement | null = null;
+  #timer = 0;
+  readonly #removal = new MutationObserver(() => {
+    if (this.#term?.isConnected === false) this.close();
+  });
+
+  constructor(player: RunPlayer, links: TermLinks) {
+    this.#player = player;
+    this.#links = links;
+  }
+
+  async open(term: HTMLElement, isPinned: boolean): Promise<void> {
+    clearTimeout(this.#timer);
+    this.#isPinned = isPinned || (term === this.#term && this.#isPinned);
+    if (term === this.#term && this.#card) return;
+    this.#hide();
+    this.#term = term;
+    const { DEFINITION_ID, definitionCard, isTerm, showCard } = await import(
+      './definition-card.ts'
+    );
+    if (term !== this.#term || this.#card || !term.isConnected) return;
+    const key = term.dataset['term'] ?? '';
+    if (!isTerm(key)) throw new Error(`The glossary has no entry "${key}".`);
+    this.#player.suspend();
+    this.#card = definitionCard(key, this.#links);
+    showCard(this.#card, term);
+    term.setAttribute('aria-describedby', DEFINITION_ID);
+    term.ariaExpanded = 'true';
+    this.#removal.observe(document.body, { childList: true, subtree: true });
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    this.#hide();
+    this.#player.resume();
+  }
+
+  #hide(): void {
+    if (this.#isInCard(document.activeElement)) this.#term?.focus();
+    this.#removal.disconnect();
+    this.#card?.remove();
+    this.#term?.removeAttribute('aria-describedby');
+    this.#term?.removeAttribute('aria-expanded');
+    this.#card = this.#term = null;
+  }
+
+  #isInCard(target: EventTarget | null): boolean {
+    return target instanceof Node && this.#card?.contains(target) === true;
+  }
+
+  /** Not `pointerover`, which also fires when a new caption appears under a resting pointer. */
+  onPointerMove({ pointerType, target, buttons }: PointerEvent): void {
+    if (pointerType !== 'mouse' || buttons !== 0) return;
+    const term = this.#isInCard(target) ? this.#term : termAt(target);
+    if (term === this.#hovered) return;
+    this.#hovered = term;
+    clearTimeout(this.#timer);
+    if (term) this.#timer = window.setTimeout(() => void this.open(term, false), OPEN_DELAY_MS);
+    else if (!this.#isPinned) this.#timer = window.setTimeout(() => this.close(), CLOSE_DELAY_MS);
+  }
+
+  /** Runs after the clicked control's own handler, so that a click on Play does not pause again. */
+  onClick({ target }: MouseEvent): void {
+    const term = termAt(target);
+    const isLink = target instanceof Element && target.closest('a') !== null;
+    if (term && !(term === this.#term && this.#isPinned)) void this.open(term, true);
+    else if (!this.#isInCard(target)) this.close();
+    // A link that is removed during its click is not followed in every browser.
+    else if (isLink) this.#timer = window.setTimeout(() => this.close());
+  }
+
+  onFocus({ target }: FocusEvent): void {
+    const isByKeyboard = target instanceof Element && target.matches(':focus-visible');
+    if (!isByKeyboard || target === this.#term || this.#isInCard(target)) return;
+    const term = termAt(target);
+    if (term) void this.open(term, false);
+    else this.close();
+  }
+
+  onKeyDown(event: KeyboardEvent): void {
+    const { key, target } = event;
+    const term = termAt(target);
+    if (term && (key === 'Enter' || key === ' '))
+      void this.open(term, true).then(() => this.#card?.focus());
+    else if (this.#card && (key === 'Escape' || this.#tabsOut(event))) this.close();
+    else return;
+    // The key must not also play, step or close a dialog.
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  }
+
+  /** The card is at the end of the document, so tabbing out of it has to return to the term. */
+  #tabsOut({ key, shiftKey, target }: KeyboardEvent): boolean {
+    if (key !== 'Tab' || !this.#card || !this.#isInCard(target)) return false;
+    const stops = [this.#card, ...this.#card.querySelectorAll('a')];
+    return target === (shiftKey ? stops[0] : stops.at(-1)) || (shiftKey && target === stops[1]);
+  }
+
+  /** Follows a term that scrolls because it got the focus; any other scroll closes the definition. */
+  onScroll({ target }: Event): void {
+    const term = this.#term;
+    if (!term || !(target instanceof Node) || !target.contains(term)) return;
+    const isFocused = term.matches(':focus-visible');
+    this.#hide();
+    if (isFocused) void this.open(term, false);
+    else this.close();
+  }
+}
+
+/** Makes every glossary term on the page explain itself. */
+export function explainTerms(player: RunPlayer, links: TermLinks): void {
+  const popover = new TermPopover(player, links);
+  addEventListener('pointermove', (event) => popover.onPointerMove(event));
+  addEventListener('click', (event) => popover.onClick(event));
+  addEventListener('focusin', (event) => popover.onFocus(event));
+  addEventListener('keydown', (event) => popover.onKeyDown(event), true);
+  addEventListener('scroll', (event) => popover.onScroll(event), true);
+  addEventListener('resize', () => popover.close());
+  // The first screen shows its terms before this module has loaded.
+  const early = termAt(document.activeElement);
+  if (early) void popover.open(early, true);
+}

@@ -1,0 +1,52 @@
+import { escaped } from '../../graphics/render/escaped.ts';
+import { anchorOf, GLOSSARY, type GlossaryEntry, isTerm } from '../../lessons/glossary/glossary.ts';
+import { framed } from './frame.ts';
+import { sourceLink } from './source-link.ts';
+
+const ENTRIES: readonly (GlossaryEntry & { readonly anchor: string })[] = Object.keys(GLOSSARY)
+  .filter(isTerm)
+  .map((key) => ({ ...GLOSSARY[key], anchor: anchorOf(key) }))
+  .toSorted((a, b) => a.term.localeCompare(b.term, 'en'));
+
+type Entry = (typeof ENTRIES)[number];
+
+function entryHtml({ anchor, term, acronym, says, source, showMe }: Entry): string {
+  const short = acronym ? ` <abbr>(${escaped(acronym)})</abbr>` : '';
+  return `<div id="${anchor}">
+<dt>${escaped(term)}${short}</dt>
+<dd>${escaped(says)}</dd>
+<dd class="source"><a class="run" href="./${showMe}" aria-label="Show me: ${escaped(term)}">Show me</a> <span>Source: ${sourceLink(source)}</span></dd>
+</div>`;
+}
+
+/** Every entry, in alphabetical order. The transcript includes the same list. */
+export const glossaryList = (): string =>
+  `<dl class="glossary">\n${ENTRIES.map(entryHtml).join('\n')}\n</dl>`;
+
+const linkTo = ({ anchor }: Entry, text: string): string =>
+  `<a href="#${anchor}">${escaped(text)}</a>`;
+
+/** Links to the first entry of each letter. */
+function letters(): string {
+  const firsts = ENTRIES.filter(({ term }, i) => term[0] !== ENTRIES[i - 1]?.term[0]);
+  return firsts.map((entry) => linkTo(entry, entry.term.charAt(0))).join(' ');
+}
+
+/** Readers of the papers look up "VDL", which is listed under its full name. */
+const abbreviations = (): string =>
+  ENTRIES.flatMap((entry) => (entry.acronym ? [{ entry, acronym: entry.acronym }] : []))
+    .toSorted((a, b) => a.acronym.localeCompare(b.acronym, 'en'))
+    .map(({ entry, acronym }) => linkTo(entry, acronym))
+    .join(' ');
+
+export const glossaryPage = () =>
+  framed(
+    'glossary.html',
+    `<div class="intro">
+<h1>Glossary</h1>
+<p>Aurora’s terms, each with its source and a run that shows it.</p>
+<nav aria-label="Terms by first letter">${letters()}</nav>
+<nav aria-label="Abbreviations">${abbreviations()}</nav>
+</div>
+${glossaryList()}`,
+  );

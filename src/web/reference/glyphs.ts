@@ -1,0 +1,79 @@
+import type { GuideGlyph } from '../../lessons/papers/row.ts';
+import { box, copies, GLYPHS, type Ink } from '../../lessons/questions/glyph-shapes.ts';
+import type { QuestionName } from '../../lessons/questions/names.ts';
+
+type Part = readonly [ink: Ink | 'ack' | 'gray', path: string, transform?: string];
+
+const pill = (x: number, y: number, w: number, r = 8): string =>
+  `M${x + r} ${y}h${w - 2 * r}a${r} ${r} 0 0 1 0 ${2 * r}h${2 * r - w}a${r} ${r} 0 0 1 0 ${-2 * r}z`;
+
+const ring = (x: number, y: number, r: number): string => pill(x - r, y - r, 2 * r, r);
+
+const squares = (y: number, side: number, xs: readonly number[]): string =>
+  xs.map((x) => box(x, y, side, side)).join('');
+
+/** The glyphs that no question has, on the same grid from -40 to 40. */
+const EXTRA: Readonly<Record<Exclude<GuideGlyph, QuestionName>, readonly Part[]>> = {
+  tiers: [
+    ['line', `${pill(-34, -31, 30)}${pill(4, -31, 30)}M-19 -15L-11 -5M19 -15L11 -5`],
+    ['full', copies('abcdef', 19), 'translate(0 14)'],
+  ],
+  bars: [
+    ['gray', box(-32, -19, 64, 14)],
+    ['change', box(-32, 5, 9, 14)],
+    ['line', 'M-33 -27v54'],
+  ],
+  curve: [
+    ['line', 'M-30 -26v52h62'],
+    ['trips', 'M-22 17L-6 11L10 -2L26 -22'],
+    ['change', ring(-22, 17, 3) + ring(-6, 11, 3) + ring(10, -2, 3) + ring(26, -22, 3)],
+  ],
+  batch: [
+    ['line', `${pill(-19, -13, 55, 13)}M-36 -6h11M-32 6h7`],
+    ['change', squares(-5, 10, [-10, 3.5, 17])],
+  ],
+  acks: [
+    ['ack', [-17, 0, 17].map((y) => ring(-27, y, 5) + ring(-11, y, 5)).join('')],
+    ['ack', ring(11, -17, 5) + ring(11, 0, 5) + ring(27, 17, 5)],
+    ['gray', ring(27, -17, 2) + ring(27, 0, 2) + ring(11, 17, 2)],
+    ['line', 'M0 -28v56'],
+  ],
+  gap: [
+    ['change', squares(-9, 13, [-33, -15.5, 20])],
+    ['dead', box(2, -9, 13, 13)],
+    ['line', 'M-35 12h70'],
+  ],
+  fence: [
+    ['dead', pill(-37, -8, 28)],
+    ['line', 'M-3 -24v48'],
+    ['full', copies('abcdef', 19), 'translate(20)'],
+  ],
+  one: [
+    ['line', copies('acdef', 30)],
+    ['page', copies('b')],
+  ],
+  rebuilt: [
+    ['full', copies('abcdf')],
+    ['page', copies('e')],
+  ],
+  tails: [
+    ['full', copies('ace')],
+    ['change', copies('bdf', 30)],
+  ],
+  versions: [
+    ['line', 'M-8 -21v-8h34v42h-8M-16 -13v-8h34v42h-8'],
+    ['page', box(-24, -13, 34, 42)],
+  ],
+};
+
+const isExtra = (name: GuideGlyph): name is keyof typeof EXTRA => name in EXTRA;
+
+/** A decorative picture, colored by the classes in `papers.css`. */
+export function glyphSvg(name: GuideGlyph): string {
+  const parts: readonly Part[] = isExtra(name) ? EXTRA[name] : GLYPHS[name].parts;
+  const paths = parts.map(
+    ([ink, path, transform]) =>
+      `<path class="${ink}" d="${path}"${transform ? ` transform="${transform}"` : ''}/>`,
+  );
+  return `<svg class="glyph" viewBox="-40 -40 80 80" aria-hidden="true">${paths.join('')}</svg>`;
+}

@@ -1,0 +1,70 @@
+import { escaped } from '../../graphics/render/escaped.ts';
+import { CORRECTIONS_SAY, LIST_TITLES } from '../../lessons/contents.ts';
+import { SYSTEM_COMPARISONS, type SystemComparison } from '../../lessons/papers/comparisons.ts';
+import { type GuideRow, PAPER_GUIDE } from '../../lessons/papers/guide.ts';
+import { PAPERS, type PaperYear } from '../../lessons/papers/papers.ts';
+import { plural } from '../../text/format.ts';
+import { framed } from './frame.ts';
+import { glyphSvg } from './glyphs.ts';
+import { misconceptionList } from './misconceptions.ts';
+import { sourceLink } from './source-link.ts';
+import { termLinker } from './term-links.ts';
+
+const COMPARISONS_TITLE = 'Aurora compared with other systems';
+
+type Linker = ReturnType<typeof termLinker>;
+
+function rowHtml(row: GuideRow, linkTerms: Linker): string {
+  const { id, section, exhibits = [], claim, caveat, glyph, fragment } = row;
+  const note = caveat ? `<p class="caveat">${escaped(caveat)}</p>` : '';
+  return `<li id="${id}">${glyphSvg(glyph)}
+<div><p class="place">${[`§${section}`, ...exhibits].join(' · ')}</p><p class="claim">${linkTerms(claim)}</p>${note}</div>
+<a class="run" href="./${escaped(fragment)}" aria-label="Run it: ${escaped(claim)}">Run it</a></li>`;
+}
+
+function paperHtml(year: PaperYear): string {
+  const { title, url, notSimulated } = PAPERS[year];
+  const rows = PAPER_GUIDE.filter(({ paper }) => paper === year);
+  const linkTerms = termLinker();
+  return `<section id="sigmod-${year}" aria-labelledby="sigmod-${year}-title">
+<h2 id="sigmod-${year}-title">SIGMOD ${year}</h2>
+<p class="subtitle">${sourceLink({ label: title, url })}</p>
+<ol class="claims">
+${rows.map((row) => rowHtml(row, linkTerms)).join('\n')}
+</ol>
+<p class="subtitle">${escaped(notSimulated)}</p>
+</section>`;
+}
+
+const comparisonHtml = ({ id, title, text, sources }: SystemComparison): string =>
+  `<article id="${id}">
+<h3>${escaped(title)}</h3>
+<p>${termLinker()(text)}</p>
+<p class="source"><span>${plural(sources.length, 'Source')}: ${sources.map(sourceLink).join('; ')}</span></p>
+</article>`;
+
+export const papersPage = () =>
+  framed(
+    'papers.html',
+    `<div class="intro">
+<h1>Read the papers with Redoscope</h1>
+<p>Find the section you’re reading, then watch it run.</p>
+<nav aria-label="On this page"><a href="#sigmod-2017">SIGMOD 2017</a> <a href="#sigmod-2018">SIGMOD 2018</a> <a href="#misconceptions">${LIST_TITLES.read}</a> <a href="#other-systems">Other systems</a></nav>
+</div>
+<div class="papers">
+${paperHtml(2017)}
+${paperHtml(2018)}
+</div>
+<section id="misconceptions" aria-labelledby="misconceptions-title">
+<h2 id="misconceptions-title">${LIST_TITLES.read}</h2>
+<p class="subtitle">${CORRECTIONS_SAY}</p>
+${misconceptionList(({ shownIn }) => `./#ch=${shownIn}`)}
+</section>
+<section id="other-systems" aria-labelledby="other-systems-title">
+<h2 id="other-systems-title">${COMPARISONS_TITLE}</h2>
+<p class="subtitle">Redoscope does not simulate these systems. Statements about Aurora come from the two papers.</p>
+<div class="systems">
+${SYSTEM_COMPARISONS.map(comparisonHtml).join('\n')}
+</div>
+</section>`,
+  );

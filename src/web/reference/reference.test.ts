@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+import { escaped } from '../../graphics/render/escaped.ts';
+import { CORRECTIONS } from '../../lessons/articles/corrections.ts';
+import { anchorOf, GLOSSARY, isTerm } from '../../lessons/glossary/glossary.ts';
+import { SYSTEM_COMPARISONS } from '../../lessons/papers/comparisons.ts';
+import { PAPER_GUIDE } from '../../lessons/papers/guide.ts';
+import { glossaryPage } from './glossary-page.ts';
+import { papersPage } from './papers-page.ts';
+
+const papers = papersPage().body;
+const glossary = glossaryPage().body;
+
+const captures = (html: string, pattern: RegExp): readonly string[] =>
+  [...html.matchAll(pattern)].map(([, found = '']) => found);
+
+/** The markup of the element with this id. Entries do not nest elements of their own tag. */
+const elementOf = (html: string, id: string): string =>
+  new RegExp(`<(\\w+) id="${id}".*?</\\1>`, 's').exec(html)?.[0] ?? '';
+
+function expectEntry(html: string, id: string, texts: readonly string[]): void {
+  const element = elementOf(html, id).replace(/<a class="term"[^>]*>([^<]*)<\/a>/g, '$1');
+  expect(texts.filter((text) => !element.includes(escaped(text)))).toEqual([]);
+}
+
+describe.each([
+  ['papers.html', papers],
+  ['glossary.html', glossary],
+])('%s', (_, html) => {
+  it('has unique anchors, and its links to them resolve', () => {
+    const ids = captures(html, / id="([^"]*)"/g);
+    expect(ids).toEqual([...new Set(ids)]);
+    expect(captures(html, / href="#([^"]*)"/g).filter((id) => !ids.includes(id))).toEqual([]);
+  });
+
+  it('links back to the app and needs no script', () => {
+    expect(html).toContain('href="./"');
+    expect(html).not.toMatch(/<script|undefined/);
+  });
+});
+
+it('shows each row of the guide with a link to its run', () => {
+  for (const { id, section, exhibits = [], claim, caveat = '', fragment } of PAPER_GUIDE)
+    expectEntry(papers, id, [`§${section}`, ...exhibits, claim, caveat, `./${fragment}`]);
+});
+
+it('shows each misconception and each comparison with its sources', () => {
+  for (const { id, read, says, source, shownIn } of CORRECTIONS)
+    expectEntry(papers, `read-${id}`, [read, says, source, `./#ch=${shownIn}`]);
+  for (const { id, title, text, sources } of SYSTEM_COMPARISONS)
+    expectEntry(papers, id, [title, text, ...sources.map(({ url }) => url)]);
+});
+
+it('links terms in the guide to their glossary entries', () => {
+  const linked = captures(papers, /href="\.\/glossary\.html#([^"]*)"/g);
+  expect(linked).toEqual(expect.arrayContaining([anchorOf('SCL'), anchorOf('PGCL')]));
+  expect(linked.filter((id) => elementOf(glossary, id) === '')).toEqual([]);
+});
+
+it('shows each glossary entry at its anchor, with its source and its run', () => {
+  for (const key of Object.keys(GLOSSARY).filter(isTerm)) {
+    const { term, says, source, showMe } = GLOSSARY[key];
+    expectEntry(glossary, anchorOf(key), [term, says, source.label, `./${showMe}`]);
+  }
+});

@@ -1,0 +1,16 @@
+import { escaped } from '../../graphics/render/escaped.ts';
+import { anchorOf, GLOSSARY } from '../../lessons/glossary/glossary.ts';
+import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
+
+/** Returns a function that turns text into HTML, and links each term to the glossary the first time it appears. */
+export function termLinker(): (text: string) => string {
+  const seen = new Set<CaptionTerm>();
+  return (whole) =>
+    splitAtTerms(whole, seen)
+      .map(({ text, term }) =>
+        term
+          ? `<a class="term" href="./glossary.html#${anchorOf(term)}" title="${escaped(GLOSSARY[term].says)}">${escaped(text)}</a>`
+          : escaped(text),
+      )
+      .join('');
+}

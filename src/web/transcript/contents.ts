@@ -1,0 +1,36 @@
+import { escaped } from '../../graphics/render/escaped.ts';
+import { numberOf } from '../../lessons/chapter-number.ts';
+import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
+import {
+  chaptersInOrder,
+  extentOf,
+  LIST_TITLES,
+  type PUZZLES_CHAPTER,
+} from '../../lessons/contents.ts';
+import type { Chapter } from '../../lessons/step.ts';
+
+/** What there is to read, with every chapter and every step. */
+export const contents = (): string => `<nav class="contents" aria-labelledby="contents-title">
+<h2 id="contents-title">Contents</h2>
+<p>${extentOf(CHAPTERS)}.</p>
+<ol>
+${chaptersInOrder(CHAPTERS).map(line).join('\n')}
+${Object.entries(LIST_TITLES).map(listLine).join('\n')}
+</ol>
+</nav>`;
+
+const listLine = ([id, title]: readonly [id: string, title: string]): string =>
+  `<li><a href="#${id}">${escaped(title)}</a></li>`;
+
+function line(chapter: Chapter | typeof PUZZLES_CHAPTER): string {
+  const { id, title, asks } = chapter;
+  const number = `<span class="number">${numberOf(chapter)}</span>`;
+  const link = `<a href="#${id}">${escaped(title)}</a>`;
+  const asked = `<span class="asks">${escaped(asks)}</span>`;
+  return `<li>${number} ${link} ${asked}${'steps' in chapter ? steps(chapter) : ''}</li>`;
+}
+
+function steps({ id, steps }: Chapter): string {
+  const links = steps.map((step) => `<a href="#${id}-${step.id}">${escaped(step.title)}</a>`);
+  return `<p class="steps">${links.join(' · ')}</p>`;
+}

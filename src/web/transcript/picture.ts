@@ -1,0 +1,104 @@
+import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
+import { presentOf } from '../../app/reading/metrics-present.ts';
+import type { ViewTab } from '../../app/store/views.ts';
+import { paintSvg, type Shared } from '../../graphics/render/svg-painter.ts';
+import type { Scene } from '../../graphics/scene/drawing/display.ts';
+import { DEFAULT_LOOK, levelOfDetail } from '../../graphics/scene/drawing/look.ts';
+import type { Room } from '../../graphics/scene/drawing/picture.ts';
+import { fleetSketch } from '../../graphics/scene/fleet/fleet-sketch.ts';
+import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
+import { logPicture } from '../../graphics/scene/log/log-picture.ts';
+import { chartSheet } from '../../graphics/scene/metrics/metrics-picture.ts';
+import { plotsOf } from '../../graphics/scene/metrics/plots.ts';
+import { timeRange } from '../../graphics/scene/metrics/range.ts';
+import { diagramOf } from '../../graphics/scene/spacetime/diagram.ts';
+import { clusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
+import type { Brightness } from '../../graphics/scene/theme/tokens.ts';
+import type { StoryStep } from '../../lessons/step.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Inks } from './inks.ts';
+import { letterWidths } from './letter-widths.ts';
+import type { RecordedStep } from './recorder.ts';
+
+/** As wide as a phone can show it readably and a book without waste. */
+const WIDTH_PX = 520;
+const HEIGHT_PX: Readonly<Record<PicturedView, number>> = {
+  cluster: 400,
+  log: 400,
+  spacetime: 460,
+  fleet: 300,
+  metrics: 230,
+};
+/** In a picture nothing moves too fast. */
+const HOP_MS = 1_000;
+
+/** A view that a picture can show: one of a single system. */
+export type PicturedView = Exclude<ViewTab, 'compare' | 'lab'>;
+
+/** The view that a step is pictured in: its own, except where another system stands beside this one. */
+export const picturedView = ({ step: { view } }: RecordedStep): PicturedView =>
+  view === 'compare' ? 'cluster' : view;
+
+/** The end of a step as SVG, the same for light and dark. */
+export function pictureOf(one: RecordedStep, inks: Inks, shared: Shared): string {
+  const scene = inks.themed(sceneOf(one, 'light'), sceneOf(one, 'dark'));
+  return paintSvg(scene, { shared });
+}
+
+function sceneOf(one: RecordedStep, theme: Brightness): Scene {
+  const { view, recorder } = one;
+  const tab = picturedView(one);
+  const room = { widthPx: WIDTH_PX, heightPx: HEIGHT_PX[tab], theme, measure: letterWidths };
+  const group = groupOf(one);
+  const unmoved = { group, selected: null, cursor: null };
+  switch (tab) {
+    case 'log': {
+      const look = { ...unmoved, hovered: null, columnPx: null, back: 0 };
+      return logPicture(view, recorder.log.entries, look, room).scene;
+    }
+    case 'spacetime': {
+      const look = { ...unmoved, pxPerMs: null, folds: true, endUs: null, pointed: null };
+      const now = { labels: 'usual', nowUs: view.timeUs, opened: null } as const;
+      return diagramOf(view, recorder.messages, { ...look, ...now }, room).scene;
+    }
+    case 'fleet': {
+      const camera = { k: 1, x: 0, y: 0 };
+      const look = { ...unmoved, form: 'comb', camera, hosts: new Set<string>() } as const;
+      return fleetSketch(liveFleet(view), { ...look, theme }, room, letterWidths).scene;
+    }
+    case 'metrics':
+      return chartsOf(one, room);
+    case 'cluster':
+      return clusterOf(view, group, theme, room);
+  }
+}
+
+function clusterOf(view: ClusterView, group: number, theme: Brightness, room: Room): Scene {
+  const layout = layoutCluster(topologyOf(view), room, { coarse: false, focusGroup: group });
+  const lod = levelOfDetail(view.flights.length, HOP_MS, false, 0);
+  const look = { ...DEFAULT_LOOK, theme, focusGroup: group, lod };
+  return clusterScene(view, view.timeUs, layout, look, letterWidths);
+}
+
+function chartsOf({ step, view, end, recorder }: RecordedStep, room: Room): Scene {
+  const { metrics } = recorder;
+  const nowUs = view.timeUs;
+  metrics.agree(view, end.at);
+  const range = timeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
+  const plots = plotsOf(metrics, range, presentOf(view, nowUs));
+  const charts = chartsFor(step);
+  const shown = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
+  return chartSheet(shown, room).scene;
+}
+
+/** Of all charts a book has room for those that a step is about. */
+const chartsFor = ({ focus }: StoryStep): readonly string[] =>
+  focus.some((place) => place.startsWith('instance:R')) ? ['latency', 'lag'] : ['latency'];
+
+/** The group that a step points out; otherwise the one that was written last. */
+function groupOf({ step, view }: RecordedStep): number {
+  const named = step.focus.find((place) => place.startsWith('group:'));
+  if (named) return Number(named.slice('group:'.length));
+  const newest = Math.max(...view.groups.map(({ tail }) => tail));
+  return view.groups.find(({ tail }) => tail === newest)?.id ?? 0;
+}

@@ -1,0 +1,29 @@
+import { escaped } from '../../graphics/render/escaped.ts';
+import { numberOf } from '../../lessons/chapter-number.ts';
+import { PUZZLES_CHAPTER } from '../../lessons/contents.ts';
+import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
+import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
+
+const { id: CHAPTER, title: TITLE, asks: ASKS } = PUZZLES_CHAPTER;
+
+/** The puzzles: what is to be brought about, and by what means. */
+export const puzzles =
+  (): string => `<section class="chapter" id="${CHAPTER}" aria-labelledby="${CHAPTER}-title">
+<header>
+<p class="number">Chapter ${numberOf(PUZZLES_CHAPTER)}</p>
+<h2 id="${CHAPTER}-title">${TITLE}</h2>
+<p class="asks">${ASKS}</p>
+<p class="open"><a href="./">Open Redoscope</a> to solve them. The simulator checks your solution.</p>
+</header>
+${PUZZLES.map(puzzleHtml).join('\n')}
+</section>`;
+
+function puzzleHtml({ id, title, goal, rules }: Puzzle): string {
+  const anchor = `${CHAPTER}-${id}`;
+  const told = rules.map(({ says }) => `<li>${escaped(says)}</li>`).join('');
+  return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
+<h3 id="${anchor}-title">${escaped(title)}</h3>
+<p>${escaped(goal)}</p>
+<ul class="rules">${told}</ul>
+</article>`;
+}

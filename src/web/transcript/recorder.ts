@@ -1,0 +1,60 @@
+import { LogHistory } from '../../analysis/history/log-history.ts';
+import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
+import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
+import type { Reads } from '../../app/reading/run-reader.ts';
+import { asksChecker } from '../../lessons/condition.ts';
+import type { Chapter, StoryStep } from '../../lessons/step.ts';
+import { type Onlooker, type Walked, walk } from '../../lessons/walk.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { withChecker } from './checked.ts';
+
+/** Looks on at a step from the beginning of its run, and remembers what its view shows of the past. */
+class Recorder {
+  readonly log = new LogHistory();
+  readonly messages = new MessageHistory();
+  readonly metrics: MetricsHistory;
+  readonly #checker: Onlooker | null;
+  readonly #reader: Reads | null;
+
+  constructor(world: World, step: StoryStep) {
+    this.metrics = new MetricsHistory(world.network.cluster.config);
+    const { log, messages: spacetime, metrics } = this;
+    const readers: Partial<Record<StoryStep['view'], Reads>> = { log, spacetime, metrics };
+    this.#reader = readers[step.view] ?? null;
+    this.#checker = asksForRules(step) ? withChecker(world) : null;
+  }
+
+  see(happening: AuroraHappening, world: World): void {
+    this.#reader?.read(happening);
+    this.#checker?.see(happening, world);
+  }
+
+  get violated(): readonly string[] {
+    return this.#checker?.violated ?? [];
+  }
+}
+
+/** A step as it was walked, and what was seen on the way. */
+export interface RecordedStep extends Walked {
+  readonly recorder: Recorder;
+}
+
+/** Walks a chapter, looking on. */
+export function recordChapter(chapter: Chapter): readonly RecordedStep[] {
+  const recorders: Recorder[] = [];
+  const walked = walk(chapter, (world) => {
+    const step = chapter.steps[recorders.length] ?? chapter.steps[0];
+    const recorder = new Recorder(world, step);
+    recorders.push(recorder);
+    return recorder;
+  });
+  return walked.flatMap((one, k) => {
+    const recorder = recorders[k];
+    return recorder ? [{ ...one, recorder }] : [];
+  });
+}
+
+/** Only few steps wait for a broken rule, and looking for one takes long. */
+const asksForRules = ({ until, claims }: StoryStep): boolean =>
+  [until, ...claims].some(asksChecker);

@@ -1,0 +1,43 @@
+import { copiesText, whatIsDown } from '../../app/reading/cluster-words.ts';
+import { escaped } from '../../graphics/render/escaped.ts';
+import { anchorOf, isTerm } from '../../lessons/glossary/glossary.ts';
+import { type ProsePiece, prosePieces } from '../../lessons/glossary/prose.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { formatCount, formatList } from '../../text/format.ts';
+
+const NO_FIGURES: ReadonlyMap<string, string> = new Map();
+
+/** A text of the story as markup: its words of the glossary lead there, its figures are the run's. */
+export const prose = (text: string, figures = NO_FIGURES): string =>
+  prosePieces(text)
+    .map((piece) => pieceHtml(piece, figures))
+    .join('');
+
+function pieceHtml(piece: ProsePiece, figures: ReadonlyMap<string, string>): string {
+  if (piece.kind === 'text') return escaped(piece.text);
+  if (piece.kind === 'term') {
+    const words = escaped(piece.text);
+    return isTerm(piece.term)
+      ? `<a class="word" href="#${anchorOf(piece.term)}">${words}</a>`
+      : words;
+  }
+  const told = figures.get(piece.name);
+  if (told === undefined) throw new Error(`No run told the figure {${piece.name}}.`);
+  return `<b class="told">${escaped(told)}</b>`;
+}
+
+/** What a moment looks like, for whoever does not see its picture. */
+export function seenIn(view: ClusterView): string {
+  const { groups, volume, flights, instances } = view;
+  const thin = groups.filter(({ healthy, copies }) => healthy < copies).map(copiesText);
+  const down = whatIsDown(view);
+  const waiting = instances.reduce((sum, { waitingCommits }) => sum + waitingCommits.length, 0);
+  const { vdl, allocated } = volume;
+  return [
+    down.length > 0 ? `Down: ${formatList(down)}.` : 'Everything is up.',
+    thin.length > 0 ? `${formatList(thin)}.` : 'Every protection group has all its segments.',
+    `The durable LSN (VDL) is ${vdl}, and the latest LSN is ${allocated}.`,
+    `${formatCount(waiting, 'commit is', 'commits are')} waiting.`,
+    `${formatCount(flights.length, 'message is', 'messages are')} in flight.`,
+  ].join(' ');
+}

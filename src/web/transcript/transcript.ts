@@ -1,0 +1,32 @@
+import '../../scenario/whole.ts';
+import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
+import { chaptersInOrder } from '../../lessons/contents.ts';
+import { appendices } from './appendices.ts';
+import { chapterHtml } from './chapter.ts';
+import { contents } from './contents.ts';
+import { Inks } from './inks.ts';
+import { Parts } from './parts.ts';
+import { puzzles } from './puzzles.ts';
+
+/** The whole story as markup, to be read where nothing runs. */
+interface Transcript {
+  /** Style rules that its pictures are drawn by. */
+  readonly css: string;
+  /** What its pictures refer to, then everything there is to read. */
+  readonly body: string;
+}
+
+/** Runs every chapter and writes down what it says, what it does and what comes of it. Always the same. */
+export function transcript(): Transcript {
+  const inks = new Inks();
+  const shared = new Parts();
+  const chapters = chaptersInOrder(CHAPTERS).map((chapter) =>
+    'steps' in chapter ? chapterHtml(chapter, { inks, shared }) : puzzles(),
+  );
+  const text = [contents(), ...chapters, ...appendices()].join('\n');
+  const settled = shared.settled(text);
+  return {
+    css: `:root{${inks.css}}`,
+    body: `<svg class="shared" aria-hidden="true" width="0" height="0" stroke-linecap="round" stroke-linejoin="round">${shared}</svg>\n${settled}`,
+  };
+}

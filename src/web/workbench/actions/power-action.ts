@@ -1,0 +1,65 @@
+import type { Milestone } from '../../../app/reading/moment-of.ts';
+import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { Deed, Offer } from '../../../scenario/acts/act-kind.ts';
+import { OFFERS } from '../../../scenario/acts/acts.ts';
+import { isolation, zoneIsolation } from '../../../scenario/acts/network.ts';
+import { power, zonePower } from '../../../scenario/acts/power.ts';
+import { press } from '../../../scenario/acts/press.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { zoneIn } from '../../../status/components/zones.ts';
+
+export type ActionGroup = 'Fault' | 'Heal' | 'Change' | 'Workload' | 'Inspect';
+
+/** One thing that can be done to what is selected. */
+export interface Action {
+  readonly id: string;
+  readonly group: ActionGroup;
+  readonly label: string;
+  /** The same in two words, where the thing itself is named beside it. */
+  readonly short?: string | undefined;
+  readonly keys?: string | undefined;
+  /** What it does, in a sentence, where its name does not say it all. */
+  readonly says?: string | undefined;
+  /** Why it cannot be done now; it stays visible and says so. */
+  readonly blocked?: string | undefined;
+  readonly does:
+    | { readonly act: Act | null }
+    | { readonly select: ThingRef }
+    | { readonly focusGroup: number }
+    | { readonly follow: number }
+    | { readonly goTo: Milestone };
+}
+
+/** A deed as an action; what is on already is healed by doing it again. */
+export const actionOf = (
+  { id, group, keys }: Pick<Offer, 'id' | 'group' | 'keys'>,
+  { title: label, act, reason, on, short, says }: Deed,
+): Action => ({
+  id,
+  group: on ? 'Heal' : group,
+  label,
+  short,
+  keys,
+  says,
+  blocked: reason ?? undefined,
+  does: { act },
+});
+
+/** By the act that a press does, what gives it its name. */
+const NAMED = { isolate: isolation, 'isolate-zone': zoneIsolation } as const;
+
+/** What is offered under a name, done to one thing; null where there is nothing to do it to. */
+export function offered(view: ClusterView, name: string, id: string): Action | null {
+  const offer = OFFERS.find((each) => each.id === name);
+  const deed = offer?.deed(view, id);
+  return offer && deed ? actionOf(offer, deed) : null;
+}
+
+/** The power button of a machine or a zone: it does what a press does in every picture. */
+export function powerAction(view: ClusterView, id: string): Action {
+  const op = press(view, id).act?.op;
+  const usual = zoneIn(view, id) ? zonePower : power;
+  const deed = op === 'isolate' || op === 'isolate-zone' ? NAMED[op] : usual;
+  return actionOf({ id: 'power', group: 'Fault' }, deed(view, id));
+}

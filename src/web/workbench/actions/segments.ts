@@ -1,0 +1,17 @@
+import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import { copyCondition } from '../../../status/components/copies.ts';
+
+/** How a copy stands, and how much of it there is while it is being filled. */
+export function segmentWords(view: ClusterView, segment: SegmentView): string {
+  const { expert } = copyCondition(view, segment);
+  return segment.percent === null ? expert : `${expert}, ${segment.percent}%`;
+}
+
+export function segmentOf(view: ClusterView, id: string): SegmentView | undefined {
+  const group = view.groups[Number(id.slice(0, id.indexOf('/')))];
+  return group?.segments.find((segment) => segment.id === id);
+}
+
+export const segmentsOf = (view: ClusterView, ids: readonly SegmentId[]): readonly SegmentView[] =>
+  ids.flatMap((id) => segmentOf(view, id) ?? []);

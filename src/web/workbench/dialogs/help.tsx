@@ -1,0 +1,86 @@
+import type { Command, CommandGroup } from '../../../app/commands/command.ts';
+import { useApp, usePage } from '../hooks/page.ts';
+import { Dialog } from '../kit/dialog.tsx';
+import styles from './help.module.css';
+import { ReferenceLinks } from './reference-links.tsx';
+
+const GROUPS: readonly (readonly [CommandGroup, heading: string])[] = [
+  ['Time', 'Playback'],
+  ['Workload', 'Workload'],
+  ['Fault', 'Faults'],
+  ['Inspect', 'Views and selection'],
+  ['Story', 'Story'],
+  ['Copy', 'Sharing'],
+  ['Page', 'General'],
+];
+
+/** Every key there is, read from the registry that the keys themselves read. */
+export function HelpDialog() {
+  const { commands } = usePage();
+  const singleKeys = useApp((state) => state.settings.singleKeys);
+  return (
+    <Dialog title="Keyboard shortcuts" wide>
+      {singleKeys ? null : (
+        <p>
+          Single-key shortcuts are turned off in Settings. Only Ctrl shortcuts, F2, F6, and Esc
+          work.
+        </p>
+      )}
+      <ReferenceLinks />
+      <div className={styles['groups']}>
+        {GROUPS.map(([group, heading]) => (
+          <Group key={group} name={heading} commands={commands.filter((c) => c.group === group)} />
+        ))}
+      </div>
+      <p className={styles['note']}>
+        In the diagram, the arrow keys move between items, Enter selects one, and Home and End go to
+        the ends of a row. Single-key shortcuts are ignored while you type.
+      </p>
+    </Dialog>
+  );
+}
+
+interface GroupProps {
+  readonly name: string;
+  readonly commands: readonly Command[];
+}
+
+function Group({ name, commands }: GroupProps) {
+  return (
+    <section className={styles['group']}>
+      <h3>{name}</h3>
+      <dl>
+        {commands.filter(isThere).map((command) => (
+          <div key={command.id}>
+            <dt>{command.title()}</dt>
+            <dd>
+              {[...command.keys, ...(command.stageKeys ?? [])].map((keys) => (
+                <kbd key={keys}>{keys}</kbd>
+              ))}
+              {hasKeys(command) ? null : <span>via Search</span>}
+              {(command.timelineKeys ?? []).filter(isOwn(command)).map((keys) => (
+                <span key={keys}>
+                  <kbd>{keys.replace('Arrow', '')}</kbd> on the timeline
+                </span>
+              ))}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+/** What has none is found by Search. */
+const hasKeys = ({ keys, stageKeys = [], timelineKeys = [] }: Command): boolean =>
+  keys.length + stageKeys.length + timelineKeys.length > 0;
+
+/** A key that does the same everywhere is named once. */
+const isOwn =
+  ({ stageKeys = [] }: Command) =>
+  (key: string): boolean =>
+    !stageKeys.includes(key);
+
+/** Keys of groups that this volume does not have would only fill the page. */
+const isThere = ({ id, enabled }: Command): boolean =>
+  !id.startsWith('focus-group-') || enabled() === true;

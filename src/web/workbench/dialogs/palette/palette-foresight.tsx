@@ -1,0 +1,62 @@
+import { useCommandState } from 'cmdk';
+import { useEffect } from 'react';
+import type { Act } from '../../../../sim/aurora/intervention.ts';
+import { foreseeable } from '../../foresight/foreseeable.ts';
+import { Foretold } from '../../foresight/foretold.tsx';
+import { FORESEEN_ID } from '../../foresight/use-foresight.ts';
+import { useApp, usePage } from '../../hooks/page.ts';
+import styles from './palette.module.css';
+import { commandItem, type PaletteDeed } from './palette-deeds.ts';
+import type { PaletteLine } from './palette-lines.ts';
+
+const ASKER = 'palette item';
+
+interface PaletteForesightProps {
+  readonly lines: readonly PaletteLine[];
+  readonly deeds: readonly PaletteDeed[];
+}
+
+/** The foot of the palette: what the highlighted line would do to the run, why that cannot be, or what it is about. */
+export function PaletteForesight({ lines, deeds }: PaletteForesightProps) {
+  const item = useCommandState(({ value }) => value);
+  const { foresight } = usePage();
+  const act = usePromised(item, deeds);
+  const line = lines.find((each) => each.item === item);
+  const says = line?.why ?? line?.says;
+  const foreseen = useApp((state) => state.foreseen);
+  const key = JSON.stringify(act);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
+  useEffect(() => {
+    // The page outside of a dialog is not heard: what is found out is said in here.
+    if (act) foresight.ask({ asker: ASKER, act, aloud: false });
+    else foresight.forget(ASKER);
+  }, [key, foresight]);
+  useEffect(() => () => foresight.forget(ASKER), [foresight]);
+  const answer = foreseen?.asker === ASKER ? foreseen.answer : null;
+  return (
+    <>
+      {act ? (
+        <div className={styles['foot']} id={FORESEEN_ID}>
+          <Foretold answer={answer} />
+        </div>
+      ) : says ? (
+        <p className={styles['foot']}>{says}</p>
+      ) : null}
+      <span role="status" aria-label="Predicted effect" className="visually-hidden">
+        {answer?.done ? answer.sentences.join(' ') : ''}
+      </span>
+    </>
+  );
+}
+
+/** What the highlighted line would do to the run; null where it does nothing. */
+function usePromised(item: string, deeds: readonly PaletteDeed[]): Act | null {
+  const { commands } = usePage();
+  const command = commands.find((each) => commandItem(each) === item);
+  if (command) {
+    const isFault = command.group === 'Fault' && command.enabled() === true;
+    return isFault ? (command.act?.() ?? null) : null;
+  }
+  const deed = deeds.find((each) => each.item === item);
+  return deed ? foreseeable(deed.action) : null;
+}

@@ -1,0 +1,226 @@
+import { openScenario } from '../../../../app/browser/open-scenario.ts';
+import { lsnIn, numberedIn, typedMomentUs } from '../../../../app/clock/destination.ts';
+import type { CheckerVerdict } from '../../../../app/reading/verdict.ts';
+import type { Summary, ThingRef, ToldEvent } from '../../../../app/store/app-store.ts';
+import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { formatCount } from '../../../../text/format.ts';
+import type { Action } from '../../actions/power-action.ts';
+import { type PageParts, usePage, useSummary } from '../../hooks/page.ts';
+import { usePerform } from '../../hooks/use-perform.ts';
+import { commandLines, wordsFor } from './palette-commands.ts';
+import type { PaletteDeed } from './palette-deeds.ts';
+import { answersTo, type PaletteLine } from './palette-lines.ts';
+import { pageLines } from './palette-page.ts';
+import { PAPER_LINES } from './palette-papers.ts';
+import { type PalettePlace, PLACES, QUESTION_PLACES, WORD_PLACES } from './palette-places.ts';
+
+type Around = Pick<PageParts, 'asking' | 'commands' | 'player' | 'sqlRunner' | 'store' | 'story'>;
+
+/** A moment, record, transaction or page that was typed: there whatever else is found. */
+function useDestinations(text: string): readonly PaletteLine[] {
+  const { player, store } = usePage();
+  const allocated = useSummary((summary) => summary.view?.volume.allocated ?? 0);
+  const timeUs = typedMomentUs(text);
+  const lsn = lsnIn(text);
+  const lines: PaletteLine[] = [];
+  if (timeUs !== null) {
+    lines.push({
+      item: `moment ${timeUs}`,
+      name: `Go to ${clockText(timeUs)}`,
+      is: 'time',
+      choose: () => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
+    });
+  }
+  const look = (selection: ThingRef): PaletteLine => ({
+    item: `${selection.kind} ${selection.id}`,
+    name: `Inspect ${selection.kind} ${selection.id}`,
+    is: selection.kind,
+    inTools: true,
+    choose: () => store.getState().select(selection),
+  });
+  if (lsn !== null && lsn <= allocated) lines.push(look({ kind: 'record', id: String(lsn) }));
+  const numbered = numberedIn(text);
+  if (numbered !== null) lines.push(look(numbered));
+  return lines;
+}
+
+/** What has no control on the page, in the order in which it is wanted: there before anything is typed. */
+const USEFUL = [
+  ...['do legend', 'do as-table', 'do follow', 'page rules', 'do help'],
+  ...['do settings', 'page full screen', 'do print', 'page theme dark', 'page theme light'],
+  ...['page open', 'page save', 'do about'],
+];
+
+/** What answers what was typed; `deeds` is what can be done to what is selected, or was typed. */
+export function useFound(text: string, deeds: readonly PaletteDeed[]): readonly PaletteLine[] {
+  const page = usePage();
+  const perform = usePerform();
+  const summary = useSummary((each) => each);
+  const destinations = useDestinations(text);
+  const lines = offerOf(page, { deeds, perform, summary });
+  return text.trim() === ''
+    ? USEFUL.flatMap((item) => lines.find((line) => line.item === item) ?? [])
+    : [...destinations, ...answersTo(text, [...lines, ...eventLines(page, summary.told, text)])];
+}
+
+interface Asked {
+  readonly deeds: readonly PaletteDeed[];
+  readonly summary: Pick<Summary, 'view' | 'branches' | 'checker'>;
+  perform(action: Action): void;
+}
+
+/** Everything that can be found. */
+export function offerOf(page: Around, { deeds, perform, summary }: Asked): readonly PaletteLine[] {
+  const { commands, player, store } = page;
+  const { view, branches, checker } = summary;
+  // Two commands may come to the same while nothing is selected.
+  const orders = [...commandLines(commands), ...pageLines(page)];
+  return [
+    ...placeLines(page, QUESTION_PLACES),
+    ...orders.filter(({ name }, i) => orders.findIndex((line) => line.name === name) === i),
+    ...rulesLines(page, checker),
+    ...(view && view.groups.length > 1 ? groupsLines(page) : []),
+    ...(view ? thingsIn(view) : []).map(({ selection, ...thing }) => ({
+      ...thing,
+      item: `see ${selection.kind} ${selection.id}`,
+      inTools: true,
+      choose: () => store.getState().select(selection),
+    })),
+    ...deeds.map(({ item, action }) => ({
+      item,
+      name: action.label,
+      is: 'command',
+      others: wordsFor(action.id),
+      why: action.blocked,
+      acts: true,
+      choose: () => perform(action),
+    })),
+    ...placeLines(page, PLACES),
+    ...PAPER_LINES,
+    ...player.scenarios().map(({ id, title, says }) => ({
+      item: `scenario ${id}`,
+      name: title,
+      is: 'scenario',
+      says,
+      choose: () => player.goOnIn(() => openScenario(player, store, id)),
+    })),
+    // Runs that were left when their past was changed.
+    ...branches.map(({ id, title, leftAt }) => ({
+      item: `branch ${id}`,
+      name: `${title}, left at ${clockText(leftAt.timeUs)}`,
+      is: 'branch',
+      choose: () => player.switchTo(id),
+    })),
+  ];
+}
+
+interface Thing extends Pick<PaletteLine, 'name' | 'is' | 'others'> {
+  readonly selection: ThingRef;
+}
+
+function thingsIn(view: ClusterView): readonly Thing[] {
+  const of = (kind: ThingRef['kind'], id: string, is: string): Thing => ({
+    name: id,
+    is,
+    others: [is, `${id}, ${is}`],
+    selection: { kind, id },
+  });
+  return [
+    ...view.instances.map(({ id, role }) => of('instance', id, role)),
+    ...view.hosts.map(({ id, az }) => of('node', id, `storage node · AZ ${az}`)),
+    ...view.zones.map(({ az }) => ({
+      ...of('zone', az, 'Availability Zone'),
+      name: `Availability Zone ${az}`,
+      others: [`zone ${az}`, `AZ ${az}`],
+    })),
+    ...view.groups.map(({ id }) => ({
+      ...of('group', String(id), 'protection group'),
+      name: `PG ${id}`,
+      others: [`protection group ${id}`, `group ${id}`, `PG ${id}, protection group`],
+    })),
+    // The picture has these only while they have something to tell.
+    { ...of('service', 'control', 'service'), name: 'Control plane' },
+    ...(view.store ? [of('service', 'S3', 'object store')] : []),
+    ...(view.restored
+      ? [{ ...of('service', 'restored', 'service'), name: 'Restored volume' }]
+      : []),
+    ...view.groups.flatMap(({ segments }) =>
+      segments.map(({ id, host, group, slot }) => ({
+        ...of('segment', id, 'segment'),
+        name: `Segment of PG ${group} on ${host}`,
+        others: [`copy on ${host}`, `PG ${group} slot ${slot}`],
+      })),
+    ),
+  ];
+}
+
+/** How well the rules of the protocol hold in this run. */
+function rulesLines(page: Around, { rules, violations }: CheckerVerdict): readonly PaletteLine[] {
+  const [first] = violations;
+  if (rules === 0) return [];
+  return [
+    {
+      item: 'page rules',
+      name: first
+        ? formatCount(violations.length, 'invariant violation')
+        : `All ${rules} invariants hold`,
+      is: 'checker',
+      others: ['rules', 'invariants', 'checker', 'is it correct'],
+      choose: () => {
+        if (first) page.player.seek(first.at);
+        else WORD_PLACES.find(({ item }) => item === 'word invariant')?.open(page);
+      },
+    },
+  ];
+}
+
+/** Which groups the picture is about. */
+const groupsLines = ({ store }: Around): readonly PaletteLine[] => [
+  {
+    item: 'groups all',
+    name: 'Show all protection groups',
+    is: 'command',
+    inTools: true,
+    choose: () => store.getState().setFocusGroup('all'),
+  },
+  {
+    item: 'groups newest',
+    name: 'Show the protection group of the latest write',
+    is: 'command',
+    inTools: true,
+    choose: () => store.getState().setFocusGroup(null),
+  },
+];
+
+const MOST_EVENTS = 3;
+/** What happened counts less than what there is. */
+const HAPPENED = 0.7;
+
+/** The newest of the events at hand that the words are in. */
+function eventLines(
+  { player }: Around,
+  told: readonly ToldEvent[],
+  text: string,
+): readonly PaletteLine[] {
+  const words = text.toLowerCase().split(/\s+/);
+  return told
+    .filter(({ sentence }) => words.every((word) => sentence.toLowerCase().includes(word)))
+    .slice(-MOST_EVENTS)
+    .toReversed()
+    .map(({ key, sentence, position }) => ({
+      item: `event ${key}`,
+      name: sentence,
+      is: `${clockText(position.timeUs)} · event`,
+      weight: HAPPENED,
+      choose: () => player.seek(position),
+    }));
+}
+
+const placeLines = (page: Around, places: readonly PalettePlace[]): readonly PaletteLine[] =>
+  places.map(({ open, ...place }) => ({
+    ...place,
+    choose: () => {
+      open(page);
+    },
+  }));

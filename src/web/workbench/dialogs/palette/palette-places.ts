@@ -1,0 +1,104 @@
+import { openPuzzle } from '../../../../app/story/puzzling.ts';
+import { openStoryList } from '../../../../app/story/story-list.ts';
+import { numberOf } from '../../../../lessons/chapter-number.ts';
+import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
+import { chaptersInOrder, LIST_TITLES, PUZZLES_CHAPTER } from '../../../../lessons/contents.ts';
+import { GLOSSARY, type GlossaryEntry, isTerm } from '../../../../lessons/glossary/glossary.ts';
+import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
+import { QUESTIONS } from '../../../../lessons/questions/words.ts';
+import type { Chapter } from '../../../../lessons/step.ts';
+import type { PageParts } from '../../hooks/page.ts';
+import type { PaletteLine } from './palette-lines.ts';
+import { CHAPTER_WORDS, GLOSSARY_WORDS, QUESTION_WORDS } from './palette-words.ts';
+
+type Around = Pick<PageParts, 'asking' | 'player' | 'story' | 'store'>;
+
+/** Somewhere to go and read. */
+export interface PalettePlace
+  extends Pick<PaletteLine, 'item' | 'name' | 'is' | 'others' | 'says'> {
+  open(page: Around): void;
+}
+
+const chapterPlace = (chapter: Chapter): PalettePlace => {
+  const { id, title, asks, steps } = chapter;
+  return {
+    item: `chapter ${id}`,
+    name: title,
+    is: `chapter · ${numberOf(chapter)}`,
+    says: asks,
+    others: [
+      `chapter ${numberOf(chapter)}`,
+      ...(CHAPTER_WORDS[id] ?? []),
+      ...steps.map((step) => step.title),
+    ],
+    open: ({ story }) => void story.open({ chapter: id, step: steps[0].id }),
+  };
+};
+
+const PUZZLES_PLACE: PalettePlace = {
+  item: `chapter ${PUZZLES_CHAPTER.id}`,
+  name: PUZZLES_CHAPTER.title,
+  is: `chapter · ${numberOf(PUZZLES_CHAPTER)}`,
+  says: PUZZLES_CHAPTER.asks,
+  others: [`chapter ${numberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
+  open: ({ store, story }) => openStoryList(store, story, 'puzzles'),
+};
+
+/** The chapters of the story in order, the puzzles, and the lists to look things up in. */
+const STORY_PLACES: readonly PalettePlace[] = [
+  ...chaptersInOrder(CHAPTERS).map((each) =>
+    'steps' in each ? chapterPlace(each) : PUZZLES_PLACE,
+  ),
+  ...PUZZLES.map(
+    (puzzle, i): PalettePlace => ({
+      item: `puzzle ${puzzle.id}`,
+      name: puzzle.title,
+      is: `puzzle · ${i + 1}`,
+      says: puzzle.goal,
+      others: [`puzzle ${i + 1}`],
+      open: (page) => {
+        openStoryList(page.store, page.story, 'puzzles');
+        openPuzzle(page, puzzle);
+      },
+    }),
+  ),
+  {
+    item: 'list glossary',
+    name: LIST_TITLES.glossary,
+    is: 'story',
+    says: 'Definitions of the terms that Redoscope uses, with their sources.',
+    others: ['words', 'terms', 'acronyms', 'definitions'],
+    open: () => location.assign('./glossary.html'),
+  },
+];
+
+/** Each glossary term with its definition. Choosing one opens the run that shows it. */
+export const WORD_PLACES: readonly PalettePlace[] = Object.keys(GLOSSARY)
+  .filter(isTerm)
+  .map((key) => {
+    const { term, acronym, says, showMe }: GlossaryEntry = GLOSSARY[key];
+    return {
+      item: `word ${key}`,
+      name: acronym ? `${term} (${acronym})` : term,
+      is: 'term',
+      says,
+      others: [term, ...(acronym ? [acronym] : []), ...(GLOSSARY_WORDS[key] ?? [])],
+      open: () => location.assign(showMe),
+    };
+  });
+
+/** The twelve questions, each as it begins. */
+export const QUESTION_PLACES: readonly PalettePlace[] = QUESTIONS.map(({ name, asks }, i) => ({
+  item: `question ${name}`,
+  name: asks,
+  is: `question · ${i + 1}`,
+  others: [`question ${i + 1}`, ...(QUESTION_WORDS[name] ?? [])],
+  open: ({ asking, story, store }) => {
+    story.close();
+    store.getState().setSimple(true);
+    void asking.open(name, true);
+  },
+}));
+
+/** The story, and what its words mean. */
+export const PLACES: readonly PalettePlace[] = [...STORY_PLACES, ...WORD_PLACES];

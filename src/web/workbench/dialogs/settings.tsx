@@ -1,0 +1,144 @@
+import type { Motion, ThemeSetting, Verbosity } from '../../../app/store/app-store.ts';
+import {
+  PALETTES,
+  type PaletteName,
+  paletteTitles,
+} from '../../../graphics/scene/theme/palettes.ts';
+import { useApp, usePage } from '../hooks/page.ts';
+import { Button } from '../kit/button.tsx';
+import { Dialog } from '../kit/dialog.tsx';
+import styles from './settings.module.css';
+
+const THEMES: readonly (readonly [ThemeSetting, string])[] = [
+  ['system', 'Match system setting'],
+  ['light', 'Light'],
+  ['dark', 'Dark'],
+];
+const SAYS: Readonly<Record<PaletteName, string>> = {
+  aurora: 'the default, colorblind-safe',
+  'okabe-ito': 'common in scientific figures',
+  tol: 'Paul Tol’s bright scheme',
+  monochrome: 'grayscale, using only shapes and patterns',
+};
+const COLOURS = PALETTES.map(
+  (palette) => [palette, `${paletteTitles[palette]}: ${SAYS[palette]}`] as const,
+);
+const LABELS = [
+  ['usual', 'As many as fit'],
+  ['few', 'Only lost, slow, quorum-completing, and selected messages'],
+] as const;
+const MOTIONS: readonly (readonly [Motion, string])[] = [
+  ['system', 'Match system setting'],
+  ['full', 'Full'],
+  ['reduced', 'Reduced: no animation, one key event at a time'],
+];
+const VERBOSITIES: readonly (readonly [Verbosity, string])[] = [
+  ['milestones', 'Major events only'],
+  ['every step', 'Every step'],
+  ['off', 'Off'],
+];
+
+const PACES = [
+  ['steady', 'Play at a constant speed, including idle time'],
+  ['guided', 'Skip idle time, and show how much was skipped'],
+] as const;
+const SCALES = [
+  ['time', 'Proportional to time'],
+  ['beats', 'Key events evenly spaced'],
+] as const;
+
+/** Choices that stay with this browser. */
+export function SettingsDialog() {
+  const { store } = usePage();
+  const settings = useApp((state) => state.settings);
+  const blocked = useApp((state) => state.storageBlocked);
+  const { change, resetLayout } = store.getState();
+  return (
+    <Dialog title="Settings">
+      <Choice
+        name="Theme"
+        options={THEMES}
+        value={settings.theme}
+        onChange={(theme) => change({ theme })}
+      />
+      <Choice
+        name="Colors"
+        options={COLOURS}
+        value={settings.palette}
+        onChange={(palette) => change({ palette })}
+      />
+      <Choice
+        name="Message labels in the Cluster and Space-time views"
+        options={LABELS}
+        value={settings.labels}
+        onChange={(labels) => change({ labels })}
+      />
+      <Choice
+        name="Motion"
+        options={MOTIONS}
+        value={settings.motion}
+        onChange={(motion) => change({ motion })}
+      />
+      <Choice
+        name="Playback pace"
+        options={PACES}
+        value={settings.pace}
+        onChange={(pace) => change({ pace })}
+      />
+      <Choice
+        name="Timeline scale"
+        options={SCALES}
+        value={settings.timeScale}
+        onChange={(timeScale) => change({ timeScale })}
+      />
+      <Choice
+        name="Screen reader announcements"
+        options={VERBOSITIES}
+        value={settings.verbosity}
+        onChange={(verbosity) => change({ verbosity })}
+      />
+      <label className={styles['option']}>
+        <input
+          type="checkbox"
+          checked={settings.singleKeys}
+          onChange={({ target }) => change({ singleKeys: target.checked })}
+        />
+        Single-key shortcuts
+      </label>
+      <div>
+        <Button onClick={resetLayout}>Reset layout</Button>
+      </div>
+      {blocked ? (
+        <p className={styles['note']}>
+          Browser storage is unavailable, so these settings last only until you leave the page.
+        </p>
+      ) : null}
+    </Dialog>
+  );
+}
+
+interface ChoiceProps<T extends string> {
+  readonly name: string;
+  readonly options: readonly (readonly [T, string])[];
+  readonly value: T;
+  onChange(value: T): void;
+}
+
+function Choice<T extends string>({ name, options, value, onChange }: ChoiceProps<T>) {
+  return (
+    <fieldset className={styles['choice']}>
+      <legend>{name}</legend>
+      {options.map(([option, words]) => (
+        <label key={option} className={styles['option']}>
+          <input
+            type="radio"
+            name={name}
+            checked={option === value}
+            onChange={() => onChange(option)}
+          />
+          {words}
+        </label>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,56 @@
+import { actDone } from '../../../../scenario/acts/acts.ts';
+import { linkMeter } from '../../../../scenario/links/link.ts';
+import type { Run } from '../../../../scenario/run.ts';
+import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import type { Position } from '../../../../sim/engine/time.ts';
+import { formatCount, formatList, formatNumber } from '../../../../text/format.ts';
+import { usePage } from '../../hooks/page.ts';
+import styles from './share.module.css';
+
+const MOST_ACTS = 12;
+
+interface LinkContentsProps {
+  readonly link: string;
+  readonly run: Run;
+  readonly title: string;
+  readonly at: Position | null;
+  /** What else it tells, in words. */
+  readonly also: readonly string[];
+}
+
+/** What a link holds, in words and as data. */
+export function LinkContents({ link, run, title, at, also }: LinkContentsProps) {
+  const { player } = usePage();
+  const { scenario, seed, interventions } = run;
+  const meter = linkMeter(link);
+  const contents = [
+    `the scenario “${scenario.title}”`,
+    `seed ${seed}`,
+    formatCount(interventions.length, 'action'),
+    ...also.map((name) => `the ${name}`),
+    ...(title ? [`the title “${title}”`] : []),
+    ...(at ? [`the start time ${clockText(at.timeUs)}`] : []),
+  ];
+  return (
+    <details className={styles['contents']}>
+      <summary>What is in this link?</summary>
+      <p>It holds {formatList(contents)}. It contains no personal data.</p>
+      <p>
+        {formatCount(meter.characters, 'character')}. {meter.says}
+      </p>
+      <ol>
+        {interventions.slice(0, MOST_ACTS).map(({ at: done, act }) => (
+          <li key={`${done.timeUs} ${done.n}`}>
+            {actDone(act, done.timeUs, player.writerAt(done))}
+          </li>
+        ))}
+        {interventions.length > MOST_ACTS ? (
+          <li key="more">and {formatNumber(interventions.length - MOST_ACTS)} more</li>
+        ) : null}
+      </ol>
+      <pre tabIndex={0}>
+        {JSON.stringify({ scenario: scenario.id, seed, interventions, at, title }, null, 1)}
+      </pre>
+    </details>
+  );
+}

@@ -1,0 +1,89 @@
+import { useState } from 'react';
+import { publishedIn } from '../../../../scenario/files/run-page.ts';
+import { isPart } from '../../../../scenario/links/link.ts';
+import { elementCode, frameAddress, frameCode, type Wishes } from '../../../embed/embed-code.ts';
+import { usePage } from '../../hooks/page.ts';
+import { Button } from '../../kit/button.tsx';
+import { CopyText, useCopying } from './copying.tsx';
+import { Choice, Fold } from './rows.tsx';
+import styles from './share.module.css';
+import { TooLarge } from './share-link.tsx';
+
+const SHOWS: readonly (readonly [Wishes['show'], string])[] = [
+  ['controls', 'all controls'],
+  ['steps', 'step buttons'],
+  ['sentence', 'caption only'],
+  ['picture', 'nothing'],
+];
+
+const THEMES: readonly (readonly [Wishes['theme'], string])[] = [
+  ['system', 'match the system'],
+  ['light', 'light'],
+  ['dark', 'dark'],
+];
+
+const BEGINNINGS = [
+  [false, 'paused'],
+  [true, 'playing when visible'],
+] as const;
+
+/** An element needs a script; a frame does without. */
+const CODES = { element: elementCode, frame: frameCode } as const;
+
+/** The run for an article or a slide: a few choices, and the code to copy. */
+export function ShareEmbed() {
+  const { links } = usePage();
+  const [wishes, setWishes] = useState<Wishes>({ show: 'controls', theme: 'system', plays: false });
+  const [kind, setKind] = useState<keyof typeof CODES>('element');
+  const copying = useCopying();
+  const link = links.linkHere({ include: { look: false, rate: true, theme: false } });
+  if (isPart(link)) return <TooLarge />;
+  const address = frameAddress(link, wishes);
+  const copy = (wanted: keyof typeof CODES): void => {
+    setKind(wanted);
+    void copying.copy(CODES[wanted](link, wishes));
+  };
+  const words = (wanted: keyof typeof CODES, otherwise: string): string =>
+    copying.copied?.done && kind === wanted ? 'Copied' : otherwise;
+  return (
+    <>
+      <CopyText label="Embed code" value={CODES[kind](link, wishes)} {...copying} />
+      <Choice
+        label="Below the picture"
+        options={SHOWS}
+        chosen={wishes.show}
+        choose={(show) => setWishes({ ...wishes, show })}
+      />
+      <Choice
+        label="Starts"
+        options={BEGINNINGS}
+        chosen={wishes.plays}
+        choose={(plays) => setWishes({ ...wishes, plays })}
+      />
+      <Choice
+        label="Theme"
+        options={THEMES}
+        chosen={wishes.theme}
+        choose={(theme) => setWishes({ ...wishes, theme })}
+      />
+      <Fold label="Preview">
+        {/* A frame that went elsewhere by itself would be a step in the history. */}
+        <div className={styles['embedded']}>
+          <iframe key={address} src={address} title="Preview" />
+        </div>
+      </Fold>
+      <div className={styles['acts']}>
+        <Button kind="primary" onClick={() => copy('element')}>
+          {words('element', 'Copy code')}
+        </Button>
+        <Button onClick={() => copy('frame')}>{words('frame', 'Copy as iframe')}</Button>
+      </div>
+      {publishedIn(location.href) === null ? (
+        <p className={styles['note']}>
+          Only this computer can reach {location.host}. To embed this run for others, open it on a
+          public Redoscope site first.
+        </p>
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,126 @@
+import { useEffect, useState } from 'react';
+import { RATES } from '../../../../app/player/playback.ts';
+import { isDark, themeOf } from '../../../../graphics/scene/theme/palettes.ts';
+import { type PageParts, useApp, usePage } from '../../hooks/page.ts';
+import { useTheme } from '../../hooks/use-theme.ts';
+import { rateText } from '../../kit/format.ts';
+import {
+  FORMS,
+  pixelsOf,
+  stretchIn,
+  type WrittenStretch,
+  writtenMoment,
+} from '../../video/asked.ts';
+import type { FilmPlan } from '../../video/film.ts';
+import { worthWatching } from '../../video/stretch.ts';
+import { Studio } from '../../video/studio.ts';
+import { FirstFrame, MakeVideo } from './make-video.tsx';
+import { Choice, Fold, Several, Written } from './rows.tsx';
+import styles from './share.module.css';
+
+const SIZES = FORMS.map((form) => {
+  const { width, height } = pixelsOf(form);
+  return [form, `${width} × ${height}`] as const;
+});
+
+const WORDS = ['words', 'captions'] as const;
+
+/** Making a video goes on when the dialog is closed. */
+const studios = new WeakMap<PageParts['player'], Studio>();
+
+function studioOf({ player }: PageParts): Studio {
+  const studio = studios.get(player) ?? new Studio();
+  studios.set(player, studio);
+  return studio;
+}
+
+/** A stretch of the run as a video, made frame by frame from the run. */
+export function ShareVideo() {
+  const page = usePage();
+  const studio = studioOf(page);
+  // Who comes back to a video that is being made finds what it is of.
+  const [asked, setAsked] = useState(studio.making() ? studio.asked : null);
+  const [problem, setProblem] = useState<string | null>(null);
+  useEffect(() => {
+    const { player } = page;
+    if (studio.making()) return;
+    studio
+      .with(player.run(), (second) => worthWatching(player, second))
+      .then(
+        ({ fromUs, toUs }) =>
+          setAsked({
+            from: writtenMoment(fromUs),
+            to: writtenMoment(toUs),
+            rateUs: player.rateUs(),
+          }),
+        (error: unknown) => setProblem(error instanceof Error ? error.message : String(error)),
+      );
+  }, [page, studio]);
+  if (asked) return <Choices page={page} studio={studio} first={asked} />;
+  return <p role="status">{problem ?? 'Replaying the run up to this moment…'}</p>;
+}
+
+interface ChoicesProps {
+  readonly page: PageParts;
+  readonly studio: Studio;
+  readonly first: WrittenStretch;
+}
+
+function Choices({ page, studio, first }: ChoicesProps) {
+  const [asked, setAsked] = useState(first);
+  const [form, setForm] = useState(FORMS[0]);
+  const [look, setLook] = useState({ words: true, light: false });
+  const shown = useTheme();
+  const palette = useApp((state) => state.settings.palette);
+  const stretch = stretchIn(asked);
+  const set = (change: Partial<WrittenStretch>): void => setAsked({ ...asked, ...change });
+  useEffect(() => {
+    studio.asked = asked;
+  }, [studio, asked]);
+  const theme = look.light ? themeOf('light', palette) : shown;
+  const plan: FilmPlan | null =
+    stretch.ok && form
+      ? { ...stretch.value, rateUs: asked.rateUs, form, theme, words: look.words, ...seenNow(page) }
+      : null;
+  return (
+    <>
+      <Written label="From" value={asked.from} write={(from) => set({ from })} />
+      <Written label="To" value={asked.to} write={(to) => set({ to })} />
+      <Choice
+        label="Simulated time per second"
+        options={[...new Set([...RATES, first.rateUs])].map((rate) => [rate, rateText(rate)])}
+        chosen={asked.rateUs}
+        choose={(rateUs) => set({ rateUs })}
+      />
+      <Choice label="Size" options={SIZES} chosen={form} choose={setForm} />
+      <Several
+        label="Include"
+        options={isDark(shown) ? [WORDS, ['light', 'light theme']] : [WORDS]}
+        chosen={look}
+        none="only the picture"
+        choose={setLook}
+      />
+      {/* It stays open while a moment is typed that is none yet. */}
+      <Fold label="Preview">
+        {plan ? <FirstFrame page={page} studio={studio} plan={plan} /> : null}
+      </Fold>
+      {plan ? (
+        <MakeVideo page={page} studio={studio} plan={plan} />
+      ) : stretch.ok ? null : (
+        <p role="alert" className={styles['note']}>
+          {stretch.problem}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** What is on screen: the six copies, or the cluster with what is chosen in it. */
+function seenNow({ store }: PageParts): Pick<FilmPlan, 'simple' | 'choice'> {
+  const { simple, selection, followedTxn, focusPinned, focusGroup, settings } = store.getState();
+  const { labels } = settings;
+  return {
+    simple,
+    choice: { selection, followedTxn, labels, focusGroup: focusPinned ? focusGroup : null },
+  };
+}

@@ -1,0 +1,112 @@
+import { Copy, Link } from 'lucide-react';
+import { memo, useEffect, useRef } from 'react';
+import type { ToldEvent } from '../../../app/store/app-store.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { useCommand, usePage } from '../hooks/page.ts';
+import { Button } from '../kit/button.tsx';
+import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
+import styles from './events.module.css';
+
+interface EventItemProps {
+  readonly event: ToldEvent;
+  /** The newest event that has happened. */
+  readonly current: boolean;
+  readonly open: boolean;
+  /** Whether Tab stops here: it does at one row, arrows go to the others. */
+  readonly stop: boolean;
+  onToggle(key: string): void;
+}
+
+/** One sentence. A press goes there, and the next one tells why, by which rule, and who says so. */
+export const EventItem = memo(function EventItem(props: EventItemProps) {
+  const { event, current, open, stop, onToggle } = props;
+  const tabIndex = stop ? 0 : -1;
+  const { player } = usePage();
+  const { position, glyph, beat, sentence, key } = event;
+  const goOrTell = (): void => {
+    const { timeUs, n } = player.position();
+    if (timeUs === position.timeUs && n === position.n) onToggle(key);
+    else player.seek(position);
+  };
+  return (
+    <li
+      className={styles['item']}
+      data-key={key}
+      data-now={current || undefined}
+      data-future={event.future || undefined}
+    >
+      <div className={styles['row']}>
+        <button
+          type="button"
+          className={styles['seek']}
+          tabIndex={tabIndex}
+          aria-current={current ? 'time' : undefined}
+          title={`Go to ${clockText(position.timeUs)}`}
+          onClick={goOrTell}
+        >
+          <span className={styles['time']}>{clockText(position.timeUs)}</span>
+          <EventGlyph name={glyph} beat={beat} />
+          <span className={styles['sentence']}>{sentence}</span>
+        </button>
+        <button
+          type="button"
+          className={styles['opener']}
+          tabIndex={tabIndex}
+          aria-label={`Why: ${sentence}`}
+          title={`Why: ${sentence}`}
+          aria-expanded={open}
+          aria-controls={open ? `why-${key}` : undefined}
+          onClick={() => onToggle(key)}
+        />
+      </div>
+      {open ? <Why event={event} /> : null}
+    </li>
+  );
+});
+
+/** The rest of an account, and what can be taken away from it. */
+function Why({ event }: { readonly event: ToldEvent }) {
+  const { player, store } = usePage();
+  const copyLink = useCommand('copy-link');
+  const { key, sentence, why, rule, source, position } = event;
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // In braces: newer browsers return a promise here, which React would take for a clean-up.
+    box.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const copySentence = async (): Promise<void> => {
+    const { toast } = store.getState();
+    try {
+      await navigator.clipboard.writeText(`${clockText(position.timeUs)}  ${sentence}`);
+      toast('Event text copied');
+    } catch {
+      toast('The browser blocked access to the clipboard.', { tone: 'problem' });
+    }
+  };
+  return (
+    <div ref={box} className={styles['why']} id={`why-${key}`}>
+      <dl>
+        <dt>Why</dt>
+        <dd>{why}</dd>
+        <dt>Protocol rule</dt>
+        <dd>{rule}</dd>
+        <dt>Source</dt>
+        <dd>{source}</dd>
+      </dl>
+      <div className={styles['takeaway']}>
+        <Button
+          icon={Link}
+          onClick={() => {
+            player.seek(position);
+            void copyLink.run();
+          }}
+        >
+          Copy link to this moment
+        </Button>
+        <Button icon={Copy} onClick={() => void copySentence()}>
+          Copy text
+        </Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+import { EventTeller } from '../../../app/feeds/telling.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { narrate } from '../../../sim/aurora/narration/narrate.ts';
+import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
+import { formatNumber } from '../../../text/format.ts';
+import type { ExportedTable } from './table-text.ts';
+
+const COLUMNS: ExportedTable['columns'] = [
+  { key: 'event', head: 'Event (number in the run)' },
+  { key: 'timeUs', head: 'Time (µs, simulated)' },
+  { key: 'n', head: 'Event within that µs (number)' },
+  { key: 'at', head: 'At (actor)' },
+  { key: 'beat', head: 'Beat (kind; empty: none)' },
+  { key: 'sentence', head: 'What happened' },
+  { key: 'why', head: 'Why' },
+  { key: 'source', head: 'Rule published in' },
+  { key: 'lsns', head: 'Records (LSN)' },
+  { key: 'groups', head: 'Protection groups (number)' },
+  { key: 'segments', head: 'Segments (PG/slot)' },
+  { key: 'hosts', head: 'Storage nodes (name)' },
+  { key: 'transactions', head: 'Transactions (number)' },
+];
+
+type Told = Pick<RunPlayer, 'run' | 'count' | 'kept' | 'happening' | 'writerAt'>;
+
+/** Everything told of the run up to the present moment: as far back as accounts of events are kept. */
+export function eventsTable(player: Told, link: string): ExportedTable {
+  const { scenario, seed } = player.run();
+  const teller = new EventTeller(narrate, player);
+  const last = player.count();
+  const first = Math.max(1, player.kept().from);
+  const rows: ExportedTable['rows'][number][] = [];
+  for (let count = first; count <= last; count++) {
+    const happening = player.happening(count);
+    if (!happening) continue;
+    for (const told of teller.rows(happening)) {
+      const { lsns, groups, segments, hosts, txns } = told.refs;
+      rows.push([
+        count,
+        happening.timeUs,
+        happening.n,
+        happening.flight.to,
+        told.beat,
+        told.sentence,
+        told.why,
+        told.source,
+        ...[lsns.map(rangeText), groups, segments, hosts, txns].map((list) => list.join(' ')),
+      ]);
+    }
+  }
+  const range = rangeOf(first, last);
+  return { name: 'events', columns: COLUMNS, rows, range, link, scenario: scenario.title, seed };
+}
+
+const rangeText = ({ first, last }: LsnRange): string =>
+  first === last ? `${first}` : `${first}..${last}`;
+
+function rangeOf(first: number, last: number): string {
+  if (last < first) return 'No events yet.';
+  const all = `Events ${formatNumber(first)} to ${formatNumber(last)}, up to this moment.`;
+  if (first === 1) return all;
+  return `${all} Earlier events are no longer in memory. Rewind to export them.`;
+}

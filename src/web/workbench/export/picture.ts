@@ -1,0 +1,56 @@
+import { createRuler } from '../../../graphics/render/measure.ts';
+import { paintPng } from '../../../graphics/render/png.ts';
+import { paintPlate } from '../../../graphics/render/svg-painter.ts';
+import { type Plate, plateOf } from '../../../graphics/scene/drawing/plate.ts';
+import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
+import type { PageParts } from '../hooks/page.ts';
+import { legendOf } from './legend-of.ts';
+import { wordsNow } from './words-now.ts';
+
+interface Wanted {
+  readonly theme: Theme;
+  readonly transparent: boolean;
+  readonly link: string;
+}
+
+/** A picture ready to be made into a file of either kind. */
+export interface ExportedPicture {
+  readonly title: string;
+  /** In pixels, when it is as large as here. */
+  readonly width: number;
+  readonly height: number;
+  svg(): string;
+  png(scale: number): Promise<Blob>;
+}
+
+/** The view on screen at the present moment, with its words around it; null when it is no picture. */
+export function pictureNow(
+  page: PageParts,
+  { theme, transparent, link }: Wanted,
+): ExportedPicture | null {
+  const scene = page.showing.snapshot({ theme, room: null });
+  if (!scene) return null;
+  const { tab, view, moment, title, caption, facts } = wordsNow(page);
+  const telling = {
+    title,
+    caption,
+    facts,
+    link,
+    legend: legendOf(tab, theme, page.showing.own?.marks),
+  };
+  const plate: Plate = plateOf(scene, telling, { theme, transparent }, createRuler().measure);
+  const description = `${caption} ${facts.join(', ')}.`;
+  return {
+    title: `${view} view, ${moment}`,
+    width: plate.width,
+    height: plate.height,
+    svg: () => paintPlate(plate, { title, description, source: link }),
+    png: (scale) =>
+      paintPng(plate, scale, {
+        Title: title,
+        Description: description,
+        Source: link,
+        Software: 'Redoscope',
+      }),
+  };
+}

@@ -1,0 +1,38 @@
+import type { AppParts } from '../../../app/app.ts';
+import { printPage } from '../../../scenario/files/file.ts';
+import { publishedIn } from '../../../scenario/files/run-page.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { bad } from '../../../sim/engine/result.ts';
+import { versionOnScreen } from '../offline/keep-offline.ts';
+import { downloadText, fileName } from './download.ts';
+
+const NOT_LOADED = 'The web page could not be created. Check your connection and try again.';
+
+/** The page that plays one run alone, of the same build as this one: whatever is kept in the browser has it, too. */
+async function emptyPage(): Promise<string> {
+  const answer = await fetch(`./standalone.html?${versionOnScreen()}`);
+  if (!answer.ok) throw new Error(answer.statusText);
+  return answer.text();
+}
+
+/** Saves the present moment as a web page that needs nothing else. */
+export async function savePage({
+  player,
+  store,
+}: Pick<AppParts, 'player' | 'store'>): Promise<void> {
+  const { toast } = store.getState();
+  const run = player.run();
+  const at = player.position();
+  const sight = { at, rateUs: player.rateUs(), page: publishedIn(location.href) };
+  const page = await emptyPage().then(
+    (empty) => printPage(empty, run, sight),
+    () => bad(NOT_LOADED),
+  );
+  if (!page.ok) {
+    toast(page.problem, { tone: 'problem' });
+    return;
+  }
+  const name = fileName(run.scenario.id, run.seed, clockText(at.timeUs));
+  downloadText(`${name}.html`, page.value, 'text/html');
+  toast('Web page saved. Open the file in a browser to play it.');
+}

@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest';
+import { testApp } from '../../../app/app.testkit.ts';
+import { afterAll, millis } from '../../../sim/engine/time.ts';
+import { sequenceNow } from './sequence-now.ts';
+
+const LINK = 'https://example.test/#v1';
+/** More events than are kept. */
+const LONG_US = millis(6_000);
+
+async function desk() {
+  const { app, api } = await testApp();
+  await api.seek(millis(12));
+  const { player, store } = app;
+  return { player, store, drawn: () => sequenceNow({ player, store, link: LINK }) };
+}
+
+describe('the sequence diagram at hand', () => {
+  it('is of the last milliseconds, and says how to have another', async () => {
+    const { says, name, text } = (await desk()).drawn();
+    expect(says).toMatch(
+      /^The diagram shows all messages from .*7.* to .*12.*\. To diagram a single transaction/,
+    );
+    expect(name).toBe('sequence');
+    expect(text).toContain('%% From 7.000ms to 12.000ms');
+    expect(text).toContain(`%% ${LINK}`);
+  });
+
+  it('is of the loop where there is one', async () => {
+    const { player, drawn } = await desk();
+    player.setLoop({ fromUs: millis(2), toUs: millis(4) });
+    expect(drawn().text).toContain('%% From 2.000ms to 4.000ms');
+  });
+
+  it('is of the transaction that is selected, or followed', async () => {
+    const { store, drawn } = await desk();
+    store.getState().select({ kind: 'transaction', id: '9' });
+    expect(drawn()).toMatchObject({ name: 'transaction 9' });
+    store.getState().follow(10);
+    expect(drawn().says).toBe('It shows transaction 10 up to this moment.');
+    expect(drawn().text).toContain('committed transaction 10 at LSN 1006');
+  });
+
+  it('is of a part, and says which, where all would have the run computed once more', async () => {
+    const { player, store, drawn } = await desk();
+    player.seek(afterAll(LONG_US));
+    player.setLoop({ fromUs: 0, toUs: LONG_US });
+    expect(drawn().says).toMatch(
+      /^The diagram shows all messages from 0\.000 ms to [1-5]\.\d+ s\./,
+    );
+    store.getState().follow(10);
+    const { says, text } = drawn();
+    expect(says).toMatch(/^It shows transaction 10 up to [1-5]\.\d+ s\.$/);
+    expect(text).toContain('committed transaction 10 at LSN 1006');
+  });
+
+  it('says when nothing is kept of it', async () => {
+    const { store, drawn } = await desk();
+    store.getState().follow(999_999);
+    expect(drawn().says).toMatch(
+      /^Transaction 999999 has no writes .*\. The diagram shows all messages from /,
+    );
+  });
+});

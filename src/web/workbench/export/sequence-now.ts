@@ -1,0 +1,93 @@
+import { findEvent } from '../../../app/accounts/find-event.ts';
+import { beginningOf } from '../../../app/accounts/find-record.ts';
+import { finishedAtOnce } from '../../../app/clock/errand.ts';
+import { firstFrom } from '../../../app/run/first-from.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { AppStore } from '../../../app/store/app-store.ts';
+import { type SequenceSubject, sequenceDiagram } from '../../../scenario/sequence/sequence.ts';
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { type Micros, millis } from '../../../sim/engine/time.ts';
+import { happeningsBetween } from './happenings-between.ts';
+
+/** How far back a diagram goes when nothing says what is wanted. */
+const STRETCH_US = millis(5);
+
+/** Far more than a diagram has room for. All of a long run would stop the page for as long as it took to compute. */
+const MOST_EVENTS = 40_000;
+/** Between a statement and its first change, which may wait for pages or locks. */
+const BEFORE_EVENTS = 5_000;
+
+/** A sequence diagram as it can be taken along. */
+export interface SequenceNow {
+  /** What it is of, in a sentence. */
+  readonly says: string;
+  /** What its file is called after. */
+  readonly name: string;
+  readonly text: string;
+}
+
+/** What a diagram is made from. */
+export interface SequenceSources {
+  readonly player: Pick<RunPlayer, 'run' | 'position' | 'count' | 'kept' | 'happening' | 'loop'>;
+  readonly store: Pick<AppStore, 'getState'>;
+  readonly link: string;
+}
+
+/**
+ * The diagram of the transaction that is followed or else selected, as far as it has come; without one,
+ * or where nothing is kept of it, of the loop or of the last milliseconds.
+ */
+export function sequenceNow({ player, store, link }: SequenceSources): SequenceNow {
+  const draw = (subject: SequenceSubject, { happenings }: Read) =>
+    sequenceDiagram(happenings, player.run(), link, subject);
+  const txn = chosenTxn(store);
+  const ofTxn = txn === null ? NOTHING : aroundTxn(player, txn);
+  const own = txn === null ? null : draw({ kind: 'transaction', txn }, ofTxn);
+  if (own?.ok) {
+    const until = ofTxn.cutUs === null ? 'this moment' : clockText(ofTxn.cutUs);
+    const says = `It shows transaction ${txn} up to ${until}.`;
+    return { says, name: `transaction ${txn}`, text: own.value };
+  }
+  const nowUs = player.position().timeUs;
+  const loop = player.loop();
+  const endUs = Math.min(nowUs, loop?.toUs ?? nowUs);
+  const fromUs = Math.min(endUs, loop?.fromUs ?? Math.max(0, nowUs - STRETCH_US));
+  const read = readFrom(player, firstFrom(player, { timeUs: fromUs, n: 0 }));
+  const toUs = Math.min(endUs, read.cutUs ?? endUs);
+  const stretch = draw({ kind: 'range', fromUs, toUs }, read);
+  const says = `The diagram shows all messages from ${clockText(fromUs)} to ${clockText(toUs)}.`;
+  return {
+    says: own === null ? `${says} ${HOW}` : `${own.problem} ${says}`,
+    name: 'sequence',
+    text: stretch.ok ? stretch.value : '',
+  };
+}
+
+/** Events, and where they end if that is before the present moment. */
+interface Read {
+  readonly happenings: readonly AuroraHappening[];
+  readonly cutUs: Micros | null;
+}
+
+const NOTHING: Read = { happenings: [], cutUs: null };
+
+function readFrom(player: SequenceSources['player'], first: number): Read {
+  const last = Math.min(player.count(), first + MOST_EVENTS);
+  const happenings = happeningsBetween(player, first, last);
+  return { happenings, cutUs: last < player.count() ? (happenings.at(-1)?.timeUs ?? null) : null };
+}
+
+function aroundTxn(player: SequenceSources['player'], txn: number): Read {
+  const begun = finishedAtOnce(findEvent(player, beginningOf(txn)));
+  if (typeof begun === 'string') return NOTHING;
+  return readFrom(player, Math.max(1, begun.count - BEFORE_EVENTS));
+}
+
+const HOW = 'To diagram a single transaction, select it or follow a write first.';
+
+function chosenTxn(store: SequenceSources['store']): number | null {
+  const { followedTxn, selection } = store.getState();
+  if (followedTxn !== null) return followedTxn;
+  return selection?.kind === 'transaction' ? Number(selection.id) : null;
+}

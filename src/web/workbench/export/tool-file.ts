@@ -1,0 +1,47 @@
+import { firstFrom } from '../../../app/run/first-from.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { machineEvents } from '../../../scenario/tools/machine-events.ts';
+import { TOOLS, type ToolId } from '../../../scenario/tools/tools.ts';
+import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { happeningsBetween } from './happenings-between.ts';
+
+type Shown = Pick<
+  RunPlayer,
+  'run' | 'count' | 'kept' | 'happening' | 'loop' | 'position' | 'writerAt'
+>;
+
+/** A run as another tool reads it. */
+interface ToolFile {
+  readonly ending: string;
+  readonly content: Uint8Array<ArrayBuffer> | string;
+  /** What is in it, in a sentence. */
+  readonly says: string;
+}
+
+/**
+ * What happened in the loop, or else up to this moment: of that the newest, as much as the tool takes. Null when
+ * nothing did.
+ */
+export function toolFile(player: Shown, link: string, id: ToolId): ToolFile | null {
+  const { name, ending, most, write } = TOOLS[id];
+  const run = player.run();
+  const happenings = shown(player, most);
+  const [first] = happenings;
+  const writer = player.writerAt(first ? { ...first, n: first.n - 1 } : player.position());
+  const events = [...machineEvents(happenings, run.scenario, 0, writer)].slice(-most);
+  const [from, to] = [events[0], events.at(-1)];
+  if (from === undefined || to === undefined) return null;
+  const [begins, ends] = [from, to].map(({ happening }) => clockText(happening.timeUs));
+  const says = `Saved for ${name}: all events from ${begins} to ${ends}.`;
+  return { ending, content: write(events, run, link), says };
+}
+
+function shown(player: Shown, most: number): readonly AuroraHappening[] {
+  const loop = player.loop();
+  const begins = loop ? firstFrom(player, { timeUs: loop.fromUs, n: 0 }) : 1;
+  const last = loop ? firstFrom(player, { timeUs: loop.toUs + 1, n: 0 }) - 1 : player.count();
+  // Of a long run what is at hand, or as much as the tool takes where somebody has gone back further.
+  const first = Math.max(begins, Math.min(player.kept().from, last - most));
+  return happeningsBetween(player, first, last);
+}

@@ -1,0 +1,46 @@
+import { VIEWS, type ViewTab } from '../../../app/store/views.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatCount } from '../../../text/format.ts';
+import type { PageParts } from '../hooks/page.ts';
+
+interface WordsNow {
+  readonly tab: ViewTab;
+  /** What the view is called. */
+  readonly view: string;
+  readonly moment: string;
+  readonly title: string;
+  /** How to read the view. */
+  readonly caption: string;
+  /** Moment, scenario, seed, interventions: what it takes to come here again. */
+  readonly facts: readonly string[];
+}
+
+/** What goes with the present moment wherever it is taken to: into a picture, onto paper. */
+export function wordsNow({
+  player,
+  store,
+  showing,
+}: Pick<PageParts, 'player' | 'store' | 'showing'>): WordsNow {
+  const state = store.getState();
+  const tab = state.simple ? 'cluster' : state.tab;
+  const { title: view = '', says = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
+  const { scenario, seed, interventions } = player.run();
+  const moment = clockText(player.position().timeUs);
+  const verdict = showing.verdict?.();
+  const named = `scenario “${scenario.title}”`;
+  return {
+    tab,
+    view,
+    moment,
+    caption: verdict?.says ?? showing.own?.caption() ?? says,
+    title: `${scenario.title}: ${view}`,
+    facts: verdict
+      ? [verdict.note, named]
+      : [
+          `${moment}, simulated`,
+          named,
+          `seed ${seed}`,
+          formatCount(interventions.length, 'action'),
+        ],
+  };
+}

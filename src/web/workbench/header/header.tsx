@@ -1,0 +1,142 @@
+import { ChevronDown, Columns3, Search, Share2 } from 'lucide-react';
+import type { MouseEvent } from 'react';
+import { VIEWS } from '../../../app/store/views.ts';
+import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
+import { useMedia } from '../hooks/use-media.ts';
+import { Button, IconButton } from '../kit/button.tsx';
+import { Logo } from '../kit/glyphs/mark.tsx';
+import { OpensLater, openedLater } from '../kit/opens-later.tsx';
+import { Tab, TabList } from '../kit/tabs.tsx';
+import styles from './header.module.css';
+
+const Scenarios = openedLater(async () => (await import('./scenarios.tsx')).Scenarios);
+const Views = openedLater(async () => (await import('./views-menu.tsx')).ViewsMenu);
+
+/** The run, the ways to look at it, and what leads elsewhere. */
+export function PageHeader() {
+  const fitsViews = useMedia('(min-width: 1000px)');
+  const fitsName = useMedia('(min-width: 1100px), (min-width: 620px) and (max-width: 999px)');
+  const fitsRun = useMedia('(min-width: 480px)');
+  const share = useCommand('share');
+  const palette = useCommand('palette');
+  return (
+    <header className={styles['header']} id="header" tabIndex={-1}>
+      <SkipLink region="stage" />
+      <SkipLink region="playback" />
+      <Logo />
+      <h1 className={fitsName ? styles['name'] : 'visually-hidden'}>Redoscope</h1>
+      {fitsRun ? <ScenarioButton /> : null}
+      {fitsViews ? <ViewTabs /> : <ViewButton />}
+      <IconButton
+        id="search"
+        label="Search"
+        icon={Search}
+        keys="Ctrl+K"
+        onClick={() => void palette.run()}
+      />
+      <IconButton label="Share" icon={Share2} keys="S" onClick={() => void share.run()} />
+      <SimpleButton short={!fitsRun} />
+    </header>
+  );
+}
+
+/**
+ * Moves the focus by itself: the address's fragment belongs to the run, and "#stage" is none. On the
+ * stage it lands among the nodes, where arrows go on.
+ */
+function SkipLink({ region }: { readonly region: 'stage' | 'playback' }) {
+  const skip = (event: MouseEvent): void => {
+    event.preventDefault();
+    const found = document.getElementById(region);
+    (found?.querySelector<HTMLElement>('[role=grid] [tabindex="0"]') ?? found)?.focus();
+  };
+  return (
+    <a className={styles['skip']} href={`#${region}`} onClick={skip}>
+      {region === 'stage' ? 'Skip to main view' : 'Skip to playback controls'}
+    </a>
+  );
+}
+
+/** Where the run starts from: opens all others. */
+function ScenarioButton() {
+  const { player } = usePage();
+  useSummary((summary) => summary.scenarioId);
+  const { title, says } = player.run().scenario;
+  return (
+    <OpensLater
+      what={Scenarios}
+      trigger={
+        <button
+          type="button"
+          className={styles['pick']}
+          aria-label={`Scenario: ${title}`}
+          aria-haspopup="dialog"
+          title={says}
+        >
+          <span>{title}</span>
+          <ChevronDown aria-hidden="true" />
+        </button>
+      }
+    />
+  );
+}
+
+function ViewTabs() {
+  const { store } = usePage();
+  const tab = useApp((state) => state.tab);
+  return (
+    <div className={styles['views']}>
+      <TabList label="Views">
+        {VIEWS.map(({ id, title }) => (
+          <Tab
+            key={id}
+            id={id}
+            group="views"
+            selected={tab === id}
+            onSelect={() => store.getState().setTab(id)}
+          >
+            {title}
+          </Tab>
+        ))}
+      </TabList>
+    </div>
+  );
+}
+
+/** All views in one, where there is no room for a row of them. */
+function ViewButton() {
+  const tab = useApp((state) => state.tab);
+  const title = VIEWS.find(({ id }) => id === tab)?.title;
+  return (
+    <div className={styles['views']}>
+      <OpensLater
+        what={Views}
+        trigger={
+          <button
+            type="button"
+            className={styles['pick']}
+            data-view
+            aria-label={`View: ${title}`}
+            aria-haspopup="menu"
+          >
+            <span>{title}</span>
+            <ChevronDown aria-hidden="true" />
+          </button>
+        }
+      />
+    </div>
+  );
+}
+
+/** Back to the stage that everybody begins with. */
+function SimpleButton({ short }: { readonly short: boolean }) {
+  const command = useCommand('simple');
+  const press = (): void => void command.run();
+  return short ? (
+    <IconButton id="show-simple" label="Simple view" icon={Columns3} onClick={press} />
+  ) : (
+    <Button id="show-simple" onClick={press}>
+      Simple view
+    </Button>
+  );
+}

@@ -1,0 +1,88 @@
+import type { AppParts } from '../../../app/app.ts';
+import { describeOpened } from '../../../app/browser/description.ts';
+import { tellAdjusted } from '../../../app/url/link.ts';
+import { parseFile, printFile } from '../../../scenario/files/file.ts';
+import { fileText, MOST_BYTES } from '../../../scenario/files/file-text.ts';
+import { engineNotice } from '../../../scenario/links/link.ts';
+import { downloadText } from '../export/download.ts';
+import { LINK_HEAD } from '../export/table-text.ts';
+
+type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner' | 'asking'>;
+
+const TABLES = /\.(?:sql|csv|tsv)$/i;
+
+/** Opens a scenario file, an export or tables, or says in a sentence why it cannot be opened. */
+export async function openGiven(page: Around, file: File): Promise<void> {
+  const { player, store } = page;
+  const { toast, setLinkProblem } = store.getState();
+  const bytes = new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer());
+  const { text, adjusted } = fileText(bytes);
+  // What Redoscope has saved as CSV carries its run.
+  if (TABLES.test(file.name) && !text.includes(LINK_HEAD))
+    return openTables(page, file, { text, adjusted });
+  const opened = parseFile(text);
+  if (!opened.ok) {
+    toast(opened.problem, { tone: 'problem' });
+    return;
+  }
+  setLinkProblem(null);
+  const { run, lab, at, rateUs, madeWith } = opened.value;
+  if (rateUs !== null) player.setRate(rateUs);
+  // A moment that somebody saved does not run away.
+  if (at) player.open(run, at);
+  else player.goOnIn(() => player.open(run));
+  describeOpened(store, run.scenario, at);
+  // A question's words are true of its own run only.
+  if (store.getState().simple) void page.asking.adopt('copies');
+  if (lab !== '') {
+    store.getState().setLab(lab);
+    store.getState().setTab('lab');
+  }
+  toast(`Opened ${file.name}`);
+  tellAdjusted(store, [...adjusted, ...opened.value.adjusted]);
+  const notice = engineNotice(madeWith);
+  if (notice !== null) toast(notice, { tone: 'problem' });
+}
+
+async function openTables(
+  page: Around,
+  file: File,
+  read: ReturnType<typeof fileText>,
+): Promise<void> {
+  if (file.size >= MOST_BYTES) {
+    page.store
+      .getState()
+      .toast('This file is too large to import (the limit is 4 MB).', { tone: 'problem' });
+    return;
+  }
+  const { importTables } = await import('../sql-console/import-tables.ts');
+  await importTables(page, file.name, read.text);
+  tellAdjusted(page.store, read.adjusted);
+}
+
+/** Hands the run over as a download. */
+export function saveFile({ player, store }: Pick<Around, 'player' | 'store'>): void {
+  const run = player.run();
+  const name = `${run.scenario.id}-${run.seed}.json`;
+  const { tab, lab, toast } = store.getState();
+  const file = printFile(run, tab === 'lab' ? lab : '');
+  downloadText(name, file, 'application/json');
+  const opened = parseFile(file);
+  if (!opened.ok)
+    toast(`The file was saved, but Redoscope will not be able to open it. ${opened.problem}`, {
+      tone: 'problem',
+    });
+}
+
+/** Asks for a scenario file and opens it. */
+export function openFile(page: Around): void {
+  const chooser = document.createElement('input');
+  chooser.type = 'file';
+  chooser.accept =
+    '.json,.html,.jsonl,.sql,.csv,.tsv,.mmd,.log,.url,.svg,.txt,application/json,text/html';
+  chooser.addEventListener('change', () => {
+    const [file] = chooser.files ?? [];
+    if (file) void openGiven(page, file);
+  });
+  chooser.click();
+}

@@ -1,0 +1,57 @@
+import { Command as Menu } from 'cmdk';
+import { openScenario } from '../../../app/browser/open-scenario.ts';
+import { formatCount } from '../../../text/format.ts';
+import { usePage, useSummary } from '../hooks/page.ts';
+import { Button } from '../kit/button.tsx';
+import styles from './scenarios.module.css';
+import { SeedField } from './seed-field.tsx';
+
+/** Where a run can start from. Choosing one begins it anew, and time runs on where it ran. */
+export function ScenarioList({ close }: { close(): void }) {
+  const { player, store } = usePage();
+  const current = useSummary((summary) => summary.scenarioId);
+  const presets = player.scenarios();
+  const choose = (id: string): void => {
+    player.goOnIn(() => openScenario(player, store, id));
+    close();
+  };
+  return (
+    <>
+      <Menu label="Scenarios" defaultValue={current} loop>
+        <Menu.Input
+          placeholder={`Search ${formatCount(presets.length, 'scenario')}`}
+          className={styles['find']}
+        />
+        <Menu.List className={styles['list']}>
+          <Menu.Empty className={styles['empty']}>No scenarios match.</Menu.Empty>
+          {presets.map(({ id, title, says }) => (
+            <Menu.Item
+              key={id}
+              value={id}
+              keywords={[title, says]}
+              title={says}
+              data-current={id === current || undefined}
+              className={styles['item']}
+              onSelect={() => choose(id)}
+            >
+              {title}
+            </Menu.Item>
+          ))}
+        </Menu.List>
+      </Menu>
+      <div className={styles['foot']}>
+        <SeedField />
+        <Button
+          kind="quiet"
+          keys="E"
+          onClick={() => {
+            close();
+            store.getState().openDialog('scenario');
+          }}
+        >
+          Settings
+        </Button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+import { type RefObject, useEffect, useRef } from 'react';
+import type { Camera, Transform } from '../../../graphics/render/camera.ts';
+import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
+
+export const STILL: Transform = { k: 1, x: 0, y: 0 };
+
+interface Zooming {
+  /** Of the picture; in other room the camera begins anew. */
+  readonly room: PictureSize | null;
+  /** How many times closer it may come, if not as many as usual; null for a picture that stays as it is. */
+  readonly most?: number | null;
+  /** Where the camera is to be had, once it is there. */
+  readonly handle?: RefObject<Camera | null> | undefined;
+  moved(transform: Transform): void;
+}
+
+/** Zoom and pan over an element. */
+export function useCamera(element: RefObject<HTMLElement | null>, zooming: Zooming): void {
+  const { room, most, handle } = zooming;
+  const latest = useRef(zooming);
+  latest.current = zooming;
+  const size = room && `${room.widthPx} ${room.heightPx}`;
+  useEffect(() => {
+    const over = element.current;
+    if (!over || !size || most === null) return;
+    let camera: Camera | null = null;
+    let gone = false;
+    // Nobody zooms before the first picture is there.
+    void import('../../../graphics/render/camera.ts').then(({ createCamera }) => {
+      if (gone) return;
+      camera = createCamera(over, (transform) => latest.current.moved(transform), most);
+      camera.fit();
+      if (handle) handle.current = camera;
+    });
+    return () => {
+      gone = true;
+      camera?.fit();
+      camera?.destroy();
+      if (handle) handle.current = null;
+    };
+  }, [element, size, most, handle]);
+}

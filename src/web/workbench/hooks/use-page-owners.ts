@@ -1,0 +1,14 @@
+import { useState } from 'react';
+import type { GroupPages, PageOwners } from '../../../analysis/history/fleet/page-owners.ts';
+import { PageOwnersReader } from '../../../app/reading/page-owners-reader.ts';
+import { usePage } from './page.ts';
+
+/** Whose the pages of a group are. */
+export type PagesOf = (group: number) => GroupPages;
+
+/** Whose each page is at the present moment. */
+export function usePageOwners(): () => PageOwners {
+  const { player } = usePage();
+  const [reader] = useState(() => new PageOwnersReader());
+  return () => reader.now(player);
+}

@@ -1,0 +1,40 @@
+import { useSyncExternalStore } from 'react';
+import type { Experiment } from '../../../analysis/experiments/experiment.ts';
+import { Study, type StudyState } from '../../../analysis/experiments/study.ts';
+import { browserThreads } from '../../../app/experiments/threads.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { usePage } from './page.ts';
+
+/** Picture and table show the same study, and it outlives either. */
+const known = new WeakMap<RunPlayer, Map<string, unknown>>();
+
+/** The page's study of an experiment. `made` is called with each new one. */
+export function useStudy<S, B, R>(
+  experiment: Experiment<S, B, R>,
+  made?: (study: Study<S, B, R>) => void,
+): readonly [state: StudyState<S, R>, study: Study<S, B, R>] {
+  const { player } = usePage();
+  const studies = known.get(player) ?? new Map<string, unknown>();
+  known.set(player, studies);
+  let study = studies.get(experiment.id) as Study<S, B, R> | undefined;
+  if (study === undefined) {
+    study = new Study(experiment, browserThreads());
+    studies.set(experiment.id, study);
+    made?.(study);
+  }
+  return [useSyncExternalStore(study.subscribe, study.state), study];
+}
+
+/** Calls back each time that a study has come to its end, or was stopped. */
+export function whenOver<S, B, R>(
+  study: Study<S, B, R>,
+  then: (state: StudyState<S, R>) => void,
+): void {
+  let wasRunning = false;
+  study.subscribe(() => {
+    const state = study.state();
+    const isOver = wasRunning && !state.isRunning;
+    wasRunning = state.isRunning;
+    if (isOver) then(state);
+  });
+}

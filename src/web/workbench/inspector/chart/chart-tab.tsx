@@ -1,0 +1,74 @@
+import { Maximize2 } from 'lucide-react';
+import { useRef } from 'react';
+import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { usePage } from '../../hooks/page.ts';
+import { useElementSize } from '../../hooks/use-element-size.ts';
+import { Button } from '../../kit/button.tsx';
+import { Accepts } from './accepts.tsx';
+import styles from './chart-tab.module.css';
+import { ChartDiagram } from './diagram.tsx';
+import { lastSentence, statePaths } from './state-words.ts';
+import { useChart } from './use-chart.ts';
+
+interface ChartTabProps {
+  readonly view: ClusterView;
+  readonly selection: ThingRef;
+  readonly name: string;
+}
+
+/** The statechart of what is selected, drawn from the machine that runs it: where it stands, and what it would take. */
+export function ChartTab({ view, selection, name }: ChartTabProps) {
+  const { store, player } = usePage();
+  const room = useRef<HTMLDivElement>(null);
+  const size = useElementSize(room);
+  const { chart, last } = useChart(selection);
+  const taken = last?.taken ?? null;
+  return (
+    <div className={styles['tab']}>
+      <div ref={room} className={styles['room']}>
+        <StatePaths paths={statePaths(chart)} />
+        <ChartDiagram
+          chart={chart}
+          detail="here"
+          label={`Statechart of ${name}`}
+          leastWidthPx={size?.width ?? 0}
+          taken={taken}
+        />
+      </div>
+      <p className={styles['last']} data-moved={taken !== null || undefined}>
+        <span>Last event</span>
+        {last ? lastSentence(last, player.writerAt(player.position())) : 'none recently'}
+      </p>
+      <Accepts
+        view={view}
+        selection={selection}
+        chart={chart}
+        lastEvent={last?.happening.flight.type ?? null}
+      />
+      <Button
+        icon={Maximize2}
+        aria-haspopup="dialog"
+        className={styles['whole']}
+        onClick={() => store.getState().openDialog('chart')}
+      >
+        Full statechart
+      </Button>
+    </div>
+  );
+}
+
+/** `up › speed › normal`: one line for each region. */
+function StatePaths({ paths }: { readonly paths: readonly (readonly string[])[] }) {
+  return (
+    <div className={styles['paths']}>
+      {paths.map((path) => (
+        <ol key={path.join(' ')} aria-label="Current state">
+          {path.map((step) => (
+            <li key={step}>{step}</li>
+          ))}
+        </ol>
+      ))}
+    </div>
+  );
+}

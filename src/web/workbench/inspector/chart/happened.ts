@@ -1,0 +1,43 @@
+import type { RunPlayer } from '../../../../app/run/run-player.ts';
+import type { TakenTransition } from '../../../../graphics/scene/chart/tree.ts';
+import type { AuroraHappening } from '../../../../sim/aurora/aurora-happening.ts';
+import type { ChartView } from '../../../../sim/aurora/view/view-chart.ts';
+import { statesOf } from '../../../../sim/aurora/view/view-chart.ts';
+import type { ActorId } from '../../../../sim/engine/effect.ts';
+
+/** Events looked back at for the last one that came to an actor. */
+const LOOK_BACK = 600;
+
+/** What came to an actor last, and the arrow it took in the chart; no arrow where it stayed. */
+export interface Last {
+  readonly happening: AuroraHappening;
+  readonly taken: TakenTransition | null;
+}
+
+/** The last event that an actor was sent and took, if that was not long ago. */
+export function lastOf(player: RunPlayer, actor: ActorId, view: ChartView): Last | null {
+  const count = player.count();
+  const oldest = Math.max(player.kept().from, count - LOOK_BACK);
+  for (let at = count; at >= oldest; at--) {
+    const happening = player.happening(at);
+    if (happening?.flight.to === actor && happening.accepted) return told(happening, view);
+  }
+  return null;
+}
+
+/** It moved if an arrow of its name leads to a state that the actor is in, from one that it is not in. */
+function told(happening: AuroraHappening, { chart, active }: ChartView): Last {
+  const { type } = happening.flight;
+  const answers = statesOf(chart).some(
+    ({ path, moves }) =>
+      active.includes(path) && moves.some(({ event, to }) => event === type && to === null),
+  );
+  for (const { path, moves } of answers ? [] : statesOf(chart)) {
+    const move = moves.find(
+      ({ event, to }) => event === type && to !== null && active.includes(to),
+    );
+    if (move?.to != null && !active.includes(path))
+      return { happening, taken: { from: path, to: move.to } };
+  }
+  return { happening, taken: null };
+}

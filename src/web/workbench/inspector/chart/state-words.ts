@@ -1,0 +1,67 @@
+import { plainName } from '../../../../graphics/scene/chart/plain-name.ts';
+import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { nameIn } from '../../../../sim/aurora/narration/name-in.ts';
+import type { Sender } from '../../../../sim/aurora/view/chart-senders.ts';
+import {
+  type ChartState,
+  type ChartView,
+  statesOf,
+} from '../../../../sim/aurora/view/view-chart.ts';
+import { formatCount } from '../../../../text/format.ts';
+import { messageName } from '../../../../text/message-names.ts';
+import type { Last } from './happened.ts';
+
+/** Who sends events to an actor, as a heading; told in this order. */
+export const SENDERS: Readonly<Record<Sender, string>> = {
+  person: 'The user',
+  clock: 'Its own timers',
+  self: 'Itself',
+  segment: 'Segments',
+  instance: 'Instances',
+  node: 'Its storage node',
+  client: 'Clients',
+  control: 'The control plane',
+  application: 'The application',
+  store: 'The object store',
+  restored: 'The restored volume',
+};
+
+const nameOf = (path: string): string => plainName(path.slice(path.lastIndexOf('.') + 1));
+
+/** Where it stands as paths from the outermost state inwards: one for each region. */
+export function statePaths({ active }: ChartView): readonly (readonly string[])[] {
+  const innermost = active.filter((path) => !active.some((other) => other.startsWith(`${path}.`)));
+  return innermost.map((path) => path.split('.').map(plainName));
+}
+
+/** One state, whether it is lit, and where each event leads from there. */
+export function stateSentence({ chart, active }: ChartView, path: string): string {
+  const state = statesOf(chart).find((each) => each.path === path);
+  if (!state) return '';
+  const lit = active.includes(path) ? ' (current state)' : '';
+  return `${plainName(state.name)}${lit}: ${movesText(state)}.`;
+}
+
+function movesText({ moves, states }: ChartState): string {
+  const leads = moves.flatMap(({ event, to, guarded }) =>
+    to === null ? [] : [`${messageName(event)} ${guarded ? 'may lead' : 'leads'} to ${nameOf(to)}`],
+  );
+  const stays = new Set(moves.filter(({ to }) => to === null).map(({ event }) => event)).size;
+  return [
+    ...leads,
+    ...(stays > 0 ? [`${formatCount(stays, 'event')} handled without a state change`] : []),
+    ...(states.length > 0 ? [formatCount(states.length, 'substate')] : []),
+    ...(moves.length === 0 && states.length === 0 ? ['accepts no events'] : []),
+  ].join('; ');
+}
+
+/** What came last, from whom, and whether it moved anything. */
+export function lastSentence({ happening, taken }: Last, writer: string): string {
+  const { flight, timeUs } = happening;
+  const by =
+    flight.timer !== null || flight.from === flight.to
+      ? ''
+      : ` from ${flight.from === 'outside' ? 'the user' : nameIn(flight.from, writer)}`;
+  const moved = taken ? `${nameOf(taken.from)} → ${nameOf(taken.to)}` : 'no state change';
+  return `${messageName(flight.type)}${by} at ${clockText(timeUs)}: ${moved}`;
+}

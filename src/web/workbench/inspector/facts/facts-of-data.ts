@@ -1,0 +1,126 @@
+import type {
+  ClusterView,
+  GroupView,
+  SegmentView,
+  TransactionView,
+} from '../../../../sim/aurora/view/view.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { lsnText } from '../../kit/format.ts';
+import type { Facts } from './fact.ts';
+
+export function clientFacts(view: ClusterView, id: string): Facts | null {
+  const client = view.clients.find((each) => each.id === id);
+  if (!client) return null;
+  return {
+    kind: client.kind === 'console' ? 'Console session' : 'Application connection',
+    name: client.id,
+    where: '',
+    says: '',
+    chart: client.chart,
+    facts: [
+      {
+        label: 'Connected to',
+        value: client.endpoint === view.endpoint.writer ? 'the writer' : client.endpoint,
+      },
+      { label: 'Queued requests', value: formatNumber(client.queued) },
+    ],
+    tables: [],
+  };
+}
+
+/** All else of a transaction is told by what became of it. */
+export function transactionFacts(view: ClusterView, txn: number): Facts {
+  const open = view.transactions.find((each) => each.txn === txn);
+  return {
+    kind: null,
+    name: `Transaction ${txn}`,
+    where: '',
+    says: open ? openWords(open) : '',
+    chart: null,
+    facts: [],
+    tables: [],
+  };
+}
+
+const openWords = ({ state, commitLsn }: TransactionView): string =>
+  state === 'active'
+    ? 'This transaction is active and has not requested a commit.'
+    : `The commit is waiting for the VDL to reach ${lsnText(commitLsn ?? 0)}.`;
+
+/** A record is where its group's segments have it: at or below what each is complete to. */
+export function recordFacts(view: ClusterView, lsn: number): Facts {
+  const group = view.groups.find((each) => holds(each, lsn));
+  return {
+    kind: 'Redo record',
+    name: `LSN ${lsn}`,
+    where: group ? `PG ${group.id}` : '',
+    says: '',
+    chart: null,
+    facts: [
+      // Segments tell their newest records alone; of an older one its own account says where it is.
+      ...(group
+        ? [{ label: 'Protection group', term: 'PG', value: `PG ${group.id}` } as const]
+        : []),
+      { label: 'Volume durable LSN (VDL)', term: 'VDL', value: lsnText(view.volume.vdl) },
+      { label: 'Volume complete LSN (VCL)', term: 'VCL', value: lsnText(view.volume.vcl) },
+    ],
+    tables: group
+      ? [
+          {
+            caption: 'Segments',
+            columns: ['Slot', 'Node', 'Stored', 'Acked'],
+            rows: group.segments.map((segment) => [
+              segment.slot,
+              segment.host,
+              storedText(segment, lsn),
+              segment.ackedScl >= lsn ? 'yes' : 'no',
+            ]),
+          },
+        ]
+      : [],
+  };
+}
+
+const holds = (group: GroupView, lsn: number): boolean =>
+  group.segments.some((segment) => segment.recent.includes(lsn)) || group.tail === lsn;
+
+function storedText(segment: SegmentView, lsn: number): string {
+  if (segment.scl >= lsn) return 'yes';
+  return segment.ahead.some(({ first, last }) => first <= lsn && lsn <= last)
+    ? 'yes, after a gap'
+    : 'no';
+}
+
+export function pageFacts(view: ClusterView, page: number): Facts {
+  const group = view.groups.find((each) => each.firstPage <= page && page <= each.lastPage);
+  const caches = view.instances.flatMap(({ id, cache }) => {
+    const held = cache.find((each) => each.page === page);
+    return held ? [[id, lsnText(held.lsn), held.durable ? 'yes' : 'no']] : [];
+  });
+  const stored = (group?.segments ?? []).flatMap(({ host, slot, pages }) => {
+    const held = pages.find((each) => each.page === page);
+    return held ? [[`${host} · ${slot}`, lsnText(held.lsn), formatNumber(held.chain)]] : [];
+  });
+  return {
+    kind: null,
+    name: `Page ${page}`,
+    where: group ? `PG ${group.id}` : '',
+    says: group ? '' : 'This page is not part of the volume.',
+    chart: null,
+    facts: [
+      {
+        label: 'Instances caching this page',
+        term: 'buffer cache',
+        value: formatNumber(caches.length),
+      },
+    ],
+    tables: [
+      { caption: 'Cached versions', columns: ['Instance', 'Page LSN', 'Durable'], rows: caches },
+      {
+        caption: 'Materialized versions',
+        columns: ['Segment', 'Page LSN', 'Pending redo'],
+        rows: stored,
+      },
+    ],
+  };
+}

@@ -1,0 +1,271 @@
+import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
+import type { ClusterView, GroupView, SegmentView } from '../../../../sim/aurora/view/view.ts';
+import type { PlaceView } from '../../../../sim/aurora/volume/view-change.ts';
+import {
+  type CopyCondition,
+  copyCondition,
+  machineCondition,
+} from '../../../../status/components/copies.ts';
+import { groupStatus } from '../../../../status/components/groups.ts';
+import { hostIn, isOff } from '../../../../status/components/machines.ts';
+import { hostsOfZone, zoneCondition, zoneIn } from '../../../../status/components/zones.ts';
+import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { segmentOf, segmentsOf, segmentWords } from '../../actions/segments.ts';
+import { lsnText } from '../../kit/format.ts';
+import type { Fact, Facts, FactTable } from './fact.ts';
+
+export function groupFacts(
+  view: ClusterView,
+  id: number,
+  pagesOf: (group: number) => GroupPages | null,
+): Facts | null {
+  const group = view.groups[id];
+  if (!group) return null;
+  const pages = pagesOf(id);
+  return {
+    kind: 'Protection group',
+    name: `PG ${id}`,
+    where: `pages ${group.firstPage}–${group.lastPage}`,
+    says: `${group.healthy} of ${group.copies} segments up: ${groupStatus(view, group)}.`,
+    chart: null,
+    facts: [
+      { label: 'Complete LSN (PGCL)', term: 'PGCL', value: lsnText(group.pgcl) },
+      { label: 'Latest LSN', term: 'LSN', value: lsnText(group.tail) },
+      { label: 'Write quorum', term: 'write quorum', value: group.writeText },
+      { label: 'Read quorum (for recovery)', term: 'read quorum', value: group.readText },
+      { label: 'Writes', value: group.writesOk ? 'possible' : 'blocked: no write quorum' },
+      {
+        label: 'Crash recovery',
+        term: 'recovery',
+        value: group.readsOk ? 'possible' : 'blocked: no read quorum',
+      },
+      {
+        label: 'Membership epoch',
+        term: 'membership epoch',
+        value: formatNumber(group.membershipEpoch),
+      },
+      ...group.places.flatMap(replacementFact),
+      { label: 'Pages', value: `${group.firstPage}–${group.lastPage} (representing 10 GB)` },
+    ],
+    tables: [copiesTable(view, group), ...(pages ? [ownersTable(pages)] : [])],
+  };
+}
+
+const copiesTable = (view: ClusterView, group: GroupView) => ({
+  caption: 'Segments',
+  columns: ['Member', 'Node', 'SCL', 'State'],
+  rows: group.segments.map((segment) => [
+    segment.member,
+    segment.host,
+    lsnText(segment.scl),
+    segmentWords(view, segment),
+  ]),
+});
+
+/** Whose the pages are: one row a table, then the engine's own, then what is free. */
+const ownersTable = (group: GroupPages): FactTable => ({
+  caption: 'Pages by owner (storage nodes do not track ownership)',
+  columns: ['Owner', 'Contents', 'Count', 'Pages'],
+  rows: [
+    ...group.databases.flatMap(({ database, tables }) =>
+      tables.map(({ table, pages }) => [database, `table ${table}`, ...listed(pages)]),
+    ),
+    ...OWN.flatMap(([kind, what]) =>
+      group[kind].length > 0 ? [['system', what, ...listed(group[kind])]] : [],
+    ),
+    ['none', 'free', ...listed(group.free)],
+  ],
+});
+
+const OWN = [
+  ['catalogue', 'catalog'],
+  ['undo', 'undo log'],
+  ['map', 'free page map'],
+] as const;
+
+const listed = (pages: readonly number[]): readonly string[] => [
+  formatNumber(pages.length),
+  stretchesText(pages),
+];
+
+/** Ascending numbers as stretches: "5–7, 9". */
+function stretchesText(pages: readonly number[]): string {
+  const stretches: { readonly from: number; to: number }[] = [];
+  for (const page of pages) {
+    const last = stretches.at(-1);
+    if (last?.to === page - 1) last.to = page;
+    else stretches.push({ from: page, to: page });
+  }
+  const words = stretches.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
+  return words.join(', ') || 'none';
+}
+
+/** Who takes over a place, and how far it has come. */
+const replacementFact = ({ member, replacement }: PlaceView): readonly Fact[] =>
+  replacement
+    ? [
+        {
+          label: `Replacing segment ${member} with ${replacement.member}`,
+          term: 'hydration',
+          value: replacement.hydrated
+            ? `fully copied to ${replacement.host}`
+            : `${replacement.percent}% copied to ${replacement.host}`,
+        },
+      ]
+    : [];
+
+const STEPS = [
+  'Receive redo records',
+  'Persist and acknowledge',
+  'Sort records and find gaps',
+  'Gossip with peers',
+  'Coalesce records into pages',
+  'Back up to S3',
+  'Garbage collect old versions',
+  'Validate page checksums',
+];
+
+export function segmentFacts(view: ClusterView, id: string): Facts | null {
+  const segment = segmentOf(view, id);
+  if (!segment) return null;
+  return {
+    kind: 'Segment',
+    name: `PG ${segment.group} on ${segment.host}`,
+    where: `AZ ${segment.az}`,
+    stands: copyCondition(view, segment),
+    says: segmentSentence(view, segment),
+    chart: segment.chart,
+    facts: [
+      { label: 'Segment complete LSN (SCL)', term: 'SCL', value: lsnText(segment.scl) },
+      { label: 'Slot in protection group', value: segment.slot },
+      { label: 'Highest LSN stored', value: lsnText(segment.highest) },
+      { label: 'Gaps in log', term: 'gap', value: gapsText(segment) },
+      {
+        label: 'SCL acked to the writer',
+        term: 'acknowledgement',
+        value: lsnText(segment.ackedScl),
+      },
+      { label: 'Redo records in log', value: formatNumber(segment.hotRecords) },
+      { label: 'Garbage collected to LSN', value: lsnText(segment.floor) },
+      { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: lsnText(segment.pgmrpl) },
+      { label: 'Backed up to LSN', term: 'backup', value: lsnText(segment.backedUpTo) },
+      {
+        label: 'Segment type',
+        term: 'F/T',
+        value: segment.kind === 'full' ? 'full (log and pages)' : 'tail (log only)',
+      },
+      { label: 'Volume epoch', term: 'epoch', value: formatNumber(segment.epochs.volume) },
+      {
+        label: 'Membership epoch',
+        term: 'membership epoch',
+        value: formatNumber(segment.epochs.membership),
+      },
+      {
+        label: 'Geometry epoch',
+        term: 'geometry epoch',
+        value: formatNumber(segment.epochs.geometry),
+      },
+      ...segment.ranges.map(({ epoch, above, upTo }) => ({
+        label: `LSNs truncated in epoch ${epoch}`,
+        term: 'truncated' as const,
+        value: `(${above}, ${upTo}]`,
+      })),
+      ...segment.damage.map(({ page, state }) => ({
+        label: `Corruption in page ${page}`,
+        term: 'scrub' as const,
+        value: state,
+      })),
+      ...segment.steps.flatMap((times, index) =>
+        times > 0 ? [{ label: STEPS[index] ?? '', value: formatCount(times, 'time') }] : [],
+      ),
+    ],
+    tables: [
+      {
+        caption: 'Materialized pages, newest first',
+        columns: ['Page', 'Page LSN', 'Pending redo'],
+        rows: segment.pages
+          .slice(0, 12)
+          .map(({ page, lsn, chain }) => [String(page), lsnText(lsn), formatNumber(chain)]),
+      },
+    ],
+  };
+}
+
+function segmentSentence(view: ClusterView, segment: SegmentView): string {
+  switch (copyCondition(view, segment).name) {
+    case 'down':
+      return hostIn(view, segment.host)?.segments.includes(segment.id)
+        ? 'Its data is still on the storage node’s disk.'
+        : 'Its data was lost with the storage node’s disk.';
+    case 'filling':
+      return `This segment is ${segment.percent ?? 0}% copied. It counts toward the write quorum, but not yet the read quorum.`;
+    case 'suspected':
+      return 'A replacement segment is being built. This one can still rejoin if it recovers first.';
+    case 'replaced':
+      return 'This segment has been replaced. It is no longer in any quorum and rejects requests.';
+    case 'to come':
+      return 'This segment has not been created yet.';
+    default:
+  }
+  if (segment.ahead.length === 0) return '';
+  return `Redo records after LSN ${lsnText(segment.scl)} are missing. Gossip will fetch them from peers.`;
+}
+
+function gapsText({ ahead, scl }: SegmentView): string {
+  const [first] = ahead;
+  if (!first) return 'none';
+  return `${formatCount(ahead.length, 'gap')}, starting after ${lsnText(scl)}`;
+}
+
+/** Copies that have nothing to show: they are away, or not whole yet. */
+const SHOWS_NOTHING: readonly CopyCondition['name'][] = ['replaced', 'down', 'to come', 'filling'];
+
+/** How much of the data a zone alone could show: it has a part only of what has a whole copy there. */
+function completenessText(view: ClusterView, az: string): string {
+  const held = view.groups.map(
+    ({ segments }) =>
+      segments.filter(
+        (segment) =>
+          segment.az === az && !SHOWS_NOTHING.includes(copyCondition(view, segment).name),
+      ).length,
+  );
+  const some = held.filter((copies) => copies > 0).length;
+  if (some === view.groups.length) return `all (${Math.min(...held)} of 6 copies)`;
+  return `${some} of ${formatCount(view.groups.length, 'PG')}`;
+}
+
+export function zoneFacts(view: ClusterView, az: string): Facts | null {
+  const zone = zoneIn(view, az);
+  if (!zone) return null;
+  const hosts = hostsOfZone(view, az);
+  const segments = segmentsOf(
+    view,
+    hosts.flatMap((host) => host.segments),
+  );
+  const instances = view.instances.filter((each) => each.az === az);
+  return {
+    kind: 'Availability Zone',
+    name: `AZ ${az}`,
+    where: '',
+    stands: zoneCondition(view, zone),
+    says: '',
+    chart: null,
+    facts: [
+      { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },
+      { label: 'Segments', term: 'segment', value: formatNumber(segments.length) },
+      { label: 'Volume data in this AZ', value: completenessText(view, az) },
+      { label: 'Segments down', value: formatNumber(segments.filter(isOff).length) },
+    ],
+    tables: [
+      {
+        caption: 'Storage nodes',
+        columns: ['Node', 'State', 'Segments'],
+        rows: hosts.map((host) => [
+          host.id,
+          machineCondition(view, host).expert,
+          formatNumber(host.segments.length),
+        ]),
+      },
+    ],
+  };
+}

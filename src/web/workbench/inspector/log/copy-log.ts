@@ -1,0 +1,72 @@
+import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
+import type { LsnRange } from '../../../../sim/aurora/volume/record.ts';
+import type { Lsn } from '../../../../sim/database/ids.ts';
+
+/** A record, and how the copy and the writer stand to it. `ahead`: held behind a gap. */
+interface LogTick {
+  readonly lsn: Lsn;
+  readonly stands: 'safe' | 'answered' | 'stored' | 'ahead' | 'missing';
+}
+
+/** Between two ticks: numbers that were annulled, or records that there is no room for. */
+interface LogBreak {
+  readonly after: number;
+  readonly annuls: LsnRange | null;
+}
+
+/** The newest stretch of one copy's log, earlier to later. */
+export interface CopyLog {
+  readonly ticks: readonly LogTick[];
+  readonly breaks: readonly LogBreak[];
+  /** The newest record that it has everything up to, and the newest that can no longer be lost, by their ticks; -1 for none. */
+  readonly complete: number;
+  readonly safe: number;
+}
+
+/** So many stand well apart on the narrowest panel. */
+const FITS = 13;
+/** Of a copy that is far behind, so many of its own are shown before the newest. */
+const OWN = 4;
+
+/** Records of the copy’s group that any copy still names, without those that were annulled. */
+function recordsOf({ groups, volume }: ClusterView, copy: SegmentView): readonly Lsn[] {
+  const { segments = [], tail = 0 } = groups[copy.group] ?? {};
+  const named = segments.flatMap(({ recent, ahead }) => [
+    ...recent,
+    ...ahead.flatMap(({ first, last }) => [first, last]),
+  ]);
+  const isAnnulled = (lsn: Lsn): boolean =>
+    volume.ranges.some(({ above, upTo }) => above < lsn && lsn <= upTo);
+  return [...new Set([...named, copy.scl, tail])]
+    .filter((lsn) => lsn > 0 && !isAnnulled(lsn))
+    .toSorted((a, b) => a - b);
+}
+
+function standingOf({ volume }: ClusterView, copy: SegmentView, lsn: Lsn): LogTick['stands'] {
+  if (copy.ahead.some(({ first, last }) => first <= lsn && lsn <= last)) return 'ahead';
+  if (copy.scl < lsn) return 'missing';
+  if (lsn <= volume.vdl) return 'safe';
+  return copy.ackedScl >= lsn ? 'answered' : 'stored';
+}
+
+export function copyLog(view: ClusterView, copy: SegmentView): CopyLog {
+  const all = recordsOf(view, copy);
+  const own = all.filter((lsn) => lsn <= copy.scl);
+  const isFar = own.length > 0 && all.length - own.length > FITS - OWN;
+  const shown = isFar ? [...own.slice(-OWN), ...all.slice(OWN - FITS)] : all.slice(-FITS);
+  const last = (upTo: Lsn): number => shown.findLastIndex((lsn) => lsn <= upTo);
+  const annulled = view.volume.ranges.flatMap(({ above, upTo }) => {
+    const after = last(above);
+    return after < 0 ? [] : [{ after, annuls: { first: above + 1, last: upTo } }];
+  });
+  const leftOut = isFar ? [{ after: last(copy.scl), annuls: null }] : [];
+  return {
+    ticks: shown.map((lsn) => ({ lsn, stands: standingOf(view, copy, lsn) })),
+    breaks: [
+      ...annulled,
+      ...leftOut.filter(({ after }) => annulled.every((each) => each.after !== after)),
+    ],
+    complete: last(copy.scl),
+    safe: last(view.volume.vdl),
+  };
+}

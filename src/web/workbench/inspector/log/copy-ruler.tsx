@@ -1,0 +1,71 @@
+import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
+import { copyLog } from './copy-log.ts';
+import styles from './copy-ruler.module.css';
+import { logMarks, logSentence } from './log-marks.ts';
+
+interface CopyRulerProps {
+  readonly view: ClusterView;
+  readonly copy: SegmentView;
+  /** Its machine has several. */
+  readonly isOneOfMany: boolean;
+}
+
+const GROUND_Y = 92;
+const TALL_PX = 38;
+const TEXT_Y = { above: 16, below: 128 } as const;
+/** From the ruler to what is said of a place on it. */
+const POINTER_Y = { above: [26, 46], below: [97, 111] } as const;
+
+/** The log of one copy, as wide as the panel: places are shares of its width, so that type keeps its size. */
+export function CopyRuler({ view, copy, isOneOfMany }: CopyRulerProps) {
+  const log = copyLog(view, copy);
+  const marks = logMarks(log, isOneOfMany ? `PG ${copy.group}` : '');
+  return (
+    <svg
+      className={styles['ruler']}
+      role="img"
+      aria-label={`Redo log of PG ${copy.group} on ${copy.host}: ${logSentence(log)}`}
+    >
+      {log.ticks.map(({ lsn, stands }, index) => (
+        <Tick key={lsn} stands={stands} at={marks.ticks[index] ?? 0} />
+      ))}
+      {log.breaks.map(({ after, annuls }, index) => (
+        <text
+          key={after}
+          x={`${marks.breaks[index]}%`}
+          y={GROUND_Y - 5}
+          textAnchor="middle"
+          data-break={annuls ? 'annulled' : 'left out'}
+        >
+          {annuls ? '//' : '…'}
+        </text>
+      ))}
+      <line className={styles['ground']} x1="0" x2="100%" y1={GROUND_Y} y2={GROUND_Y} />
+      {marks.words.map(({ of, row, at, words, anchor }) => (
+        <g key={`${of} ${at}`} data-of={of}>
+          {of !== 'complete' && of !== 'safe' ? null : (
+            <line x1={`${at}%`} x2={`${at}%`} y1={POINTER_Y[row][0]} y2={POINTER_Y[row][1]} />
+          )}
+          <text x={`${at}%`} y={TEXT_Y[row]} textAnchor={anchor}>
+            {words}
+          </text>
+        </g>
+      ))}
+    </svg>
+  );
+}
+
+interface TickProps {
+  readonly stands: ReturnType<typeof copyLog>['ticks'][number]['stands'];
+  readonly at: number;
+}
+
+/** Changes that are not safe yet stand tall, the others are ticks. */
+function Tick({ stands, at }: TickProps) {
+  const x = `${at}%`;
+  if (stands === 'safe' || stands === 'missing') {
+    const height = stands === 'safe' ? 17 : 8;
+    return <line data-stands={stands} x1={x} x2={x} y1={GROUND_Y - height} y2={GROUND_Y} />;
+  }
+  return <rect data-stands={stands} x={x} y={GROUND_Y - TALL_PX} height={TALL_PX} />;
+}

@@ -1,0 +1,84 @@
+import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
+import { isOff } from '../../../../status/components/machines.ts';
+import { formatCount } from '../../../../text/format.ts';
+import { segmentOf, segmentsOf } from '../../actions/segments.ts';
+import { lsnText } from '../../kit/format.ts';
+import styles from './log-tab.module.css';
+
+/** The segments that a selection speaks of. */
+function segmentsFor(view: ClusterView, { kind, id }: ThingRef): readonly SegmentView[] {
+  switch (kind) {
+    case 'node':
+      return segmentsOf(view, view.hosts.find((host) => host.id === id)?.segments ?? []);
+    case 'segment': {
+      const segment = segmentOf(view, id);
+      return segment ? [segment] : [];
+    }
+    case 'group':
+      return view.groups[Number(id)]?.segments ?? [];
+    case 'zone':
+      return view.groups.flatMap((group) => group.segments.filter(({ az }) => az === id));
+    default:
+      return view.groups[0]?.segments ?? [];
+  }
+}
+
+interface LogTabProps {
+  readonly view: ClusterView;
+  readonly selection: ThingRef;
+}
+
+/** Each segment's newest records as a ruler: solid up to "complete up to", apart beyond a gap. */
+export function LogTab({ view, selection }: LogTabProps) {
+  const segments = segmentsFor(view, selection).slice(0, 24);
+  return (
+    <table className={styles['log']}>
+      <caption>
+        Latest redo records in each segment. A space between marks means missing records.
+      </caption>
+      <thead>
+        <tr>
+          <th scope="col">Segment</th>
+          <th scope="col">SCL</th>
+          <th scope="col">Records</th>
+        </tr>
+      </thead>
+      <tbody>
+        {segments.map((segment) => (
+          <tr key={segment.id} data-down={isOff(segment) || undefined}>
+            <th scope="row">
+              PG {segment.group} {segment.slot} <span>{segment.host}</span>
+            </th>
+            <td>{lsnText(segment.scl)}</td>
+            <td>
+              <Ruler segment={segment} />
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Ruler({ segment: { recent, ahead } }: { readonly segment: SegmentView }) {
+  const beyond = ahead.map(({ first, last }) => (first === last ? `${first}` : `${first}–${last}`));
+  const last = recent.at(-1);
+  const words = [
+    recent.length > 0 ? `${formatCount(recent.length, 'record')} up to LSN ${last}` : 'none',
+    ...(beyond.length > 0 ? [`then a gap, then ${beyond.join(', ')}`] : []),
+  ].join(', ');
+  return (
+    <span className={styles['ruler']}>
+      <span className={styles['ticks']} aria-hidden="true">
+        {recent.map((lsn) => (
+          <i key={lsn} />
+        ))}
+        {beyond.map((range) => (
+          <b key={range} title={range} />
+        ))}
+      </span>
+      <span className="visually-hidden">{words}</span>
+    </span>
+  );
+}

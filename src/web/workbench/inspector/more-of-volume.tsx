@@ -1,0 +1,27 @@
+import { meteredGroup } from '../../../graphics/scene/machines/quorum-readings.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { useApp, useSummary } from '../hooks/page.ts';
+import { Pairs } from './facts/fact-list.tsx';
+import { moreVolumeFacts } from './facts/facts-of-volume.ts';
+import styles from './inspector.module.css';
+import { QuorumMeter } from './quorum/quorum-meter.tsx';
+
+/** What experts look up: every point of the log by its name, the write quorum, and whether all rules hold. */
+export function MoreOfVolume({ view }: { readonly view: ClusterView }) {
+  const focus = useApp((state) => state.focusGroup);
+  const { rules, violations } = useSummary((summary) => summary.checker);
+  const group = meteredGroup(view, focus);
+  return (
+    <div className={styles['unfolded']}>
+      <Pairs facts={moreVolumeFacts(view)} />
+      {group ? <QuorumMeter view={view} group={group} /> : null}
+      {rules > 0 ? (
+        <p>
+          {violations.length === 0
+            ? `All ${rules} invariants hold`
+            : `${violations.length} of ${rules} invariants violated`}
+        </p>
+      ) : null}
+    </div>
+  );
+}

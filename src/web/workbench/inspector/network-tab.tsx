@@ -1,0 +1,115 @@
+import type { ThingRef } from '../../../app/store/app-store.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
+import { formatCount } from '../../../text/format.ts';
+import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
+import styles from './network-tab.module.css';
+
+/** Beyond this many rows a table no longer helps; the caption says how many there are. */
+const MOST_ROWS = 40;
+
+function concerns(flight: FlightView, { kind, id }: ThingRef, view: ClusterView): boolean {
+  switch (kind) {
+    case 'node':
+    case 'instance':
+    case 'client':
+    case 'service':
+      return flight.fromHost === id || flight.toHost === id;
+    case 'segment':
+      return flight.from === id || flight.to === id;
+    case 'group':
+      return flight.group === Number(id);
+    case 'zone':
+      return view.hosts.some(
+        (host) => host.az === id && (flight.fromHost === host.id || flight.toHost === host.id),
+      );
+    case 'record':
+      return (
+        flight.first !== null && flight.first <= Number(id) && Number(id) <= (flight.last ?? 0)
+      );
+    case 'transaction':
+      return flight.txns.includes(Number(id));
+    case 'page':
+      return flight.page === Number(id);
+  }
+}
+
+const GLYPHS: Readonly<Record<FlightView['kind'], string>> = {
+  query: 'sql',
+  reply: 'commit',
+  redo: 'redo',
+  ack: 'ack',
+  stream: 'stream',
+  feedback: 'setting',
+  'page-request': 'page-request',
+  page: 'page',
+  refusal: 'fail',
+  gossip: 'gossip',
+  'gossip-fill': 'gossip',
+  recovery: 'recovery',
+  'recovery-answer': 'recovery-answer',
+  hydration: 'hydration',
+  backup: 'backup',
+  heartbeat: 'heartbeat',
+  order: 'order',
+};
+
+const KIND_LABELS: Readonly<Record<FlightView['kind'], string>> = {
+  query: 'query',
+  reply: 'reply',
+  redo: 'redo',
+  ack: 'ack',
+  stream: 'redo stream',
+  feedback: 'replica status',
+  'page-request': 'page request',
+  page: 'page',
+  refusal: 'rejection',
+  gossip: 'gossip',
+  'gossip-fill': 'gossip reply',
+  recovery: 'recovery request',
+  'recovery-answer': 'recovery reply',
+  hydration: 'segment copy',
+  backup: 'backup',
+  heartbeat: 'heartbeat',
+  order: 'control message',
+};
+
+function contents({ first, last, page }: FlightView): string {
+  if (first !== null)
+    return first === last || last === null ? `LSN ${first}` : `LSN ${first}–${last}`;
+  return page === null ? '–' : `page ${page}`;
+}
+
+/** Messages on their way to and from the selection: the moving marks of the stage, as a table. */
+export function NetworkTab(props: { readonly view: ClusterView; readonly selection: ThingRef }) {
+  const flights = props.view.flights.filter((f) => concerns(f, props.selection, props.view));
+  return (
+    <table className={styles['network']}>
+      <caption>{formatCount(flights.length, 'message')} in flight</caption>
+      <thead>
+        <tr>
+          <th scope="col">Message</th>
+          <th scope="col">Route</th>
+          <th scope="col">Contents</th>
+          <th scope="col">Arrival</th>
+        </tr>
+      </thead>
+      <tbody>
+        {flights.slice(0, MOST_ROWS).map((flight) => (
+          <tr key={flight.id}>
+            <td>
+              <span className={styles['kind']}>
+                <EventGlyph name={GLYPHS[flight.kind]} /> {KIND_LABELS[flight.kind]}
+              </span>
+            </td>
+            <td>
+              {flight.fromHost} → {flight.toHost}
+            </td>
+            <td>{contents(flight)}</td>
+            <td>{flight.lost ? `lost: ${flight.lost}` : clockText(flight.dueUs)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

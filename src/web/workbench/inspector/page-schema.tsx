@@ -1,0 +1,34 @@
+import type { PageNo } from '../../../sim/database/ids.ts';
+import { versionOf } from '../../../sim/database/statements/schema.ts';
+import { formatList } from '../../../text/format.ts';
+import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
+import { Figures } from './facts/figures.tsx';
+import styles from './inspector.module.css';
+
+/** Of a leaf of an altered table: whether it has followed, and how many others have. */
+export function PageSchema({ page }: { readonly page: PageNo }) {
+  const all = useLeafSchemas();
+  const leaf = all.find((each) => each.page === page);
+  if (!leaf) return null;
+  const { table, version, lacks } = leaf;
+  const newest = versionOf(table.schema);
+  const leaves = all.filter((each) => each.table === table);
+  const forward = leaves.filter((each) => each.version === newest);
+  return (
+    <>
+      <div className={styles['told']}>
+        <p className={styles['says']}>
+          {lacks.length === 0
+            ? `The rows on this page have every column of ${table.name}.`
+            : `The ${table.name} rows on this page are stored without ${formatList(lacks)}. Reads fill in the missing values, and the next write upgrades the page to the latest schema.`}
+        </p>
+      </div>
+      <Figures
+        facts={[
+          { label: 'Schema version', value: `${version} of ${newest}` },
+          { label: `Pages at version ${newest}`, value: `${forward.length} of ${leaves.length}` },
+        ]}
+      />
+    </>
+  );
+}

@@ -1,0 +1,101 @@
+import type { ClusterView, GroupView, MeterView } from '../../../../sim/aurora/view/view.ts';
+import { groupStatus } from '../../../../status/components/groups.ts';
+import { classes } from '../../kit/classes.ts';
+import { lsnText } from '../../kit/format.ts';
+import { Term } from '../../kit/term.tsx';
+import styles from './quorum-meter.module.css';
+import { ackedOf, countWords, meterRows, type QuorumRow, sizesOf } from './quorum-rows.ts';
+
+const SLOT_WORDS: Readonly<Record<MeterView['slots'][number]['state'], string>> = {
+  acked: 'acknowledged',
+  stored: 'stored, ack in flight',
+  sent: 'sent',
+  missing: 'missing',
+  down: 'down',
+};
+
+/** Who has the newest record of a group, and how many are needed: a row for each part of the quorum expression. */
+export function QuorumMeter({
+  view,
+  group,
+}: {
+  readonly view: ClusterView;
+  readonly group: GroupView;
+}) {
+  const { meter } = group;
+  const rows = meterRows(group.write);
+  return (
+    <div className={styles['meter']} role="group" aria-label={`Write quorum of PG ${group.id}`}>
+      <p className={styles['subject']}>
+        <Term name="write quorum">Write quorum</Term> of PG {group.id}
+        {meter ? ` for LSN ${lsnText(meter.lsn)}` : ': no writes yet'}
+      </p>
+      {meter ? (
+        <>
+          <ul className={styles['who']} aria-label="Segments">
+            {meter.slots.map(({ member, host, state }) => (
+              <li key={member} className={classes(styles['slot'], styles[state])}>
+                {host}
+                {rows.length > 1 ? ` ${member}` : ''}
+                <span className="visually-hidden"> {SLOT_WORDS[state]}</span>
+              </li>
+            ))}
+          </ul>
+          {rows.map((row) => (
+            <Row
+              key={row.of.join('')}
+              row={row}
+              isAlone={rows.length === 1}
+              {...{ meter, group }}
+            />
+          ))}
+        </>
+      ) : null}
+      <Standing group={group} status={groupStatus(view, group)} />
+    </div>
+  );
+}
+
+interface RowProps {
+  readonly row: QuorumRow;
+  readonly isAlone: boolean;
+  readonly meter: MeterView;
+  readonly group: GroupView;
+}
+
+function Row({ row, isAlone, meter, group }: RowProps) {
+  const acked = ackedOf(row, meter);
+  return (
+    <p className={styles['row']} data-met={acked === row.k || undefined}>
+      {isAlone ? null : (
+        <span>
+          {row.joiner} {row.of.join('')}
+        </span>
+      )}
+      <span className={styles['cells']} aria-hidden="true">
+        {Array.from({ length: row.k }, (_, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the cells are alike but for their place.
+          <i key={index} data-filled={index < acked || undefined} />
+        ))}
+      </span>
+      {countWords(row, meter, group.health !== 'writes continue')}
+    </p>
+  );
+}
+
+/** How many copies are up; while one is missing, whether recovery could still find every durable record, and open for writes. */
+function Standing({ group, status }: { readonly group: GroupView; readonly status: string }) {
+  const up = `${group.healthy} of ${group.copies} segments up: ${status}.`;
+  if (group.healthy === group.copies) return <p>{up}</p>;
+  // Whoever opens the volume has the end of its log confirmed like any write.
+  const has = group.writesOk
+    ? 'which is available.'
+    : `which is available. Reopening the volume also needs a write quorum (${sizesOf(group.write)}).`;
+  const safe = group.health !== 'data at risk';
+  return (
+    <p className={styles['recovery']} data-risk={!safe || undefined}>
+      {up} Crash recovery needs a read quorum ({sizesOf(group.read)}),{' '}
+      {safe ? has : 'which is not available.'}
+    </p>
+  );
+}

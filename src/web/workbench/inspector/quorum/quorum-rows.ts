@@ -1,0 +1,41 @@
+import type { MeterView } from '../../../../sim/aurora/view/view.ts';
+import type { Quorum } from '../../../../sim/aurora/volume/quorum.ts';
+import { formatCount } from '../../../../text/format.ts';
+
+/** One row of the meter: k of these members, joined to the row before by a word. */
+export interface QuorumRow {
+  readonly k: number;
+  readonly of: readonly string[];
+  readonly joiner: 'and' | 'or' | null;
+}
+
+/** A quorum expression as rows, in reading order. Nothing is taken for granted about 4 or 6. */
+export function meterRows(quorum: Quorum, joiner: QuorumRow['joiner'] = null): QuorumRow[] {
+  if ('k' in quorum) return [{ k: quorum.k, of: quorum.of, joiner }];
+  const [word, parts] =
+    'and' in quorum ? (['and', quorum.and] as const) : (['or', quorum.or] as const);
+  return parts.flatMap((part, index) => meterRows(part, index === 0 ? joiner : word));
+}
+
+/** How many members of a row have acknowledged the record at hand, as far as they are needed. */
+export function ackedOf({ k, of }: QuorumRow, { slots }: MeterView): number {
+  const acked = slots.filter(({ state, member }) => state === 'acked' && of.includes(member));
+  return Math.min(acked.length, k);
+}
+
+/** How far a row has come, and what it waits for. */
+export function countWords(row: QuorumRow, meter: MeterView, waits: boolean): string {
+  if (meter.durable) return 'durable';
+  const acked = ackedOf(row, meter);
+  const missing = row.k - acked;
+  const count = `${acked} of ${row.k}`;
+  if (missing === 0) return `${count}, waiting for earlier records`;
+  if (waits) return `${count}, writes are waiting for a segment to return`;
+  return `${count}, waiting for ${formatCount(missing, 'more ack')}`;
+}
+
+/** The sizes of a quorum's sets: "4 of 6 and 4 of 6". */
+export const sizesOf = (quorum: Quorum): string =>
+  meterRows(quorum)
+    .map(({ k, of, joiner }) => `${joiner ? `${joiner} ` : ''}${k} of ${of.length}`)
+    .join(' ');

@@ -1,0 +1,78 @@
+import { useEffect, useRef } from 'react';
+import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { loadedLater } from '../kit/later.tsx';
+import { Tab, TabList } from '../kit/tabs.tsx';
+import type { Facts } from './facts/fact.ts';
+import { FactList } from './facts/fact-list.tsx';
+import styles from './inspector.module.css';
+import { LogTab } from './log/log-tab.tsx';
+import { NetworkTab } from './network-tab.tsx';
+
+const TABS = ['Details', 'Statechart', 'Log', 'Network'] as const;
+export type TabName = (typeof TABS)[number];
+
+/** What has a machine of its own. */
+const ACTORS: ReadonlySet<ThingRef['kind']> = new Set([
+  ...(['node', 'instance', 'segment', 'client', 'service'] as const),
+]);
+
+const ChartTab = loadedLater(async () => (await import('./chart/chart-tab.tsx')).ChartTab);
+
+interface TabsProps {
+  readonly view: ClusterView;
+  readonly selection: ThingRef;
+  readonly facts: Facts;
+  readonly tab: TabName | null;
+  show(tab: TabName | null): void;
+}
+
+/** All else that is known, by its names; none is open before somebody asks. */
+export function Tabs({ view, selection, facts, tab, show }: TabsProps) {
+  const top = useRef<HTMLDivElement>(null);
+  const names = TABS.filter((name) => {
+    if (name === 'Statechart') return ACTORS.has(selection.kind);
+    // All of a transaction is told above.
+    return name !== 'Details' || selection.kind !== 'transaction';
+  });
+  const open = names.find((name) => name === tab) ?? null;
+  useEffect(() => {
+    if (open) top.current?.scrollIntoView();
+  }, [open]);
+  return (
+    <>
+      <div ref={top} />
+      <TabList label={`About ${facts.name}`}>
+        {names.map((name) => (
+          <Tab
+            key={name}
+            id={name}
+            group="inspector"
+            selected={name === open}
+            first={open === null && name === names[0]}
+            onSelect={() => show(name === open ? null : name)}
+          >
+            {name}
+          </Tab>
+        ))}
+      </TabList>
+      {open ? (
+        <div
+          className={styles['body']}
+          data-tall={open === 'Statechart' || undefined}
+          role="tabpanel"
+          tabIndex={0}
+          id={`inspector-${open}-panel`}
+          aria-labelledby={`inspector-${open}-tab`}
+        >
+          {open === 'Details' ? <FactList facts={facts} /> : null}
+          {open === 'Statechart' ? (
+            <ChartTab view={view} selection={selection} name={facts.name} />
+          ) : null}
+          {open === 'Log' ? <LogTab view={view} selection={selection} /> : null}
+          {open === 'Network' ? <NetworkTab view={view} selection={selection} /> : null}
+        </div>
+      ) : null}
+    </>
+  );
+}

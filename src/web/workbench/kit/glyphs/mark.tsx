@@ -1,0 +1,14 @@
+import { hexagonMark } from '../../../../graphics/scene/drawing/hexagon.ts';
+import styles from './mark.module.css';
+
+const { lit, unlit, viewBox } = hexagonMark(['a', 'b', 'c', 'd']);
+
+/** Six copies in three zones, four of them lit: the write quorum. */
+export function Logo() {
+  return (
+    <svg className={styles['mark']} viewBox={viewBox} aria-hidden="true">
+      <path className={styles['lit']} d={lit.join('')} />
+      <path className={styles['unlit']} d={unlit.join('')} />
+    </svg>
+  );
+}

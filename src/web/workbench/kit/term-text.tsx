@@ -1,0 +1,23 @@
+import { type CaptionTerm, splitAtTerms } from '../../../text/terms.ts';
+import { Term } from './term.tsx';
+
+interface TermTextProps {
+  readonly text: string;
+  /** An earlier line of the same caption. Its terms are not marked again. */
+  readonly after?: string;
+}
+
+/** Plain text in which the first occurrence of each glossary term explains itself. */
+export function TermText({ text, after = '' }: TermTextProps) {
+  const seen = new Set<CaptionTerm>();
+  splitAtTerms(after, seen);
+  return splitAtTerms(text, seen).map(({ text, term }) =>
+    term ? (
+      <Term key={term} name={term}>
+        {text}
+      </Term>
+    ) : (
+      text
+    ),
+  );
+}

@@ -1,0 +1,26 @@
+import { PANEL_SHARES } from '../../../app/store/storage.ts';
+import { useApp, useCommand, usePage } from '../hooks/page.ts';
+import styles from './panels.module.css';
+import { Splitter } from './splitter.tsx';
+
+/** The edge that the panel shares with the picture. */
+export function PanelSplitter() {
+  const { store } = usePage();
+  const close = useCommand('panel');
+  const size = useApp((state) => state.settings.panel.size);
+  const { least, most } = PANEL_SHARES;
+  return (
+    <div className={styles['edge']}>
+      <Splitter
+        label="Panel width"
+        controls="panel"
+        value={size}
+        min={least}
+        max={most}
+        onResize={(share) => store.getState().setPanelSize(share)}
+        // The key for it brings the same panel back.
+        onToggle={() => void close.run()}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+import type { ComponentType } from 'react';
+import type { PanelName } from '../../../app/store/storage.ts';
+import { usePage } from '../hooks/page.ts';
+import { useArrangement } from '../hooks/use-arrangement.ts';
+import { usePanel } from '../hooks/use-panel.ts';
+import { Inspector } from '../inspector/inspector.tsx';
+import { loadedLater } from '../kit/later.tsx';
+import { RegionBoundary } from '../kit/region-boundary.tsx';
+import { Tab, TabList } from '../kit/tabs.tsx';
+import { PanelSplitter } from './panel-splitter.tsx';
+import styles from './panels.module.css';
+
+const EventsPanel = loadedLater(async () => (await import('../events/events.tsx')).EventsPanel);
+const SqlConsole = loadedLater(
+  async () => (await import('../sql-console/sql-console.tsx')).SqlConsole,
+);
+const Story = loadedLater(async () => (await import('../story/story.tsx')).Story);
+
+interface Panel {
+  readonly id: PanelName;
+  readonly words: string;
+  /** What it is called where its tab is out of sight. */
+  readonly name: string;
+  readonly Body: ComponentType;
+}
+
+const PANELS: readonly Panel[] = [
+  { id: 'inspect', words: 'Inspect', name: 'Inspector', Body: Inspector },
+  { id: 'sql', words: 'SQL', name: 'Console', Body: SqlConsole },
+  { id: 'events', words: 'Events', name: 'Events', Body: EventsPanel },
+  { id: 'story', words: 'Story', name: 'Story', Body: Story },
+];
+
+/** One panel beside the picture, and the names of all: what is it, what does it say, what happened, what does it mean. */
+export function Panels() {
+  const { store } = usePage();
+  const isPhone = useArrangement() === 'narrow';
+  const open = usePanel();
+  const { openPanel } = store.getState();
+  const panel = PANELS.find(({ id }) => id === open);
+  return (
+    <aside
+      className={styles['panels']}
+      aria-label={panel?.name ?? 'Panels'}
+      id="panel"
+      tabIndex={-1}
+      data-phone={isPhone || undefined}
+    >
+      <TabList label="Panels">
+        {PANELS.map(({ id, words }) => (
+          <Tab
+            key={id}
+            id={id}
+            group="panels"
+            selected={id === open}
+            first={!panel && id === PANELS[0]?.id}
+            // On a phone the picture comes back by the same press.
+            onSelect={() => openPanel(isPhone && id === open ? null : id)}
+          >
+            {words}
+          </Tab>
+        ))}
+      </TabList>
+      {panel ? (
+        <div
+          className={styles['body']}
+          role="tabpanel"
+          id={`panels-${panel.id}-panel`}
+          aria-labelledby={`panels-${panel.id}-tab`}
+        >
+          <RegionBoundary name={panel.name} key={panel.id}>
+            <panel.Body />
+          </RegionBoundary>
+        </div>
+      ) : null}
+      {panel && !isPhone ? <PanelSplitter /> : null}
+    </aside>
+  );
+}

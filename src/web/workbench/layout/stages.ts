@@ -1,0 +1,147 @@
+import type { AppParts } from '../../../app/app.ts';
+import type { AppState } from '../../../app/store/app-store.ts';
+import type { Zoomable } from '../../../app/store/look.ts';
+import type { DisplayItem } from '../../../graphics/scene/drawing/display.ts';
+import type { AnswersCard } from '../../landing/questions/answers-card.ts';
+import type { QuestionStage } from '../../landing/questions/question-stage.ts';
+import { SimpleStage, type StageLook, type Surrounding } from '../../landing/simple-stage.ts';
+
+/** What stands in place of the workbench. */
+export interface Stage extends Pick<SimpleStage, 'root' | 'says' | 'snapshot' | 'displayList'> {
+  /** `from`: what another stage showed last. */
+  show(on: boolean, from?: readonly DisplayItem[]): void;
+}
+
+const lookOf = ({ focusPinned, focusGroup, presenting, story }: AppState): StageLook => ({
+  reads: story !== null,
+  presents: presenting,
+  group: focusPinned && focusGroup !== 'all' ? focusGroup : null,
+});
+
+const isSimple = ({ simple, linkProblem }: AppState): boolean => simple && linkProblem === null;
+
+/** The first question has a stage of its own, which the story is read on, too; the others share one. */
+export class Stages {
+  readonly #app: AppParts;
+  /** Each has a header of its own. */
+  readonly #surrounding: () => Surrounding;
+  readonly #turned: (stage: Stage | null) => void;
+  #simple: SimpleStage | null;
+  #questions: QuestionStage | null = null;
+  #answers: AnswersCard | null = null;
+  /** A closer look at the first stage, and a lecturer's keys there, come a moment later. */
+  #ways: Promise<void> | null = null;
+  #shown: Stage | null | undefined;
+  /** Since which link the story is read in place of a question: a later one has the run that is meant. */
+  #readsSince: number | null = null;
+  /** What the first stage showed before another question was asked. */
+  #left: readonly DisplayItem[] | undefined;
+
+  /** From the volume down to a row, and up again. */
+  readonly #zoomable: Zoomable = {
+    zoomIn: () => void this.#app.asking.zoom(1, null),
+    zoomOut: () => void this.#app.asking.zoom(-1, null),
+    fit: () => void this.#app.asking.press({ words: '', returns: true }),
+  };
+
+  constructor(
+    app: AppParts,
+    first: SimpleStage | null,
+    surrounding: () => Surrounding,
+    turned: (stage: Stage | null) => void,
+  ) {
+    this.#app = app;
+    this.#simple = first;
+    this.#surrounding = surrounding;
+    this.#turned = turned;
+    app.asking.subscribe(() => void this.follow());
+  }
+
+  /** Asks the second question: what both pictures show goes to its new place. */
+  async goOn(): Promise<void> {
+    // One that cannot be had is told when the question is asked.
+    await import('../../landing/questions/question-stage.ts').catch(() => {});
+    this.#left = this.#simple?.displayList();
+    await this.#app.asking.open('write');
+  }
+
+  /** Lists the questions over the first stage, which is the first of them. */
+  async openQuestions(): Promise<void> {
+    const { openList } = await import('../../landing/questions/first-ways.ts');
+    if (this.#simple) openList(this.#simple, this.#app, () => void this.goOn());
+  }
+
+  /** Shows what the store says. */
+  async follow(): Promise<void> {
+    const { store, asking } = this.#app;
+    // One that cannot be had is told where it was asked for.
+    await asking.coming?.catch(() => {});
+    const state = store.getState();
+    // Whoever has read on in the story comes back to the run of the question.
+    if (state.story !== null || state.puzzle !== null) this.#readsSince = asking.adopted;
+    else if (this.#readsSince === asking.adopted && isSimple(state)) {
+      this.#readsSince = null;
+      void this.#app.asking.open(state.question);
+      return;
+    }
+    const next = isSimple(state) ? await this.#stageFor(state) : null;
+    const now = store.getState();
+    // Something else may have been asked for meanwhile.
+    if (now.question === state.question && isSimple(now) === isSimple(state)) this.#turn(next);
+    // Whoever sees that it is a lecture has its keys.
+    if (now.presenting) await Promise.allSettled([this.#ways]);
+    const look = lookOf(store.getState());
+    this.#simple?.wear(look);
+    this.#questions?.wear(look);
+    this.#answers?.wear(look);
+    if (this.#simple?.goesOn()) now.keepSeen('copies');
+  }
+
+  async #stageFor({ question, story }: AppState): Promise<Stage> {
+    const { asking, playing } = this.#app;
+    if ((question === 'copies' && asking.question === null) || story !== null) {
+      const first = this.#simple ?? new SimpleStage(document.body, playing, this.#surrounding());
+      this.#simple = first;
+      this.#ways ??= this.#giveWays(first);
+      return first;
+    }
+    if (question === 'answers') {
+      const { AnswersCard } = await import('../../landing/questions/answers-card.ts');
+      this.#answers ??= new AnswersCard(document.body, this.#app, this.#surrounding());
+      return this.#answers;
+    }
+    const { QuestionStage } = await import('../../landing/questions/question-stage.ts');
+    this.#questions ??= new QuestionStage(document.body, this.#app, this.#surrounding());
+    return this.#questions;
+  }
+
+  /** What the first stage can do without for its first picture: a closer look, and a lecturer's keys. */
+  async #giveWays(first: SimpleStage): Promise<void> {
+    const { asking, player, store } = this.#app;
+    const { letZoom, lectureOn } = await import('../../landing/questions/first-ways.ts');
+    letZoom(first, asking);
+    lectureOn(first, { player, store, goOn: () => void this.goOn() });
+    // The next question is there before it is asked.
+    void asking.prepare('write');
+  }
+
+  #turn(next: Stage | null): void {
+    const before = this.#shown;
+    if (next === before) return;
+    const hadKeys = before?.root.contains(document.activeElement);
+    before?.show(false);
+    // First: whoever hears of the rest comes back here.
+    this.#shown = next;
+    const isPicture = next !== null && next !== this.#answers;
+    const { zoomable, setZoomable } = this.#app.store.getState();
+    // The workbench may have offered a picture of its own already.
+    if (isPicture) setZoomable(this.#zoomable);
+    else if (zoomable === this.#zoomable) setZoomable(null);
+    this.#turned(next);
+    next?.show(true, this.#left);
+    this.#left = undefined;
+    // The button that was pressed is gone.
+    if (hadKeys) next?.root.querySelector<HTMLElement>('#playback')?.focus();
+    if (next && next === this.#simple && before) this.#questions?.leadTo(next);
+  }
+}

@@ -1,0 +1,151 @@
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { PictureHost } from '../../../graphics/host/picture-host.ts';
+import { createCrossFade } from '../../../graphics/render/cross-fade.ts';
+import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
+import { DEFAULT_LOOK } from '../../../graphics/scene/drawing/look.ts';
+import type { Picture, PictureSize, Room, Spot } from '../../../graphics/scene/drawing/picture.ts';
+import {
+  type ClusterLayout,
+  type LayoutOptions,
+  layoutCluster,
+  topologyOf,
+} from '../../../graphics/scene/layout/layout.ts';
+import { createSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
+import { messageAt } from '../../../graphics/scene/stage/message-at.ts';
+import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
+import { type ChosenLook, LookReader } from './look-reader.ts';
+
+/** The drawing that lives before the page around it does. */
+export interface FirstPicture {
+  /** Hands it over, once: whoever takes it owns it. */
+  take(): ClusterPicture | null;
+}
+
+const NOTHING = (): void => {};
+
+/** The workbench's cluster on the picture host, anew whenever the run or the way of looking changes. Knows no React. */
+export class ClusterPicture {
+  /** Goes with its pixels from the page's skeleton into the page. */
+  readonly frame = document.createElement('div');
+  readonly host: PictureHost<Spot>;
+  /** Hears that there is other room. */
+  onRoom = NOTHING;
+  readonly #fade = createCrossFade();
+  readonly #player: RunPlayer;
+  readonly #builder;
+  readonly #looks: LookReader;
+  readonly #stop: () => void;
+  #picture: Picture | null = null;
+  #layout: ClusterLayout | null = null;
+  #chosen: Omit<ChosenLook, 'theme'> = DEFAULT_LOOK;
+  /** The event that the last step back undid, once that has been painted. */
+  #undid: number | null = null;
+  /** The frame that was asked for to paint in; 0 without one. */
+  #asked = 0;
+
+  constructor(container: HTMLElement, player: RunPlayer) {
+    container.prepend(this.frame);
+    const changed = (): void => {
+      this.#builder.forget();
+      this.onRoom();
+      this.#paint();
+    };
+    this.host = new PictureHost(this.frame, { changed, press: NOTHING, openMenu: NOTHING });
+    this.host.drawing.ariaHidden = 'true';
+    this.#player = player;
+    this.#looks = new LookReader(player);
+    this.#builder = createSceneBuilder(this.host.room.measure);
+    this.#stop = player.subscribe(() => this.#changed());
+  }
+
+  /** Where everything stands at this moment in some room; null where there is none. */
+  layoutIn({ widthPx, heightPx }: PictureSize, options: LayoutOptions): ClusterLayout | null {
+    if (widthPx < 1 || heightPx < 1) return null;
+    return layoutCluster(topologyOf(this.#player.view()), { widthPx, heightPx }, options);
+  }
+
+  place(layout: ClusterLayout | null): void {
+    const room = this.#layout?.viewport;
+    this.#layout = layout;
+    const { widthPx, heightPx } = this.host.room;
+    // Who takes the picture over finds it painted.
+    if (room?.widthPx === widthPx && room.heightPx === heightPx) this.#paintSoon();
+    else this.#paint();
+  }
+
+  look(chosen: Omit<ChosenLook, 'theme'>): void {
+    this.#chosen = chosen;
+    this.#changed();
+  }
+
+  /**
+   * While time stands one painting a frame is enough, however much changes until then. A step back is painted at once:
+   * what it undid goes from that very moment on.
+   */
+  #changed(): void {
+    const undid = this.#player.undid();
+    const isStepBack = undid !== null && undid !== this.#undid;
+    if (this.#player.plays() || isStepBack) this.#paint();
+    else this.#paintSoon();
+  }
+
+  #paintSoon(): void {
+    if (this.#asked === 0) this.#asked = requestAnimationFrame(() => this.#paint());
+  }
+
+  #paint(): void {
+    cancelAnimationFrame(this.#asked);
+    this.#asked = 0;
+    const layout = this.#layout;
+    if (layout) this.host.show((room) => this.#draw(layout, room));
+  }
+
+  #draw(layout: ClusterLayout, { theme }: Room): Picture {
+    const view = this.#player.view();
+    const look = this.#looks.now({ ...this.#chosen, theme }, view, performance.now());
+    this.#fadeBack();
+    const frame = this.#builder.frame(view, this.#player.shownUs(), layout, look);
+    const at = (px: number, py: number) => messageAt(frame.scene, view, px, py);
+    // Its buttons are a grid of their own, which knows what each press would do.
+    this.#picture = { ...frame, spots: [], at };
+    return this.#picture;
+  }
+
+  /** A step back snaps: what it undid goes within a moment, and flies nowhere. */
+  #fadeBack(): void {
+    const undid = this.#player.undid();
+    const isNew = undid !== null && undid !== this.#undid;
+    this.#undid = undid;
+    const { surface } = this.host;
+    if (isNew && surface && !this.#chosen.reducedMotion) this.#fade.begin(surface);
+  }
+
+  /** The message that is drawn at a place. */
+  at(px: number, py: number): Spot | null {
+    return this.#picture?.at?.(px, py) ?? null;
+  }
+
+  /** The same moment in a theme and a layout; nothing is painted. */
+  snapshot(theme: Theme, layout: ClusterLayout | null): Scene | null {
+    if (!layout) return null;
+    const view = this.#player.view();
+    const chosen = { ...this.#chosen, theme, hover: null };
+    const look = this.#looks.now(chosen, view, performance.now());
+    const once = createSceneBuilder(this.host.room.measure);
+    return once.frame(view, this.#player.shownUs(), layout, look).scene;
+  }
+
+  /** Everything drawn last, bottom first. */
+  displayList(): readonly DisplayItem[] {
+    if (this.#asked !== 0) this.#paint();
+    return this.host.displayList();
+  }
+
+  destroy(): void {
+    this.#stop();
+    cancelAnimationFrame(this.#asked);
+    this.#fade.destroy();
+    this.host.destroy();
+    this.frame.remove();
+  }
+}

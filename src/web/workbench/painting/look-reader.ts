@@ -1,0 +1,83 @@
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { changedBy } from '../../../graphics/scene/drawing/changed.ts';
+import { type Lod, type Look, levelOfDetail } from '../../../graphics/scene/drawing/look.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { readAtHand, sameRead } from './read-at-hand.ts';
+
+/** The part of a look that people choose; the rest follows from the run. */
+export type ChosenLook = Pick<
+  Look,
+  | 'theme'
+  | 'selection'
+  | 'hover'
+  | 'focusGroup'
+  | 'followedTxn'
+  | 'awaited'
+  | 'reducedMotion'
+  | 'moreContrast'
+  | 'labels'
+>;
+
+/** What a look is read from: a run that is played, on the screen or for a video. */
+export type PlayedRun = Pick<RunPlayer, 'state' | 'rateUs' | 'count' | 'happening'>;
+
+/** Share of a second of the screen for which what an event changed stays lit. */
+const BREATH = 0.25;
+/** Up to this pace a page read takes long enough on screen for the rest to step back. */
+const SLOW_US = 2_000;
+/** Dashes of ribbons run at this pace whatever the speed of the run. */
+const DASH_PX_PER_MS = 0.06;
+/** What a hop lasts when nothing is in flight to ask. */
+const USUAL_HOP_US = 400;
+
+/** How to look at one moment after the other. */
+export class LookReader {
+  readonly #player: PlayedRun;
+  #lod: Lod = 0;
+  #read: Look['followedRead'] = null;
+  #lit: { readonly count: number; readonly names: ReadonlySet<string> } = {
+    count: -1,
+    names: new Set(),
+  };
+  #paintedMs = 0;
+  #dashPx = 0;
+
+  constructor(player: PlayedRun) {
+    this.#player = player;
+  }
+
+  /** `nowMs`: the time of the frame, from any origin. */
+  now(chosen: ChosenLook, view: ClusterView, nowMs: number): Look {
+    const playing = this.#player.state() === 'playing';
+    if (playing) this.#dashPx += (nowMs - this.#paintedMs) * DASH_PX_PER_MS;
+    this.#paintedMs = nowMs;
+    const rateUs = this.#player.rateUs();
+    this.#lod = this.#levelFor(view, rateUs, chosen.reducedMotion);
+    const slow = rateUs <= SLOW_US && chosen.followedTxn === null;
+    this.#read = sameRead(this.#read, slow ? readAtHand(view) : null);
+    return {
+      ...chosen,
+      followedRead: this.#read,
+      changed: this.#changed(),
+      breathUs: rateUs * BREATH,
+      lod: this.#lod,
+      dashPx: this.#dashPx,
+    };
+  }
+
+  #levelFor({ flights }: ClusterView, rateUs: number, reducedMotion: boolean): Lod {
+    const total = flights.reduce((sum, { sentUs, dueUs }) => sum + dueUs - sentUs, 0);
+    const hopUs = flights.length > 0 ? total / flights.length : USUAL_HOP_US;
+    return levelOfDetail(flights.length, (hopUs / rateUs) * 1_000, reducedMotion, this.#lod);
+  }
+
+  /** What the last event changed. */
+  #changed(): ReadonlySet<string> {
+    const count = this.#player.count();
+    if (count !== this.#lit.count) {
+      const notes = this.#player.happening(count)?.notes ?? [];
+      this.#lit = { count, names: changedBy(notes) };
+    }
+    return this.#lit.names;
+  }
+}

@@ -1,0 +1,38 @@
+import { Check } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
+import { PAUSE_LABELS } from '../../../app/commands/time.ts';
+import { PAUSE_ON } from '../../../app/store/event-filter.ts';
+import { capitalize } from '../../../text/format.ts';
+import { useApp, usePage } from '../hooks/page.ts';
+import styles from '../kit/menu.module.css';
+
+/** They take the place of what had the focus. */
+const focusFirst = (group: HTMLElement | null): void =>
+  group?.querySelector<HTMLElement>('[role=menuitemcheckbox]')?.focus();
+
+/** The moments of the registry, each on or off. The menu stays open: one seldom wants only one. */
+export function PauseOnItems() {
+  const { store } = usePage();
+  const pauseOn = useApp((state) => state.pauseOn);
+  return (
+    <DropdownMenu.Group ref={focusFirst}>
+      <DropdownMenu.Label className={styles['label']}>Pause on</DropdownMenu.Label>
+      {PAUSE_ON.map((reason) => (
+        <DropdownMenu.CheckboxItem
+          key={reason}
+          className={styles['item']}
+          checked={pauseOn.includes(reason)}
+          onSelect={(event) => {
+            event.preventDefault();
+            store.getState().togglePauseOn(reason);
+          }}
+        >
+          {capitalize(PAUSE_LABELS[reason])}
+          <DropdownMenu.ItemIndicator className={styles['check']}>
+            <Check aria-hidden="true" />
+          </DropdownMenu.ItemIndicator>
+        </DropdownMenu.CheckboxItem>
+      ))}
+    </DropdownMenu.Group>
+  );
+}

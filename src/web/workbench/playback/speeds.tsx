@@ -1,0 +1,47 @@
+import { Check } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
+import type { ReactElement } from 'react';
+import { RATES } from '../../../app/player/playback.ts';
+import { usePage, useSummary } from '../hooks/page.ts';
+import { rateText } from '../kit/format.ts';
+import styles from '../kit/menu.module.css';
+import { OpenedMenu } from '../kit/opened-menu.tsx';
+import { ToggleItems } from './toggle-items.tsx';
+
+/** How much simulated time a second of the screen shows. */
+export function Speeds({ trigger }: { readonly trigger: ReactElement }) {
+  const { player } = usePage();
+  const rateUs = useSummary((summary) => summary.rateUs);
+  const slowBy = useSummary((summary) => summary.slowBy);
+  const keys = { [RATES[0] ?? 0]: '<', [RATES.at(-1) ?? 0]: '>' };
+  return (
+    <OpenedMenu trigger={trigger} label="Speed" region="playback">
+      <DropdownMenu.Label className={styles['label']}>Simulated time per second</DropdownMenu.Label>
+      <DropdownMenu.RadioGroup
+        value={String(rateUs)}
+        onValueChange={(rate) => player.setRate(Number(rate))}
+      >
+        {RATES.map((rate) => (
+          <DropdownMenu.RadioItem key={rate} value={String(rate)} className={styles['item']}>
+            {rateText(rate)}
+            <DropdownMenu.ItemIndicator className={styles['check']}>
+              <Check aria-hidden="true" />
+            </DropdownMenu.ItemIndicator>
+            {rate === rateUs ? null : (
+              <span className={styles['keys']} aria-hidden="true">
+                {keys[rate]}
+              </span>
+            )}
+          </DropdownMenu.RadioItem>
+        ))}
+      </DropdownMenu.RadioGroup>
+      <DropdownMenu.Separator className={styles['line']} />
+      <ToggleItems ids={['guided-pace']} />
+      {slowBy < 1.5 ? null : (
+        <DropdownMenu.Label className={styles['label']}>
+          Running {Math.round(slowBy)}× slower than selected
+        </DropdownMenu.Label>
+      )}
+    </OpenedMenu>
+  );
+}

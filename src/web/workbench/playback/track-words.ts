@@ -1,0 +1,103 @@
+import type { Availability } from '../../../analysis/history/track/standing.ts';
+import type {
+  AvailabilityChange,
+  Stretch,
+  Track,
+} from '../../../analysis/history/track/track-history.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { isInstance, zoneOfHost, zoneOfInstance } from '../../../sim/aurora/volume/topology.ts';
+
+/** What the bands mean, in as few words as it takes; empty while all is well and all copies are there. */
+export function bandWords({ writes, reads, worst, why }: Availability): string {
+  const copies = worst && `PG ${worst.group} has ${worst.healthy} of ${worst.copies} segments`;
+  if (reads === 'lost') return `reads and writes unavailable: ${copies ?? 'no segment responds'}`;
+  if (writes === 'lost') return `writes unavailable, data at risk: ${copies ?? 'too few segments'}`;
+  const reasons = {
+    'no writer': 'no writer is available',
+    'not heard': 'too few segments respond',
+  };
+  const because = why === null ? (copies ?? '') : reasons[why];
+  if (reads === 'waits') return 'reads and writes blocked: no instance is available';
+  if (writes === 'waits') return `writes blocked: ${because}`;
+  return copies === null ? '' : `writes continue: ${copies}`;
+}
+
+/** How available the volume was at a moment; null where that is not known. */
+export function availabilityAt(track: Track, us: number): AvailabilityChange | null {
+  if (track.unread.some(({ fromUs, toUs }) => us >= fromUs && us < toUs)) return null;
+  return track.availability.findLast(({ fromUs }) => fromUs <= us) ?? null;
+}
+
+const NAMES: { readonly [K in Stretch['kind']]: (id: string) => string } = {
+  machine: (id) => `${id} down`,
+  zone: (id) => `Availability Zone ${id} down`,
+  recovery: (id) => `crash recovery on ${id}`,
+  failover: (id) => `failover from ${id}`,
+};
+
+const stretchName = ({ kind, id }: Pick<Stretch, 'kind' | 'id'>): string => NAMES[kind](id);
+
+/** Whether a machine stands in a zone. */
+const standsIn = (machine: string, az: string): boolean =>
+  (isInstance(machine) ? zoneOfInstance(machine) : zoneOfHost(machine)) === az;
+
+const covers = (us: number, { fromUs, toUs }: Stretch): boolean =>
+  fromUs <= us && (toUs === null || us < toUs);
+
+/** More machines than this are counted rather than named. */
+const MOST_NAMED = 3;
+
+/** What was down or under way at a moment: a zone rather than its machines. */
+export function stretchWords(track: Track, us: number): string {
+  const there = track.stretches.filter((stretch) => covers(us, stretch));
+  const zones = there.filter(({ kind }) => kind === 'zone').map(({ id }) => id);
+  const machines = there.filter(
+    ({ kind, id }) => kind === 'machine' && !zones.some((az) => standsIn(id, az)),
+  );
+  const others = there.filter(({ kind }) => kind !== 'machine').map(stretchName);
+  const named =
+    machines.length > MOST_NAMED
+      ? [`${machines.length} nodes and instances down`]
+      : machines.map(stretchName);
+  return [...others, ...named].join(', ');
+}
+
+/** A moment that one may want to go to. */
+export interface TrackMoment {
+  readonly key: string;
+  readonly atUs: number;
+  readonly text: string;
+}
+
+/** Outages, recoveries, and changes of what can be written and read, oldest first. */
+export function momentsOf(track: Track): readonly TrackMoment[] {
+  const stretches = track.stretches.flatMap((stretch) => {
+    const { kind, id, fromUs, toUs } = stretch;
+    const lasted = toUs === null ? ', ongoing' : `, until ${clockText(toUs)}`;
+    const inZone = kind === 'machine' && isInZone(track, stretch);
+    return inZone
+      ? []
+      : [{ key: `${kind} ${id} ${fromUs}`, atUs: fromUs, text: stretchName(stretch) + lasted }];
+  });
+  const epochs = track.epochs.map(({ epoch, atUs, writer }) => ({
+    key: `epoch ${epoch} ${atUs}`,
+    atUs,
+    text: `${writer} opens the volume in epoch ${epoch}`,
+  }));
+  return [...stretches, ...epochs, ...levelChanges(track)].toSorted((a, b) => a.atUs - b.atUs);
+}
+
+const isInZone = ({ stretches }: Track, { id, fromUs }: Stretch): boolean =>
+  stretches.some((zone) => zone.kind === 'zone' && standsIn(id, zone.id) && covers(fromUs, zone));
+
+/** Moments at which writes or reads begin to wait, are lost, or go on. */
+function levelChanges({ availability }: Track): readonly TrackMoment[] {
+  return availability.flatMap((change, i) => {
+    const before = availability[i - 1];
+    const { fromUs, writes, reads } = change;
+    if (!before || (before.writes === writes && before.reads === reads)) return [];
+    const words =
+      writes === 'yes' && reads === 'yes' ? 'reads and writes resume' : bandWords(change);
+    return [{ key: `level ${fromUs}`, atUs: fromUs, text: words }];
+  });
+}

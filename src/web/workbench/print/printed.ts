@@ -1,0 +1,74 @@
+import { EventTeller } from '../../../app/feeds/telling.ts';
+import type { ToldEvent } from '../../../app/store/app-store.ts';
+import { paintSvg } from '../../../graphics/render/svg-painter.ts';
+import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
+import { themeOf } from '../../../graphics/scene/theme/palettes.ts';
+import { narrate } from '../../../sim/aurora/narration/narrate.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import { legendOf } from '../export/legend-of.ts';
+import { wordsNow } from '../export/words-now.ts';
+import type { PageParts } from '../hooks/page.ts';
+
+/** The width of an A4 page within its margins in CSS pixels: letters of 12 are 9 points. */
+const ROOM = { width: 688, height: 470 };
+/** What fits on a sheet or two together with everything else. */
+const MOST_BEATS = 30;
+const SEARCHED_EVENTS = 3_000;
+const MOST_GROUPS = 12;
+
+/** Everything the sheet says, taken at one moment. */
+export interface PrintedSheet {
+  readonly title: string;
+  readonly facts: readonly string[];
+  readonly caption: string;
+  readonly link: string;
+  /** The picture as SVG; null where the view is a table. */
+  readonly picture: string | null;
+  readonly view: ClusterView;
+  /** The groups that are worst off. */
+  readonly groups: readonly GroupView[];
+  /** Groups that are not among them. */
+  readonly otherGroups: number;
+  /** Oldest first. */
+  readonly beats: readonly ToldEvent[];
+  readonly legend: readonly LegendRow[];
+}
+
+/** Takes down the present moment, drawn in light for the width of a page. */
+export function printedNow(page: PageParts): PrintedSheet {
+  const { player, store, links, showing } = page;
+  const { tab, title, caption, facts } = wordsNow(page);
+  const theme = themeOf('light', store.getState().settings.palette);
+  const scene = showing.snapshot({ theme, room: ROOM });
+  const view = player.view();
+  const { groups } = view;
+  const worstFirst = groups.toSorted((a, b) => a.healthy - b.healthy || a.id - b.id);
+  return {
+    title,
+    caption,
+    facts,
+    link: links.linkHere(),
+    picture: scene && paintSvg(scene),
+    view,
+    groups: worstFirst.slice(0, MOST_GROUPS),
+    otherGroups: Math.max(0, groups.length - MOST_GROUPS),
+    beats: beatsBefore(page),
+    // Without a picture there are no marks to explain.
+    legend: scene ? legendOf(tab, theme, showing.own?.marks) : [],
+  };
+}
+
+/** The last beats up to the present moment. */
+function beatsBefore({ player }: PageParts): readonly ToldEvent[] {
+  const teller = new EventTeller(narrate, player);
+  const found: ToldEvent[] = [];
+  const last = player.count();
+  const least = Math.max(1, player.kept().from, last - SEARCHED_EVENTS);
+  for (let count = last; count >= least && found.length < MOST_BEATS; count--) {
+    const happening = player.happening(count);
+    if (!happening) continue;
+    const beats = teller.rows(happening).filter(({ beat, minor }) => beat !== null && !minor);
+    found.push(...beats.toReversed());
+  }
+  return found.slice(0, MOST_BEATS).reverse();
+}

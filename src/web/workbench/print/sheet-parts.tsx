@@ -1,0 +1,156 @@
+import { useLayoutEffect, useRef } from 'react';
+import { paintSvg } from '../../../graphics/render/svg-painter.ts';
+import { legendPicture } from '../../../graphics/scene/drawing/legend.ts';
+import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
+import { groupStatus } from '../../../status/components/groups.ts';
+import { formatCount } from '../../../text/format.ts';
+import { segmentWords } from '../actions/segments.ts';
+import { lsnText } from '../kit/format.ts';
+import styles from './print-sheet.module.css';
+import type { PrintedSheet } from './printed.ts';
+
+/** The sheet from top to bottom. */
+export function SheetParts(printed: PrintedSheet) {
+  const { title, facts, caption, link, picture, beats, legend } = printed;
+  return (
+    <>
+      <h1>{title}</h1>
+      <p className={styles['facts']}>{facts.join(' · ')}</p>
+      <p className={styles['link']}>{link}</p>
+      {picture ? <Picture svg={picture} caption={caption} /> : null}
+      <Quorums {...printed} />
+      <section>
+        <h2>Recent key events</h2>
+        <ol className={styles['beats']}>
+          {beats.map(({ key, position, sentence }) => (
+            <li key={key}>
+              <time>{clockText(position.timeUs)}</time> {sentence}
+            </li>
+          ))}
+        </ol>
+      </section>
+      {legend.length > 0 ? <Legend rows={legend} /> : null}
+      <p className={styles['foot']}>
+        Redoscope. All times are simulated. Not affiliated with Amazon Web Services.
+      </p>
+    </>
+  );
+}
+
+const Picture = ({ svg, caption }: { readonly svg: string; readonly caption: string }) => (
+  <figure className={styles['figure']}>
+    <Drawing svg={svg} />
+    <figcaption>{caption}</figcaption>
+  </figure>
+);
+
+/** A drawing as part of the sheet: printers get lines and letters of it. */
+function Drawing({ svg }: { readonly svg: string }) {
+  const host = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const { documentElement } = new DOMParser().parseFromString(svg, 'image/svg+xml');
+    host.current?.replaceChildren(document.importNode(documentElement, true));
+  }, [svg]);
+  return <div ref={host} />;
+}
+
+type QuorumsProps = Pick<PrintedSheet, 'view' | 'groups' | 'otherGroups'>;
+
+function Quorums({ view, groups, otherGroups: others }: QuorumsProps) {
+  return (
+    <section>
+      <h2>Write quorums</h2>
+      <table className={styles['quorums']}>
+        <thead>
+          <tr>
+            <th scope="col">PG</th>
+            <th scope="col">Healthy segments</th>
+            <th scope="col">Write quorum</th>
+            <th scope="col">Status</th>
+            <th scope="col">Complete LSN (PGCL)</th>
+            {SLOTS.map((slot) => (
+              <th key={slot} scope="col">
+                Slot {slot}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {groups.map((group) => (
+            <tr key={group.id}>
+              <th scope="row">PG {group.id}</th>
+              <td>
+                {group.healthy} of {group.copies}
+              </td>
+              <td>{group.writeText}</td>
+              <td>{groupStatus(view, group)}</td>
+              <td>{lsnText(group.pgcl)}</td>
+              {SLOTS.map((slot) => (
+                <td key={slot}>{copyText(view, group, slot)}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {others > 0 ? (
+        <p>
+          Not shown: {formatCount(others, 'protection group')} with at least as many healthy
+          segments.
+        </p>
+      ) : null}
+    </section>
+  );
+}
+
+function copyText(view: ClusterView, { segments }: GroupView, slot: string): string {
+  const copy = segments.find((segment) => segment.slot === slot);
+  return copy ? `${copy.host} ${segmentWords(view, copy)}, SCL ${lsnText(copy.scl)}` : 'none';
+}
+
+function Legend({ rows }: { readonly rows: readonly LegendRow[] }) {
+  return (
+    <section>
+      <h2>Legend</h2>
+      <ul className={styles['legend']}>
+        {rows.map((row, index) => (
+          <li key={row.says}>
+            <Mark row={row} index={index} />
+            <span>
+              <b>{row.name}</b> {row.says}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** Letters in marks are single: any width will do. */
+const noWidth = (): number => 0;
+
+function Mark({ row, index }: { readonly row: LegendRow; readonly index: number }) {
+  const { mark, draw } = row;
+  if (draw) {
+    const picture = legendPicture({ ...row, draw }, 'light', noWidth);
+    return (
+      <div className={styles['drawn']} aria-hidden="true">
+        <Drawing svg={paintSvg(picture, { prefix: `mark${index}-` })} />
+      </div>
+    );
+  }
+  if (!mark) return null;
+  return (
+    <svg viewBox="0 0 16 16" aria-hidden="true">
+      <path
+        d={mark.d}
+        fill={mark.fill ?? 'none'}
+        stroke={mark.stroke}
+        strokeWidth={mark.width}
+        strokeDasharray={mark.dash?.join(' ')}
+      />
+    </svg>
+  );
+}

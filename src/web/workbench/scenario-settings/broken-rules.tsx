@@ -1,0 +1,39 @@
+import { MUTATIONS, type Mutation } from '../../../sim/aurora/settings/mutation-list.ts';
+import { formatList } from '../../../text/format.ts';
+import styles from './fields.module.css';
+import type { SettingsDraft } from './fields.tsx';
+import { Option } from './option.tsx';
+
+interface BrokenRuleSwitchesProps {
+  readonly draft: SettingsDraft;
+  onWrite(config: SettingsDraft['config']): void;
+}
+
+const ALL: readonly Mutation[] = MUTATIONS;
+
+/** Rules that can be broken on purpose: the checker has to notice. */
+export function BrokenRuleSwitches({ draft, onWrite }: BrokenRuleSwitchesProps) {
+  const { config } = draft;
+  const set = (id: Mutation['id'], on: boolean): void => {
+    const others = config.mutations.filter((each) => each !== id);
+    onWrite({ ...config, mutations: on ? [...others, id] : others });
+  };
+  return (
+    <>
+      <p className={styles['says']}>
+        Each option introduces a deliberate protocol bug. The invariant checker watches the run and
+        reports any invariant that is violated.
+      </p>
+      {ALL.map(({ id, title, says, caughtBy }) => (
+        <Option
+          key={id}
+          label={title}
+          on={config.mutations.includes(id)}
+          onChange={(on) => set(id, on)}
+        >
+          {says} Detected by invariant {formatList(caughtBy, 'disjunction')}.
+        </Option>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+import { panelNow } from '../../app/store/settings.ts';
+import type { Settings } from '../../app/store/storage.ts';
+import headerStyles from './header/header.module.css';
+import { arrangementFor, QUERIES } from './hooks/arrangement.ts';
+import frameStyles from './layout/frame.module.css';
+import panelStyles from './layout/panels.module.css';
+import clusterStyles from './stage/cluster-view.module.css';
+import stageStyles from './stage/stage.module.css';
+
+export interface Skeleton {
+  readonly page: HTMLElement;
+  /** The room of the drawing. */
+  readonly room: HTMLElement;
+}
+
+function box(className: string | undefined, ...children: HTMLElement[]): HTMLElement {
+  const element = document.createElement('div');
+  if (className) element.className = className;
+  element.append(...children);
+  return element;
+}
+
+/**
+ * The empty regions of the page, each where and as large as React will put it: the same style sheets,
+ * and nothing in them yet. Nothing moves when React takes over.
+ */
+export function skeleton(settings: Settings): Skeleton {
+  const arrangement = arrangementFor({
+    short: matchMedia(QUERIES.short).matches,
+    wide: matchMedia(QUERIES.wide).matches,
+  });
+  const room = box(clusterStyles['room']);
+  const panels = box(panelStyles['panels']);
+  const page = box(
+    frameStyles['frame'],
+    box(headerStyles['header']),
+    box(frameStyles['stage'], box(stageStyles['stage'], room)),
+    box(frameStyles['telling']),
+    panels,
+    box(frameStyles['playback']),
+  );
+  page.dataset['arrangement'] = arrangement;
+  page.dataset['tab'] = 'cluster';
+  const isPhone = arrangement === 'narrow';
+  const open = panelNow({ panel: undefined, settings });
+  if (isPhone) panels.dataset['phone'] = 'true';
+  else if (open && arrangement !== 'short') page.dataset['panel'] = open;
+  page.style.setProperty('--panel-share', `${settings.panel.size}vw`);
+  return { page, room };
+}

@@ -1,0 +1,121 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { HistoryEntry, ReplicaWait } from '../../../app/store/sql-sessions.ts';
+import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
+import { printStatement } from '../../../sim/database/statements/print-statement.ts';
+import type { ReadConsistency } from '../../../sim/database/statements/statement.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import { usePage } from '../hooks/page.ts';
+import { Term } from '../kit/term.tsx';
+import styles from './forwarding.module.css';
+
+const LEVELS = ['eventual', 'session', 'global'] as const;
+const SET = /^set [^;]*aurora_replica_read_consistency[^;]*;\s*/i;
+const CHANGE = /^(insert|replace|update|delete)\b/i;
+
+/** Below an answer: what it waited for at the replica, and the way to the other levels. */
+export function Forwarding({ entry: { text, outcome } }: { readonly entry: HistoryEntry }) {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // Its code may come after the history has scrolled to the newest answer.
+    box.current?.closest('article:last-child')?.scrollIntoView({ block: 'end' });
+  }, []);
+  const waits = outcome.kind === 'result' ? outcome.heard.waits : undefined;
+  if (!waits && !CHANGE.test(text)) return null;
+  return (
+    <div ref={box} className={styles['forwarding']}>
+      {waits ? (
+        <Waits waits={waits} text={text} />
+      ) : (
+        <Again text={text} level="session">
+          Forward it to the writer
+        </Again>
+      )}
+    </div>
+  );
+}
+
+/** A read right after a write, which did not wait for it and has it all the same. */
+const isLucky = (wait: ReplicaWait, index: number, all: readonly ReplicaWait[]): boolean =>
+  wait.type === 'read-admitted' &&
+  wait.level === 'eventual' &&
+  wait.written > 0 &&
+  wait.written <= wait.vdl &&
+  all[index - 1]?.type === 'forward-answered';
+
+function Waits({ waits, text }: { readonly waits: readonly ReplicaWait[]; readonly text: string }) {
+  // Against at least a round trip and a commit, so that the bars of two answers can be compared.
+  const fullUs = Math.max(2_500, ...waits.map(({ waitedUs }) => waitedUs));
+  const read = waits.find((each) => each.type === 'read-admitted');
+  return (
+    <>
+      <ul aria-label="Wait times on the replica">
+        {waits.map((wait, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: waits keep the order of their statements.
+          <Wait key={index} wait={wait} fullUs={fullUs} />
+        ))}
+      </ul>
+      {waits.some(isLucky) ? (
+        <p>
+          This time your write reached the replica before your read. That order is not guaranteed,
+          so try the statements again.
+        </p>
+      ) : null}
+      {read && SET.test(text) ? (
+        <p className={styles['others']}>
+          {LEVELS.filter((level) => level !== read.level).map((level) => (
+            <Again key={level} text={text} level={level}>
+              Try {level} consistency
+            </Again>
+          ))}
+        </p>
+      ) : null}
+    </>
+  );
+}
+
+function Wait({ wait, fullUs }: { readonly wait: ReplicaWait; readonly fullUs: Micros }) {
+  const { kind, waitedUs, replica } = wait;
+  const isRead = wait.type === 'read-admitted';
+  return (
+    <li data-read={isRead || undefined}>
+      <span>
+        {kind.replaceAll('-', ' ').toUpperCase()}{' '}
+        {isRead ? `(${wait.level} consistency)` : 'on the writer'}
+      </span>{' '}
+      <b>{waitedUs === 0 ? 'no wait' : `${isRead ? 'waited ' : ''}${durationText(waitedUs)}`}</b>
+      <span className={styles['track']} aria-hidden="true">
+        <span style={{ inlineSize: `${(100 * waitedUs) / fullUs}%` }} />
+      </span>
+      {isRead && wait.written > wait.vdl ? (
+        <p>
+          The read started before {replica} had your write: {replica} was at{' '}
+          <Term name="LSN">LSN</Term> {wait.vdl}, and your write is at LSN {wait.written}.
+        </p>
+      ) : null}
+    </li>
+  );
+}
+
+interface AgainProps {
+  readonly text: string;
+  readonly level: ReadConsistency;
+  readonly children: ReactNode;
+}
+
+/** Puts the same statements into the box, at a level. */
+function Again({ text, level, children }: AgainProps) {
+  const { store } = usePage();
+  const offer = (): void => {
+    const { activeSession, setDraft } = store.getState();
+    setDraft(
+      activeSession,
+      `${printStatement({ kind: 'set-consistency', level })};\n${text.replace(SET, '')}`,
+    );
+    document.getElementById('sql')?.focus();
+  };
+  return (
+    <button type="button" onClick={offer}>
+      {children}
+    </button>
+  );
+}

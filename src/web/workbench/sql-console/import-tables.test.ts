@@ -1,0 +1,182 @@
+import { expect, it } from 'vitest';
+import { testApp } from '../../../app/app.testkit.ts';
+import { MOST_ROWS } from '../../../sql/import/tables.ts';
+import { importTables, tablesIn } from './import-tables.ts';
+
+/** What the page says of a file, and what a question is answered afterwards. */
+async function dropped(name: string, text: string, question: string) {
+  const { app } = await testApp();
+  const { player, store, sqlRunner } = app;
+  await importTables(app, name, text);
+  const { toasts, activeSession, setDraft } = store.getState();
+  setDraft(activeSession, question);
+  await sqlRunner.run(activeSession);
+  player.seek({ timeUs: player.position().timeUs + 100_000, n: 0 });
+  await player.settled();
+  const outcome = store.getState().sessions.at(-1)?.history.at(-1)?.outcome;
+  return {
+    said: toasts.at(-1),
+    rows: outcome?.kind === 'result' ? outcome.tables[0]?.rows : outcome,
+  };
+}
+
+const DUMP = `-- MySQL dump 10.13
+/*!40101 SET NAMES utf8mb4 */;
+SET @OLD_UNIQUE_CHECKS=@@UNIQUE_CHECKS, UNIQUE_CHECKS=0;
+CREATE DATABASE /*!32312 IF NOT EXISTS*/ \`zoo\`;
+USE \`zoo\`;
+DROP TABLE IF EXISTS \`animal\`;
+CREATE TABLE \`animal\` (
+  \`id\` smallint unsigned NOT NULL AUTO_INCREMENT,
+  \`name\` varchar(45) CHARACTER SET utf8mb4 COLLATE utf8mb4_unicode_ci NOT NULL,
+  \`keeper\` int DEFAULT NULL,
+  PRIMARY KEY (\`id\`),
+  KEY \`by_keeper\` (\`keeper\`),
+  CONSTRAINT \`kept\` FOREIGN KEY (\`keeper\`) REFERENCES \`keeper\` (\`id\`) ON UPDATE CASCADE
+) ENGINE=InnoDB AUTO_INCREMENT=4 DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci;
+LOCK TABLES \`animal\` WRITE;
+/*!40000 ALTER TABLE \`animal\` DISABLE KEYS */;
+INSERT INTO \`animal\` VALUES (1,'Owl; (tawny), old',2),(2,'Przewalski\\'s horse',NULL);
+INSERT INTO \`animal\` (\`id\`, \`name\`) VALUES (3,'Yak');
+UNLOCK TABLES;
+DELIMITER ;;
+CREATE TRIGGER fed AFTER INSERT ON animal FOR EACH ROW BEGIN INSERT INTO animal VALUES (9,'x',1); END;;
+DELIMITER ;
+CREATE TABLE feeding (animal int, day date, PRIMARY KEY (animal, day));
+INSERT INTO feeding VALUES (1,'2024-01-01');
+CREATE VIEW all_animals AS SELECT * FROM animal;
+`.replaceAll('\n', '\r\n');
+
+it('takes the tables of a dump that fit, and names all else', async () => {
+  const { said, rows } = await dropped('zoo.sql', DUMP, 'SELECT * FROM animal');
+  expect(rows).toEqual([
+    [1, 'Owl; (tawny), old', 2],
+    [2, "Przewalski's horse", null],
+    [3, 'Yak', null],
+  ]);
+  expect(said).toMatchObject({
+    text: 'zoo.sql: imported 2 tables with 4 rows. Some parts were changed or skipped.',
+    details: [
+      'Triggers and procedures were skipped.',
+      'CREATE VIEW … was skipped.',
+      'Foreign keys were skipped.',
+      'A row_id key was added to each table that has no single-column primary key.',
+    ],
+  });
+});
+
+it('takes types and keys that are not here as the nearest that are, and says so', async () => {
+  const dump = `CREATE TABLE orders (
+    id int NOT NULL AUTO_INCREMENT, year year DEFAULT NULL, note longtext COMMENT 'a float, unique',
+    state enum('new','a)b') NOT NULL DEFAULT 'new', code char(2) COLLATE utf8mb4_bin UNIQUE,
+    price decimal(19,4) DEFAULT '0.0000', weight float(7,2), photo longblob,
+    PRIMARY KEY (id, code), UNIQUE KEY u (code), FULLTEXT KEY f (note), CONSTRAINT c CHECK (price > 0)
+  ) ENGINE=MyISAM ROW_FORMAT=DYNAMIC;
+  INSERT INTO orders VALUES (7,2006,'a\\r\\nb\\0','a)b','x',13.5000,1e-2,_binary '');`;
+  const { said, rows } = await dropped('shop2.sql', dump, 'SELECT * FROM orders');
+  expect(rows).toEqual([[7, 2006, 'a\r\nb\0', 'a)b', 'x', '13.5000', 0.01, '']]);
+  expect(said?.details).toEqual(
+    expect.arrayContaining([
+      'YEAR was converted to SMALLINT.',
+      'UNIQUE and CHECK are not enforced.',
+    ]),
+  );
+});
+
+it('takes keys that a dump adds afterwards, and loses no column or digit without a word', async () => {
+  const dump = `CREATE TABLE city (id int NOT NULL, keyé decimal(36,18), f double, note text);
+    INSERT INTO city (id, keyé, f) VALUES (0, 1.5, 6.626e-34), (4, 2, 1);
+    ALTER TABLE city ADD PRIMARY KEY (id), ADD KEY by_f (f);
+    ALTER TABLE city MODIFY id int NOT NULL AUTO_INCREMENT, AUTO_INCREMENT=7;
+    CREATE TABLE book (id int, note text); INSERT INTO book VALUES (1, '${'x'.repeat(4_000)}');`;
+  const { said, rows } = await dropped('t.sql', dump, 'SELECT * FROM city');
+  expect(rows).toEqual([
+    [1, '1.500000', 6.626e-34, null],
+    [4, '2.000000', 1, null],
+  ]);
+  expect(said?.details).toEqual(
+    expect.arrayContaining([
+      expect.stringMatching(/^book: .* longer than 3,900 characters/),
+      'city: the row with key 0 gets the next AUTO_INCREMENT value instead.',
+    ]),
+  );
+});
+
+it('goes on after a table that the database refuses', async () => {
+  const dump = `CREATE TABLE a (id INT PRIMARY KEY); INSERT INTO a VALUES (1), (1);
+    CREATE TABLE b (id INT PRIMARY KEY); INSERT INTO b VALUES (2);`;
+  const { said, rows } = await dropped('two.sql', dump, 'SELECT * FROM b');
+  expect(rows).toEqual([[2]]);
+  expect(said).toMatchObject({
+    text: 'two.sql: imported 1 table with 1 row. Some parts were changed or skipped.',
+    details: [
+      expect.stringMatching(/^Table a was not fully imported\. .*already has a row with id 1/),
+    ],
+  });
+});
+
+it.each([',', ';', '\t'])('gives the cells of a sheet back, separated by %j', async (separator) => {
+  const sheet =
+    'name|zip|price|name\r\n"O\'Neil, \\ ""Jo"""|01234|1.50|\r\nÅsa|99999|20.25|x\r\n\r\n';
+  const { rows } = await dropped(
+    'my list.csv',
+    sheet.replaceAll('|', separator),
+    'SELECT * FROM `my list`',
+  );
+  expect(rows).toEqual([
+    [1, 'O\'Neil, \\ "Jo"', '01234', '1.50', null],
+    [2, 'Åsa', '99999', '20.25', 'x'],
+  ]);
+});
+
+it('takes schema and data from two files that use one database', async () => {
+  const { app } = await testApp();
+  await importTables(app, 'schema.sql', 'USE `zoo`; CREATE TABLE t (id INT PRIMARY KEY);');
+  await importTables(app, 'data.sql', 'USE zoo; INSERT INTO t VALUES (1); INSERT u VALUES (1);');
+  expect(app.store.getState().toasts.at(-1)).toMatchObject({
+    text: expect.stringContaining('data.sql: imported 1 table with 1 row.'),
+    details: [expect.stringContaining('Table u does not exist in database zoo')],
+  });
+});
+
+it('takes another database where a table of the file is there already', async () => {
+  const dump = `DROP TABLE IF EXISTS orders; CREATE TABLE Orders (id INT PRIMARY KEY); INSERT INTO Orders VALUES (1);`;
+  const { said, rows } = await dropped('shop.sql', dump, 'SELECT * FROM orders');
+  expect([said?.text, rows]).toEqual([
+    'shop.sql: imported 1 table with 1 row into database shop_2.',
+    [[1]],
+  ]);
+});
+
+it('takes a sheet again that was mended, and offers to look at it', async () => {
+  const { app } = await testApp();
+  for (const text of ['id\n1', 'id\n1\n2', 'id\n1\n2\n3'])
+    await importTables(app, 'my t.csv', text);
+  const { toasts, sessions } = app.store.getState();
+  expect(toasts.at(-1)?.text).toBe('my t.csv: imported 1 table with 3 rows into database my t_3.');
+  expect(sessions.at(-1)?.draft).toBe('SELECT * FROM `my t` LIMIT 10');
+});
+
+const sheetOf = (rows: number): string =>
+  ['id,word', ...Array.from({ length: rows }, (_, i) => `${i + 1},word ${i}`)].join('\n');
+
+it('has room for as many rows as it says, and names the limit beyond', async () => {
+  const { said, rows } = await dropped('t.csv', sheetOf(MOST_ROWS), 'SELECT COUNT(*) FROM t');
+  expect([said?.text, rows]).toEqual([
+    `t.csv: imported 1 table with ${MOST_ROWS} rows.`,
+    [[MOST_ROWS]],
+  ]);
+  expect(await tablesIn('t.csv', sheetOf(MOST_ROWS + 1))).toMatchObject({
+    taken: [],
+    leftOut: [expect.stringContaining(`The limit is ${MOST_ROWS} rows per file`)],
+  });
+});
+
+it('keeps rows in their order, and says when a table is made twice', async () => {
+  const create = 'CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, a TEXT, n INT);';
+  const dump = `${create} ${create} INSERT INTO t (a) VALUES ('x');
+    INSERT INTO t (a, n) VALUES ('y', 1); INSERT INTO t (a) VALUES ('z');`;
+  const { said, rows } = await dropped('t.sql', dump, 'SELECT a FROM t');
+  expect(rows).toEqual([['x'], ['y'], ['z']]);
+  expect(said?.details).toEqual([expect.stringContaining('only the last')]);
+});

@@ -1,0 +1,131 @@
+import { dsvFormat, greatest, sum } from 'd3';
+import type { AppParts } from '../../../app/app.ts';
+import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
+import { name } from '../../../sim/database/statements/print-words.ts';
+import { sameName } from '../../../sim/database/statements/table.ts';
+import { importedSheet } from '../../../sql/import/csv.ts';
+import { importedDump } from '../../../sql/import/dump.ts';
+import type { Imported } from '../../../sql/import/tables.ts';
+import { formatCount } from '../../../text/format.ts';
+
+type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner'>;
+
+const STEP_US = 20_000;
+/** A script that is not answered in so many steps waits for somebody. */
+const MOST_STEPS = 100;
+
+interface Failure {
+  readonly message: string;
+  /** True if the import cannot continue with the next table. */
+  readonly isFatal: boolean;
+}
+
+const INTERRUPTED: Failure = { message: 'Another action interrupted the import.', isFatal: true };
+const SILENT: Failure = { message: 'The database did not respond.', isFatal: true };
+
+/** Spreadsheets separate by what their language leaves free, and may say so in a first line. */
+function sheetOf(text: string): readonly (readonly string[])[] {
+  const [said = '', separator] = /^sep=(.)\r?\n/i.exec(text) ?? [];
+  const rest = text.slice(said.length);
+  const [head = ''] = rest.replace(/"[^"]*"/g, '').split(/[\r\n]/, 1);
+  const most = greatest([',', ';', '\t'], (each: string) => head.split(each).length);
+  return dsvFormat(separator ?? most ?? ',').parseRows(rest);
+}
+
+const nameOf = (fileName: string): string =>
+  fileName
+    .replace(/\.\w+$|`/g, '')
+    .trim()
+    .slice(0, 60) || 'sheet';
+
+/** What a `.sql` or `.csv` file has of tables that fit. */
+export const tablesIn = (fileName: string, text: string): Promise<Imported> =>
+  /\.sql$/i.test(fileName) ? importedDump(text) : importedSheet(nameOf(fileName), sheetOf(text));
+
+const lastOutcome = ({ store }: Around, id: number) =>
+  store
+    .getState()
+    .sessions.find((session) => session.id === id)
+    ?.history.at(-1)?.outcome;
+
+/** Runs a script in a session, and lets time pass until it is answered. Gives what went wrong, or null. */
+async function run(page: Around, id: number, script: string): Promise<Failure | null> {
+  const { player, store, sqlRunner } = page;
+  store.getState().setDraft(id, script);
+  await sqlRunner.run(id);
+  for (let step = 0; step < MOST_STEPS && lastOutcome(page, id)?.kind === 'waiting'; step++) {
+    player.seek({ timeUs: player.position().timeUs + STEP_US, n: 0 });
+    if (!(await player.settled())) return INTERRUPTED;
+    sqlRunner.refresh();
+  }
+  const came = lastOutcome(page, id);
+  if (came?.kind === 'result') return null;
+  return came?.kind === 'problem' ? { message: came.sentence, isFatal: false } : SILENT;
+}
+
+async function runAll(page: Around, id: number, scripts: readonly string[]) {
+  for (const script of scripts) {
+    const problem = await run(page, id, script);
+    if (problem !== null) return problem;
+  }
+  return null;
+}
+
+/** Uses the database of this name, or with a number behind it the first that has none of the tables to be made. */
+async function usedDatabase(page: Around, id: number, wanted: string, tables: Imported['taken']) {
+  for (let number = 1; ; number++) {
+    const database = number === 1 ? wanted : `${wanted}_${number}`;
+    const script = `CREATE DATABASE IF NOT EXISTS ${name(database)}; USE ${name(database)}; SHOW TABLES`;
+    const refused = await run(page, id, script);
+    const came = lastOutcome(page, id);
+    const there = (came?.kind === 'result' && came.tables.at(-1)?.rows.flat()) || [];
+    const isTaken = tables.some(
+      (table) => table.isMade && there.some((other) => sameName(`${other}`, table.name)),
+    );
+    if (refused !== null || !isTaken) return { database, refused };
+  }
+}
+
+/** A table that is refused keeps no other from going in. */
+async function runTables(page: Around, id: number, tables: Imported['taken']) {
+  const whole: Imported['taken'][0][] = [];
+  const problems: string[] = [];
+  for (const table of tables) {
+    const problem = await runAll(page, id, table.scripts);
+    if (problem === null) whole.push(table);
+    else problems.push(`Table ${table.name} was not fully imported. ${problem.message}`);
+    if (problem?.isFatal) break;
+  }
+  return { whole, problems };
+}
+
+/** Makes tables of a file, in the database that it uses or one of its name, in a session of its own, and says what came of it. */
+export async function importTables(page: Around, fileName: string, text: string): Promise<void> {
+  const { toast, openSession, setDraft, setSimple, showPanel } = page.store.getState();
+  const { database, taken, leftOut } = await tablesIn(fileName, text);
+  if (taken.length === 0) {
+    const why = leftOut[0] ?? 'The file has no CREATE TABLE statement.';
+    toast(`No tables were imported from ${fileName}. ${why}`, {
+      tone: 'problem',
+      details: leftOut,
+    });
+    return;
+  }
+  setSimple(false);
+  showPanel('sql');
+  page.player.pause();
+  const id = openSession(CLUSTER);
+  const wanted = database ?? nameOf(fileName);
+  const { database: used, refused } = await usedDatabase(page, id, wanted, taken);
+  const { whole, problems } =
+    refused === null
+      ? await runTables(page, id, taken)
+      : { whole: [], problems: [refused.message] };
+  if (whole[0]) setDraft(id, `SELECT * FROM ${name(whole[0].name)} LIMIT 10`);
+  const details = [...problems, ...leftOut];
+  const rows = sum(whole, (table) => table.rows);
+  const where = used === wanted ? '' : ` into database ${used}`;
+  const done = `${fileName}: imported ${formatCount(whole.length, 'table')} with ${formatCount(rows, 'row')}${where}.`;
+  if (details.length === 0) toast(done);
+  else toast(`${done} Some parts were changed or skipped.`, { tone: 'problem', details });
+}

@@ -1,0 +1,211 @@
+import { useEffect, useRef } from 'react';
+import { seeksWriter } from '../../../app/answers/hindrance.ts';
+import type { HistoryEntry, ResultTable, SqlSession } from '../../../app/store/app-store.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { CLUSTER, RESTORED } from '../../../sim/aurora/volume/topology.ts';
+import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
+import { useElementSize } from '../hooks/use-element-size.ts';
+import { loadedLater } from '../kit/later.tsx';
+import { keepFocusInRegion } from '../layout/regions.ts';
+import { type Answered, CameFrom } from './came-from.tsx';
+import styles from './sql-console.module.css';
+
+const ExplainedWay = loadedLater(async () => (await import('../way/pages-way.tsx')).ExplainedWay);
+const Forwarding = loadedLater(async () => (await import('./forwarding.tsx')).Forwarding);
+
+const EXAMPLES: readonly (readonly [says: string, sql: string])[] = [
+  ['Read one order', 'SELECT * FROM orders WHERE id = 1010'],
+  ['Add an order', "INSERT INTO orders VALUES (901, 'a blue pen')"],
+  ['Update the order', "UPDATE orders SET item = 'two pens' WHERE id = 901"],
+  ['Find its page', 'EXPLAIN SELECT * FROM orders WHERE id = 901'],
+  ['Start a transaction', 'BEGIN'],
+];
+
+/** What was typed and what came of it, oldest first. */
+export function SessionHistory({ session }: { readonly session: SqlSession }) {
+  const box = useRef<HTMLDivElement>(null);
+  const { history } = session;
+  const waits = useSummary(({ view }) =>
+    view && seeksWriter(session, view) ? 'looking for the writer' : 'waiting for a response',
+  );
+  const lastWaiting = history.findLast(isWaiting);
+  const width = useElementSize(box)?.width;
+  useEffect(() => {
+    // An earlier answer may come later, and lines break anew at another width.
+    if (width && history.length > 0)
+      box.current?.lastElementChild?.scrollIntoView({ block: 'end' });
+  }, [history, width]);
+  return (
+    <div ref={box} className={styles['history']} tabIndex={0} role="log" aria-label="Results">
+      {history.length === 0 ? <Examples session={session} /> : null}
+      {history.map((entry, i) => (
+        <Entry
+          key={entry.id}
+          entry={entry}
+          offersSkip={entry === lastWaiting}
+          waits={isWaiting(history[i - 1]) ? 'waiting for the previous statement' : waits}
+        />
+      ))}
+    </div>
+  );
+}
+
+const isWaiting = (entry: HistoryEntry | undefined): boolean => entry?.outcome.kind === 'waiting';
+
+/** True if the statement was forwarded or held, or was refused by a replica that could forward it. */
+const isOfForwarding = ({ outcome }: HistoryEntry): boolean =>
+  outcome.kind === 'result'
+    ? 'waits' in outcome.heard
+    : outcome.kind === 'problem' && outcome.canForward === true;
+
+/** Each goes into the box, to be run or changed. */
+function Examples({ session }: { readonly session: SqlSession }) {
+  const { store } = usePage();
+  return (
+    <div className={styles['examples']}>
+      <p>
+        Example table: <code>orders (id, item)</code>
+      </p>
+      <ul>
+        {EXAMPLES.map(([says, sql]) => (
+          <li key={sql}>
+            <button
+              type="button"
+              title={sql}
+              onClick={() => {
+                store.getState().setDraft(session.id, sql);
+                document.getElementById('sql')?.focus();
+              }}
+            >
+              {says}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+const ENDPOINT_NAMES: Readonly<Record<string, string>> = {
+  [CLUSTER]: 'the writer',
+  [RESTORED]: 'the restored volume',
+};
+
+interface EntryProps {
+  readonly entry: HistoryEntry;
+  /** What it does while there is no answer. */
+  readonly waits: string;
+  readonly offersSkip: boolean;
+}
+
+function Entry({ entry, waits, offersSkip }: EntryProps) {
+  const { text, endpoint, at, outcome } = entry;
+  const asked = ENDPOINT_NAMES[endpoint] ?? endpoint;
+  return (
+    <article className={styles['entry']} aria-label={text}>
+      <code className={styles['asked']} title={`Sent to ${asked} at ${clockText(at.timeUs)}`}>
+        {text}
+      </code>
+      {outcome.kind === 'waiting' ? (
+        <p className={styles['by']}>
+          <span className={styles['waits']}>{waits}</span> {offersSkip ? <Skip /> : null}
+        </p>
+      ) : outcome.kind === 'problem' ? (
+        <p className={styles['problem']}>{outcome.sentence}</p>
+      ) : (
+        <Answer endpoint={endpoint} answered={outcome} />
+      )}
+      {isOfForwarding(entry) ? <Forwarding entry={entry} /> : null}
+    </article>
+  );
+}
+
+/** Seconds take an hour at the pace of messages, and on a phone the console covers the line of time. */
+function Skip() {
+  const skip = useCommand('skip');
+  const isEnabled = useApp(() => skip.enabled() === true);
+  if (!isEnabled) return null;
+  const pressed = (): void => {
+    keepFocusInRegion();
+    void skip.run();
+  };
+  return (
+    <button type="button" className={styles['skip']} onClick={pressed}>
+      Skip ahead
+    </button>
+  );
+}
+
+interface AnswerProps {
+  readonly endpoint: HistoryEntry['endpoint'];
+  readonly answered: Answered;
+}
+
+function Answer({ endpoint, answered }: AnswerProps) {
+  const { tables } = answered;
+  // What stores the restored volume is not on the stage.
+  const isWay = ({ explains }: ResultTable): boolean => explains && endpoint !== RESTORED;
+  return (
+    <>
+      {tables.map((table, index) =>
+        isWay(table) ? (
+          // biome-ignore lint/suspicious/noArrayIndexKey: answers keep the order of their statements.
+          <ExplainedWay key={index} rows={table.rows} />
+        ) : (
+          // biome-ignore lint/suspicious/noArrayIndexKey: answers keep the order of their statements.
+          <Result key={index} table={table} isLast={index === tables.length - 1} />
+        ),
+      )}
+      {tables.at(-1)?.explains ? null : <CameFrom endpoint={endpoint} answered={answered} />}
+    </>
+  );
+}
+
+interface ResultProps {
+  readonly table: ResultTable;
+  /** What is said of it stands in the line for the whole answer. */
+  readonly isLast: boolean;
+}
+
+/** So many letters of two columns have room in the large type. */
+const MOST_LARGE = 24;
+
+const isWide = (columns: ResultTable['columns'], rows: ResultTable['rows']): boolean =>
+  columns.length > 2 || rows.some((row) => row.join('').length > MOST_LARGE);
+
+function Result({ table: { columns, rows, sentence }, isLast }: ResultProps) {
+  return (
+    <>
+      {columns.length > 0 ? (
+        <div className={styles['result']} data-wide={isWide(columns, rows) || undefined}>
+          <table>
+            <thead>
+              <tr>
+                {columns.map((column, index) => (
+                  // biome-ignore lint/suspicious/noArrayIndexKey: several columns may be called the same.
+                  <th key={index} scope="col">
+                    {column}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {rows.map((row, place) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: an answer stays as it is, and rows may be alike.
+                <tr key={place}>
+                  {row.map((cell, index) => (
+                    // biome-ignore lint/suspicious/noArrayIndexKey: the same.
+                    <td key={index} data-null={cell === null || undefined}>
+                      {cell === null ? 'NULL' : String(cell)}
+                    </td>
+                  ))}
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
+      ) : null}
+      {isLast ? null : <p className={styles['by']}>{sentence}</p>}
+    </>
+  );
+}

@@ -1,0 +1,60 @@
+import { X } from 'lucide-react';
+import { leaveSession } from '../../../app/commands/acts.ts';
+import { sessionNumber } from '../../../app/store/sql-sessions.ts';
+import { useApp, usePage } from '../hooks/page.ts';
+import { IconButton } from '../kit/button.tsx';
+import { Tab, TabList } from '../kit/tabs.tsx';
+import { SessionHistory } from './session-history.tsx';
+import { SqlBox } from './sql-box.tsx';
+import styles from './sql-console.module.css';
+
+/** What somebody has asked the database, and a box to ask it more. */
+export function SqlConsole() {
+  const active = useApp((state) => state.activeSession);
+  const session = useApp(({ sessions }) => sessions.find(({ id }) => id === active));
+  const isOneOfMany = useApp(({ sessions }) => sessions.length > 1);
+  if (!session) return null;
+  const ofTab = {
+    role: 'tabpanel',
+    id: `sessions-${active}-panel`,
+    'aria-labelledby': `sessions-${active}-tab`,
+  };
+  return (
+    <div className={styles['console']}>
+      <h2 className="visually-hidden">Console</h2>
+      {isOneOfMany ? <Sessions /> : null}
+      <div className={styles['session']} {...(isOneOfMany ? ofTab : {})}>
+        <SessionHistory session={session} />
+        <SqlBox key={active} session={session} />
+      </div>
+    </div>
+  );
+}
+
+function Sessions() {
+  const { player, store } = usePage();
+  const sessions = useApp((state) => state.sessions);
+  const active = useApp((state) => state.activeSession);
+  return (
+    <div className={styles['head']}>
+      <TabList label="Sessions">
+        {sessions.map(({ id }) => (
+          <Tab
+            key={id}
+            id={String(id)}
+            group="sessions"
+            selected={id === active}
+            onSelect={() => store.getState().activateSession(id)}
+          >
+            {sessions.length > 2 ? sessionNumber(id) : `Session ${sessionNumber(id)}`}
+          </Tab>
+        ))}
+      </TabList>
+      <IconButton
+        label="Close this session"
+        icon={X}
+        onClick={() => leaveSession(player, store, active)}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,88 @@
+import { Check } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
+import type { ReactElement } from 'react';
+import { workloadOf } from '../../../app/run/workload.ts';
+import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
+import { formatNumber } from '../../../text/format.ts';
+import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
+import { useIntervene } from '../hooks/use-perform.ts';
+import styles from '../kit/menu.module.css';
+import { OpenedMenu } from '../kit/opened-menu.tsx';
+
+/** Transactions a second on offer. */
+const RATES = [20, 100, 400, 1_000, 4_000];
+
+/** More sessions than this are more than anybody can watch. */
+const MOST_SESSIONS = 4;
+
+/** Other traffic than one write, how much of it there is, and another session. */
+export function SqlMore({ trigger }: { readonly trigger: ReactElement }) {
+  const { store } = usePage();
+  const canOpen = useApp(({ sessions }) => sessions.length < MOST_SESSIONS);
+  return (
+    <OpenedMenu trigger={trigger} label="Load and session options" region="panel">
+      <Once id="read" />
+      <Once id="burst" />
+      <DropdownMenu.Separator className={styles['line']} />
+      <Rates />
+      {canOpen ? (
+        <>
+          <DropdownMenu.Separator className={styles['line']} />
+          <DropdownMenu.Item
+            className={styles['item']}
+            onSelect={() => store.getState().openSession(CLUSTER)}
+          >
+            Open another session
+          </DropdownMenu.Item>
+        </>
+      ) : null}
+    </OpenedMenu>
+  );
+}
+
+function Once({ id }: { readonly id: string }) {
+  const command = useCommand(id);
+  useSummary((summary) => summary.view);
+  const enabled = command.enabled();
+  return (
+    <DropdownMenu.Item
+      className={styles['item']}
+      title={enabled === true ? undefined : enabled}
+      aria-disabled={enabled !== true}
+      onSelect={() => void command.run()}
+    >
+      {command.title()}
+      <span className={styles['keys']} aria-hidden="true">
+        {command.keys[0]}
+      </span>
+    </DropdownMenu.Item>
+  );
+}
+
+function Rates() {
+  const { player } = usePage();
+  const intervene = useIntervene();
+  useSummary((summary) => summary.interventions);
+  const workload = workloadOf(player);
+  const { perSecond } = workload;
+  const offered = RATES.includes(perSecond) ? RATES : [perSecond, ...RATES];
+  return (
+    <DropdownMenu.RadioGroup
+      aria-label="Transactions per second"
+      value={String(perSecond)}
+      onValueChange={(rate) =>
+        intervene({ op: 'workload', workload: { ...workload, perSecond: Number(rate) } })
+      }
+    >
+      <DropdownMenu.Label className={styles['label']}>Steady load</DropdownMenu.Label>
+      {offered.map((rate) => (
+        <DropdownMenu.RadioItem key={rate} value={String(rate)} className={styles['item']}>
+          {formatNumber(rate)} transactions per second
+          <DropdownMenu.ItemIndicator className={styles['check']}>
+            <Check aria-hidden="true" />
+          </DropdownMenu.ItemIndicator>
+        </DropdownMenu.RadioItem>
+      ))}
+    </DropdownMenu.RadioGroup>
+  );
+}

@@ -1,0 +1,61 @@
+import type { ViewTab } from '../../../app/store/views.ts';
+import type { LegendEntry } from '../../../graphics/scene/drawing/legend.ts';
+import { FLEET_LEGEND } from '../../../graphics/scene/fleet/legend.ts';
+import { LOG_LEGEND } from '../../../graphics/scene/log/legend.ts';
+import { SPACETIME_LEGEND } from '../../../graphics/scene/spacetime/legend.ts';
+
+/** What the marks on the stage mean: on the page, in files and on paper. */
+export const MARKS: readonly (readonly [glyph: string, name: string, says: string])[] = [
+  ['redo', 'Redo record', 'amber square, sent by the writer to each segment of a protection group'],
+  ['undo', 'Undo record', 'a redo record that rolls back one of a transaction’s changes'],
+  ['ack', 'Acknowledgment', 'green ring, sent back to the writer'],
+  ['stream', 'Redo stream', 'hollow square, sent to each read replica'],
+  ['page-request', 'Page read', 'triangle, sent to one segment'],
+  ['page', 'Page', 'sheet with a folded corner, sent back to the instance'],
+  ['gossip', 'Gossip', 'diamond on a dotted line, sent between segments'],
+  ['fail', 'Lost message', 'a cross where the message was dropped'],
+  ['durable', 'Durable', 'closed hexagon: a write quorum has acknowledged'],
+  [
+    'refused',
+    'Rejected',
+    'barred ring: the epoch is stale, or the segment cannot serve the request',
+  ],
+  [
+    'recovery',
+    'Recovery request',
+    'a hollow hexagon asks a segment for its SCL, and a filled one replies',
+  ],
+  ['cancelled', 'Truncated LSNs', 'hatched block: discarded by crash recovery and never reused'],
+  [
+    'joining',
+    'New segment',
+    'dotted sector, with the percentage copied shown by the segment’s log',
+  ],
+  ['suspected', 'Suspect segment', 'dashed sector: a replacement is being built'],
+  ['hydration', 'Segment repair', 'two sheets, sent from a healthy segment to the new one'],
+  ['damaged', 'Corrupt page', 'its page number appears by the segment’s log'],
+];
+
+/** What on the stage has no mark of its own. */
+const IN_WORDS =
+  'Each ruler is a segment’s redo log, in LSN order. A bar is a record that some segments still lack, and it turns green when the writer has the ack. A notch is a missing record. The hexagon below the writer is the current protection group. Hatching means down, and a three-quarter ring means crash recovery.';
+
+/** Marks of the views that draw them themselves. */
+export const DRAWN: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> = {
+  log: LOG_LEGEND,
+  spacetime: SPACETIME_LEGEND,
+  fleet: FLEET_LEGEND,
+};
+
+/** What is not a mark of its own. */
+export const NOTES: Partial<Readonly<Record<ViewTab, string>>> = {
+  cluster: IN_WORDS,
+  spacetime:
+    'Highlighted messages could have affected the write, or the item under the pointer. A break across the lanes marks skipped idle time and shows its length.',
+  fleet:
+    'A pale protection group is healthy, a high-contrast one is missing a segment, and a red one cannot accept writes. Each hexagon shows how many segments are available. Large volumes spiral out from a central hexagon that summarizes all groups. Zoom in on small hexagons to see their pages as stripes. Hover over a group to list its databases.',
+  compare:
+    'Each arc is a request and its reply, and it spans the round-trip time. The commit waited for the bold arcs, but not for the dashed ones.',
+  metrics:
+    'Green dots are commits, plotted by latency. Amber dots are acks that no commit waited for. A diagonal row of amber dots means that a stalled segment’s acks all arrived at once. A ring is a commit that is still waiting. Lines and areas are labeled at their ends.',
+};

@@ -1,0 +1,91 @@
+import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { GridSpot } from '../../../graphics/scene/layout/layout.ts';
+import type {
+  ClusterView,
+  HostView,
+  InstanceView,
+  SegmentView,
+} from '../../../sim/aurora/view/view.ts';
+import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import { copyCondition, machineCondition } from '../../../status/components/copies.ts';
+import { groupStatus } from '../../../status/components/groups.ts';
+import { conditionOf, hostIn, instanceIn } from '../../../status/components/machines.ts';
+import { serviceCondition } from '../../../status/components/services.ts';
+import { zoneCondition, zoneIn } from '../../../status/components/zones.ts';
+import { formatCount, formatList } from '../../../text/format.ts';
+import { segmentOf, segmentsOf } from '../actions/segments.ts';
+
+/** What a spot is called where things are pointed out: by itself, and by the copies that it stands for. */
+export const namesOf = ({ stands: { kind, id }, copies = [] }: GridSpot): readonly string[] => [
+  `${kind}:${id}`,
+  ...copies.map((copy) => `segment:${copy}`),
+];
+
+/** What a spot is called, with its state in words. */
+export function spotName(view: ClusterView, { kind, id }: ThingRef): string {
+  switch (kind) {
+    case 'group': {
+      const group = view.groups[Number(id)];
+      return `PG ${id}, ${group ? groupStatus(view, group) : 'not created yet'}`;
+    }
+    case 'client':
+      return `Clients: ${formatCount(view.clients.length, 'connection')}, ${formatCount(view.counters.commits, 'commit')} completed`;
+    case 'zone': {
+      const zone = zoneIn(view, id);
+      return `Availability Zone ${id}, ${zone ? zoneCondition(view, zone).expert : 'unknown'}`;
+    }
+    case 'service':
+      return serviceName(view, id);
+    case 'instance':
+      return instanceName(instanceIn(view, id));
+    case 'segment':
+      return copyName(view, segmentOf(view, id));
+    default: {
+      const host = hostIn(view, id);
+      return host ? hostName(view, host) : id;
+    }
+  }
+}
+
+function serviceName(view: ClusterView, id: string): string {
+  const stands = serviceCondition(view, id)?.expert ?? 'not created yet';
+  if (id === 'S3')
+    return `Object store, ${stands}, backed up to LSN ${view.store?.backedUpTo ?? 0}`;
+  return `${id === 'control' ? 'Control plane' : 'Restored volume'}, ${stands}`;
+}
+
+const PARTS: Readonly<Record<InstanceView['role'], string>> = {
+  writer: 'Writer',
+  zombie: 'Old writer',
+  replica: 'Replica',
+};
+
+function instanceName(instance: InstanceView | undefined): string {
+  if (!instance) return '';
+  const { id, role, readPoint } = instance;
+  const own = role === 'writer' && id === WRITER ? '' : ` ${id}`;
+  const point = role === 'replica' ? 'read point' : 'VDL';
+  return `${PARTS[role]}${own}, ${conditionOf(instance).expert}, ${point} ${readPoint}`;
+}
+
+function copyName(view: ClusterView, segment: SegmentView | undefined): string {
+  if (!segment) return '';
+  const { group, slot, host, scl, ahead } = segment;
+  const gap = ahead.length > 0 ? ', records missing' : '';
+  const stands = copyCondition(view, segment).expert;
+  return `Segment PG ${group} slot ${slot} on ${host}, ${stands}, SCL ${scl}${gap}`;
+}
+
+function hostName(view: ClusterView, host: HostView): string {
+  const segments = segmentsOf(view, host.segments);
+  const holds = formatList(segments.map(({ group, slot }) => `PG ${group} slot ${slot}`));
+  return [
+    `Storage node ${host.id}`,
+    machineCondition(view, host).expert,
+    ...(holds ? [`holds ${holds}`] : []),
+    ...segments.filter(({ ahead }) => ahead.length > 0).map(missingWords),
+  ].join(', ');
+}
+
+const missingWords = ({ group, scl }: SegmentView): string =>
+  `PG ${group} missing records after LSN ${scl}`;

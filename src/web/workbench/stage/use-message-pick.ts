@@ -1,0 +1,32 @@
+import { type RefObject, useEffect } from 'react';
+import type { Camera } from '../../../graphics/render/camera.ts';
+import { usePage } from '../hooks/page.ts';
+import type { ClusterPicture } from '../painting/cluster-picture.ts';
+
+/**
+ * A click on a message in flight selects what it carries, before whatever lies under it. In kill mode
+ * clicks mean something else.
+ */
+export function useMessagePick(
+  room: RefObject<HTMLElement | null>,
+  picture: ClusterPicture | null,
+  camera: RefObject<Camera | null>,
+): void {
+  const { store } = usePage();
+  useEffect(() => {
+    const element = room.current;
+    if (!element || !picture) return;
+    const pick = (event: MouseEvent): void => {
+      if (store.getState().killMode) return;
+      const { left, top } = element.getBoundingClientRect();
+      const { k = 1, x = 0, y = 0 } = camera.current?.transform ?? {};
+      const spot = picture.at((event.clientX - left - x) / k, (event.clientY - top - y) / k);
+      if (!spot?.stands) return;
+      event.preventDefault();
+      event.stopPropagation();
+      store.getState().select(spot.stands);
+    };
+    element.addEventListener('click', pick, true);
+    return () => element.removeEventListener('click', pick, true);
+  }, [room, picture, camera, store]);
+}

@@ -1,0 +1,108 @@
+import { type AppParts, createApp, type Platform } from '../../app/app.ts';
+import { browserFrames, browserStorage, prefersReducedMotion } from '../../app/browser/browser.ts';
+import { PAGE_VERSION } from '../../app/console/version.ts';
+import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
+import type { Settings } from '../../app/store/storage.ts';
+import { browserAddress } from '../../app/url/browser-address.ts';
+import { opensSimply } from '../../app/url/link.ts';
+import { DEFAULT_RUN, presetOf } from '../../scenario/presets.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { RestOfPage } from '../landing/header.ts';
+import type { FirstStage } from '../landing/start.ts';
+import { explainTerms } from '../landing/terms/term-popover.ts';
+import { firstPicture } from './first-picture.ts';
+import { Showing } from './hooks/offer.ts';
+import { listenForKeys } from './keys.ts';
+import { keepSimpleStage } from './layout/keep-simple-stage.ts';
+import { focused, focusOnceThere, focusRegion } from './layout/regions.ts';
+import { listenForLongPresses } from './long-presses.ts';
+import { sayIncomplete } from './notices/incomplete.ts';
+import { reloadPage } from './offline/reload-page.ts';
+import type { FirstPicture } from './painting/cluster-picture.ts';
+import { sheetReady } from './print/sheet-ready.ts';
+
+const NO_SHEET = 'Printing could not be loaded. Reload the page to print.';
+
+/** What the workbench opens with where nobody asks for anything: six copies, and nothing else to watch. */
+const CALM_RUN: Run = { ...DEFAULT_RUN, scenario: presetOf('one-group') ?? DEFAULT_RUN.scenario };
+
+/** What the page does for whoever was there before it. */
+export interface WholePage extends RestOfPage {
+  openFile(file: File): Promise<void>;
+}
+
+/** Nothing is drawn yet for the workbench to take over. */
+const NO_PICTURE: FirstPicture = { take: () => null };
+
+/**
+ * Makes everything behind the page, shows the cluster alive, and brings the page around it: the
+ * drawing needs no React, so nobody waits for React to see it. Where the simple stage stands already,
+ * its run goes on.
+ */
+export function start(root: HTMLElement, first?: FirstStage): WholePage {
+  // Asked for first, so that they travel while the picture is made.
+  const page = import('./mount.tsx');
+  const panels = import('./panels.tsx');
+  const platform: Platform = {
+    frames: browserFrames,
+    address: browserAddress,
+    storage: browserStorage,
+    reducedMotion: prefersReducedMotion,
+    focus: {
+      focusRegion,
+      focused,
+      focusFilter: () => {
+        app.store.getState().setSimple(false);
+        app.store.getState().openPanel('events');
+        focusOnceThere('events-filter');
+      },
+    },
+    page: { print: () => void printPage(app), reload: () => void reloadPage() },
+    target: window,
+    version: PAGE_VERSION,
+  };
+  const app = createApp(platform, first?.playing ?? beginPlaying(browserFrames, CALM_RUN, ALONE));
+  const simple = first !== undefined || opensSimply(browserAddress.fragment());
+  app.store.getState().setSimple(simple);
+  keepTheme(app);
+  explainTerms(app.player, { appUrl: browserAddress.base(), opensNewTab: false });
+  listenForKeys(app);
+  listenForLongPresses();
+  // Begun first: the room of the first picture depends on which panel is open.
+  const started = app.start();
+  const picture = simple ? NO_PICTURE : firstPicture(root, app);
+  const showing = new Showing();
+  const tools = keepSimpleStage(app, showing, first, started);
+  page.then(
+    ({ mount }) => mount(root, app, picture, showing),
+    () => sayIncomplete(root),
+  );
+  // Each region says itself that it could not be shown.
+  panels.catch(() => {});
+  const openFile = async (file: File): Promise<void> => {
+    // Only who has a file needs what reads it. It comes after the link that the page was opened by.
+    const [{ openGiven }] = await Promise.all([import('./header/scenario-files.ts'), started]);
+    await openGiven(app, file);
+  };
+  return { ...tools, openFile };
+}
+
+/** The sheet listens to the browser's own printing: all it takes is to be there. */
+async function printPage({ store }: AppParts): Promise<void> {
+  if (await sheetReady) print();
+  else store.getState().toast(NO_SHEET, { tone: 'problem' });
+}
+
+/** Theme and palette live on the root element; `theme.js` puts them there before the first paint. */
+function keepTheme({ store }: AppParts): void {
+  const apply = ({ theme, palette }: Settings): void => {
+    const root = document.documentElement;
+    if (theme === 'system') delete root.dataset['theme'];
+    else root.dataset['theme'] = theme;
+    root.dataset['palette'] = palette;
+  };
+  apply(store.getState().settings);
+  store.subscribe((now, before) => {
+    if (now.settings !== before.settings) apply(now.settings);
+  });
+}

@@ -1,0 +1,99 @@
+import { Check, Play } from 'lucide-react';
+import { puzzleName } from '../../../app/story/puzzling.ts';
+import { numberOf } from '../../../lessons/chapter-number.ts';
+import { chaptersInOrder, extentOf, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
+import { printPlace } from '../../../lessons/place.ts';
+import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
+import type { Chapter } from '../../../lessons/step.ts';
+import { useApp, usePage } from '../hooks/page.ts';
+import { Button } from '../kit/button.tsx';
+import styles from './story.module.css';
+
+/** All chapters, and the puzzles in their place among them. */
+export function Contents({ chapters }: { readonly chapters: readonly Chapter[] }) {
+  const { story } = usePage();
+  const { done, last } = useApp((state) => state.settings.story);
+  const begun = last !== null;
+  return (
+    <>
+      <p>A guided tour of Aurora in {extentOf(chapters)}. You run the simulation at every step.</p>
+      <Button kind="primary" icon={Play} onClick={() => void story.open()}>
+        {begun ? 'Continue the story' : 'Start the story'}
+      </Button>
+      <ol start={0} className={styles['chapters']}>
+        {chaptersInOrder(chapters).map((chapter) =>
+          'steps' in chapter ? (
+            <ChapterLine key={chapter.id} chapter={chapter} done={done} />
+          ) : (
+            <PuzzlesLine key={chapter.id} done={done} />
+          ),
+        )}
+      </ol>
+      <p>
+        <a href="./transcript.html">Read the whole story on one page</a>, which you can print or
+        search.
+      </p>
+    </>
+  );
+}
+
+function ChapterLine({
+  chapter,
+  done,
+}: {
+  readonly chapter: Chapter;
+  readonly done: readonly string[];
+}) {
+  const { story } = usePage();
+  const [first] = chapter.steps;
+  const isRead = chapter.steps.every(({ id }) =>
+    done.includes(printPlace({ chapter: chapter.id, step: id })),
+  );
+  return (
+    <li>
+      <button
+        type="button"
+        className={styles['chapter']}
+        onClick={() => void story.open({ chapter: chapter.id, step: first.id })}
+      >
+        <span className={styles['number']}>{numberOf(chapter)}</span>
+        <span>
+          <span className={styles['title']}>{chapter.title}</span>
+          <span className={styles['subtitle']}>{chapter.asks}</span>
+        </span>
+        {isRead ? (
+          <Check className={styles['icon']} data-good aria-label="completed" />
+        ) : (
+          <span className={styles['number']}>{chapter.minutes} min</span>
+        )}
+      </button>
+    </li>
+  );
+}
+
+function PuzzlesLine({ done }: { readonly done: readonly string[] }) {
+  const { store } = usePage();
+  const solved = PUZZLES.filter((puzzle) => done.includes(puzzleName(puzzle))).length;
+  return (
+    <li>
+      <button
+        type="button"
+        className={styles['chapter']}
+        onClick={() => store.getState().setStoryPage('puzzles')}
+      >
+        <span className={styles['number']}>{numberOf(PUZZLES_CHAPTER)}</span>
+        <span>
+          <span className={styles['title']}>{PUZZLES_CHAPTER.title}</span>
+          <span className={styles['subtitle']}>{PUZZLES_CHAPTER.asks}</span>
+        </span>
+        {solved === PUZZLES.length ? (
+          <Check className={styles['icon']} data-good aria-label="all solved" />
+        ) : (
+          <span className={styles['number']}>
+            {solved} of {PUZZLES.length} solved
+          </span>
+        )}
+      </button>
+    </li>
+  );
+}

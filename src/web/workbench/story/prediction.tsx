@@ -1,0 +1,52 @@
+import { Check, X } from 'lucide-react';
+import type { Storyteller } from '../../../app/story/storyteller.ts';
+import type { Prediction } from '../../../lessons/step.ts';
+import { useApp } from '../hooks/page.ts';
+import { Prose } from './prose.tsx';
+import styles from './story.module.css';
+
+interface PredictionFormProps {
+  readonly asked: Prediction;
+  readonly teller: Storyteller;
+  /** The step's text, shown above the prediction. */
+  readonly after: string;
+}
+
+/** A guess before the run. It is never counted; what is said to it comes at once. */
+export function PredictionForm({ asked, teller, after }: PredictionFormProps) {
+  const choice = useApp((state) => state.story?.choice ?? null);
+  const chosen = choice === null ? null : (asked.choices[choice] ?? null);
+  return (
+    <section className={styles['prediction']} aria-label="Your prediction">
+      <p className={styles['asks']} id="story-asks">
+        <Prose text={asked.asks} after={after} />
+      </p>
+      <ul aria-labelledby="story-asks">
+        {asked.choices.map(({ says, right }, i) => (
+          <li key={says}>
+            <button
+              type="button"
+              className={styles['choice']}
+              aria-pressed={choice === i}
+              data-right={(choice !== null && right) || undefined}
+              onClick={() => teller.choose(i)}
+            >
+              <span>{says}</span>
+              {choice !== null && right ? (
+                <Check className={styles['icon']} data-good aria-label="Correct" />
+              ) : null}
+              {choice === i && !right ? (
+                <X className={styles['icon']} aria-label="Incorrect" />
+              ) : null}
+            </button>
+          </li>
+        ))}
+      </ul>
+      {chosen ? (
+        <p className={styles['feedback']}>
+          <Prose text={chosen.feedback} after={after} />
+        </p>
+      ) : null}
+    </section>
+  );
+}

@@ -1,0 +1,70 @@
+import { Check } from 'lucide-react';
+import type { StoryPage } from '../../../app/store/story.ts';
+import { numberOf } from '../../../lessons/chapter-number.ts';
+import { LIST_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
+import { readPlace } from '../../../lessons/place.ts';
+import type { QuestionName } from '../../../lessons/questions/names.ts';
+import { QUESTIONS } from '../../../lessons/questions/words.ts';
+import { glyphOf } from '../../landing/questions/glyphs.ts';
+import { useApp, usePage } from '../hooks/page.ts';
+import styles from './questions.module.css';
+import { useArrival } from './use-arrival.ts';
+
+const LISTS: readonly (readonly [page: StoryPage, title: string])[] = [
+  ['chapters', 'Chapters'],
+  ['puzzles', PUZZLES_CHAPTER.title],
+  ['read', 'Misconceptions'],
+];
+
+/** The twelve questions, each with a stage of its own; below them, quietly, all else there is to read. */
+export function Questions() {
+  const { asking, store } = usePage();
+  const seen = useApp((state) => state.settings.seen);
+  const heading = useArrival();
+  return (
+    <div className={styles['page']}>
+      <h2 ref={heading} tabIndex={-1} className="visually-hidden">
+        Twelve questions
+      </h2>
+      <ol className={styles['questions']}>
+        {QUESTIONS.map(({ name, asks }) => (
+          <li key={name}>
+            <button type="button" onClick={() => void asking.show(name)}>
+              <Glyph of={name} />
+              {seen.includes(name) ? <Check role="img" aria-label="Viewed:" /> : null}
+              <span>{asks}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+      <nav className={styles['lists']} aria-label="Further reading">
+        <GoOn />
+        {LISTS.map(([page, title]) => (
+          <button key={page} type="button" onClick={() => store.getState().setStoryPage(page)}>
+            {title}
+          </button>
+        ))}
+        <a href="./papers.html">{LIST_TITLES.papers}</a>
+        <a href="./glossary.html">{LIST_TITLES.glossary}</a>
+      </nav>
+    </div>
+  );
+}
+
+/** The same small picture as in the list on the stage of the questions. */
+const Glyph = ({ of }: { readonly of: QuestionName }) => (
+  <i aria-hidden="true" ref={(place) => place?.replaceChildren(glyphOf(of))} />
+);
+
+/** Where somebody has begun to read. */
+function GoOn() {
+  const { story } = usePage();
+  const last = useApp((state) => state.settings.story.last);
+  const place = last === null ? null : readPlace(last);
+  if (!place) return null;
+  return (
+    <button type="button" data-begun onClick={() => void story.open()}>
+      Continue chapter {numberOf({ id: place.chapter })}
+    </button>
+  );
+}

@@ -1,0 +1,158 @@
+import { useEffect, useState } from 'react';
+import type { Prospect, Toast } from '../../../app/store/app-store.ts';
+import { VIEWS } from '../../../app/store/views.ts';
+import { answerPlace, FORESEEN_ID } from '../foresight/use-foresight.ts';
+import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
+import { useDoneBelow } from '../hooks/use-done-below.ts';
+import { useHelp } from '../hooks/use-help.ts';
+import { useKillMode } from '../hooks/use-kill-mode.ts';
+import { Button } from '../kit/button.tsx';
+import { TermText } from '../kit/term-text.tsx';
+import { useToastTime } from '../notices/toast.tsx';
+import { Rules } from './rules.tsx';
+import styles from './telling.module.css';
+
+/** One sentence below the picture, with the button that helps; what the thing pointed at would do takes its place. */
+export function Telling() {
+  const foreseen = useApp((state) => state.foreseen);
+  const answer = foreseen && answerPlace(foreseen.asker) === 'stage' ? foreseen.answer : null;
+  return (
+    <div className={styles['telling']}>
+      {answer ? <Foreseen answer={answer} /> : <Situation />}
+      <Rules />
+    </div>
+  );
+}
+
+function Foreseen({ answer }: { readonly answer: NonNullable<Prospect['answer']> }) {
+  const [first, ...more] = answer.sentences;
+  return (
+    <div id={FORESEEN_ID} className={styles['words']}>
+      <p className={styles['says']}>{first ?? 'Previewing the outcome…'}</p>
+      <p className={styles['more']}>{more.join(' ')}</p>
+    </div>
+  );
+}
+
+/** Sentences of more letters are written smaller. */
+const LONG = 76;
+/** The longest headline that fits two lines on a phone at full size. */
+const PHONE_MAX_LENGTH = 52;
+
+/** What the view in sight says first, else what is so; a table says how to read it until something is the matter. */
+function useTold() {
+  const tab = useApp((state) => state.tab);
+  const own = useApp((state) => state.viewTelling);
+  const { says, deed, awaits } = useSummary((summary) => summary.situation);
+  const help = useHelp();
+  // The laboratory is about other runs.
+  const isAmiss = tab !== 'lab' && (deed !== null || awaits);
+  if (own) return { ...own, isSmall: own.says.length > LONG, more: isAmiss ? says : '' };
+  if (tab === 'cluster' || isAmiss)
+    return { says, deed: help, isSmall: says.length > LONG, more: null };
+  const howToRead = VIEWS.find(({ id }) => id === tab)?.says ?? '';
+  return { says: howToRead, deed: null, isSmall: true, more: null };
+}
+
+/** The sentence and its deed; beneath it what was just done, else one line more. */
+function Situation() {
+  const { says, deed, isSmall, more } = useTold();
+  const killMode = useKillMode();
+  const done = useDoneBelow();
+  const headline = killMode ? 'Click a node, instance, or AZ to kill it.' : says;
+  const below =
+    more === null ? <Last headline={headline} /> : <SecondLine text={more} headline={headline} />;
+  const next = deed && (
+    <Button kind="primary" onClick={deed.run}>
+      {deed.words}
+    </Button>
+  );
+  return (
+    <>
+      <div
+        className={styles['words']}
+        data-small={isSmall || undefined}
+        data-long={headline.length > PHONE_MAX_LENGTH || undefined}
+      >
+        <p className={styles['says']}>{killMode ? headline : <TermText text={headline} />}</p>
+        {done ? (
+          <p className={styles['more']} role="status">
+            {done.text}
+          </p>
+        ) : (
+          below
+        )}
+      </div>
+      {killMode ? <LeaveKillMode /> : next}
+      {done ? <Undo done={done} /> : null}
+    </>
+  );
+}
+
+function SecondLine({ text, headline }: { readonly text: string; readonly headline: string }) {
+  return (
+    <p className={styles['more']}>
+      <TermText text={text} after={headline} />
+    </p>
+  );
+}
+
+function LeaveKillMode() {
+  const { store } = usePage();
+  return (
+    <Button keys="Esc" onClick={() => store.getState().setKillMode(false)}>
+      Done
+    </Button>
+  );
+}
+
+/** The way back from what was just done, for as long as a notice stands. */
+function Undo({ done }: { readonly done: Toast }) {
+  const command = useCommand('undo');
+  const reading = useToastTime(done.id);
+  return (
+    <span {...reading}>
+      <Button kind="quiet" keys={command.keys[0]} onClick={() => void command.run()}>
+        Undo
+      </Button>
+    </span>
+  );
+}
+
+/** Whether time has gone on while it stands, and what is so is still so: then what happened is what is new. */
+function useHasStepped(): boolean {
+  const stands = useSummary(({ state }) => state === 'paused');
+  const says = useSummary(({ situation }) => situation.says);
+  const count = useSummary((summary) => summary.count);
+  const [since, setSince] = useState({ stands, says, count });
+  if (since.stands !== stands || since.says !== says) setSince({ stands, says, count });
+  return stands && since.says === says && since.count !== count;
+}
+
+/** How long a step back says what it undid, before what happened last is said again. */
+const UNDID_MS = 2_500;
+
+/** Why that is so, else what happened last. Read aloud by the status region, not from here. */
+function Last({ headline }: { readonly headline: string }) {
+  const tab = useApp((state) => state.tab);
+  const why = useSummary((summary) => summary.situation.why);
+  const last = useSummary((summary) => summary.sentence);
+  const undid = useSummary((summary) => summary.undid);
+  const count = useSummary((summary) => summary.count);
+  const hasStepped = useHasStepped();
+  const [over, setOver] = useState(-1);
+  useEffect(() => {
+    if (undid === '') return;
+    const timer = setTimeout(() => setOver(count), UNDID_MS);
+    return () => {
+      clearTimeout(timer);
+      setOver(-1);
+    };
+  }, [undid, count]);
+  if (tab === 'lab') return null;
+  const isUndone = undid !== '' && over !== count;
+  const current = hasStepped ? last : why || last;
+  return (
+    <SecondLine text={isUndone ? `Stepped back over: ${undid}` : current} headline={headline} />
+  );
+}

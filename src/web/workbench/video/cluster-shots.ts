@@ -1,0 +1,67 @@
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import {
+  type ClusterLayout,
+  layoutCluster,
+  topologyOf,
+} from '../../../graphics/scene/layout/layout.ts';
+import { createSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { newestGroup } from '../../../status/components/groups.ts';
+import { type ChosenLook, LookReader } from '../painting/look-reader.ts';
+import { lastSaid } from './last-said.ts';
+import type { Shoot, ShotSetting } from './shots.ts';
+
+/** Room for a sentence of two lines and the clock. */
+const WORDS_PX = 116;
+
+/** What is chosen on the workbench; the group in focus is null where it goes with the newest write. */
+export type WorkbenchLook = Pick<ChosenLook, 'selection' | 'followedTxn' | 'labels'> & {
+  readonly focusGroup: ChosenLook['focusGroup'] | null;
+};
+
+/** The whole cluster, as the workbench has it, and what happened last. */
+export function clusterShots(
+  player: RunPlayer,
+  choice: WorkbenchLook,
+  setting: ShotSetting,
+): Shoot {
+  const { size, theme, rateUs, measure } = setting;
+  const viewport = { widthPx: size.width, heightPx: size.height - WORDS_PX };
+  const { count, happening } = player;
+  const looks = new LookReader({
+    state: () => 'playing',
+    rateUs: () => rateUs,
+    count,
+    happening,
+  });
+  const said = lastSaid(player);
+  const { frame } = createSceneBuilder(measure);
+  const layoutOf = layouts(viewport);
+  return (shownUs, timeS) => {
+    const view = player.view();
+    const focusGroup = choice.focusGroup ?? newestGroup(view) ?? 0;
+    const chosen = { ...choice, focusGroup, theme };
+    const still = {
+      hover: null,
+      awaited: null,
+      reducedMotion: false,
+      moreContrast: false,
+    } as const;
+    const look = looks.now({ ...chosen, ...still }, view, timeS * 1_000);
+    const { scene, dirty } = frame(view, shownUs, layoutOf(view, focusGroup), look);
+    return { scene, dirty, sentence: said(), wordsY: viewport.heightPx };
+  };
+}
+
+/** The same layout for as long as nobody comes or goes. */
+function layouts(viewport: ClusterLayout['viewport']) {
+  let last: { readonly key: string; readonly layout: ClusterLayout } | null = null;
+  return (view: ClusterView, focusGroup: ChosenLook['focusGroup']): ClusterLayout => {
+    const topology = topologyOf(view);
+    const key = JSON.stringify([topology, focusGroup]);
+    if (last?.key !== key) {
+      last = { key, layout: layoutCluster(topology, viewport, { coarse: false, focusGroup }) };
+    }
+    return last.layout;
+  };
+}

@@ -1,0 +1,33 @@
+import { EventTeller } from '../../../app/feeds/telling.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { BeatKind } from '../../../sim/aurora/narration/beats.ts';
+import { narrate } from '../../../sim/aurora/narration/narrate.ts';
+
+/** Steps that every write takes: the picture shows them, and words for each would hide what comes of them. */
+const ROUTINE: ReadonlySet<BeatKind | null> = new Set<BeatKind | null>([
+  ...([null, 'txn-begun', 'mtr-closed', 'ack', 'persisted', 'group-durable'] as const),
+  ...(['volume-durable', 'stream-received', 'replica-applied', 'replica-skipped'] as const),
+  ...(['read-view', 'coalesced', 'collected'] as const),
+]);
+
+/** Events back that are looked through. */
+const FARTHEST = 900;
+
+/** The last thing that happened and is worth a sentence of its own; the last of all where there is none. */
+export function lastSaid(player: RunPlayer): () => string {
+  const teller = new EventTeller(narrate, player);
+  let [known, read] = ['', 0];
+  return () => {
+    const count = player.count();
+    const least = Math.max(1, read + 1, count - FARTHEST);
+    for (let at = count; at >= least; at--) {
+      const happening = player.happening(at);
+      const row = happening && teller.rows(happening).findLast(({ beat }) => !ROUTINE.has(beat));
+      if (!row) continue;
+      known = row.sentence;
+      break;
+    }
+    read = count;
+    return known || (teller.lastBeat(player)?.sentence ?? '');
+  };
+}

@@ -1,0 +1,29 @@
+import { TaleReader } from '../../../app/reading/tales.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { layoutSimple } from '../../../graphics/scene/landing/layout.ts';
+import { createSimpleScene } from '../../../graphics/scene/landing/simple-scene.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
+import { type Read, readMoment } from '../../landing/read-moment.ts';
+import { sentenceOf } from '../../landing/sentence.ts';
+import type { Shoot, ShotSetting } from './shots.ts';
+
+/** The six copies and their sentence, as the simple stage has them. */
+export function simpleShots(player: RunPlayer, group: GroupId | null, setting: ShotSetting): Shoot {
+  const { size, theme, rateUs, measure } = setting;
+  const layout = layoutSimple(size.width, size.height);
+  const reader = new TaleReader(player);
+  const { frame } = createSimpleScene(measure);
+  let read: Read | null = null;
+  return (shownUs) => {
+    const view = player.view();
+    const tales = reader.now();
+    if (read?.view !== view || read.tales !== tales)
+      read = readMoment(view, tales, group, { page: null, asked: null });
+    const look = { theme, shownUs, rateUs, reducedMotion: false };
+    const now = player.position();
+    const done = player.run().interventions.filter(({ at }) => comparePositions(at, now) <= 0);
+    const { says } = sentenceOf({ ...read, done, lost: reader.lost() });
+    return { ...frame(read.moment, layout, look), sentence: says, wordsY: layout.sentenceY };
+  };
+}

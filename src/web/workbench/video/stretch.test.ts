@@ -1,0 +1,53 @@
+import { expect, it } from 'vitest';
+import { PRESETS } from '../../../scenario/presets.ts';
+import type { Run } from '../../../scenario/run.ts';
+import { afterAll, millis } from '../../../sim/engine/time.ts';
+import { stretchIn, writtenMoment } from './asked.ts';
+import { secondPlayer } from './second-player.ts';
+import { worthWatching } from './stretch.ts';
+
+function played(id: string, atMs: number) {
+  const scenario = PRESETS.find((preset) => preset.id === id);
+  if (!scenario) throw new Error(`no preset is called ${id}`);
+  const run: Run = { scenario, seed: 41, interventions: [] };
+  const player = secondPlayer(run);
+  player.setRate(millis(1));
+  player.seek(afterAll(millis(atMs)));
+  return { player, second: secondPlayer(run) };
+}
+
+it('is the write under way, from before its statement to after its commit', async () => {
+  const { player, second } = played('first-write', 4.2);
+  const { fromUs, toUs } = await worthWatching(player, second);
+  const commit = (await import('../../../sim/aurora/narration/beats.ts')).isCommit;
+  second.seek(afterAll(toUs));
+  const within = second.happenings({ timeUs: fromUs, n: 0 }, afterAll(toUs));
+  expect(within.some(({ flight }) => flight.type === 'QUERY')).toBe(true);
+  expect(within.some((event) => event.timeUs > millis(4.2) && commit(event))).toBe(true);
+  expect(player.position().timeUs).toBe(millis(4.2));
+});
+
+it('begins with what was done shortly before', async () => {
+  const { player, second } = played('first-write', 4.2);
+  player.seek(afterAll(millis(1)));
+  player.intervene({ op: 'crash', target: 'B1' });
+  player.seek(afterAll(millis(4.2)));
+  second.open(player.run());
+  expect((await worthWatching(player, second)).fromUs).toBeLessThan(millis(1));
+});
+
+it('is the loop where there is one', async () => {
+  const { player, second } = played('first-write', 4.2);
+  player.setLoop({ fromUs: 2_000, toUs: 3_000 });
+  expect(await worthWatching(player, second)).toEqual({ fromUs: 2_000, toUs: 3_000 });
+});
+
+it('is offered to the microsecond, however late in the run', () => {
+  const stretch = { fromUs: 91_234_567, toUs: 91_234_999 };
+  const asked = {
+    from: writtenMoment(stretch.fromUs),
+    to: writtenMoment(stretch.toUs),
+    rateUs: 1_000,
+  };
+  expect(stretchIn(asked)).toEqual({ ok: true, value: stretch });
+});

@@ -1,0 +1,56 @@
+import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import { TaleReader } from '../../../app/reading/tales.ts';
+import type { Loop } from '../../../app/run/course.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { comparePositions, type Micros } from '../../../sim/engine/time.ts';
+import { isOver } from '../../landing/steps.ts';
+
+/** Faster than this a write is over before anybody sees it. */
+const FASTEST_US: Micros = 5_000;
+/** How far back what was done still belongs to the moment, in seconds of the video. */
+const MEMORY_S = 6;
+/** So many seconds later a commit is not waited for. */
+const PATIENCE_S = 10;
+/** What is shown before the first thing that counts, and after the last. */
+const [BEFORE_S, AFTER_S] = [0.4, 1];
+
+/**
+ * A stretch around the present moment that is worth watching: the loop, if there is one; else the write under way
+ * from beginning to end, or the next one; where time runs too fast for that, the last seconds. What was done
+ * shortly before belongs to it. `second` plays the same run, and is sent ahead to see how it goes on.
+ */
+export async function worthWatching(player: RunPlayer, second: RunPlayer): Promise<Loop> {
+  const loop = player.loop();
+  if (loop) return loop;
+  const rateUs = player.rateUs();
+  const now = player.position();
+  const isFast = rateUs > FASTEST_US;
+  const leastUs = now.timeUs - MEMORY_S * rateUs;
+  const act = player.run().interventions.findLast(({ at }) => comparePositions(at, now) <= 0);
+  const write = isFast ? null : new TaleReader(player).now().write;
+  const isRecent = write !== null && !isPast(write, now.timeUs - rateUs);
+  const begunUs = isFast ? leastUs : isRecent ? write.sinceUs : now.timeUs;
+  const actUs = act && act.at.timeUs > leastUs ? act.at.timeUs : begunUs;
+  const isThere = isFast || (isRecent && isOver(write));
+  const endUs = isThere ? now.timeUs : await nextCommit(second, player, PATIENCE_S * rateUs);
+  return {
+    fromUs: Math.max(0, Math.round(Math.min(begunUs, actUs) - BEFORE_S * rateUs)),
+    toUs: Math.round(endUs + AFTER_S * rateUs),
+  };
+}
+
+const isPast = (write: WriteTale, beforeUs: Micros): boolean =>
+  isOver(write) && (write.passed.at(-1)?.timeUs ?? 0) < beforeUs;
+
+/** When the next commit is answered; the end of all patience where none is on its way. */
+async function nextCommit(second: RunPlayer, player: RunPlayer, patienceUs: Micros) {
+  const now = player.position();
+  second.seek(now);
+  await second.settled();
+  second.step('commit', 1);
+  await second.settled();
+  second.finishStep();
+  const { timeUs } = second.position();
+  const isFound = timeUs > now.timeUs;
+  return isFound ? Math.min(timeUs, now.timeUs + patienceUs) : now.timeUs + patienceUs / 2;
+}

@@ -1,0 +1,22 @@
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { machineCondition } from '../../../status/components/copies.ts';
+
+/** A row for each storage node: its name, its zone, how it stands, what it holds, and what waits for its disk. */
+export function clusterRows(view: ClusterView): readonly (readonly (string | number)[])[] {
+  const { groups, hosts } = view;
+  const segments = new Map(
+    groups.flatMap((group) => group.segments.map((each) => [each.id, each] as const)),
+  );
+  return hosts.map((host) => [
+    host.id,
+    host.az,
+    machineCondition(view, host).expert,
+    host.segments
+      .map((id) => {
+        const segment = segments.get(id);
+        return segment ? `PG ${segment.group} segment ${segment.member}: SCL ${segment.scl}` : id;
+      })
+      .join('; '),
+    host.diskQueue,
+  ]);
+}

@@ -1,0 +1,59 @@
+import { type KeyboardEvent, useState } from 'react';
+import type { BarCursor } from '../../../../graphics/scene/compare/moment.ts';
+import { pairsUpTo } from '../../../../graphics/scene/compare/pairs.ts';
+import { type Comparison, comparisonOf } from '../../../../graphics/scene/compare/picture.ts';
+import { useApp, usePage, useSummary } from '../../hooks/page.ts';
+import { ViewPicture } from '../frame/view-picture.tsx';
+import { CompareTelling } from './compare-telling.tsx';
+import { barAfter, barOf } from './moves.ts';
+import { txnOf, useMoment } from './shown.ts';
+import { useComparison } from './use-comparison.ts';
+
+const HINT = 'Arrow keys move between hops; Page Up and Page Down change the transaction.';
+
+/** What one transaction waited for on Aurora and on mirrored MySQL. */
+export function CompareView() {
+  const { player, store } = usePage();
+  const compared = useComparison();
+  const { mirrored, both } = compared;
+  const selected = useApp((state) => txnOf(state.selection));
+  const [picked, pick] = useState<number | null>(null);
+  const [cursor, setCursor] = useState<BarCursor | null>(null);
+  // Nothing moves in it: it is drawn as often as React shows the run.
+  useSummary((summary) => summary.shownUs);
+  useSummary((summary) => summary.count);
+  const momentNow = useMoment(compared, selected ?? picked);
+  const { shown } = momentNow();
+
+  const choose = (txn: number | undefined): void => {
+    if (txn !== undefined) store.getState().select({ kind: 'transaction', id: String(txn) });
+  };
+  const turn = (by: 1 | -1): void => {
+    const pairs = pairsUpTo(both(), player.shownUs());
+    const at = pairs.findIndex(({ aurora }) => aurora.txn === shown?.txn);
+    choose(pairs[at + by]?.aurora.txn);
+    setCursor(null);
+  };
+  const onKey = ({ key }: KeyboardEvent): boolean => {
+    const next = barAfter(key, cursor, shown);
+    if (next || key === 'Escape') setCursor(next);
+    else if (key === 'PageUp') turn(-1);
+    else if (key === 'PageDown') turn(1);
+    else if (key === 'Enter') choose(shown?.txn);
+    else return false;
+    return key !== 'Escape';
+  };
+  const bar = barOf(shown, cursor);
+  return (
+    <ViewPicture<Comparison>
+      label="Compare: Aurora and mirrored MySQL"
+      hint={shown ? `Transaction ${shown.txn} (simulated). ${HINT}` : HINT}
+      reading={bar && `${bar.says} (simulated).`}
+      isReady={() => mirrored.isThere}
+      onKey={onKey}
+      draw={(room) => comparisonOf(momentNow(), cursor, room)}
+    >
+      {(comparison) => <CompareTelling {...{ comparison, both, picked, pick }} />}
+    </ViewPicture>
+  );
+}

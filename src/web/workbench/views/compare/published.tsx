@@ -1,0 +1,68 @@
+import type { Side } from '../../../../graphics/scene/compare/moment.ts';
+import type { Both } from '../../../../graphics/scene/compare/pairs.ts';
+import { scoresAt } from '../../../../graphics/scene/compare/scores.ts';
+import { figure, lengthText } from '../../../../graphics/scene/metrics/axis-words.ts';
+import { PUBLISHED } from '../../../../scenario/comparison/compare.ts';
+import { aboutIos, OFFERED_LOAD } from '../../../../scenario/comparison/explained.ts';
+import { PAPER_LOAD } from '../../../../scenario/comparison/paper-load.ts';
+import { openingOf } from '../../../../scenario/openings.ts';
+import { playsBy } from '../../../../sim/aurora/settings/engine-version.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { useCommand, usePage, useSummary } from '../../hooks/page.ts';
+import { Button } from '../../kit/button.tsx';
+import { Buttons, Note } from '../frame/panel.tsx';
+import { Sides, some } from './numbers.tsx';
+
+/** The paper's own measurement beside the simulated one, what is calibrated, and why they differ. */
+export function Published({ both }: { both(): Both }) {
+  const { player } = usePage();
+  const cost = useCommand('bill');
+  const scores = scoresAt(
+    both(),
+    useSummary((summary) => summary.shownUs),
+  );
+  const { id, config } = player.run().scenario;
+  // Load brings Aurora's figure down, and size MySQL's up: one after the other.
+  const isLoaded = id === PAPER_LOAD.run.scenario.id;
+  const shows = isLoaded ? openingOf('many-pages') : PAPER_LOAD;
+  const { putIn, left } = aboutIos(config.engine);
+  const isCalibrated = playsBy(config.engine, 'one sender');
+  const iosText = (side: Side, ios: number | null): string =>
+    some(ios, (value) => `${figure(value)}${side === 'aurora' && isCalibrated ? '*' : ''}`);
+  return (
+    <>
+      <Sides
+        name="Published and simulated"
+        rows={[
+          ['I/Os per commit, published', (side) => String(PUBLISHED[side].iosPerTransaction)],
+          ['I/Os per commit, simulated', (side) => iosText(side, scores[side].ios)],
+          ['Disk writes per commit, all copies', (side) => iosText(side, scores[side].storedIos)],
+          ['Last recovery time, simulated', (side) => some(scores[side].recoveryUs, lengthText)],
+        ]}
+      />
+      <Note>
+        {isCalibrated ? '* ' : ''}
+        {putIn} {left}
+      </Note>
+      {id === 'many-pages' ? (
+        <Note>
+          This short run is not a general result. Aurora needs fewer I/Os here because four
+          transactions share each batch. Sent individually at the same rate, they need more I/Os
+          than on MySQL.
+        </Note>
+      ) : null}
+      <Note>{OFFERED_LOAD}</Note>
+      <Buttons name="Other loads">
+        {shows ? (
+          <Button onClick={() => player.beginAnew(shows.run, shows.at)}>
+            {isLoaded ? 'Run a load with many pages' : 'Run the paper’s load'}
+          </Button>
+        ) : null}
+        <Button onClick={() => void cost.run()}>{cost.title()}</Button>
+      </Buttons>
+      <Note>
+        {`Published (${PUBLISHED.source}): in 30\u00a0minutes of write-only SysBench on 100\u00a0GB, Aurora committed ${formatNumber(PUBLISHED.aurora.transactions)} transactions and MySQL ${formatNumber(PUBLISHED.mysql.transactions)}. I/Os are counted at the database instance, so they include all six of Aurora’s copies but not MySQL’s mirrors or standby.`}
+      </Note>
+    </>
+  );
+}

@@ -1,0 +1,85 @@
+import { useRef } from 'react';
+import type { ThingRef } from '../../../../app/store/app-store.ts';
+import {
+  type ComparedMoment,
+  type Shown,
+  stoppedIn,
+} from '../../../../graphics/scene/compare/moment.ts';
+import { type Both, type Pair, pairAt } from '../../../../graphics/scene/compare/pairs.ts';
+import {
+  auroraWaterfall,
+  mirroredWaterfall,
+} from '../../../../graphics/scene/compare/waterfall.ts';
+import type { Run } from '../../../../scenario/run.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { usePage } from '../../hooks/page.ts';
+import type { ComparedRuns } from './use-comparison.ts';
+
+/** The transaction that is selected; null when something else is, or nothing. */
+export const txnOf = (selection: ThingRef | null): number | null =>
+  selection?.kind === 'transaction' ? Number(selection.id) : null;
+
+/** One transaction's wait on both systems. */
+export function shownWait(
+  pair: Pair,
+  { aurora }: Both,
+  { groups }: ClusterView,
+  nowUs: number,
+): Shown {
+  const { aurora: commit, mysql } = pair;
+  const segments = groups.find(({ id }) => id === commit.group)?.segments ?? [];
+  return {
+    txn: commit.txn,
+    mysqlTxn: mysql?.txn ?? null,
+    text: mysql?.text ?? '',
+    aurora: auroraWaterfall(commit, aurora.recordOf(commit.lsn), segments, nowUs),
+    mysql: mysql && mirroredWaterfall(mysql),
+  };
+}
+
+/** Why there is no transaction to compare. */
+function nothingIn({ scenario }: Run, { aurora }: Both): string {
+  if (scenario.config.source === 'records') return 'This scenario has no transactions to compare.';
+  return aurora.isWhole
+    ? 'No transaction has committed on both systems yet.'
+    : 'MySQL has not yet committed any of Aurora’s recent transactions.';
+}
+
+/** While time runs, a transaction stays to be looked at for so long. */
+const HELD_MS = 1_500;
+
+/** What there is to be drawn at the present moment. */
+export function useMoment(
+  { mirrored, both }: ComparedRuns,
+  asked: number | null,
+): () => ComparedMoment {
+  const { player, frames } = usePage();
+  const held = useRef<{ readonly pair: Pair; readonly run: unknown; readonly sinceMs: number }>(
+    null,
+  );
+  const pairNow = (known: Both, nowUs: number, txn: number | null): Pair | null => {
+    const last = held.current;
+    const playing = player.state() === 'playing';
+    const now = frames.now();
+    const isHeld = last?.run === player.run() && now - last.sinceMs < HELD_MS;
+    if (playing && asked === null && isHeld) return last.pair;
+    const pair = pairAt(known, nowUs, txn);
+    held.current = pair && { pair, run: player.run(), sinceMs: now };
+    return pair;
+  };
+  return () => {
+    const view = player.view();
+    const known = both();
+    const nowUs = player.shownUs();
+    const stopped = stoppedIn(view, mirrored.isThere ? mirrored.view() : null);
+    // What MySQL answered last says nothing of a MySQL that has stopped.
+    const newest = known.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
+    const pair = pairNow(known, nowUs, asked ?? (stopped.mysql ? (newest?.txn ?? null) : null));
+    return {
+      stopped,
+      isBehind: !mirrored.isThere && player.state() !== 'playing',
+      shown: pair && shownWait(pair, known, view, nowUs),
+      nothing: nothingIn(player.run(), known),
+    };
+  };
+}

@@ -1,0 +1,48 @@
+import { type Fleet, liveFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { stateWords } from '../../../../graphics/scene/fleet/fleet-words.ts';
+import { pagesWords } from '../../../../graphics/scene/fleet/owner-words.ts';
+import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { useView } from '../../hooks/page.ts';
+import { usePageOwners } from '../../hooks/use-page-owners.ts';
+import { lsnText } from '../../kit/format.ts';
+import { DataTable } from '../frame/data-table.tsx';
+
+const SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
+
+function memberWords(fleet: Fleet, group: number, k: number): string {
+  const copy = fleet.copy(group, k);
+  return copy ? `${copy.host.id}: ${stateWords(fleet, group, copy)}` : 'none';
+}
+
+/** The fleet as a table: one row a protection group. */
+export function FleetTable() {
+  const view = useView();
+  const owners = usePageOwners();
+  if (!view) return null;
+  const fleet = liveFleet(view);
+  return (
+    <DataTable
+      caption={`${formatCount(view.groups.length, 'protection group')} of 10 GB on ${formatCount(view.hosts.length, 'storage node')} (simulated).`}
+      heads={[
+        'PG',
+        ...SLOTS.map((slot) => `Segment ${slot}`),
+        'Available segments',
+        'Write quorum',
+        'Read quorum',
+        'PGCL',
+        'Membership epoch',
+        'Pages by database',
+      ]}
+      rows={view.groups.map((group) => [
+        `PG ${group.id}`,
+        ...SLOTS.map((_, k) => memberWords(fleet, group.id, k)),
+        `${group.healthy} of ${group.copies}`,
+        group.writesOk ? 'yes' : 'no',
+        group.readsOk ? 'yes' : 'no',
+        lsnText(group.pgcl),
+        formatNumber(group.membershipEpoch),
+        pagesWords(owners().group(group.id)),
+      ])}
+    />
+  );
+}

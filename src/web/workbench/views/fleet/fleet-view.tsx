@@ -1,0 +1,164 @@
+import { type KeyboardEvent, type RefObject, useRef, useState } from 'react';
+import type { Fleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { unscalable } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
+import type { FleetForm, FleetScale, ThingRef } from '../../../../app/store/app-store.ts';
+import type { Camera } from '../../../../graphics/render/camera.ts';
+import { cellOf } from '../../../../graphics/scene/fleet/comb.ts';
+import {
+  cursorOf,
+  type FleetSketch,
+  fleetSketch,
+  standsFor,
+} from '../../../../graphics/scene/fleet/fleet-sketch.ts';
+import { copyWords, groupWords } from '../../../../graphics/scene/fleet/fleet-words.ts';
+import { MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
+import {
+  combFor,
+  type FleetCursor,
+  type FleetPlan,
+  mostZoom,
+} from '../../../../graphics/scene/fleet/plan.ts';
+import { partsOf, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
+import { useApp, usePage, useSummary } from '../../hooks/page.ts';
+import { useZoomable } from '../../hooks/use-zoomable.ts';
+import { ViewPicture } from '../frame/view-picture.tsx';
+import { FleetTelling } from './fleet-telling.tsx';
+import { movedCursor } from './moves.ts';
+import { hostTarget, soughtIn, targetWords } from './targets.ts';
+import { useFleet } from './use-fleet.ts';
+import { useTarget } from './use-target.ts';
+
+const HINT = 'Arrow keys move between protection groups, or between segments with Shift';
+
+const wordsFor = (fleet: Fleet, { group, place }: FleetCursor): string => {
+  const copy = place === null ? null : fleet.copy(group, place);
+  return copy ? copyWords(fleet, group, copy) : groupWords(fleet, group);
+};
+
+/** The whole volume: a honeycomb of groups, or nodes against groups, with what losses would leave of it. */
+export function FleetView() {
+  const { store } = usePage();
+  const wanted = useApp((state) => state.fleet);
+  const isFixed = useSummary(({ view }) => view !== null && unscalable(view) !== null);
+  const scale = isFixed ? 'live' : wanted.scale;
+  const liveSize = useSummary(({ view }) => view?.groups.length ?? 0);
+  const size = scale === 'live' ? liveSize : scale;
+  const form = size > MATRIX_GROUPS ? 'comb' : wanted.form;
+  const [cursor, setCursor] = useState<FleetCursor | null>(null);
+  const [under, setUnder] = useState<FleetCursor | null>(null);
+  const camera = useRef<Camera | null>(null);
+  const drawn = useRef<FleetSketch | null>(null);
+  const fleetNow = useFleet(scale);
+  const target = useTarget();
+  const selected = useApp((state) => state.selection);
+  const { shown } = target;
+  const told = cursor ?? (scale === 'live' ? cursorAt(selected, size) : null);
+  // What is read follows the run; the picture does by itself.
+  const reading = useSummary(() =>
+    shown ? targetWords(fleetNow(), shown) : told && wordsFor(fleetNow(), told),
+  );
+
+  const onScale = (next: FleetScale): void => {
+    store.getState().setFleet({ scale: next });
+    setCursor(null);
+    target.choose(null);
+  };
+  const onSeek = (text: string): boolean => {
+    const found = soughtIn(fleetNow(), text);
+    if (found === null) return false;
+    const { group } = found;
+    target.choose(group === null ? hostTarget(found.host) : null);
+    if (group === null) return true;
+    setCursor({ group, place: null });
+    if (drawn.current && form === 'comb') camera.current?.show(areaOf(drawn.current.plan, group));
+    return true;
+  };
+  useCloser(camera, drawn, form);
+  const onKey = (event: KeyboardEvent, { plan }: FleetSketch): boolean => {
+    const moved = movedCursor(event, plan, cursor);
+    if (moved || event.key === 'Escape') {
+      setCursor(moved);
+      target.choose(null);
+    }
+    const enters = event.key === 'Enter' && cursor !== null;
+    const stands = enters ? standsFor(plan.fleet, cursor) : null;
+    if (stands) store.getState().select(stands);
+    return moved !== null || enters;
+  };
+  return (
+    <ViewPicture<FleetSketch>
+      label={
+        form === 'comb'
+          ? 'Fleet: one hexagon per protection group'
+          : 'Fleet: placement of segments on storage nodes'
+      }
+      {...{
+        hint: scale === 'live' ? `${HINT}. Enter selects one.` : `${HINT}.`,
+        reading,
+        onKey,
+        camera,
+      }}
+      stamp={fleetNow}
+      onPoint={(spot) => setUnder(spot ? cursorOf(spot.id) : null)}
+      mostZoom={(room) => (form === 'matrix' ? 1 : mostZoom(size, room))}
+      draw={(room, sight) => {
+        const hosts = shown?.hosts ?? hostsAt(fleetNow(), under ?? cursor);
+        const look = { theme: room.theme, form, camera: sight, cursor, hosts, selected };
+        drawn.current = fleetSketch(fleetNow(), look, room, room.measure);
+        return drawn.current;
+      }}
+    >
+      {(sketch) => <FleetTelling {...{ sketch, scale, target, onScale, onSeek }} />}
+    </ViewPicture>
+  );
+}
+
+const NONE: ReadonlySet<string> = new Set();
+
+/** The node that carries a sector, if it is one that is meant. */
+function hostsAt(fleet: Fleet, at: FleetCursor | null): ReadonlySet<string> {
+  const copy = at === null || at.place === null ? null : fleet.copy(at.group, at.place);
+  return copy ? new Set([copy.host.id]) : NONE;
+}
+
+/** Looks closer through the camera, which the honeycomb has. */
+function useCloser(
+  camera: RefObject<Camera | null>,
+  drawn: RefObject<FleetSketch | null>,
+  form: FleetForm,
+): void {
+  useZoomable({
+    zoomIn: () => camera.current?.zoomIn(),
+    zoomOut: () => camera.current?.zoomOut(),
+    fit: () => camera.current?.fit(),
+    show: ({ kind, id }) => {
+      const group = groupOf(kind, id);
+      if (group === null || !drawn.current || form !== 'comb') return false;
+      if (sightIsClose(camera.current)) camera.current?.fit();
+      else camera.current?.show(areaOf(drawn.current.plan, group));
+      return true;
+    },
+  });
+}
+
+/** The group that a selection is or belongs to. */
+function groupOf(kind: ThingRef['kind'], id: string): number | null {
+  if (kind === 'group') return Number(id);
+  return kind === 'segment' ? partsOf(id as SegmentId).group : null;
+}
+
+/** The group that is selected, or a copy of which is, if it is among so many. */
+function cursorAt(selected: ThingRef | null, groups: number): FleetCursor | null {
+  const group = selected && groupOf(selected.kind, selected.id);
+  return group === null || group >= groups ? null : { group, place: null };
+}
+
+const sightIsClose = (camera: Camera | null): boolean => (camera?.transform.k ?? 1) > 1;
+
+/** A group and those around it, before any camera. */
+function areaOf({ fleet, room }: FleetPlan, group: number) {
+  const comb = combFor(fleet.size, room);
+  const { x, y } = cellOf(comb, group);
+  const r = comb.r * 1.7;
+  return { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
+}

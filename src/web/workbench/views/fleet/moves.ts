@@ -1,0 +1,55 @@
+import type { KeyboardEvent } from 'react';
+import { type Comb, groupAt } from '../../../../graphics/scene/fleet/comb.ts';
+import type { FleetCursor, FleetPlan } from '../../../../graphics/scene/fleet/plan.ts';
+
+/** Rows down and columns across. */
+const STEPS: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+};
+
+/** The next group that way, across the free middle and the end of a row; the same where there is none. */
+function beside(comb: Comb, group: number, [down, across]: readonly [number, number]): number {
+  const { columns, rows, seats } = comb;
+  const step = down * columns + across;
+  for (
+    let cell = (seats?.cellOfGroup[group] ?? group) + step;
+    cell >= 0 && cell < rows * columns;
+    cell += step
+  ) {
+    const found = groupAt(comb, Math.floor(cell / columns), cell % columns);
+    if (found >= 0) return found;
+  }
+  return group;
+}
+
+/** With Shift around the copies of one group: the middle, then places a to f. */
+const TURNS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowUp: -1,
+  ArrowRight: 1,
+  ArrowDown: 1,
+};
+
+const STOPS = 7;
+
+/** Where a key takes the cursor; null when it means nothing. The first key shows where one is. */
+export function movedCursor(
+  { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
+  { comb, fleet: { size } }: FleetPlan,
+  cursor: FleetCursor | null,
+): FleetCursor | null {
+  const { group, place } = cursor ?? { group: 0, place: null };
+  if (shiftKey) return turned({ group, place }, TURNS[key]);
+  if (key === 'Home' || key === 'End') return { group: key === 'Home' ? 0 : size - 1, place };
+  const step = STEPS[key];
+  return step ? { group: cursor ? beside(comb, group, step) : group, place } : null;
+}
+
+function turned({ group, place }: FleetCursor, turn: number | undefined): FleetCursor | null {
+  if (turn === undefined) return null;
+  const stop = ((place ?? -1) + 1 + turn + STOPS) % STOPS;
+  return { group, place: stop === 0 ? null : stop - 1 };
+}

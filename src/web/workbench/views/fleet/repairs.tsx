@@ -1,0 +1,46 @@
+import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { Note } from '../frame/panel.tsx';
+
+interface CopyUnderWay {
+  readonly id: string;
+  readonly percent: number;
+  readonly from: string;
+  readonly words: string;
+}
+
+function copiesIn({ groups, timeUs }: ClusterView): readonly CopyUnderWay[] {
+  return groups.flatMap(({ id, places, segments }) =>
+    places.flatMap(({ slot, replacement }) => {
+      if (replacement === null || replacement.hydrated) return [];
+      const { segment, host, percent, source, doneAtUs } = replacement;
+      const peer = segments.find((each) => each.id === source)?.host;
+      const rest =
+        doneAtUs === null ? '' : `, ${durationText(Math.max(0, doneAtUs - timeUs))} left`;
+      return [
+        {
+          id: segment,
+          percent,
+          from: peer ? `source: ${peer}` : 'waiting for a source',
+          words: `Copying PG ${id} segment ${slot} to ${host}: ${percent}%${rest}`,
+        },
+      ];
+    }),
+  );
+}
+
+/** Copies of segments on their way, with their sources. */
+export function Repairs({ view }: { readonly view: ClusterView }) {
+  const copies = copiesIn(view);
+  if (copies.length === 0) return null;
+  return (
+    <section aria-label="Repairs in progress">
+      {copies.map(({ id, percent, from, words }) => (
+        <Note key={id}>
+          <progress max={100} value={percent} aria-label={words} />
+          {`${words} (${from})`}
+        </Note>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,71 @@
+import {
+  type Fleet,
+  type FleetHost,
+  type FleetLoss,
+  type GroupsByCopies,
+  hostsIn,
+  withoutHosts,
+} from '../../../../analysis/history/fleet/fleet.ts';
+import { lossWords } from '../../../../graphics/scene/fleet/fleet-words.ts';
+import type { Az } from '../../../../sim/aurora/volume/topology.ts';
+
+/** Storage nodes that may be lost together, under one name. */
+export interface LossTarget {
+  readonly name: string;
+  readonly hosts: ReadonlySet<string>;
+}
+
+export const hostTarget = ({ id }: Pick<FleetHost, 'id'>): LossTarget => ({
+  name: id,
+  hosts: new Set([id]),
+});
+
+export const zoneTarget = (fleet: Fleet, az: Az): LossTarget => ({
+  name: `AZ ${az}`,
+  hosts: new Set(hostsIn(fleet, az).map(({ id }) => id)),
+});
+
+/** A zone with one node of another: the loss that leaves everything readable (SIGMOD'17 §2.1: AZ+1). */
+export function zoneAndNode(fleet: Fleet): LossTarget {
+  const { hosts } = zoneTarget(fleet, 'C');
+  return { name: 'AZ C and A1', hosts: new Set([...hosts, 'A1']) };
+}
+
+/** A fleet at scale takes a while to count and is asked again with every step of the run. */
+const known = new WeakMap<Fleet, Map<string, FleetLoss>>();
+
+function lossOf(fleet: Fleet, { name, hosts }: LossTarget): FleetLoss {
+  const losses = known.get(fleet) ?? new Map<string, FleetLoss>();
+  known.set(fleet, losses);
+  const found = losses.get(name) ?? withoutHosts(fleet, ({ id }) => hosts.has(id));
+  losses.set(name, found);
+  return found;
+}
+
+/** How many groups have how many copies now. */
+export const tallyOf = (fleet: Fleet): GroupsByCopies =>
+  lossOf(fleet, { name: 'nothing', hosts: new Set() }).tally;
+
+/** Why none of these nodes answers; null while one does. */
+function awayWords({ hosts }: Fleet, target: LossTarget): string | null {
+  const meant = hosts.filter(({ id }) => target.hosts.has(id));
+  const [why = null, ...others] = new Set(meant.map(({ away }) => away));
+  if (why === null || others.includes(null)) return null;
+  return others.length > 0 ? 'unavailable' : why;
+}
+
+/** What the loss of these nodes leaves, in a sentence. */
+export function targetWords(fleet: Fleet, target: LossTarget): string {
+  return lossWords(target.name, { ...lossOf(fleet, target), away: awayWords(fleet, target) });
+}
+
+type Sought = { readonly group: number } | { readonly group: null; readonly host: FleetHost };
+
+/** What a person looks for: a group by its number, or a storage node by its name; null when there is none. */
+export function soughtIn(fleet: Fleet, text: string): Sought | null {
+  const plain = text.trim().replaceAll(',', '').toUpperCase();
+  const number = /^(?:PG)?\s*(\d+)$/.exec(plain)?.[1];
+  if (number !== undefined) return Number(number) < fleet.size ? { group: Number(number) } : null;
+  const host = fleet.hosts.find(({ id }) => id === plain);
+  return host ? { group: null, host } : null;
+}

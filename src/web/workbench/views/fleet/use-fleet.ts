@@ -1,0 +1,54 @@
+import { useState } from 'react';
+import { type Fleet, liveFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { fleetAtScale } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
+import { type Recoveries, recoveriesIn } from '../../../../analysis/history/fleet/recoveries.ts';
+import type { RunPlayer } from '../../../../app/run/run-player.ts';
+import type { FleetScale } from '../../../../app/store/app-store.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { usePage } from '../../hooks/page.ts';
+import { type PagesOf, usePageOwners } from '../../hooks/use-page-owners.ts';
+
+/** All that a volume laid out by rule takes from the run: which hosts are away, which places count, what is mended. */
+const keyOf = ({ hosts, volume, groups }: ClusterView, size: number, mended: Recoveries): string =>
+  [
+    size,
+    volume.model,
+    ...hosts.map(({ id, state, isolated }) => `${id}${state}${isolated}`),
+    ...(groups[0]?.places ?? []).map(({ struck }) => struck),
+    JSON.stringify(mended),
+  ].join(' ');
+
+/** Remembers the last fleet, as long as nothing in it has changed. */
+class FleetMemo {
+  #view: ClusterView | null = null;
+  #scale: FleetScale = 'live';
+  #key = '';
+  #fleet: Fleet | null = null;
+
+  of(player: RunPlayer, scale: FleetScale, pages: PagesOf): Fleet {
+    const view = player.view();
+    if (this.#fleet && view === this.#view && scale === this.#scale) return this.#fleet;
+    this.#view = view;
+    this.#scale = scale;
+    this.#fleet = scale === 'live' ? liveFleet(view, pages) : this.#atScale(player, scale);
+    return this.#fleet;
+  }
+
+  #atScale(player: RunPlayer, size: number): Fleet {
+    const view = player.view();
+    const done = player.run().interventions.filter(({ at }) => at.timeUs <= view.timeUs);
+    const mended = recoveriesIn(view, done);
+    const key = keyOf(view, size, mended);
+    if (this.#fleet?.extrapolated && key === this.#key) return this.#fleet;
+    this.#key = key;
+    return fleetAtScale(view, size, mended);
+  }
+}
+
+/** The fleet at the present moment; the same object for as long as nothing in it changes. */
+export function useFleet(scale: FleetScale): () => Fleet {
+  const { player } = usePage();
+  const [memo] = useState(() => new FleetMemo());
+  const owners = usePageOwners();
+  return () => memo.of(player, scale, (group) => owners().group(group));
+}

@@ -1,0 +1,93 @@
+import type { Fleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { hostsIn } from '../../../../analysis/history/fleet/fleet.ts';
+import { AZS, type Az } from '../../../../sim/aurora/volume/topology.ts';
+import styles from './fleet.module.css';
+import { hostTarget, type LossTarget, targetWords, zoneAndNode, zoneTarget } from './targets.ts';
+
+interface WhatIfProps {
+  readonly fleet: Fleet;
+  /** How many nodes of each zone are listed: those that the run has. */
+  readonly listed: number;
+  readonly shown: LossTarget | null;
+  /** Something is pointed at, or nothing any more. */
+  onPoint(target: LossTarget | null): void;
+  onChoose(target: LossTarget): void;
+}
+
+/** What the loss of each node or zone would leave. */
+export function WhatIf(props: WhatIfProps) {
+  const { fleet, listed } = props;
+  const worst = zoneAndNode(fleet);
+  return (
+    <div>
+      <div
+        className={styles['nodes']}
+        role="group"
+        aria-label="Availability Zones and storage nodes"
+      >
+        {AZS.map((az) => (
+          <div key={az} className={styles['zone']}>
+            <TargetButton {...props} target={zoneTarget(fleet, az)} down={isDown(fleet, az)}>
+              {`AZ ${az}`}
+            </TargetButton>
+            {hostsIn(fleet, az)
+              .slice(0, listed)
+              .map((host) => (
+                <TargetButton
+                  key={host.id}
+                  {...props}
+                  target={hostTarget(host)}
+                  down={host.away !== null}
+                >
+                  <span>{host.id}</span>
+                  <small>{host.segments}</small>
+                </TargetButton>
+              ))}
+          </div>
+        ))}
+      </div>
+      <div className={styles['worst']}>
+        <TargetButton {...props} target={worst} down={false}>
+          {worst.name}
+        </TargetButton>
+      </div>
+    </div>
+  );
+}
+
+const isDown = (fleet: Fleet, az: Az): boolean =>
+  hostsIn(fleet, az).every(({ away }) => away !== null);
+
+interface TargetButtonProps extends WhatIfProps {
+  readonly target: LossTarget;
+  readonly down: boolean;
+  readonly children: React.ReactNode;
+}
+
+function TargetButton({
+  fleet,
+  target,
+  shown,
+  down,
+  onPoint,
+  onChoose,
+  children,
+}: TargetButtonProps) {
+  return (
+    <button
+      type="button"
+      className={styles['target']}
+      aria-label={targetWords(fleet, target)}
+      aria-pressed={shown?.name === target.name}
+      data-down={down || undefined}
+      data-group={target.hosts.size > 1 || undefined}
+      onPointerEnter={() => onPoint(target)}
+      onPointerLeave={() => onPoint(null)}
+      onFocus={() => onPoint(target)}
+      onBlur={() => onPoint(null)}
+      onClick={() => onChoose(target)}
+    >
+      {children}
+    </button>
+  );
+}

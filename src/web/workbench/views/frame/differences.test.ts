@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { rect } from '../../../../graphics/scene/drawing/geometry.ts';
+import { sheetsFor } from '../../../../graphics/scene/drawing/sheets.ts';
+import { roomOf } from '../../../../graphics/scene/texts.testkit.ts';
+import { differences } from './differences.ts';
+
+function sceneOf({ groundX = 0, actorsX = 0, frontX = 0 }) {
+  const { ground, actors, front, scene } = sheetsFor(roomOf());
+  ground.rect('band', 'band', rect(groundX, 0, 9, 9), 0, { fill: 'red' });
+  actors.lines('line', 'mark', [0, 0, actorsX, 9], { stroke: 'red', dash: [2, 5] });
+  front.text('name', 'A1', frontX, 9, { face: 'name', fill: 'red' });
+  return scene;
+}
+
+const STILL = sceneOf({});
+
+it('has nothing painted of a scene that was drawn anew and is the same', () => {
+  expect(differences(STILL, sceneOf({}))).toEqual({ ground: false, actors: false, front: false });
+});
+
+it('finds one number that differs, in any layer', () => {
+  expect(differences(STILL, sceneOf({ groundX: 1 })).ground).toBe(true);
+  expect(differences(STILL, sceneOf({ actorsX: 1 })).actors).toBe(true);
+  expect(differences(STILL, sceneOf({ frontX: 1 }))).toMatchObject({ actors: false, front: true });
+});
+
+it('leaves alone what stands beside a scrolling part, until that changes', () => {
+  const scrolls = rect(50, 0, 100, 100);
+  const frontOf = (now: Parameters<typeof sceneOf>[0]) =>
+    differences(STILL, { ...sceneOf(now), scrolls }).front;
+  expect([frontOf({ actorsX: 1 }), frontOf({ actorsX: 1, frontX: 1 })]).toEqual([false, true]);
+});

@@ -1,0 +1,128 @@
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { PictureHost } from '../../../../graphics/host/picture-host.ts';
+import type { Camera, Transform } from '../../../../graphics/render/camera.ts';
+import {
+  type Picture,
+  type PictureSize,
+  type Room,
+  type Spot,
+  spotAt,
+} from '../../../../graphics/scene/drawing/picture.ts';
+import { usePage } from '../../hooks/page.ts';
+import { useShowing } from '../../hooks/showing.ts';
+import { STILL, useCamera } from '../../hooks/use-camera.ts';
+import { useIntervene } from '../../hooks/use-perform.ts';
+import { differences } from './differences.ts';
+
+/** How a view is drawn. */
+export interface Drawing<P extends Picture> {
+  /** What the picture is, for those who do not see it. */
+  readonly label: string;
+  /** The present moment, seen through the camera where there is one. */
+  draw(room: Room, sight: Transform): P;
+  /** The same for paper and files, where that shows more than the screen. */
+  print?(room: Room): Picture;
+  /** Whether what it draws has come to the present moment; without it, it always has. */
+  isReady?(): boolean;
+  /** What changes whenever the picture does, beside what `draw` closes over. */
+  stamp?(): unknown;
+  /** With it the picture can be moved and enlarged, so many times at most in that much room. */
+  mostZoom?(room: PictureSize): number;
+  /** Where the camera is to be had, once it is there. */
+  readonly camera?: RefObject<Camera | null>;
+  /** Something was pressed; true when that was not meant to select it. */
+  onPress?(spot: Spot): boolean;
+}
+
+/** A view's picture in its host. */
+export interface Hosted<P extends Picture> {
+  host: PictureHost<Spot> | null;
+  picture: P | null;
+  sight: Transform;
+  /** Hears of a picture that is new for another reason than that the run has moved. */
+  redrawn(): void;
+}
+
+/** Shows a view by the picture host, anew whenever its stamp, its room or React has changed something. */
+export function useHost<P extends Picture>(
+  frame: RefObject<HTMLElement | null>,
+  drawing: Drawing<P>,
+): Hosted<P> {
+  const { player, store } = usePage();
+  const intervene = useIntervene();
+  const latest = useRef(drawing);
+  latest.current = drawing;
+  const [hosted] = useState<Hosted<P>>({ host: null, picture: null, sight: STILL, redrawn() {} });
+  const [size, setSize] = useState<PictureSize | null>(null);
+  useLayoutEffect(() => {
+    if (!frame.current) return;
+    const host: PictureHost<Spot> = new PictureHost(frame.current, {
+      // The room is another object whenever anything about it has changed.
+      changed: () => setSize(host.room),
+      openMenu: (subject) => store.getState().openMenu(subject),
+      press: (spot) => {
+        if (spot.deed?.act) intervene(spot.deed.act);
+        else if (!latest.current.onPress?.(spot) && spot.stands)
+          store.getState().select(spot.stands);
+      },
+    });
+    hosted.host = host;
+    setSize(host.room);
+    return () => {
+      host.destroy();
+      hosted.host = null;
+    };
+  }, [frame, hosted, store, intervene]);
+  useLayoutEffect(() => {
+    if (!size) return;
+    let stamp = drawing.stamp?.();
+    paint(hosted, drawing);
+    hosted.redrawn();
+    return player.subscribe(() => {
+      const now = drawing.stamp?.();
+      if (now !== stamp) paint(hosted, drawing);
+      stamp = now;
+    });
+  });
+  const asked = useRef(0);
+  useCamera(frame, {
+    room: size,
+    most: (size && drawing.mostZoom?.(size)) ?? null,
+    handle: drawing.camera,
+    // The picture is drawn anew through it, once a frame.
+    moved(transform) {
+      hosted.sight = transform;
+      cancelAnimationFrame(asked.current);
+      asked.current = requestAnimationFrame(() => paint(hosted, latest.current));
+    },
+  });
+  useShowing(
+    ({ theme, room }) => {
+      if (!hosted.host || !hosted.picture) return null;
+      const { draw, print = draw } = latest.current;
+      const here = { ...hosted.host.room, theme };
+      if (!room) return print(here, hosted.sight).scene;
+      return print({ ...here, widthPx: room.width, heightPx: room.height }, STILL).scene;
+    },
+    () => latest.current.isReady?.() ?? true,
+  );
+  return hosted;
+}
+
+function paint<P extends Picture>(hosted: Hosted<P>, { draw, label }: Drawing<P>): void {
+  hosted.host?.show((room) => {
+    const picture = draw(room, hosted.sight);
+    const dirty = hosted.picture && differences(hosted.picture.scene, picture.scene);
+    hosted.picture = picture;
+    // Marks are too many for a button each: arrow keys read them. What acts on the run has one.
+    const spots = picture.spots.filter(({ deed }) => deed);
+    const at = (px: number, py: number) => spotAt(picture, px, py);
+    return {
+      scene: picture.scene,
+      says: picture.says || label,
+      spots,
+      at,
+      ...(dirty && { dirty }),
+    };
+  });
+}

@@ -1,0 +1,114 @@
+import {
+  type KeyboardEvent,
+  type PointerEvent,
+  type ReactNode,
+  useLayoutEffect,
+  useReducer,
+  useRef,
+  useState,
+} from 'react';
+import { type Picture, type Spot, spotAt } from '../../../../graphics/scene/drawing/picture.ts';
+import { usePage, useSummary } from '../../hooks/page.ts';
+import { type Dragged, useDrag, useLeaving, useWheel } from './gestures.ts';
+import { type Drawing, type Hosted, useHost } from './use-host.ts';
+import styles from './view-picture.module.css';
+
+interface ViewPictureProps<P extends Picture> extends Drawing<P> {
+  /** What keys do on it. */
+  readonly hint: string;
+  /** What keys have gone to, in words; null for nothing. */
+  readonly reading: string | null;
+  /** A key pressed on the picture; true when it meant something. */
+  onKey(event: KeyboardEvent, picture: P): boolean;
+  /** What is pointed at now; null for nothing. */
+  onPoint?(spot: Spot | null): void;
+  /** The picture was dragged or wheeled so far towards later; pictures without it stay where they are. */
+  onPan?(dxPx: number, picture: P): void;
+  /** The wheel was turned with Control: 1 asks for more of less, −1 for less of more. */
+  onZoom?(direction: 1 | -1): void;
+  /** Its sentence and its panel, made of the picture that is on the screen. */
+  children?(picture: P): ReactNode;
+}
+
+/** What is read out stands at the top, clear of any axis, unless it would cover what it is about. */
+const READING_PX = 96;
+
+/** The picture of a view. Pointing at something reads it out; pressing selects it. */
+export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
+  const { store } = usePage();
+  const frame = useRef<HTMLDivElement>(null);
+  const hosted = useHost(frame, props);
+  const [pointed, setPointed] = useState<Spot | null>(null);
+  // What a finger has touched stays to be read, but not over another picture.
+  const [label, setLabel] = useState(props.label);
+  if (label !== props.label) {
+    setLabel(props.label);
+    setPointed(null);
+  }
+  const pan: Dragged = (dxPx) => hosted.picture && props.onPan?.(dxPx, hosted.picture);
+  const drag = useDrag(props.onPan ? pan : null);
+  useWheel(frame, props.onPan ? { pan, zoom: (direction) => props.onZoom?.(direction) } : null);
+  const point = (spot: Spot | null): void => {
+    setPointed((old) => (old?.id === spot?.id ? old : spot));
+    if (spot?.id !== pointed?.id) props.onPoint?.(spot);
+    store.getState().setHover(spot?.stands ?? null);
+  };
+  useLeaving(frame, pointed && (() => point(null)));
+  const at = ({ currentTarget, clientX, clientY }: PointerEvent<HTMLElement>): Spot | null => {
+    const { left, top } = currentTarget.getBoundingClientRect();
+    return hosted.picture && spotAt(hosted.picture, clientX - left, clientY - top);
+  };
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.target !== event.currentTarget || !hosted.picture) return;
+    // What keys go to is read, wherever the pointer rests.
+    if (pointed) point(null);
+    if (props.onKey(event, hosted.picture)) event.preventDefault();
+  };
+  const reading = pointed?.name ?? props.reading;
+  return (
+    <div className={styles['picture']}>
+      <div
+        ref={frame}
+        className={styles['frame']}
+        data-pans={props.onPan !== undefined}
+        role="group"
+        aria-label={props.label}
+        aria-describedby="view-reading"
+        data-keys="stage"
+        tabIndex={0}
+        onKeyDown={onKey}
+        onPointerDown={drag.begin}
+        onPointerMove={(event) => drag.move(event) || point(at(event))}
+        // A finger leaves as it is lifted: what it has touched stays to be read.
+        onPointerLeave={({ pointerType }) => pointerType === 'touch' || point(null)}
+        onPointerCancel={drag.end}
+        onPointerUp={(event) => drag.end() || point(at(event))}
+      />
+      <p
+        className={styles['reading']}
+        id="view-reading"
+        aria-live={pointed ? 'off' : 'polite'}
+        data-low={(pointed !== null && pointed.y + pointed.h < READING_PX) || undefined}
+        data-hint={reading === null || undefined}
+      >
+        {reading ?? props.hint}
+      </p>
+      <Told hosted={hosted} tell={props.children} />
+    </div>
+  );
+}
+
+interface ToldProps<P extends Picture> {
+  readonly hosted: Hosted<P>;
+  readonly tell: ViewPictureProps<P>['children'];
+}
+
+/** Follows the picture as often as React shows the run, not with every frame. */
+function Told<P extends Picture>({ hosted, tell }: ToldProps<P>) {
+  useSummary((summary) => summary);
+  const [, tellAgain] = useReducer((times: number) => times + 1, 0);
+  useLayoutEffect(() => {
+    hosted.redrawn = tellAgain;
+  }, [hosted]);
+  return hosted.picture && tell?.(hosted.picture);
+}

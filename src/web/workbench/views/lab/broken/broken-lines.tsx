@@ -1,0 +1,35 @@
+import type {
+  BrokenStory,
+  StoryLine,
+} from '../../../../../analysis/experiments/broken/broken-story.ts';
+import { clockText } from '../../../../../sim/aurora/narration/clock-text.ts';
+import styles from './broken.module.css';
+import { useBroken } from './use-broken.ts';
+
+export const SIDES: Readonly<Record<StoryLine['side'], string>> = {
+  broken: 'Rule broken',
+  whole: 'Rule in place',
+  both: 'Both',
+};
+
+/** The story line by line; each leads to its moment. */
+export function BrokenLines({ story }: { readonly story: BrokenStory }) {
+  const { open } = useBroken();
+  return (
+    <ol className={styles['lines']} aria-label="What happens">
+      {story.lines.map((line, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the lines of a story keep their places.
+        <li key={i} data-side={line.side}>
+          <button
+            type="button"
+            onClick={() => open(line.side === 'whole' ? 'whole' : 'broken', line)}
+          >
+            <time>{clockText(line.at.timeUs)}</time>
+            {line.side === 'both' ? null : <b>{SIDES[line.side]}: </b>}
+            {line.says}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,124 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { BROKEN_CHECK } from '../../../../../analysis/experiments/broken/broken-report.ts';
+import type { ViewDeed } from '../../../../../app/store/look.ts';
+import {
+  type BrokenPicture,
+  brokenPicture,
+  type StopSpot,
+} from '../../../../../graphics/scene/experiments/broken-picture.ts';
+import { usePage } from '../../../hooks/page.ts';
+import { Button } from '../../../kit/button.tsx';
+import { Buttons, Fold } from '../../frame/panel.tsx';
+import { ViewPicture } from '../../frame/view-picture.tsx';
+import styles from '../lab.module.css';
+import { nextSpot } from '../next-spot.ts';
+import { QuestionSheet } from '../question.tsx';
+import { BrokenLines } from './broken-lines.tsx';
+import { BreakableRules } from './broken-rules.tsx';
+import { answerText, triedText } from './broken-words.ts';
+import { useBroken } from './use-broken.ts';
+
+/** A rule is broken, and the shortest run that suffers from it stands beside the same acts with the rule. */
+export function BrokenQuestion() {
+  const { story, open } = useBroken();
+  const [chosen, choose] = useState<{ readonly of: unknown; readonly spot: StopSpot } | null>(null);
+  // In another picture it is nowhere.
+  const cursor = chosen && chosen.of === story ? chosen.spot : null;
+  const onKey = (key: string, { spots }: BrokenPicture): boolean => {
+    if (key === 'Enter' && cursor) open(cursor.run, cursor.line);
+    const next = nextSpot(key, cursor?.id ?? null, spots);
+    if (next) choose({ of: story, spot: next });
+    return next !== undefined || key === 'Enter';
+  };
+  return (
+    <BrokenFrame>
+      {story === null ? null : (
+        <div className={styles['room']}>
+          <ViewPicture<BrokenPicture>
+            label="The same actions with the rule broken and in place"
+            hint="Arrow keys move between steps; Enter opens the run at that step."
+            reading={cursor?.name ?? null}
+            onKey={({ key }, picture) => onKey(key, picture)}
+            onPress={(spot) => {
+              const { run, line } = spot as StopSpot;
+              open(run, line);
+              return true;
+            }}
+            draw={(room) => brokenPicture(story, cursor?.id ?? null, room)}
+          />
+        </div>
+      )}
+    </BrokenFrame>
+  );
+}
+
+/** The rule, what comes of it so far, and the rules to choose from, around a picture or a table. */
+export function BrokenFrame({ children }: { readonly children: ReactNode }) {
+  const { links } = usePage();
+  const used = useBroken();
+  const { rule, search, shortening, story } = used;
+  const isOfThis = search.setup?.rule === rule.id;
+  const { done, size } = shortening;
+  const stall = isOfThis ? search.result?.stall : undefined;
+  // It begins by itself, as every question does.
+  useEffect(() => {
+    if (!isOfThis) used.begin(rule);
+  });
+  return (
+    <QuestionSheet
+      asks={`${rule.title}. ${rule.says}`}
+      answer={story ? answerText(story) : awaitedText(used)}
+      deed={deedOf(used)}
+      progress={
+        isOfThis && shortening.isRunning ? (
+          <progress aria-label="Minimizing the failing run" value={done} max={size} />
+        ) : null
+      }
+      problem={
+        search.problem ??
+        shortening.problem ??
+        (stall ? `A run was skipped: ${stall.message}` : null)
+      }
+      stall={stall}
+      tried={isOfThis ? triedText(search) : ''}
+      check={story && BROKEN_CHECK}
+      settings={
+        <>
+          <BreakableRules />
+          {story ? (
+            <Buttons name="Failing run">
+              <Button onClick={() => void links.copyFragment(story.link)}>Copy link</Button>
+            </Buttons>
+          ) : null}
+          {story ? (
+            <Fold name="Step by step">
+              <BrokenLines story={story} />
+            </Fold>
+          ) : null}
+        </>
+      }
+    >
+      {children}
+    </QuestionSheet>
+  );
+}
+
+type Used = ReturnType<typeof useBroken>;
+
+function awaitedText({ rule, search, shortening }: Used): string {
+  if (search.setup?.rule !== rule.id || search.isRunning)
+    return 'Searching for a run that fails without this rule.';
+  if (shortening.isRunning) return 'Found a failing run. Reducing it to the fewest actions.';
+  if (search.result === null) return 'What would go wrong without this rule?';
+  if (search.result.failed.length > 0)
+    return 'A run failed, but the search was stopped before it was minimized.';
+  return 'No run has failed so far.';
+}
+
+/** Begins the search, stops it, or plays what it found. */
+function deedOf({ rule, search, shortening, story, begin, stop, play }: Used): ViewDeed {
+  const isOfThis = search.setup?.rule === rule.id;
+  if (isOfThis && (search.isRunning || shortening.isRunning)) return { words: 'Stop', run: stop };
+  if (isOfThis && story !== null) return { words: 'Play the failure', run: play };
+  return { words: 'Break the rule', run: () => begin(rule) };
+}

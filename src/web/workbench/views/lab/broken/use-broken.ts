@@ -1,0 +1,97 @@
+import { askedRule } from '../../../../../analysis/experiments/broken/asked-rule.ts';
+import type {
+  BrokenStory,
+  StoryLine,
+} from '../../../../../analysis/experiments/broken/broken-story.ts';
+import {
+  type BrokenSetup,
+  FIND_BROKEN,
+  type Search,
+} from '../../../../../analysis/experiments/broken/find-broken.ts';
+import {
+  SHORTEN_BROKEN,
+  type ShortenSetup,
+} from '../../../../../analysis/experiments/broken/shorten-broken.ts';
+import type { StudyState } from '../../../../../analysis/experiments/study.ts';
+import { RATES } from '../../../../../app/player/playback.ts';
+import type { Mutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
+import { type Position, START } from '../../../../../sim/engine/time.ts';
+import { usePage } from '../../../hooks/page.ts';
+import { useStudy, whenOver } from '../../../hooks/use-study.ts';
+import { useAsked } from '../use-asked.ts';
+import { useExcursion } from '../use-excursion.ts';
+import { answerText } from './broken-words.ts';
+
+interface UsedBroken {
+  /** The rule that is asked about. */
+  readonly rule: Mutation;
+  readonly search: StudyState<BrokenSetup, Search>;
+  readonly shortening: StudyState<ShortenSetup, BrokenStory | null>;
+  /** What was found for this rule. */
+  readonly story: BrokenStory | null;
+  /** Breaks a rule, and looks for a run that suffers from it. */
+  begin(rule: Mutation): void;
+  stop(): void;
+  /** Plays the run that went wrong, from its first act to where it shows. */
+  play(): void;
+  /** Opens one of the two runs at a line of their story. */
+  open(run: 'broken' | 'whole', line: StoryLine): void;
+}
+
+/** A story plays for so long at most, but no faster than can be followed. */
+const PLAYED_S = 15;
+const SLOWEST_US = 1_000;
+
+/** The search for a run that a broken rule spoils, and its story: picture and table show the same. */
+export function useBroken(): UsedBroken {
+  const { player, say } = usePage();
+  const excursion = useExcursion();
+  const { settings, change } = useAsked('broken');
+  const [shortening, shorten] = useStudy(SHORTEN_BROKEN, (made) =>
+    whenOver(made, ({ result }) => result && say(answerText(result))),
+  );
+  const [search, find] = useStudy(FIND_BROKEN, (made) =>
+    whenOver(made, ({ setup, result }) => {
+      const isFound = result !== null && result.failed.length > 0 && FIND_BROKEN.isEnough?.(result);
+      if (setup && isFound) shorten.begin({ ...setup, seeds: result.failed });
+    }),
+  );
+  const rule = askedRule(settings);
+  const story = search.setup?.rule === rule.id ? shortening.result : null;
+  const open = (run: 'broken' | 'whole', at: Position): void => {
+    if (story === null) return;
+    const says =
+      run === 'broken' ? `Rule broken: ${rule.title}.` : 'The same actions with the rule in place.';
+    excursion.open(story[run], at, { tab: 'cluster', says });
+  };
+  return {
+    rule,
+    search,
+    shortening,
+    story,
+    begin: ({ id }) => {
+      change({ rule: id });
+      shorten.forget();
+      find.begin({ rule: id, engine: player.run().scenario.config.engine });
+    },
+    stop: () => {
+      shorten.stop();
+      find.stop();
+    },
+    play: () => {
+      if (story === null) return;
+      const { at, count } = story.violation;
+      const from = story.broken.interventions[0]?.at ?? START;
+      open('broken', from);
+      // Some show only after seconds in which little happens.
+      const leastUs = Math.max(SLOWEST_US, (at.timeUs - from.timeUs) / PLAYED_S);
+      player.setRate(RATES.findLast((rateUs) => rateUs <= 2 * leastUs) ?? leastUs);
+      player.playFor({
+        comes: (happening) => happening.count >= count,
+        untilUs: () => at.timeUs,
+        missed: () => undefined,
+      });
+    },
+    open: (run, { at }) => open(run, at),
+  };
+}

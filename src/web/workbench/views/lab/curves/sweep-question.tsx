@@ -1,0 +1,37 @@
+import { useState } from 'react';
+import { curvesPicture } from '../../../../../graphics/scene/experiments/curves-picture.ts';
+import { textOfPoint } from '../../../../../graphics/scene/experiments/curves-words.ts';
+import { ViewPicture } from '../../frame/view-picture.tsx';
+import styles from '../lab.module.css';
+import { nextSpot } from '../next-spot.ts';
+import { SweepFrame } from './sweep-frame.tsx';
+import type { SweepSheet } from './sweep-sheets.ts';
+
+/** How a figure changes with one setting, as a chart. */
+export function SweepQuestion(sheet: SweepSheet) {
+  const [cursor, setCursor] = useState<string | null>(null);
+  return (
+    <SweepFrame {...sheet}>
+      {(report) => (
+        <div className={styles['room']}>
+          <ViewPicture
+            label={report ? `${sheet.title}: ${report.yLabel}, by ${report.xLabel}` : sheet.title}
+            hint="Arrow keys move between points."
+            reading={report && textOfPoint(report, cursor)}
+            isReady={() => report !== null}
+            onKey={({ key }, { spots }) => {
+              const next = nextSpot(key, cursor, spots);
+              if (next) setCursor(next.id);
+              return next !== undefined;
+            }}
+            onPress={({ id }) => {
+              setCursor(id);
+              return true;
+            }}
+            draw={(room) => curvesPicture(report, cursor, room)}
+          />
+        </div>
+      )}
+    </SweepFrame>
+  );
+}

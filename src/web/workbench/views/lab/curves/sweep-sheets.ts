@@ -1,0 +1,33 @@
+import type { Sweep } from '../../../../../analysis/experiments/curves/sweep.ts';
+import { RECOVERY_EXPERIMENT } from '../../../../../analysis/experiments/recovery/recovery-experiment.ts';
+import { THROUGHPUT_EXPERIMENT } from '../../../../../analysis/experiments/throughput/throughput-experiment.ts';
+
+/** A sweep, and the words that the page has around it. */
+export interface SweepSheet {
+  readonly sweep: Sweep;
+  readonly title: string;
+  readonly asks: string;
+}
+
+export const SWEEP_SHEETS: readonly SweepSheet[] = [
+  { sweep: RECOVERY_EXPERIMENT, title: 'Recovery', asks: 'How long does recovery take?' },
+  {
+    sweep: THROUGHPUT_EXPERIMENT,
+    title: 'Throughput',
+    asks: 'How much load can one instance handle?',
+  },
+];
+
+export const SETTING_LABELS: Readonly<Record<string, string>> = {
+  nodes: 'Storage nodes',
+  load: 'Load',
+  connections: 'Connections',
+  seeds: 'Seeds',
+};
+
+/** Labels for the setting values that do not explain themselves. */
+export const VALUE_LABELS: Readonly<Record<string, string>> = {
+  log: 'redo log length',
+  volume: 'volume size',
+  size: 'instance size',
+};

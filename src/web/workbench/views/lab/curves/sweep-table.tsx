@@ -1,0 +1,42 @@
+import {
+  curveFigure,
+  pointName,
+  publishedAs,
+} from '../../../../../graphics/scene/experiments/curves-words.ts';
+import { DataTable } from '../../frame/data-table.tsx';
+import { SweepFrame } from './sweep-frame.tsx';
+import type { SweepSheet } from './sweep-sheets.ts';
+
+/** The figures behind the chart. */
+export const SweepTable = (sheet: SweepSheet) => (
+  <SweepFrame {...sheet}>
+    {(report) =>
+      report && (
+        <DataTable
+          caption={`${sheet.title}: ${report.yLabel}.`}
+          heads={[
+            'Point',
+            report.kind === 'calibrated' ? 'Calibrated' : 'Simulated',
+            'Range over seeds',
+            'Calculated',
+            'Paper',
+            'Explanation',
+          ]}
+          rows={report.curves.flatMap(({ name, points }) =>
+            points.map((point) => {
+              const { simulated, least, most, calculated, published, why } = point;
+              return [
+                pointName(report, name, point),
+                curveFigure(simulated),
+                `${curveFigure(least)} to ${curveFigure(most)}`,
+                curveFigure(calculated),
+                published ? `${curveFigure(published.value)} (${publishedAs(published)})` : '–',
+                why,
+              ];
+            }),
+          )}
+        />
+      )
+    }
+  </SweepFrame>
+);

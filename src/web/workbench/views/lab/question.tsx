@@ -1,0 +1,103 @@
+import type { ReactNode } from 'react';
+import type { CrossCheck } from '../../../../analysis/experiments/checks/cross-check.ts';
+import type { StudyState } from '../../../../analysis/experiments/study.ts';
+import type { ViewDeed } from '../../../../app/store/look.ts';
+import type { StallReport } from '../../../../scenario/links/stall-link.ts';
+import { StudyProgress } from '../../kit/progress.tsx';
+import { TermText } from '../../kit/term-text.tsx';
+import { Fold, Note, ViewPanel } from '../frame/panel.tsx';
+import { Says } from '../frame/says.ts';
+import { StallLink } from '../frame/stall-link.tsx';
+import styles from './lab.module.css';
+import { useVerdict } from './use-answer.ts';
+
+interface QuestionSheetProps {
+  /** The question, as a person would ask it. */
+  readonly asks: string;
+  /** The answer as a sentence, as far as it is known. */
+  readonly answer: string;
+  /** There is no answer yet, and one will come by itself. */
+  readonly isAwaited?: boolean;
+  /** What begins or ends the search for it. */
+  readonly deed: ViewDeed | null;
+  /** How far that search is, or what kept it from going on. */
+  readonly progress?: ReactNode;
+  readonly problem: string | null;
+  readonly stall?: StallReport | undefined;
+  /** How much was tried, and what is assumed. */
+  readonly tried: string;
+  readonly assumes?: string;
+  /** Null while there is nothing to check. */
+  readonly check: CrossCheck | null;
+  readonly settings: ReactNode;
+  /** The picture, or a table of the same; null while there is none. */
+  readonly children: ReactNode;
+}
+
+const VERDICTS: Readonly<Record<CrossCheck['verdict'], string>> = {
+  agrees: 'Cross-check agrees',
+  differs: 'Cross-check disagrees',
+  none: 'No cross-check',
+};
+
+/** One question: asked above its picture and answered below it; in the panel, what it can be asked about. */
+export function QuestionSheet(props: QuestionSheetProps) {
+  const {
+    asks,
+    answer,
+    isAwaited = false,
+    deed,
+    progress,
+    problem,
+    tried,
+    assumes = '',
+    check,
+  } = props;
+  useVerdict(() => ({ says: `${asks} ${answer}`, note: `${tried} ${assumes}`.trim() }));
+  return (
+    <div className={styles['question']} aria-busy={isAwaited}>
+      <header>
+        <h2>
+          <TermText text={asks} />
+        </h2>
+        {progress ?? <p>{tried}</p>}
+        {problem === null ? null : (
+          <p role="alert">
+            {problem} <StallLink stall={props.stall} />
+          </p>
+        )}
+      </header>
+      {props.children}
+      <Says says={answer} deed={deed} />
+      <ViewPanel>
+        <div>{props.settings}</div>
+        {check || assumes ? (
+          <Fold name={check ? VERDICTS[check.verdict] : 'Assumptions'}>
+            {check ? <Note>{check.says}</Note> : null}
+            {assumes ? <Note>{assumes}</Note> : null}
+          </Fold>
+        ) : null}
+      </ViewPanel>
+    </div>
+  );
+}
+
+interface Studied {
+  readonly state: StudyState<unknown, unknown>;
+  /** Says what a press begins; null where nothing is left to try. */
+  readonly words: string | null;
+  begin(): void;
+  stop(): void;
+}
+
+/** What begins and stops a study, and how far it is. */
+export function studied({ state, words, begin, stop }: Studied) {
+  const { isRunning, problem, stall } = state;
+  if (!isRunning) return { deed: words === null ? null : { words, run: begin }, problem, stall };
+  const progress = (
+    <p>
+      <StudyProgress part="run" state={state} />
+    </p>
+  );
+  return { deed: { words: 'Stop', run: stop }, problem, progress };
+}

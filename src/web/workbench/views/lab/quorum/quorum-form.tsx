@@ -1,0 +1,52 @@
+import {
+  lengthOf,
+  type QuorumAsked,
+  type SettingName,
+  STEPS,
+} from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
+import { settingText } from '../../../../../graphics/scene/experiments/quorum-words.ts';
+import { formatNumber } from '../../../../../text/format.ts';
+import styles from './quorum.module.css';
+import type { UsedQuorum } from './use-quorum.ts';
+
+const LABELS: readonly (readonly [SettingName, string])[] = [
+  ['node', 'Each node fails'],
+  ['zone', 'Each AZ fails'],
+  ['down', 'An AZ outage lasts'],
+  ['repair', 'Segment repair time'],
+  ['groups', 'Protection groups'],
+];
+
+const wordsFor = (name: SettingName, value: string): string =>
+  name === 'groups' ? formatNumber(Number(value)) : settingText(name, lengthOf(value));
+
+/** All settings in a sentence. */
+export const askedText = (asked: QuorumAsked): string =>
+  `${LABELS.map(([name, label]) => `${label}: ${wordsFor(name, asked[name])}`).join('; ')}.`;
+
+/** What fails how often, how fast it is repaired, and how large the fleet is. */
+export function QuorumForm({ asked, change }: Pick<UsedQuorum, 'asked' | 'change'>) {
+  return LABELS.map(([name, label]) => {
+    const [steps, usual]: readonly [readonly string[], string] = STEPS[name];
+    const value = asked[name];
+    const says = wordsFor(name, value);
+    return (
+      <label key={name} className={styles['slider']}>
+        <span>{label}</span>
+        <output>{says}</output>
+        <input
+          type="range"
+          aria-label={label}
+          aria-valuetext={says}
+          min={0}
+          max={steps.length - 1}
+          value={steps.indexOf(value)}
+          onChange={({ target }) => {
+            const next = steps[Number(target.value)] ?? usual;
+            change({ [name]: next === usual ? null : next });
+          }}
+        />
+      </label>
+    );
+  });
+}

@@ -1,0 +1,93 @@
+import { type ReactNode, useState } from 'react';
+import { LOSSES, type Loss } from '../../../../../analysis/experiments/quorum/group.ts';
+import { quorumCheck } from '../../../../../analysis/experiments/quorum/quorum-check.ts';
+import type { Picture } from '../../../../../graphics/scene/drawing/picture.ts';
+import { quorumPicture } from '../../../../../graphics/scene/experiments/quorum-picture.ts';
+import { riskAnswer, riskText } from '../../../../../graphics/scene/experiments/quorum-words.ts';
+import { ViewPicture } from '../../frame/view-picture.tsx';
+import { ChoiceField } from '../choice.tsx';
+import styles from '../lab.module.css';
+import { nextSpot } from '../next-spot.ts';
+import { QuestionSheet } from '../question.tsx';
+import { useAnswer } from '../use-answer.ts';
+import { useAsked } from '../use-asked.ts';
+import { askedText, QuorumForm } from './quorum-form.tsx';
+import { quorumRows } from './quorum-rows.ts';
+import { type UsedQuorum, useQuorum } from './use-quorum.ts';
+
+/** How often each rule loses a quorum in a fleet, on one scale. */
+export function QuorumQuestion() {
+  const used = useQuorum();
+  const { rows } = used;
+  const [cursor, setCursor] = useState<string | null>(null);
+  const { settings, change } = useAsked('quorum');
+  const loss = LOSSES.find((each) => each === settings.get('show')) ?? 'reads';
+  const setLoss = (next: Loss): void => change({ show: next === 'reads' ? null : next });
+  const read = rows.find(({ id }) => id === cursor);
+  const onKey = (key: string, { spots }: Picture): boolean => {
+    const next = nextSpot(key, cursor, spots);
+    if (next) setCursor(next.id);
+    return next !== undefined;
+  };
+  return (
+    <QuorumFrame {...{ used, loss, setLoss }}>
+      <div className={styles['room']}>
+        <ViewPicture
+          label="Lose a quorum: mean time between losses under each quorum rule"
+          hint="Arrow keys move between quorum rules."
+          reading={read ? riskText(read.name, loss, read.risks[loss]) : null}
+          onKey={({ key }, picture) => onKey(key, picture)}
+          draw={(room) => quorumPicture(rows, { loss, cursor }, room)}
+        />
+      </div>
+    </QuorumFrame>
+  );
+}
+
+const MONTHLY = '30d';
+const LOSS_WORDS = { writes: 'write quorum', reads: 'read quorum', data: 'data' } as const;
+
+interface QuorumFrameProps {
+  readonly used: UsedQuorum;
+  /** The picture shows one loss at a time; the table has all. */
+  readonly loss?: Loss;
+  setLoss?(loss: Loss): void;
+  readonly children: ReactNode;
+}
+
+/** The question, its answer and its settings around a picture or a table. */
+export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumFrameProps) {
+  useAnswer(() => quorumRows(used.rows, askedText(used.asked)));
+  const isMonthly = used.asked.node === MONTHLY;
+  return (
+    <QuestionSheet
+      asks="How often is a quorum lost?"
+      answer={riskAnswer(used.rows, loss)}
+      deed={
+        isMonthly
+          ? { words: 'Fail nodes yearly', run: () => used.change({ node: null }) }
+          : { words: 'Fail nodes monthly', run: () => used.change({ node: MONTHLY }) }
+      }
+      problem={used.state.problem && 'The simulation failed, so there are no error bars.'}
+      tried="Calculated, with simulated error bars."
+      assumes="The calculation and simulation assume independent failures. Losing a read quorum counts as data loss, so the data loss rate is an upper bound."
+      check={quorumCheck(used.rows)}
+      settings={
+        <>
+          {setLoss ? (
+            <ChoiceField
+              label="Loss of"
+              value={loss}
+              options={LOSSES}
+              says={(each) => LOSS_WORDS[each]}
+              onChoose={setLoss}
+            />
+          ) : null}
+          <QuorumForm {...used} />
+        </>
+      }
+    >
+      {children}
+    </QuestionSheet>
+  );
+}

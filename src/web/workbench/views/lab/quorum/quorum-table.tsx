@@ -1,0 +1,45 @@
+import { LOSSES } from '../../../../../analysis/experiments/quorum/group.ts';
+import {
+  LOST,
+  lastingText,
+  oftenText,
+  timesText,
+} from '../../../../../graphics/scene/experiments/quorum-words.ts';
+import { DataTable } from '../../frame/data-table.tsx';
+import { QuorumFrame } from './quorum-question.tsx';
+import { useQuorum } from './use-quorum.ts';
+
+/** The figures behind the picture. */
+export function QuorumTable() {
+  const used = useQuorum();
+  return (
+    <QuorumFrame used={used}>
+      <DataTable
+        caption="How often each loss occurs anywhere in the fleet, under each quorum rule. The rate of data loss is an upper bound."
+        heads={[
+          'Rule and loss',
+          'Frequency (calculated)',
+          'Times per year (calculated)',
+          'Times per year (simulated, 95% confidence interval)',
+          'Probability within a year (calculated)',
+          'Times per year, including overlapping losses (calculated)',
+          'Typical duration (calculated)',
+        ]}
+        rows={used.rows.flatMap(({ name, risks }) =>
+          LOSSES.map((loss) => {
+            const { perYear, timesPerYear, chance, lastsYears, simulated } = risks[loss];
+            return [
+              `${name}: ${LOST[loss]}`,
+              oftenText(perYear),
+              timesText(perYear),
+              simulated ? `${timesText(simulated.low)} to ${timesText(simulated.high)}` : '–',
+              timesText(chance),
+              timesText(timesPerYear),
+              loss === 'data' ? '–' : lastingText(lastsYears),
+            ];
+          }),
+        )}
+      />
+    </QuorumFrame>
+  );
+}

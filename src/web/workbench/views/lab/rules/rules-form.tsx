@@ -1,0 +1,113 @@
+import type { PropsWithChildren } from 'react';
+import { COMPARED_RULES } from '../../../../../analysis/experiments/rules/rule.ts';
+import { MOST_RULES } from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import { durationText } from '../../../../../graphics/scene/drawing/amount-words.ts';
+import { formatCount, formatNumber } from '../../../../../text/format.ts';
+import { Button } from '../../../kit/button.tsx';
+import { Buttons, Fold } from '../../frame/panel.tsx';
+import { ChoiceField } from '../choice.tsx';
+import type { UsedRules } from './use-rules.ts';
+
+const everyText = (ms: number): string =>
+  ms === 0 ? 'never' : `every ${durationText(ms * 1_000)}`;
+
+const FAILURES = ['random', 'by-hand'] as const;
+const DISKS = ['gone', 'kept'] as const;
+
+type Changeable = Pick<UsedRules, 'asked' | 'change'>;
+
+/** Which rules, under what load, and what fails. */
+export function RulesForm({
+  asked,
+  run,
+  change,
+  children,
+}: PropsWithChildren<Pick<UsedRules, 'asked' | 'run' | 'change'>>) {
+  const acts = run.interventions.length;
+  return (
+    <>
+      <ChoiceField
+        label="Failures"
+        value={asked.byHand ? 'by-hand' : 'random'}
+        options={FAILURES}
+        says={(how) => (how === 'random' ? 'random' : `this run’s ${formatCount(acts, 'action')}`)}
+        onChoose={(how) => change({ fails: how === 'random' ? null : how })}
+      />
+      {asked.byHand ? null : (
+        <ChoiceField
+          label="Each node fails"
+          value={asked.node}
+          options={[0, 3_000, 10_000, 30_000, 100_000]}
+          says={everyText}
+          onChoose={(node) => change({ node: String(node) })}
+        />
+      )}
+      <Fold name="Rules">
+        <RuleButtons {...{ asked, change }} />
+      </Fold>
+      <Fold name="More">
+        {asked.byHand ? null : <AtRandom {...{ asked, change }} />}
+        <ChoiceField
+          label="Runs"
+          value={asked.runs}
+          options={[300, 1_000, 3_000, 10_000]}
+          says={(runs) => formatNumber(runs)}
+          onChoose={(runs) => change({ runs: String(runs) })}
+        />
+        {children}
+      </Fold>
+    </>
+  );
+}
+
+function AtRandom({ asked, change }: Changeable) {
+  return (
+    <>
+      <ChoiceField
+        label="A failed node’s disk"
+        value={asked.losesDisk ? 'gone' : 'kept'}
+        options={DISKS}
+        says={(disk) => (disk === 'gone' ? 'is destroyed' : 'survives')}
+        onChoose={(disk) => change({ disk: disk === 'gone' ? null : disk })}
+      />
+      <ChoiceField
+        label="Each AZ fails"
+        value={asked.zone}
+        options={[0, 10_000, 30_000, 100_000]}
+        says={everyText}
+        onChoose={(zone) => change({ zone: String(zone) })}
+      />
+      <ChoiceField
+        label="Load"
+        value={asked.load}
+        options={[10, 40, 400]}
+        says={(load) => `${load} transactions/s`}
+        onChoose={(load) => change({ load: String(load) })}
+      />
+    </>
+  );
+}
+
+/** Up to four at a time, one at least. */
+function RuleButtons({ asked: { rules }, change }: Changeable) {
+  return (
+    <Buttons name="Rules">
+      {COMPARED_RULES.map(({ id, name, says }) => {
+        const isOn = rules.includes(id);
+        const cannot = isOn ? rules.length === 1 : rules.length === MOST_RULES;
+        const next = isOn ? rules.filter((each) => each !== id) : [...rules, id];
+        return (
+          <Button
+            key={id}
+            title={says}
+            aria-pressed={isOn}
+            aria-disabled={cannot}
+            onClick={() => (cannot ? undefined : change({ of: next.join(',') }))}
+          >
+            {name}
+          </Button>
+        );
+      })}
+    </Buttons>
+  );
+}

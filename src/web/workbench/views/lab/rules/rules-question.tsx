@@ -1,0 +1,139 @@
+import { type ReactNode, useState } from 'react';
+import { isApart } from '../../../../../analysis/experiments/rules/figures.ts';
+import type { RulesResult } from '../../../../../analysis/experiments/rules/rules-experiment.ts';
+import {
+  conditionsOf,
+  MOST_RUNS,
+  type RulesSetup,
+} from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import type { StudyState } from '../../../../../analysis/experiments/study.ts';
+import { durationText } from '../../../../../graphics/scene/drawing/amount-words.ts';
+import { type Hanging, hangingIn } from '../../../../../graphics/scene/experiments/icicles.ts';
+import {
+  type IcicleSpot,
+  type RulesPicture,
+  rulesPicture,
+} from '../../../../../graphics/scene/experiments/rules-picture.ts';
+import { verdictOf } from '../../../../../graphics/scene/experiments/rules-words.ts';
+import { formatCount } from '../../../../../text/format.ts';
+import { ViewPicture } from '../../frame/view-picture.tsx';
+import { ChoiceField } from '../choice.tsx';
+import styles from '../lab.module.css';
+import { nextSpot } from '../next-spot.ts';
+import { QuestionSheet, studied } from '../question.tsx';
+import { useAnswer } from '../use-answer.ts';
+import { useAsked } from '../use-asked.ts';
+import { RulesForm } from './rules-form.tsx';
+import { rulesRows } from './rules-rows.ts';
+import { type UsedRules, useFirstAnswer, useRules } from './use-rules.ts';
+import { useRulesCheck } from './use-rules-check.ts';
+
+const KEYS: Readonly<Record<Hanging, string>> = {
+  standstills: 'Each spike shows how long writes were unavailable in one run.',
+  waits: 'Each spike is one percentile of commit latency.',
+};
+const HANGINGS = ['standstills', 'waits'] as const;
+const SHOWN = { standstills: 'write downtime', waits: 'commit latency' } as const;
+
+/** The same load and the same failures under several rules, on many seeds. */
+export function RulesQuestion() {
+  const used = useRules();
+  const { rows, open, state } = used;
+  const { settings, change } = useAsked('rules');
+  const hanging = HANGINGS.find((each) => each === settings.get('show')) ?? hangingIn(rows);
+  const [chosen, choose] = useState<{ readonly of: unknown; readonly spot: IcicleSpot } | null>(
+    null,
+  );
+  // Another question has other icicles.
+  const cursor = chosen && chosen.of === state.setup ? chosen.spot : null;
+  const onKey = (key: string, { spots }: RulesPicture): boolean => {
+    if (key === 'Enter' && cursor) open(cursor.rule, cursor.example);
+    const next = nextSpot(key, cursor?.id ?? null, spots);
+    if (next) choose({ of: state.setup, spot: next });
+    return next !== undefined || key === 'Enter';
+  };
+  return (
+    <RulesFrame
+      used={used}
+      shown={
+        <ChoiceField<Hanging>
+          label="Chart"
+          value={hanging}
+          options={HANGINGS}
+          says={(each) => SHOWN[each]}
+          onChoose={(show) => change({ show })}
+        />
+      }
+    >
+      <div className={styles['room']}>
+        <ViewPicture<RulesPicture>
+          label="Compare rules: one column per quorum rule"
+          hint={`${KEYS[hanging]} Arrow keys move between spikes; Enter opens the run.`}
+          reading={cursor?.name ?? null}
+          isReady={() => rows.length > 0}
+          onKey={({ key }, picture) => onKey(key, picture)}
+          onPress={(spot) => {
+            const { rule, example } = spot as IcicleSpot;
+            open(rule, example);
+            return true;
+          }}
+          draw={(room) => rulesPicture(rows, { hanging, cursor: cursor?.id ?? null }, room)}
+        />
+      </div>
+    </RulesFrame>
+  );
+}
+
+interface RulesFrameProps {
+  readonly used: UsedRules;
+  /** What only the picture can be asked. */
+  readonly shown?: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** The question, its answer so far, and what it is asked about, around a picture or a table. */
+export function RulesFrame({ used, shown, children }: RulesFrameProps) {
+  const { asked, state, rows, run, change, begin, stop } = used;
+  useFirstAnswer(used);
+  useAnswer(() => {
+    const answer = rulesRows(rows);
+    return answer && { ...answer, run: state.setup?.run ?? run };
+  });
+  const check = useRulesCheck(used);
+  const isOfOther = state.setup !== null && state.setup.run !== run;
+  // Whoever has seen as many as asked for may want to be surer.
+  const runs =
+    isOfOther || state.done < asked.runs ? asked.runs : Math.min(MOST_RUNS, 3 * asked.runs);
+  const more = (): void => {
+    if (runs !== asked.runs) change({ runs: String(runs) });
+    begin(runs);
+  };
+  // The first runs begin by themselves, once this is on screen.
+  const isAwaited = rows.length === 0 && (state.isRunning || state.setup === null);
+  const unknown = isAwaited
+    ? 'Running the experiment…'
+    : 'The experiment was stopped before it had a result.';
+  return (
+    <QuestionSheet
+      asks="Would another quorum do better?"
+      answer={rows.length > 0 ? verdictOf(rows, isApart) : unknown}
+      isAwaited={isAwaited}
+      {...studied({ state, words: `Simulate ${formatCount(runs, 'run')}`, begin: more, stop })}
+      tried={
+        isOfOther
+          ? 'These results are from a different run. Simulate again to update them.'
+          : triedOf(state)
+      }
+      assumes={`Every quorum rule faces the same failures.${asked.byHand ? '' : ' Only storage nodes fail. Failures and repairs are accelerated so that even short runs include them.'}`}
+      check={check}
+      settings={<RulesForm {...used}>{shown}</RulesForm>}
+    >
+      {children}
+    </QuestionSheet>
+  );
+}
+
+const triedOf = ({ setup, done }: StudyState<RulesSetup, RulesResult>): string =>
+  setup
+    ? `Simulated: ${formatCount(done, 'run')} of ${durationText(conditionsOf(setup).untilUs)}.`
+    : '';

@@ -1,0 +1,19 @@
+import { useEffect, useMemo } from 'react';
+import type { CrossCheck } from '../../../../../analysis/experiments/checks/cross-check.ts';
+import { COUNT_RULES, rulesCheck } from '../../../../../analysis/experiments/rules/rules-check.ts';
+import { useStudy } from '../../../hooks/use-study.ts';
+import type { UsedRules } from './use-rules.ts';
+
+/** The check of the answer on screen. It begins when there is one, so as not to delay it. */
+export function useRulesCheck({ rows, state: { setup, result } }: UsedRules): CrossCheck | null {
+  const [count, study] = useStudy(COUNT_RULES);
+  const answered = rows.length > 0 ? setup : null;
+  useEffect(() => {
+    if (answered && count.setup !== answered) study.begin(answered);
+  }, [answered, count.setup, study]);
+  return useMemo(() => {
+    if (!answered || !result) return null;
+    if (count.setup === answered && count.result) return rulesCheck(answered, result, count.result);
+    return { verdict: 'none', says: count.problem ?? 'The cross-check is still running.' };
+  }, [answered, result, count]);
+}

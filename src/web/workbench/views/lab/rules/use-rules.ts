@@ -1,0 +1,112 @@
+import { useEffect, useMemo } from 'react';
+import { dotsOf } from '../../../../../analysis/experiments/rules/dots.ts';
+import { ruleFigures } from '../../../../../analysis/experiments/rules/figures.ts';
+import {
+  comparedRule,
+  copiesOf,
+  type RuleId,
+} from '../../../../../analysis/experiments/rules/rule.ts';
+import {
+  type Example,
+  RULES_EXPERIMENT,
+  type RulesResult,
+  runUnder,
+} from '../../../../../analysis/experiments/rules/rules-experiment.ts';
+import {
+  conditionsOf,
+  isSameQuestion,
+  type RulesAsked,
+  type RulesSetup,
+  readRules,
+} from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import type { StudyState } from '../../../../../analysis/experiments/study.ts';
+import type { RuleRow } from '../../../../../graphics/scene/experiments/icicles.ts';
+import { isFault } from '../../../../../scenario/acts/acts.ts';
+import type { Run } from '../../../../../scenario/run.ts';
+import { useApp, usePage, useSummary } from '../../../hooks/page.ts';
+import { useStudy, whenOver } from '../../../hooks/use-study.ts';
+import { useAsked } from '../use-asked.ts';
+import { useExcursion } from '../use-excursion.ts';
+
+export interface UsedRules {
+  readonly asked: RulesAsked;
+  readonly state: StudyState<RulesSetup, RulesResult>;
+  /** What has come so far, a row for each rule; empty before there is enough. */
+  readonly rows: readonly RuleRow[];
+  /** The run that is asked about. */
+  readonly run: Run;
+  change(changes: Readonly<Record<string, string | null>>): void;
+  begin(runs: number): void;
+  stop(): void;
+  /** Opens a run where the waiting begins. */
+  open(rule: string, example: Pick<Example, 'seed' | 'queuedUs'>): void;
+}
+
+/** As many as give a first answer. */
+const FIRST_RUNS = 20;
+
+/** At the usual rate those few runs would mostly show no failure that matters. */
+const FIRST_QUESTION = { node: '3000' };
+
+/** The comparison of rules: picture and table show the same. */
+export function useRules(): UsedRules {
+  const { player, say } = usePage();
+  const { settings, change } = useAsked('rules');
+  const { isAway, open } = useExcursion();
+  const [state, study] = useStudy(RULES_EXPERIMENT, (made) =>
+    whenOver(made, ({ done }) => {
+      if (done > FIRST_RUNS) say('The experiment has finished.');
+    }),
+  );
+  const asked = readRules(settings);
+  // Told anew when another run is opened.
+  useSummary((summary) => summary.view);
+  const { setup, result } = state;
+  const run = isAway && setup ? setup.run : player.run();
+  const rows = useMemo(() => rowsOf(setup, result), [setup, result]);
+  return {
+    asked,
+    state,
+    rows,
+    run,
+    change,
+    begin: (runs) => study.begin({ run, asked: { ...asked, runs } }),
+    stop: () => study.stop(),
+    open: (rule, { seed, queuedUs }) => {
+      if (setup === null) return;
+      const tab = rule === 'mysql' ? 'compare' : 'cluster';
+      const says = `Opened seed ${seed} with ${comparedRule(rule)?.name ?? rule}.`;
+      const at = { timeUs: queuedUs, n: 0 };
+      open(runUnder(conditionsOf(setup), rule as RuleId, seed), at, { tab, says });
+    },
+  };
+}
+
+/**
+ * Tries a few runs unasked whenever something else is asked, but not when another run is opened. Whoever comes with a
+ * broken cluster wants to know about that.
+ */
+export function useFirstAnswer({ asked, run, state: { setup }, change, begin }: UsedRules): void {
+  const isUnasked = useApp(({ lab }) => lab === '');
+  const isNew = setup === null || !isSameQuestion(setup.asked, asked);
+  const text = JSON.stringify({ ...asked, runs: 0 });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the others are new with every run.
+  useEffect(() => {
+    const isBroken = run.interventions.some(({ act }) => isFault(act));
+    if (setup === null && isUnasked) change(isBroken ? { fails: 'by-hand' } : FIRST_QUESTION);
+    else if (isNew) begin(FIRST_RUNS);
+  }, [isNew, text]);
+}
+
+function rowsOf(setup: RulesSetup | null, result: RulesResult | null): readonly RuleRow[] {
+  if (setup === null || result === null) return [];
+  const { untilUs } = conditionsOf(setup);
+  return setup.asked.rules.flatMap((id): RuleRow[] => {
+    const known = result[id];
+    const figures = known && ruleFigures(known, untilUs);
+    if (!known || !figures) return [];
+    const { worst, standstills } = known;
+    const name = comparedRule(id)?.name ?? id;
+    return [{ id, name, copies: copiesOf(id), figures, dots: dotsOf(known), worst, standstills }];
+  });
+}

@@ -1,0 +1,30 @@
+import type { ViewTab } from '../../../../app/store/views.ts';
+import type { Run } from '../../../../scenario/run.ts';
+import type { Position } from '../../../../sim/engine/time.ts';
+import { usePage } from '../../hooks/page.ts';
+
+/** Runs that the laboratory has opened: whoever comes back from one means the run before. */
+const opened = new WeakSet<Run>();
+
+interface Excursion {
+  /** The present run is one that the laboratory has opened, and nothing was done to it. */
+  readonly isAway: boolean;
+  /** Shows a moment of a run in another view. Undo leads back to the run before. */
+  open(run: Run, at: Position, how: { readonly tab: ViewTab; readonly says: string }): void;
+}
+
+/** From an answer to a moment of the run that it rests on. */
+export function useExcursion(): Excursion {
+  const { player, store } = usePage();
+  return {
+    isAway: opened.has(player.run()),
+    open: (run, at, { tab, says }) => {
+      opened.add(run);
+      player.pause();
+      if (player.run() === run) player.seek(at);
+      else player.beginAnew(run, at);
+      store.getState().setTab(tab);
+      store.getState().toast(says, { action: 'undo' });
+    },
+  };
+}

@@ -1,0 +1,82 @@
+import { min } from 'd3';
+import type { LogPicture } from '../../../../graphics/scene/log/log-picture.ts';
+import type { LogPlan } from '../../../../graphics/scene/log/plan.ts';
+import { openReplicas } from '../../../../status/components/machines.ts';
+import { useHelp } from '../../hooks/use-help.ts';
+import { useIntervene } from '../../hooks/use-perform.ts';
+import type { Fact } from '../../inspector/facts/fact.ts';
+import { newestChange, safeUpTo } from '../../inspector/facts/facts-of-volume.ts';
+import { Figures } from '../../inspector/facts/figures.tsx';
+import { lsnText } from '../../kit/format.ts';
+import { Closer } from '../frame/closer.tsx';
+import { GroupChoice } from '../frame/group-choice.tsx';
+import { Fold, Title, ViewPanel } from '../frame/panel.tsx';
+import { Says } from '../frame/says.ts';
+
+/** Further replicas are among the points that are folded away. */
+const MOST_READERS = 2;
+
+/** What the log says first, and its points in figures. */
+export function LogTelling({ picture: { says, plan } }: { readonly picture: LogPicture }) {
+  const help = useHelp();
+  const intervene = useIntervene();
+  const { view } = plan;
+  const readers = openReplicas(view).map(({ id, readPoint }) =>
+    point(`${id} read point`, readPoint),
+  );
+  const range = view.volume.ranges.at(-1);
+  const annulled = range
+    ? [{ label: 'Truncated LSNs', value: `${range.above + 1}–${range.upTo}` }]
+    : [];
+  // A gap is what there is to see here, and one lost message makes it.
+  const victim = plan.rulers.at(-2)?.segmentOf(plan.groups[0]?.id ?? 0);
+  const lose = victim && {
+    words: `Drop a message to ${victim.host}`,
+    run: () => intervene({ op: 'drop-next', target: victim.id }),
+  };
+  return (
+    <>
+      <Says says={says} deed={help ?? lose ?? null} />
+      <ViewPanel>
+        <Title>Redo log</Title>
+        <Figures
+          facts={[
+            newestChange(view),
+            safeUpTo(view),
+            ...readers.slice(0, MOST_READERS),
+            ...annulled,
+          ]}
+        />
+        <GroupChoice />
+        <Fold name="More">
+          <MorePoints plan={plan} readers={readers.slice(MOST_READERS)} />
+          <Closer />
+        </Fold>
+      </ViewPanel>
+    </>
+  );
+}
+
+const point = (label: string, lsn: number): Fact => ({ label, value: lsnText(lsn) });
+
+function MorePoints({
+  plan,
+  readers,
+}: {
+  readonly plan: LogPlan;
+  readonly readers: readonly Fact[];
+}) {
+  const { groups, view } = plan;
+  const [only] = groups.length === 1 ? groups : [];
+  const floor = min(groups, ({ segments }) => min(segments, (segment) => segment.floor));
+  const facts = [
+    ...readers,
+    ...(only
+      ? [{ ...point(`PG ${only.id} complete LSN (PGCL)`, only.pgcl), term: 'PGCL' as const }]
+      : []),
+    { ...point('Volume complete LSN (VCL)', view.volume.vcl), term: 'VCL' as const },
+    { ...point('Min read point (PGMRPL)', view.volume.pgmrpl), term: 'PGMRPL' as const },
+    point('Garbage-collected up to', floor ?? 0),
+  ];
+  return <Figures facts={facts} />;
+}

@@ -1,0 +1,97 @@
+import { type KeyboardEvent, useRef, useState } from 'react';
+import type { ThingRef } from '../../../../app/store/app-store.ts';
+import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
+import { type LogPicture, logPicture } from '../../../../graphics/scene/log/log-picture.ts';
+import { cursorWords } from '../../../../graphics/scene/log/log-words.ts';
+import {
+  LEAST_COLUMN_PX,
+  type LogLook,
+  type LogPlan,
+  MOST_COLUMN_PX,
+} from '../../../../graphics/scene/log/plan.ts';
+import { useApp, usePage } from '../../hooks/page.ts';
+import { useZoomable } from '../../hooks/use-zoomable.ts';
+import { ViewPicture } from '../frame/view-picture.tsx';
+import { LogTelling } from './log-telling.tsx';
+import { useLog } from './use-log.ts';
+
+const ZOOM = 1.25;
+const PAGE_COLUMNS = 10;
+const HINT = 'Arrow keys move between records, Enter selects one, and + and − zoom.';
+
+type Cursor = NonNullable<LogLook['cursor']>;
+
+const lsnOf = (selection: ThingRef | null): number | null =>
+  selection?.kind === 'record' ? Number(selection.id) : null;
+
+/** The log on the rulers of its copies. Follows the newest record until somebody reads further back. */
+export function LogView() {
+  const { player, store } = usePage();
+  const log = useLog();
+  const group = useApp((state) => state.focusGroup);
+  const selected = useApp((state) => lsnOf(state.selection));
+  const hovered = useApp((state) => lsnOf(state.hover));
+  const [columnPx, setColumnPx] = useState<number | null>(null);
+  const shownPx = useRef(0);
+  const [back, setBack] = useState(0);
+  const [cursor, setCursor] = useState<Cursor | null>(null);
+  const [reading, setReading] = useState<string | null>(null);
+
+  const moveTo = (plan: LogPlan, wanted: Cursor): void => {
+    const { columns, rulers, from, to } = plan;
+    const column = clamp(wanted.column, 0, columns.length - 1);
+    const row = clamp(wanted.row, 0, rulers.length - 1);
+    setCursor({ row, column });
+    setReading(cursorWords(plan, row, column));
+    if (column < from) setBack(Math.max(0, columns.length - column - (to - from)));
+    if (column >= to) setBack(columns.length - column - 1);
+  };
+  const onKey = ({ key }: KeyboardEvent, { plan }: LogPicture): boolean => {
+    const here = cursor ?? { row: 0, column: plan.to - 1 };
+    const to = MOVES[key]?.(here, plan);
+    if (to) moveTo(plan, cursor ? to : here);
+    const column = plan.columns[here.column];
+    if (key === 'Enter' && column?.kind === 'record')
+      store.getState().select({ kind: 'record', id: String(column.entry.lsn) });
+    if (key === 'Escape') {
+      setCursor(null);
+      setReading(null);
+    }
+    return to !== undefined || key === 'Enter';
+  };
+  const widen = (direction: 1 | -1): void =>
+    setColumnPx(clamp(shownPx.current * ZOOM ** direction, LEAST_COLUMN_PX, MOST_COLUMN_PX));
+  useZoomable({ zoomIn: () => widen(1), zoomOut: () => widen(-1), fit: () => setColumnPx(null) });
+  return (
+    <ViewPicture<LogPicture>
+      label="Log: the redo records on each segment, in LSN order"
+      hint={HINT}
+      reading={reading}
+      stamp={() => player.count()}
+      onKey={onKey}
+      onZoom={widen}
+      onPan={(dxPx, { plan: { columns, from, to } }) =>
+        setBack((now) => clamp(now - dxPx / shownPx.current, 0, columns.length - (to - from)))
+      }
+      draw={(room) => {
+        const look = { group, selected, hovered, columnPx, back: Math.round(back), cursor };
+        const picture = logPicture(player.view(), log().entries, look, room);
+        shownPx.current = picture.plan.columnPx;
+        return picture;
+      }}
+    >
+      {(picture) => <LogTelling picture={picture} />}
+    </ViewPicture>
+  );
+}
+
+const MOVES: Readonly<Record<string, (from: Cursor, plan: LogPlan) => Cursor>> = {
+  ArrowLeft: ({ row, column }) => ({ row, column: column - 1 }),
+  ArrowRight: ({ row, column }) => ({ row, column: column + 1 }),
+  ArrowUp: ({ row, column }) => ({ row: row - 1, column }),
+  ArrowDown: ({ row, column }) => ({ row: row + 1, column }),
+  PageUp: ({ row, column }) => ({ row, column: column - PAGE_COLUMNS }),
+  PageDown: ({ row, column }) => ({ row, column: column + PAGE_COLUMNS }),
+  Home: ({ row }) => ({ row, column: 0 }),
+  End: ({ row }, { columns }) => ({ row, column: columns.length - 1 }),
+};

@@ -1,0 +1,90 @@
+import type { KnownBill } from '../../../../app/reading/known-bill.ts';
+import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
+import {
+  BILL_LINES,
+  billFinding,
+  centsText,
+} from '../../../../graphics/scene/metrics/bill-words.ts';
+import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { useApp, usePage } from '../../hooks/page.ts';
+import styles from './bill.module.css';
+import { PriceFields } from './price-fields.tsx';
+
+/** Which configuration is cheaper for what the run does; opened, the whole bill and its prices. */
+export function BillBar({ known }: { readonly known: KnownBill }) {
+  const { store } = usePage();
+  const open = useApp((state) => state.bill);
+  return (
+    <details
+      className={styles['bill']}
+      open={open}
+      onToggle={({ currentTarget }) => store.getState().setBill(currentTarget.open)}
+    >
+      <summary>{billFinding(known.bill.total)}</summary>
+      {open ? (
+        <>
+          <BillTable {...known} />
+          <PriceFields />
+        </>
+      ) : null}
+    </details>
+  );
+}
+
+const MILLION = 1_000_000;
+
+/** `37`, `946 million`. */
+const amountText = (amount: number): string =>
+  amount < MILLION
+    ? formatNumber(Math.round(amount))
+    : `${formatNumber(Number((amount / MILLION).toPrecision(3)))}\u00a0million`;
+
+function BillTable({ usage, countedUs, bill }: KnownBill) {
+  const { writeIos, readIos, fromUs } = usage;
+  const sofar: Partial<Record<string, number>> = { writes: writeIos, reads: readIos };
+  const since = fromUs > 0 ? ` since ${clockText(fromUs)}` : '';
+  return (
+    <table>
+      <caption>
+        Usage in {durationText(countedUs)} of simulated time{since}, counted as AWS bills it and
+        projected to a 730-hour month.
+      </caption>
+      <thead>
+        <tr>
+          <td />
+          {['So far', 'Per month', 'Standard', 'I/O-Optimized'].map((head) => (
+            <th key={head} scope="col">
+              {head}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {BILL_LINES.map(([part, name, unit]) => {
+          const { amount, standard, optimized } = bill.lines[part];
+          const counted = sofar[part];
+          return (
+            <tr key={part}>
+              <th scope="row">{name}</th>
+              <td>{counted === undefined ? '' : formatNumber(counted)}</td>
+              <td>
+                {amountText(amount)}
+                {unit === 'GB' ? ' GB' : ''}
+              </td>
+              <td>{centsText(standard)}</td>
+              <td>{centsText(optimized)}</td>
+            </tr>
+          );
+        })}
+        <tr>
+          <th scope="row">Total</th>
+          <td />
+          <td />
+          <td>{centsText(bill.total.standard)}</td>
+          <td>{centsText(bill.total.optimized)}</td>
+        </tr>
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,121 @@
+import { MOST_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
+import type { KnownBill } from '../../../../app/reading/known-bill.ts';
+import type { ViewDeed } from '../../../../app/store/look.ts';
+import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
+import { dollarsText } from '../../../../graphics/scene/metrics/bill-words.ts';
+import type { Charted, MetricsLook } from '../../../../graphics/scene/metrics/metrics-picture.ts';
+import {
+  type RangeLength,
+  SPANS,
+  type TimeRange,
+} from '../../../../graphics/scene/metrics/range.ts';
+import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatCount } from '../../../../text/format.ts';
+import { useApp, useSummary } from '../../hooks/page.ts';
+import { useHelp } from '../../hooks/use-help.ts';
+import { Button } from '../../kit/button.tsx';
+import { Buttons, Note, Title, ViewPanel } from '../frame/panel.tsx';
+import { Says } from '../frame/says.ts';
+import styles from './metrics.module.css';
+import { SeedsTold } from './seeds-told.tsx';
+import { useSeeds } from './use-seeds.ts';
+
+interface MetricsTellingProps extends Charted {
+  readonly says: string;
+  readonly known: KnownBill;
+  /** Nothing from before is known any more; 0 while all is. */
+  readonly keptFromUs: number;
+  readonly span: RangeLength;
+  readonly open: MetricsLook['open'];
+  setSpan(span: RangeLength): void;
+  setOpen(open: MetricsLook['open']): void;
+}
+
+/** What the large chart finds, and the figure of each chart, which opens it. */
+export function MetricsTelling(props: MetricsTellingProps) {
+  const { says, plots, range, known, keptFromUs, open, setOpen } = props;
+  const help = useHelp();
+  const isHalted = useSummary(({ situation }) => situation.awaited !== null);
+  const seeds = useSeedsDeed(range);
+  const isBillOpen = useApp((state) => state.bill);
+  const setBill = useApp((state) => state.setBill);
+  const found = (plots.find(({ id }) => id === open) ?? plots[0])?.seeds;
+  const { standard, optimized } = known.bill.total;
+  return (
+    <>
+      <Says says={says} deed={isHalted ? help : seeds} />
+      <ViewPanel>
+        <Title>
+          <SpanChoice {...props} />
+        </Title>
+        {plots.map(({ id, figure }) => (
+          <Figure
+            key={id}
+            label={figure.label}
+            value={figure.value}
+            isOpen={id === open}
+            onOpen={() => setOpen(id)}
+          />
+        ))}
+        <Figure
+          label="Cost per month"
+          value={dollarsText(Math.min(standard, optimized))}
+          isOpen={isBillOpen}
+          onOpen={() => setBill(!isBillOpen)}
+        />
+        <Buttons name="Charts">
+          <Button
+            aria-pressed={open === 'all'}
+            onClick={() => setOpen(open === 'all' ? 'answers' : 'all')}
+          >
+            All charts
+          </Button>
+          {isHalted ? <Button onClick={seeds.run}>{seeds.words}</Button> : null}
+        </Buttons>
+        {found ? <Note>{found}</Note> : null}
+        <SeedsTold />
+        {keptFromUs > 0 ? <Note>Data before {clockText(keptFromUs)} was discarded.</Note> : null}
+      </ViewPanel>
+    </>
+  );
+}
+
+/** Begins, stops and takes away what other seeds did. */
+function useSeedsDeed(range: TimeRange): ViewDeed {
+  const { state, begin, stop, forget } = useSeeds();
+  if (state.isRunning) return { words: 'Stop running seeds', run: stop };
+  if (state.result) return { words: 'Clear other seeds', run: forget };
+  return { words: `Run ${formatCount(MOST_SEEDS, 'seed')}`, run: () => begin(range) };
+}
+
+interface FigureProps {
+  readonly label: string;
+  readonly value: string;
+  readonly isOpen: boolean;
+  onOpen(): void;
+}
+
+const Figure = ({ label, value, isOpen, onOpen }: FigureProps) => (
+  <button type="button" className={styles['figure']} aria-pressed={isOpen} onClick={onOpen}>
+    <span>{label}</span> <b>{value}</b>
+  </button>
+);
+
+/** How much time the charts show. */
+function SpanChoice({ span, setSpan }: Pick<MetricsTellingProps, 'span' | 'setSpan'>) {
+  return (
+    <select
+      aria-label="Time range"
+      value={span}
+      onChange={({ target: { value } }) =>
+        setSpan(value === 'auto' || value === 'all' ? value : Number(value))
+      }
+    >
+      <option value="auto">Latest commits</option>
+      {SPANS.map((each) => (
+        <option key={each} value={each}>{`Last ${durationText(each)}`}</option>
+      ))}
+      <option value="all">Whole run</option>
+    </select>
+  );
+}

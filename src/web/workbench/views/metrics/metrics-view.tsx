@@ -1,0 +1,148 @@
+import { type KeyboardEvent, useMemo, useState } from 'react';
+import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
+import { billFinding } from '../../../../graphics/scene/metrics/bill-words.ts';
+import { type ChartReading, indexAt } from '../../../../graphics/scene/metrics/chart.ts';
+import {
+  type ChartSpot,
+  chartSheet,
+  type MetricsLook,
+  metricsPicture,
+  readingWords,
+} from '../../../../graphics/scene/metrics/metrics-picture.ts';
+import type { Plot } from '../../../../graphics/scene/metrics/plot.ts';
+import { plotsOf } from '../../../../graphics/scene/metrics/plots.ts';
+import type { RangeLength } from '../../../../graphics/scene/metrics/range.ts';
+import { withSeeds } from '../../../../graphics/scene/metrics/seeds.ts';
+import { afterAll, comparePositions } from '../../../../sim/engine/time.ts';
+import { useApp, usePage } from '../../hooks/page.ts';
+import { useIntervene } from '../../hooks/use-perform.ts';
+import { Says } from '../frame/says.ts';
+import { ViewPicture } from '../frame/view-picture.tsx';
+import { BillBar } from './bill-bar.tsx';
+import { MetricsTelling } from './metrics-telling.tsx';
+import { useBill } from './use-bill.ts';
+import { useMetrics } from './use-metrics.ts';
+import { useSeeds } from './use-seeds.ts';
+
+const HINT = 'Arrow keys move between points; Enter jumps to that time.';
+
+/** Charts on one axis of time, one of them large. */
+export function MetricsView() {
+  const [span, setSpan] = useState<RangeLength>('auto');
+  const [open, setOpen] = useState<MetricsLook['open']>('answers');
+  const isBillOpen = useApp((state) => state.bill);
+  const selected = useApp(({ hover, selection }) => {
+    const meant = [hover, selection].find((thing) => thing?.kind === 'transaction');
+    return meant ? Number(meant.id) : null;
+  });
+  const { isEmpty, keptFromUs, ...charted } = useCharted(span);
+  const known = useBill();
+  const { plots, nowUs } = charted;
+  const plot = plots.find(({ id }) => id === open) ?? plots[0];
+  const { reading, setReading, onKey, go } = useReading(plot, nowUs);
+  const bill = { finding: billFinding(known.bill.total), origin: `Prices: ${known.origin}` };
+  if (isEmpty)
+    return (
+      <>
+        <Nothing />
+        <BillBar known={known} />
+      </>
+    );
+  return (
+    <>
+      <ViewPicture
+        label={`Metrics: ${open === 'all' ? 'all charts' : plot?.name}`}
+        hint={`${plot?.key} ${HINT}`}
+        reading={reading && readingWords(reading)}
+        onKey={onKey}
+        onPoint={(spot) => setReading((spot as ChartSpot | null)?.reading ?? null)}
+        onPress={(spot) => {
+          const pressed = spot as ChartSpot;
+          if (pressed.reading) go(pressed.reading);
+          else setOpen(pressed.plot);
+          return true;
+        }}
+        draw={(room) => metricsPicture({ ...charted, bill }, { open, reading, selected }, room)}
+        print={(room) => chartSheet({ ...charted, bill }, room)}
+      />
+      {isBillOpen ? <BillBar known={known} /> : null}
+      <MetricsTelling
+        {...{ ...charted, known, keptFromUs, span, setSpan, open, setOpen }}
+        says={`${plot?.finding}.`}
+      />
+    </>
+  );
+}
+
+function Nothing() {
+  const intervene = useIntervene();
+  const deed = { words: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
+  return <Says says="No commits yet." deed={deed} />;
+}
+
+/** All charts of a stretch of time, with what other seeds did. */
+function useCharted(span: RangeLength) {
+  const { count, metrics, range, present } = useMetrics(span);
+  const { nowUs } = present;
+  const { fromUs, toUs } = range;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: what was measured changes with these alone.
+  const own = useMemo(
+    () => plotsOf(metrics, range, present),
+    [metrics, fromUs, toUs, nowUs, count],
+  );
+  const { shown: seeds } = useSeeds();
+  const plots = useMemo(() => (seeds ? withSeeds(own, seeds) : own), [own, seeds]);
+  const isEmpty = metrics.commits.length === 0 && present.waiting.length === 0;
+  return { plots, range, nowUs, isEmpty, keptFromUs: metrics.fromUs };
+}
+
+const STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowRight: 1,
+  ArrowDown: -1,
+  ArrowUp: 1,
+  PageUp: -10,
+  PageDown: 10,
+  Home: Number.NEGATIVE_INFINITY,
+  End: Number.POSITIVE_INFINITY,
+  Enter: 0,
+};
+
+/** What is read in the large chart, and the way to its moment. */
+function useReading(plot: Plot | undefined, nowUs: number) {
+  const { player, store } = usePage();
+  const [reading, setReading] = useState<ChartReading | null>(null);
+  const go = ({ point: { at, txn, timeUs: ownUs }, timeUs }: ChartReading): void => {
+    player.pause();
+    player.seek(timeUs > ownUs ? afterAll(timeUs) : at);
+    if (txn !== null) store.getState().select({ kind: 'transaction', id: String(txn) });
+  };
+  const onKey = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean => {
+    if (key === 'Escape') setReading(null);
+    const step = ctrlKey || metaKey || altKey || shiftKey ? undefined : STEPS[key];
+    const next = plot && step !== undefined ? readingAfter(plot, reading, step, nowUs) : null;
+    if (!next) return false;
+    setReading(next);
+    if (key === 'Enter') go(next);
+    return true;
+  };
+  return { reading, setReading, onKey, go };
+}
+
+/** So many points on from what is read; what is read first is what stands at the present moment. */
+function readingAfter(
+  plot: Plot,
+  from: ChartReading | null,
+  step: number,
+  nowUs: number,
+): ChartReading | null {
+  const { id, points } = plot;
+  const read = from?.plot === id ? from.point : null;
+  // Charts are made anew as time goes on: a point is known by what it stands for.
+  const here = points.findIndex(
+    ({ at, txn }) => read && comparePositions(at, read.at) === 0 && txn === read.txn,
+  );
+  const isFirst = here < 0 && Number.isFinite(step);
+  const point = points[isFirst ? indexAt(plot, nowUs) : clamp(here + step, 0, points.length - 1)];
+  return point ? { plot: id, point, timeUs: point.timeUs } : null;
+}

@@ -1,0 +1,56 @@
+import { actDone } from '../../../../scenario/acts/acts.ts';
+import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { usePage } from '../../hooks/page.ts';
+import { StudyProgress } from '../../kit/progress.tsx';
+import { Note } from '../frame/panel.tsx';
+import { StallLink } from '../frame/stall-link.tsx';
+import { useSeeds } from './use-seeds.ts';
+
+/** How far the other seeds are, and what they are; nothing before anybody asked for them. */
+export function SeedsTold() {
+  const { state } = useSeeds();
+  const { isRunning, result, problem } = state;
+  if (problem !== null)
+    return (
+      <Note>
+        {problem} <StallLink stall={state.stall} />
+      </Note>
+    );
+  if (!isRunning && !result) return null;
+  return (
+    <section aria-label="Other seeds">
+      <Note>{isRunning ? <StudyProgress part="seed" state={state} /> : <Told />}</Note>
+    </section>
+  );
+}
+
+/** What was run, and what it cannot tell. */
+function Told() {
+  const { player } = usePage();
+  const { setup, result, done } = useSeeds().state;
+  if (!setup || !result) return null;
+  const { run, slices } = setup;
+  const { waiting, refused, broken } = result;
+  const acts = run.interventions.filter(({ at }) => at.timeUs <= slices.toUs);
+  const idle = acts.filter(({ at }) => refused.has(at.timeUs));
+  return (
+    <>
+      {`Seeds 1 to ${formatNumber(done)} of this scenario`}
+      {acts.length > 0 ? ` with its ${formatCount(acts.length, 'action')}` : ''}
+      {`, ${clockText(slices.fromUs)} to ${clockText(slices.toUs)}. The band spans p5 to p95, and its line is the median. `}
+      {idle.map(({ act, at }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the acts of a run keep their places.
+        <span key={i}>
+          {`In ${formatCount(refused.get(at.timeUs) ?? 0, 'seed')}, “${actDone(act, at.timeUs, player.writerAt(at))}” had no effect. `}
+        </span>
+      ))}
+      {waiting > 0
+        ? `The results exclude ${formatCount(waiting, 'commit')} still waiting at the end. `
+        : ''}
+      {broken > 0
+        ? `${formatCount(broken, 'seed')} ended early because of a bug in the simulator.`
+        : ''}
+    </>
+  );
+}

@@ -1,0 +1,11 @@
+import { useState } from 'react';
+import { billing, type KnownBill } from '../../../../app/reading/known-bill.ts';
+import { useApp, usePage } from '../../hooks/page.ts';
+
+/** The bill of the run up to the present moment, whenever the charts are made. */
+export function useBill(): KnownBill {
+  const { player } = usePage();
+  const typed = useApp((state) => state.settings.prices);
+  const [billOf] = useState(billing);
+  return billOf(player, typed);
+}

@@ -1,0 +1,46 @@
+import { useState } from 'react';
+import {
+  type Metrics,
+  MetricsHistory,
+} from '../../../../analysis/history/metrics/metrics-history.ts';
+import { presentOf } from '../../../../app/reading/metrics-present.ts';
+import { RunReader } from '../../../../app/reading/run-reader.ts';
+import type { ChartedMoment } from '../../../../graphics/scene/metrics/plots.ts';
+import {
+  type RangeLength,
+  type TimeRange,
+  timeRange,
+} from '../../../../graphics/scene/metrics/range.ts';
+import { comparePositions } from '../../../../sim/engine/time.ts';
+import { usePage } from '../../hooks/page.ts';
+import { useSlowSummary } from '../../hooks/use-slow-summary.ts';
+
+/** While the run plays. All charts are made anew each time, and nobody reads figures faster. */
+const CHARTED_EVERY_MS = 500;
+
+export interface Measured {
+  /** Events up to the present moment. */
+  readonly count: number;
+  readonly metrics: Metrics;
+  readonly range: TimeRange;
+  readonly present: ChartedMoment;
+}
+
+/** What was measured up to the furthest moment computed. */
+export function useMetrics(span: RangeLength): Measured {
+  const { player } = usePage();
+  const { shownUs: nowUs, edge, view, count } = useSlowSummary(CHARTED_EVERY_MS);
+  const [reader] = useState(
+    () => new RunReader(({ scenario }) => new MetricsHistory(scenario.config)),
+  );
+  const metrics = reader.upToEdge(player);
+  if (comparePositions(player.position(), player.edge()) >= 0)
+    metrics.agree(player.view(), player.position());
+  const times = { nowUs, edgeUs: Math.max(edge.timeUs, nowUs) };
+  return {
+    count,
+    metrics,
+    range: timeRange(metrics, times, span),
+    present: presentOf(view, nowUs),
+  };
+}

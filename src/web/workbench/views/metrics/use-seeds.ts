@@ -1,0 +1,66 @@
+import { useMemo } from 'react';
+import {
+  MANY_SEEDS,
+  MOST_SEEDS,
+  type SeedBatch,
+  type SeedSetup,
+} from '../../../../analysis/experiments/seeds/seed-runs.ts';
+import type { Study, StudyState } from '../../../../analysis/experiments/study.ts';
+import { slicesOf } from '../../../../analysis/history/metrics/seed-spread.ts';
+import { summaryOf } from '../../../../analysis/history/metrics/seed-summary.ts';
+import type { TimeRange } from '../../../../graphics/scene/metrics/range.ts';
+import type { Seeds } from '../../../../graphics/scene/metrics/seeds.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { type PageParts, usePage } from '../../hooks/page.ts';
+import { useStudy, whenOver } from '../../hooks/use-study.ts';
+
+/** Stops when nobody looks any more, forgets what is of another run, and says when it is ready. */
+function keepHonest(
+  seeds: Study<SeedSetup, SeedBatch, SeedBatch>,
+  { player, store, say }: PageParts,
+): void {
+  store.subscribe(({ tab }) => {
+    if (tab !== 'metrics' && seeds.state().isRunning) seeds.stop();
+  });
+  player.subscribe(() => {
+    const { setup, isRunning } = seeds.state();
+    if (setup === null || setup.run === player.run()) return;
+    seeds.forget();
+    if (isRunning) say('The run changed, so the results for other seeds were discarded.');
+  });
+  whenOver(seeds, ({ done, problem }) => {
+    if (done === MOST_SEEDS)
+      say(`${formatNumber(MOST_SEEDS)} seeds have finished. The charts show the results.`);
+    if (problem !== null) say(problem);
+  });
+}
+
+interface UsedSeeds {
+  readonly state: StudyState<SeedSetup, SeedBatch>;
+  /** What they did, for the charts; null before the first have come. */
+  readonly shown: Seeds | null;
+  begin(range: TimeRange): void;
+  stop(): void;
+  forget(): void;
+}
+
+/** What other seeds of the present run did, and how to run them. */
+export function useSeeds(): UsedSeeds {
+  const page = usePage();
+  const [state, seeds] = useStudy(MANY_SEEDS, (made) => keepHonest(made, page));
+  const { result, setup, done } = state;
+  const shown = useMemo(
+    () => result && setup && { summary: summaryOf(result.spread, setup.slices), count: done },
+    [result, setup, done],
+  );
+  return {
+    state,
+    shown,
+    begin: ({ fromUs, knownUs }) => {
+      const slices = slicesOf(Math.max(0, Math.floor(fromUs)), Math.max(1, Math.floor(knownUs)));
+      seeds.begin({ run: page.player.run(), slices });
+    },
+    stop: () => seeds.stop(),
+    forget: () => seeds.forget(),
+  };
+}

@@ -1,0 +1,72 @@
+import { useState } from 'react';
+import { MOTIFS, type Motif } from '../../../../analysis/history/messages/motifs.ts';
+import type { Diagram } from '../../../../graphics/scene/spacetime/diagram.ts';
+import { stateWords, waitParts } from '../../../../graphics/scene/spacetime/write-words.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { useSummary } from '../../hooks/page.ts';
+import { useHelp } from '../../hooks/use-help.ts';
+import { Figures } from '../../inspector/facts/figures.tsx';
+import { Button } from '../../kit/button.tsx';
+import { Closer } from '../frame/closer.tsx';
+import { GroupChoice } from '../frame/group-choice.tsx';
+import { Buttons, Fold, Note, Title, ViewPanel } from '../frame/panel.tsx';
+import { Says } from '../frame/says.ts';
+import type { Find } from './use-find.ts';
+
+interface SpacetimeTellingProps {
+  readonly diagram: Diagram;
+  readonly find: Find;
+  onFolds(folds: boolean): void;
+}
+
+/** What the diagram says first, the patterns to go to, and where the time of its write went. */
+export function SpacetimeTelling({
+  diagram: { says, plan },
+  find,
+  onFolds,
+}: SpacetimeTellingProps) {
+  const [motif, setMotif] = useState<Motif>('Quorum write');
+  const help = useHelp();
+  const isHalted = useSummary(({ situation }) => situation.awaited !== null);
+  const { write, look } = plan;
+  const next = (each: Motif): void => {
+    setMotif(each);
+    find(each, 1);
+  };
+  const parts = write ? waitParts(write) : [];
+  return (
+    <>
+      <Says
+        says={says}
+        deed={isHalted ? help : { words: 'Next write', run: () => next('Quorum write') }}
+      />
+      <ViewPanel>
+        {write ? (
+          <Title more={stateWords(write)}>{`LSN ${write.commit.lsn}`}</Title>
+        ) : (
+          <Title>Messages</Title>
+        )}
+        <Note>Jump to the next:</Note>
+        <Buttons name="Jump to the next">
+          {MOTIFS.map((each) => (
+            <Button key={each} onClick={() => next(each)}>
+              {each}
+            </Button>
+          ))}
+        </Buttons>
+        <GroupChoice />
+        <Fold name="More">
+          <Buttons name="Time">
+            <Button onClick={() => find(motif, -1)}>{`Previous: ${motif}`}</Button>
+            <Button aria-pressed={look.folds} onClick={() => onFolds(!look.folds)}>
+              Compress idle time
+            </Button>
+          </Buttons>
+          <Closer />
+        </Fold>
+        {/* Last, since they come and go with every write. */}
+        <Figures facts={parts.map(([label, us]) => ({ label, value: `${formatNumber(us)} µs` }))} />
+      </ViewPanel>
+    </>
+  );
+}

@@ -1,0 +1,85 @@
+import { deedOf } from '../../../../analysis/history/messages/deeds.ts';
+import { endOf, type Motif, nextMotif } from '../../../../analysis/history/messages/motifs.ts';
+import type { RunPlayer } from '../../../../app/run/run-player.ts';
+import { actorWords, momentText } from '../../../../graphics/scene/spacetime/message-words.ts';
+import type { AuroraHappening } from '../../../../sim/aurora/aurora-happening.ts';
+import { usePage } from '../../hooks/page.ts';
+import type { LaneCursor } from './moves.ts';
+
+/** What brings about a pattern that is nowhere yet. */
+const HOW: Readonly<Record<Motif, string>> = {
+  'Quorum write': 'write a row',
+  'Gap repair': 'drop a message to a segment and keep writing',
+  'Page read': 'read a row that is not in the buffer cache',
+  Recovery: 'kill the writer and restart it',
+  Failover: 'promote a read replica',
+};
+
+/** Goes to the end of a pattern, later or earlier. */
+export type Find = (motif: Motif, direction: 1 | -1) => void;
+
+/** What keys, or the search for a pattern, have gone to. */
+export interface Reading {
+  readonly cursor: LaneCursor | null;
+  readonly says: string;
+  /** The group that it is of, where the picture has to turn to that. */
+  readonly group: number | null;
+  /** The event that the run stood at. */
+  readonly count: number;
+}
+
+export function useFind(onFound: (reading: Reading) => void): Find {
+  const { player } = usePage();
+  const show = (motif: Motif, found: AuroraHappening | null, none: string, more = ''): void => {
+    const end = found && endedBy(motif, found);
+    if (!found || !end) {
+      const says = `${motif}: ${none} in the recorded history. To cause one, ${HOW[motif]}.`;
+      onFound({ cursor: null, says, group: null, count: player.count() });
+      return;
+    }
+    player.pause();
+    player.seek({ timeUs: found.timeUs, n: found.n });
+    const who = actorWords(player.view(), end.actor);
+    onFound({
+      cursor: { lane: end.actor, mark: end.mark },
+      says: `${motif}: ${who} ${end.says}, at ${momentText(found.timeUs)}.${more}`,
+      group: groupOf(found, end.actor),
+      count: found.count,
+    });
+  };
+  return async (motif, direction) => {
+    const here = player.count();
+    const kept = nextMotif(player, motif, here, direction);
+    if (kept || direction === -1) return show(motif, kept, 'none earlier');
+    const later = await ahead(player, motif);
+    if (later) show(motif, later, 'none');
+    else if (later === null)
+      show(motif, nextMotif(player, motif, here + 1, -1), 'none', ' This is the last one.');
+  };
+}
+
+/** Looks beyond what was computed: null when none is on its way, undefined when the search was cut short. */
+async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraHappening | null | undefined> {
+  let found: AuroraHappening | null = null;
+  player.stepTo((happening) => {
+    found = endOf(motif, happening) && happening;
+    return found !== null;
+  });
+  const gotThere = await player.settled();
+  return found && !gotThere ? undefined : found;
+}
+
+/** Who completes a pattern, and how its mark in the diagram is called. */
+function endedBy(motif: Motif, happening: AuroraHappening) {
+  const note = endOf(motif, happening);
+  const told = note && deedOf(note, happening.flight.to);
+  if (!told) return null;
+  const { actor = happening.flight.to, says } = told;
+  return { actor, says, mark: `e${happening.count}.${happening.notes.indexOf(note)}` };
+}
+
+/** The group whose copy completes a pattern, or has sent what does. */
+function groupOf({ flight }: AuroraHappening, actor: string): number | null {
+  const copy = [actor, flight.from].find((id) => id.includes('/'));
+  return copy === undefined ? null : Number.parseInt(copy, 10);
+}

@@ -1,0 +1,131 @@
+import { Check } from 'lucide-react';
+import type { ReactNode } from 'react';
+import {
+  type BadEnd,
+  type CopyComplete,
+  type Following,
+  type StageKind,
+  TITLES,
+} from '../../../app/accounts/following.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import { partsOf } from '../../../sim/aurora/volume/topology.ts';
+import type { TxnId } from '../../../sim/database/ids.ts';
+import { clientOf } from '../../../sim/database/statements/connections.ts';
+import { useTransaction } from '../hooks/use-transaction.ts';
+import { RecordChanges } from './changes.tsx';
+import styles from './way.module.css';
+import { Time, To, WayList, WayStop } from './way.tsx';
+
+/** All that became of a transaction, from its statement to its client's answer. */
+export function TransactionWay({ txn }: { readonly txn: TxnId }) {
+  const account = useTransaction(txn);
+  switch (account?.kind) {
+    case undefined:
+      return <p aria-busy="true">Finding the start of this transaction…</p>;
+    case 'older':
+      return (
+        <p>
+          This transaction finished before the run started. Its writes are part of the initial data.
+        </p>
+      );
+    case 'unknown':
+      return <p>No transaction with this ID has started yet.</p>;
+    case 'ahead':
+      return (
+        <p>
+          This transaction starts at <Time at={account.at} sinceUs={null} />.
+        </p>
+      );
+    case 'told':
+      return <Told following={account.following} />;
+  }
+}
+
+const BAD_ENDS: Readonly<Record<BadEnd, string>> = {
+  'rolled back': 'Rolled back: later redo records undo its changes',
+  lost: 'Lost when the writer failed, and never reported as committed',
+  unheard: 'The writer failed before it could reply to the client',
+};
+
+function Told({ following }: { readonly following: Following }) {
+  const { txn, session, records, answers, stages, badEnd } = following;
+  const groups = [...new Set(records.map(({ group }) => group))];
+  const startUs = stages[0]?.doneAt?.timeUs ?? null;
+  const [statement] = stages;
+  return (
+    <WayList label={`Timeline of transaction ${txn}`}>
+      <Stage kind="statement" of={following}>
+        {statement?.points.map(({ text, at }) => (
+          <code key={`${at.timeUs} ${at.n}`}>{text}</code>
+        ))}
+      </Stage>
+      <Stage kind="records" of={following}>
+        <RecordChanges records={records} />
+      </Stage>
+      <Stage kind="acknowledged" of={following}>
+        {groups.map((group) => (
+          <Copies
+            key={group}
+            group={group}
+            answers={answers.filter(({ segment }) => partsOf(segment).group === group)}
+            startUs={startUs}
+          />
+        ))}
+      </Stage>
+      <Stage kind="durable" of={following} />
+      <Stage kind="returned" of={following}>
+        {session === null ? null : <p>to {clientOf(session)}</p>}
+      </Stage>
+      <Stage kind="replicas" of={following} />
+      {badEnd ? <WayStop title={BAD_ENDS[badEnd]} failed /> : null}
+    </WayList>
+  );
+}
+
+interface StageProps {
+  readonly kind: StageKind;
+  readonly of: Following;
+  readonly children?: ReactNode;
+}
+
+/** What a way that ended badly did not come to is left out. */
+function Stage({ kind, of: { stages, badEnd }, children }: StageProps) {
+  const at = stages.find((stage) => stage.kind === kind)?.doneAt ?? null;
+  if (at === null && badEnd !== null) return null;
+  const sinceUs = kind === 'statement' ? null : (stages[0]?.doneAt?.timeUs ?? null);
+  return (
+    <WayStop
+      title={TITLES[kind]}
+      passed={at !== null}
+      time={at ? <Time at={at} sinceUs={sinceUs} /> : null}
+    >
+      {children}
+    </WayStop>
+  );
+}
+
+interface CopiesProps {
+  readonly group: GroupId;
+  readonly answers: readonly CopyComplete[];
+  readonly startUs: number | null;
+}
+
+/** Who answered and when, the first of them first. */
+const Copies = ({ group, answers, startUs }: CopiesProps) => (
+  <div className={styles['group']}>
+    <To kind="group" id={group}>
+      PG {group}
+    </To>
+    <ol className={styles['answers']}>
+      {answers.map(({ segment, host, at, seals }) => (
+        <li key={segment} data-seals={seals || undefined}>
+          <To kind="node" id={host} mark>
+            {host}
+          </To>
+          <Time at={at} sinceUs={startUs} />
+          {seals ? <Check role="img" aria-label="completes the write quorum" /> : null}
+        </li>
+      ))}
+    </ol>
+  </div>
+);

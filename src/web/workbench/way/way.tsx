@@ -1,0 +1,99 @@
+import type { MouseEvent, ReactNode } from 'react';
+import type { ThingRef } from '../../../app/store/app-store.ts';
+import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
+import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import type { Position } from '../../../sim/engine/time.ts';
+import { usePage } from '../hooks/page.ts';
+import styles from './way.module.css';
+
+interface WayListProps {
+  readonly label: string;
+  readonly children: ReactNode;
+}
+
+/** One thing leading to the next, from top to bottom. */
+export const WayList = ({ label, children }: WayListProps) => (
+  <ol className={styles['way']} aria-label={label}>
+    {children}
+  </ol>
+);
+
+interface WayStopProps {
+  readonly title: ReactNode;
+  /** Whether it has been passed; left out where that means nothing. */
+  readonly passed?: boolean;
+  /** The way ended here, and not well. */
+  readonly failed?: boolean;
+  readonly time?: ReactNode;
+  readonly children?: ReactNode;
+}
+
+export const WayStop = ({ title, passed, failed, time, children }: WayStopProps) => (
+  <li className={styles['stop']} data-passed={passed} data-failed={failed || undefined}>
+    <div className={styles['head']}>
+      <h3>{title}</h3>
+      {time}
+    </div>
+    {children}
+  </li>
+);
+
+interface TimeProps {
+  readonly at: Position;
+  /** Since when time is counted; null to show the clock. */
+  readonly sinceUs: number | null;
+}
+
+/** When something was, which leads there. */
+export function Time({ at, sinceUs }: TimeProps) {
+  const { player } = usePage();
+  const clock = clockText(at.timeUs);
+  return (
+    <button
+      type="button"
+      className={styles['time']}
+      title={`Go to ${clock}`}
+      onClick={() => player.seek(at)}
+    >
+      {sinceUs === null ? clock : `+${durationText(at.timeUs - sinceUs)}`}
+    </button>
+  );
+}
+
+interface ToProps {
+  readonly kind: ThingRef['kind'];
+  readonly id: string | number;
+  /** It is a machine: it looks as such. */
+  readonly mark?: boolean;
+  readonly children: ReactNode;
+}
+
+/** Leads to a thing; pointing at it lights it up on the stage. */
+export function To({ kind, id, mark = false, children }: ToProps) {
+  const { store } = usePage();
+  const thing: ThingRef = { kind, id: String(id) };
+  const point = (): void => store.getState().setHover(thing);
+  const leave = (): void => store.getState().setHover(null);
+  const go = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    const region = currentTarget.closest('aside');
+    leave();
+    store.getState().select(thing);
+    // What is shown of the thing may have taken this button's place.
+    requestAnimationFrame(() => {
+      if (document.activeElement === document.body) region?.focus();
+    });
+  };
+  return (
+    <button
+      type="button"
+      className={styles[mark ? 'machine' : 'to']}
+      onPointerEnter={point}
+      onPointerLeave={leave}
+      onFocus={point}
+      onBlur={leave}
+      onClick={go}
+    >
+      {children}
+    </button>
+  );
+}

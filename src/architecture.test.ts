@@ -120,7 +120,15 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['app', 'scenario', 'verify', 'sim/aurora', 'sim/engine', 'node:', 'vite'],
   },
   'node/cli': {
-    imports: ['analysis/experiments', 'lessons', 'scenario', 'verify', ...model, 'node:'],
+    imports: [
+      'analysis/experiments',
+      'lessons',
+      'scenario',
+      'verify',
+      ...model,
+      'node:',
+      '@commander-js/extra-typings',
+    ],
   },
   // Only tests, which check that all screens report the same status.
   'web/consistency': { imports: [] },

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { commandFrom } from './node/cli/arguments.ts';
+import { createProgram } from './node/cli/program.ts';
 
 const PAGES = ['README.md', ...readdirSync('docs').map((name) => join('docs', name))].filter(
   (path) => path.endsWith('.md'),
@@ -45,4 +46,18 @@ describe('the docs', () => {
     expect(commands.length).toBeGreaterThan(20);
     expect(commands.filter(([, line]) => !isUnderstood(line))).toEqual([]);
   });
+});
+
+describe('the CLI reference', () => {
+  const sections = readFileSync('docs/cli.md', 'utf8').split(/^#+ /m);
+  const commands = createProgram().commands.filter((command) => command.name() !== 'worker');
+
+  it.each(commands.map((command) => [command.name(), command.options] as const))(
+    'has an example and every option of %s',
+    (name, options) => {
+      const section = sections.find((text) => text.startsWith(`${name}\n`)) ?? '';
+      expect(section).toContain(`npx redoscope ${name}`);
+      for (const { flags } of options) expect(section).toContain(`\`${flags}\``);
+    },
+  );
 });

@@ -8,9 +8,9 @@ import {
 import { reportingStall } from '../../scenario/links/stall-link.ts';
 import type { Run } from '../../scenario/run.ts';
 import { good, type Result } from '../../sim/engine/result.ts';
-import type { CliCommand } from './arguments.ts';
 import { inputFrom } from './input.ts';
 import { progressTo } from './long/progress.ts';
+import type { CliCommand } from './program.ts';
 
 type CompareCommand = Extract<CliCommand, { readonly name: 'compare' }>;
 

@@ -6,9 +6,9 @@ import { type MachineEvent, machineEvents } from '../../scenario/tools/machine-e
 import { bad, good, type Result } from '../../sim/engine/result.ts';
 import { afterAll, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
-import type { CliCommand } from './arguments.ts';
 import { inputFrom } from './input.ts';
 import { playedUntil } from './played.ts';
+import type { CliCommand } from './program.ts';
 
 /** A run as another tool reads it, and what has to be said beside it. */
 export interface Exported {

@@ -11,7 +11,6 @@ import {
   type Task,
 } from '../../verify/fuzz/batch.ts';
 import { STALL } from '../../verify/stall-violation.ts';
-import type { CliCommand } from './arguments.ts';
 import { FuzzLog, type FuzzProgress } from './fuzz-log.ts';
 import {
   FUZZ,
@@ -23,6 +22,7 @@ import {
   withBatch,
 } from './fuzz-report.ts';
 import { onStop } from './long/on-stop.ts';
+import type { CliCommand } from './program.ts';
 import { type ShardedQuestion, shardedQuestion } from './shards/question.ts';
 import { carriedOut, nodeThreads } from './shards/workers.ts';
 

@@ -29,8 +29,8 @@ import { openingOf } from '../../scenario/openings.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { bad, good, type Result } from '../../sim/engine/result.ts';
-import type { CliCommand } from './arguments.ts';
 import { inputFrom } from './input.ts';
+import type { CliCommand } from './program.ts';
 import { type Asking, type ShardedQuestion, shardedQuestion } from './shards/question.ts';
 import { nodeThreads } from './shards/workers.ts';
 

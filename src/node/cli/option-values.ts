@@ -1,35 +1,96 @@
+/** Parsers for option values. Each throws a `UsageError` if the value is invalid. */
 import { parsePosition } from '../../scenario/position.ts';
+import type { SequenceSubject } from '../../scenario/sequence/sequence.ts';
+import { TOOLS, type Tool } from '../../scenario/tools/tools.ts';
 import {
   ENGINE_VERSION,
   type EngineVersion,
   engineFor,
 } from '../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { MUTATIONS, type MutationName } from '../../sim/aurora/settings/mutation-list.ts';
+import type { Result } from '../../sim/engine/result.ts';
 import { afterAll, type Micros } from '../../sim/engine/time.ts';
+import { aimAt } from '../../verify/fuzz/aims.ts';
+import type { Task } from '../../verify/fuzz/batch.ts';
+import { PROFILES, profileOf } from '../../verify/fuzz/profiles/profiles.ts';
 
-export const LARGEST_SEED = 0xffff_ffff;
+export const MAX_SEED = 0xffff_ffff;
 
-/** The moment that an option names; null where it was not given. */
-export function timeFrom(option: string, text: string | undefined): Result<Micros | null> {
-  if (text === undefined) return good(null);
-  const moment = parsePosition(text);
-  if (!moment.ok) return bad(`${option}: ${moment.problem}`);
-  const { timeUs, n } = moment.value;
-  if (n === afterAll(timeUs).n) return good(timeUs);
-  return bad(`${option} takes a time without an event number, like 50ms.`);
+/** An invalid command line. The message is shown to the user. */
+export class UsageError extends Error {}
+
+export function fail(message: string): never {
+  throw new UsageError(message);
 }
 
-export function seedFrom(text: string | undefined): Result<number | null> {
-  if (text === undefined) return good(null);
-  const seed = Number(text);
-  if (/^\d{1,10}$/.test(text) && seed <= LARGEST_SEED) return good(seed);
-  return bad(`--seed takes a whole number from 0 to ${LARGEST_SEED}, not "${text}".`);
+export const valueOrThrow = <T>(result: Result<T>, prefix = ''): T =>
+  result.ok ? result.value : fail(prefix + result.problem);
+
+const wholeNumber =
+  (flag: string, max: number) =>
+  (text: string): number =>
+    /^\d+$/.test(text) && text.length <= String(max).length && Number(text) <= max
+      ? Number(text)
+      : fail(`${flag} takes a whole number from 0 to ${max}, not "${text}".`);
+
+export const seed = wholeNumber('--seed', MAX_SEED);
+export const port = wholeNumber('--port', 65_535);
+
+export const txn = (text: string): number =>
+  /^\d{1,15}$/.test(text) ? Number(text) : fail(`--txn takes a whole number, not "${text}".`);
+
+export const file = (flag: string) => (text: string) =>
+  text || fail(`${flag} needs the name of a file to write.`);
+
+export const position = (flag: string) => (text: string) =>
+  valueOrThrow(parsePosition(text), `${flag}: `);
+
+export const time = (flag: string) => (text: string) => {
+  const { timeUs, n } = position(flag)(text);
+  if (n === afterAll(timeUs).n) return timeUs;
+  return fail(`${flag} takes a time without an event number, like 50ms.`);
+};
+
+export function engine(text: string): EngineVersion {
+  const version = engineFor(Number(text));
+  if (text === String(version)) return version;
+  return fail(`--engine takes a version from ${engineFor(0)} to ${ENGINE_VERSION}, not "${text}".`);
 }
 
-/** The earlier engine that `--engine` names; null for the current one, whether named or not. */
-export function engineFrom(text: string | undefined): Result<EngineVersion | null> {
-  if (text === undefined) return good(null);
-  const engine = engineFor(Number(text));
-  if (text === String(engine)) return good(engine === ENGINE_VERSION ? null : engine);
-  return bad(`--engine takes a version from ${engineFor(0)} to ${ENGINE_VERSION}, not "${text}".`);
+export function seeds(text: string): { readonly from: number; readonly to: number } {
+  const [, first = '', last = first] = /^(\d{1,10})(?:\.\.(\d{1,10}))?$/.exec(text) ?? [];
+  const [from, to] = [Number(first), Number(last)];
+  if (first !== '' && from <= to && to <= MAX_SEED) return { from, to };
+  return fail(`--seeds takes a range like 1..1000, not "${text}".`);
+}
+
+const ids = (items: readonly { id: string }[]): string => items.map(({ id }) => id).join(', ');
+
+export const faults = (text: string): string =>
+  text === 'all' || profileOf(text)
+    ? text
+    : fail(`Unknown fault profile "${text}". Use "all" or one of: ${ids(PROFILES)}.`);
+
+export const mutation = (text: string): MutationName =>
+  MUTATIONS.find(({ id }) => id === text)?.id ??
+  fail(`Unknown mutation "${text}". Use one of: ${ids(MUTATIONS)}.`);
+
+/** Without --faults, a mutation is fuzzed under the profile that exposes it soonest. */
+export function fuzzTarget(faults?: string, mutation?: MutationName): Omit<Task, 'from' | 'to'> {
+  if (mutation === undefined) return { faults: faults ?? 'all', mutations: [] };
+  return { ...(faults === undefined ? aimAt(mutation) : { faults }), mutations: [mutation] };
+}
+
+export const tool = (text: string | undefined): Tool =>
+  Object.entries(TOOLS).find(([id]) => id === text)?.[1] ??
+  fail('Specify a format: --as perfetto or --as shiviz.');
+
+export function subject(options: { txn?: number; from?: Micros; to?: Micros }): SequenceSubject {
+  const { txn, from, to } = options;
+  if (txn !== undefined) {
+    if (from === undefined && to === undefined) return { kind: 'transaction', txn };
+    fail('Use either --txn for a transaction, or --from and --to for a time range, but not both.');
+  }
+  if (from !== undefined && to !== undefined) return { kind: 'range', fromUs: from, toUs: to };
+  return fail('Specify a transaction (--txn 9) or a time range (--from 10ms --to 20ms).');
 }

@@ -1,8 +1,9 @@
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { bad, good, type Result } from '../../sim/engine/result.ts';
-import { type CliCommand, commandFrom } from './arguments.ts';
+import { commandFrom } from './arguments.ts';
 import { fuzzQuestion } from './fuzz.ts';
 import { labQuestion } from './lab.ts';
+import type { CliCommand } from './program.ts';
 import type { ShardedQuestion } from './shards/question.ts';
 
 /** What a command asks, as something that many machines can share. */

@@ -17,9 +17,9 @@ import {
   olderEngineNotice,
 } from '../../verify/older-engine-faults.ts';
 import { stallViolation } from '../../verify/stall-violation.ts';
-import type { CliCommand } from './arguments.ts';
 import { inputFrom } from './input.ts';
 import { progressTo } from './long/progress.ts';
+import type { CliCommand } from './program.ts';
 import { openTrace, type TraceFile } from './trace-file.ts';
 
 type RunCommand = Extract<CliCommand, { readonly name: 'run' }>;

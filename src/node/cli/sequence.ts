@@ -4,9 +4,9 @@ import { type SequenceSubject, sequenceDiagram } from '../../scenario/sequence/s
 import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
 import { good, type Result } from '../../sim/engine/result.ts';
 import { afterAll, millis, type Position, START } from '../../sim/engine/time.ts';
-import type { CliCommand } from './arguments.ts';
 import { inputFrom } from './input.ts';
 import { playedUntil } from './played.ts';
+import type { CliCommand } from './program.ts';
 
 type SequenceCommand = Extract<CliCommand, { readonly name: 'sequence' }>;
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { printFile } from '../../scenario/files/file.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
@@ -17,6 +17,7 @@ import { compareCommand } from './compare.ts';
 import { exportCommand } from './export.ts';
 import { inputFrom } from './input.ts';
 import { list } from './list.ts';
+import { createProgram, printHelp } from './program.ts';
 import { type RunReport, runCommand } from './run.ts';
 import { sequenceCommand } from './sequence.ts';
 
@@ -73,7 +74,7 @@ describe('the command line', () => {
       'sequence quiet --txn 9 --until 2ms',
       /not accept --until\. It accepts --txn, --from, --to, and --seed/,
     ],
-    ['open busy', /^open takes no arguments except --port, but got "busy"/],
+    ['open busy', /^open takes only options, but got "busy"/],
     ['open --seed 1', /^open does not accept --seed\. It accepts --port/],
     ['open --port http', /^--port takes a whole number from 0 to 65535, not "http"/],
     ['open --port 65536', /not "65536"/],
@@ -96,6 +97,14 @@ describe('the command line', () => {
     ['run quiet --seed 4294967296', /whole number/],
     ['run quiet --trace=', /needs the name of a file/],
     ['run quiet --speed 3', /Unknown option '--speed'/],
+    ['--version', /^Unknown option '--version'/],
+    ['--help --speed', /^Unknown option '--speed'/],
+    ['run -5', /^Unknown option '-5'/],
+    ['run quiet --trace --engine-only', /^--trace needs a value.*--trace=VALUE/],
+    ['run quiet --trace --', /^--trace needs a value/],
+    ['run quiet --engine-only=yes', /^--engine-only does not take a value/],
+    ['run -- quiet --seed', /but got "quiet" and "--seed"/],
+    ['run quiet --engine 07', /^--engine takes a version/],
   ])('answers "%s" with a sentence', (line, sentence) => {
     expect(asked(line)).toMatch(sentence);
     expect(asked(line)).toMatch(/\.$/);
@@ -137,6 +146,42 @@ describe('the command line', () => {
     expect(asked('open --port 8080')).toEqual({ name: 'open', port: 8080 });
     expect(asked('--help')).toEqual({ name: 'help' });
   });
+
+  it.each([
+    ['--seed 3 run --until=5ms quiet', { name: 'run', input: 'quiet', seed: 3, untilUs: 5_000 }],
+    ['--trace list run quiet', { name: 'run', trace: 'list' }],
+    ['run quiet --seed wrong --seed 0', { seed: 0 }],
+    ['run quiet --trace=-a=b', { trace: '-a=b' }],
+    ['run quiet --trace -', { trace: '-' }],
+    ['-- run --help', { name: 'run', input: '--help' }],
+    ['join a -- --b --', { files: ['a', '--b', '--'] }],
+    ['lab quiet --ask=', { ask: '' }],
+    ['fuzz --endless --seeds 4', { from: 4, to: 4 }],
+    ['worker ignored', { name: 'worker' }],
+    ['help run', { name: 'help', topic: 'run' }],
+    ['run --seed wrong --table -h', { name: 'help', topic: 'run' }],
+    ['help dance', { name: 'help' }],
+  ])('parses "%s"', (line, expected) => {
+    expect(asked(line)).toMatchObject(expected);
+  });
+
+  it('keeps no option from the previous command line', () => {
+    expect(asked('run quiet --seed 3')).toMatchObject({ seed: 3 });
+    expect(asked('run quiet')).toMatchObject({ seed: null });
+  });
+
+  it.each([undefined, ...createProgram().commands.map((command) => command.name())])(
+    'prints the help of %s to standard error, with a valid example',
+    (topic) => {
+      const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+      printHelp(topic);
+      const help = write.mock.calls.map(([text]) => text).join('');
+      write.mockRestore();
+      expect(help).toContain(`Usage: redoscope ${topic ?? '<command>'}`);
+      const [, example = ''] = /^Example:\n {2}redoscope (.+)$/m.exec(help) ?? [];
+      expect(asked(example)).toMatchObject({ name: topic ?? 'run' });
+    },
+  );
 
   it('lists what can be named', () => {
     const { presets, faults, mutations, invariants } = list();

@@ -2,7 +2,7 @@
 /** The command line: the engine of the page, without the page. */
 import '../../scenario/whole.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
-import { type CliCommand, commandFrom } from './arguments.ts';
+import { commandFrom } from './arguments.ts';
 import { compareCommand } from './compare.ts';
 import { exportCommand } from './export.ts';
 import { fuzzCommand } from './fuzz.ts';
@@ -10,13 +10,13 @@ import { labCommand } from './lab.ts';
 import { list } from './list.ts';
 import { htmlCommand } from './page/html.ts';
 import { openCommand } from './page/open.ts';
+import { type CliCommand, printHelp } from './program.ts';
 import { questionIn, questionOf } from './question-of.ts';
 import { runCommand } from './run.ts';
 import { sequenceCommand } from './sequence.ts';
 import { joinCommand } from './shards/join.ts';
 import { type Share, shareCommand } from './shards/share.ts';
 import { work } from './shards/workers.ts';
-import { USAGE } from './usage.ts';
 
 const GOOD = 0;
 const VIOLATED = 1;
@@ -46,7 +46,7 @@ async function main(words: readonly string[]): Promise<number> {
 function carriedOut(command: CliCommand): number | Promise<number> {
   switch (command.name) {
     case 'help':
-      console.error(USAGE);
+      printHelp(command.topic);
       return GOOD;
     case 'list':
       print(list());

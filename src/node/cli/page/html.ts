@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { printPage } from '../../../scenario/files/file.ts';
 import { bad, good, type Result } from '../../../sim/engine/result.ts';
-import type { CliCommand } from '../arguments.ts';
 import { type Exported, savedExport } from '../export.ts';
 import { inputFrom } from '../input.ts';
+import type { CliCommand } from '../program.ts';
 import { pageFolder } from './page-folder.ts';
 
 /** Puts a run into the page that plays one alone, as the page itself does. */

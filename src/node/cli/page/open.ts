@@ -3,7 +3,7 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { bad, good, type Result } from '../../../sim/engine/result.ts';
-import type { CliCommand } from '../arguments.ts';
+import type { CliCommand } from '../program.ts';
 import { pageFolder } from './page-folder.ts';
 
 type OpenCommand = Extract<CliCommand, { readonly name: 'open' }>;

@@ -1,0 +1,210 @@
+/** The commands and options of the CLI, with their help text. */
+import { Command, type OptionValues } from '@commander-js/extra-typings';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import * as parse from './option-values.ts';
+import { spreadFrom } from './shards/spread.ts';
+import { WORKER } from './shards/workers.ts';
+
+/** A parsed and validated command line. An option that was not given is usually null. */
+export type CliCommand =
+  | ReturnType<(typeof COMMANDS)[number]['read']>
+  | { readonly name: 'help'; readonly topic: string | undefined };
+
+/** Pairs a command with the function that turns its options and arguments into a `CliCommand`. */
+function define<Args extends unknown[], Options extends OptionValues, const Parsed>(
+  command: Command<Args, Options>,
+  example: string,
+  toCommand: (options: Options, ...args: Args) => Parsed,
+) {
+  if (command.options.some(({ flags }) => flags.endsWith('<time>')))
+    command.addHelpText('after', '\nTimes are simulated and need a unit: 400us, 12.85ms, or 1.5s.');
+  command.addHelpText('after', `\nExample:\n  redoscope ${command.name()} ${example}`.trimEnd());
+  const read = (words: readonly string[]): Parsed => {
+    command.parse(words, { from: 'user' });
+    return toCommand(command.opts(), ...command.processedArgs);
+  };
+  return { command, read };
+}
+
+const SCENARIO = ['<scenario>', 'a file, a link, or a preset name'] as const;
+const SEED = ['--seed <number>', "random seed (default: the scenario's)", parse.seed] as const;
+const UNTIL = [
+  '--until <time>',
+  "when to stop (default: the scenario's end)",
+  parse.time('--until'),
+] as const;
+const OUT = [
+  '--out <file>',
+  'file to write (default: standard output)',
+  parse.file('--out'),
+] as const;
+const WORKERS = ['--workers <count>', 'worker processes (default: one per core)'] as const;
+const RESULTS = [
+  '--results <file>',
+  'write raw results for "join" instead of a report, and exit with 0 even if there are violations',
+] as const;
+const SHARD = ['--shard <i/n>', 'with --results, run only shard i of n, like 3/100'] as const;
+
+export const COMMANDS = [
+  define(
+    new Command('open')
+      .description('Serve the app on localhost and print its URL. Stop with Ctrl+C.')
+      .option(
+        '--port <number>',
+        'TCP port; 0 picks a free one (default: 4173 if free)',
+        parse.port,
+      ),
+    '--port 8080',
+    ({ port = null }) => ({ name: 'open', port }),
+  ),
+  define(
+    new Command('run')
+      .description('Run a scenario and check every invariant after every event.')
+      .argument(...SCENARIO)
+      .option(...UNTIL)
+      .option(...SEED)
+      .option('--trace <file>', 'write every event to a file, as JSON lines', parse.file('--trace'))
+      .option('--engine-only', 'skip the invariant checks')
+      .option('--engine <version>', "simulator version (default: the scenario's)", parse.engine),
+    'first-write --until 20ms',
+    ({ until: untilUs = null, seed = null, trace = null, engineOnly = false, engine }, input) => {
+      return { name: 'run', input, untilUs, seed, trace, engineOnly, ...(engine && { engine }) };
+    },
+  ),
+  define(
+    new Command('compare')
+      .description('Run one workload on Aurora and on mirrored MySQL, and count what each writes.')
+      .argument(...SCENARIO)
+      .option(...UNTIL)
+      .option(...SEED),
+    'first-write --until 100ms',
+    ({ until = null, seed = null }, input) => ({ name: 'compare', input, untilUs: until, seed }),
+  ),
+  define(
+    new Command('sequence')
+      .description('Print a Mermaid sequence diagram of a transaction or a time range.')
+      .argument(...SCENARIO)
+      .option('--txn <id>', 'transaction to draw', parse.txn)
+      .option('--from <time>', 'start of the range to draw, instead of --txn', parse.time('--from'))
+      .option('--to <time>', 'end of the range; required with --from', parse.time('--to'))
+      .option(...SEED),
+    'first-write --txn 9',
+    ({ seed = null, ...options }, input) => {
+      return { name: 'sequence', input, seed, subject: parse.subject(options) };
+    },
+  ),
+  define(
+    new Command('export')
+      .description('Export events and messages as a Perfetto trace or a ShiViz log.')
+      .argument(...SCENARIO)
+      .option('--as <format>', 'perfetto or shiviz (required)')
+      .option('--from <time>', 'start of the range (default: 0ms)', parse.time('--from'))
+      .option('--to <time>', "end of the range (default: the scenario's end)", parse.time('--to'))
+      .option(...SEED)
+      .option(...OUT),
+    'first-write --as shiviz --to 20ms',
+    ({ as, seed = null, from = null, to = null, out = null }, input) => {
+      return { name: 'export', input, tool: parse.tool(as), seed, fromUs: from, toUs: to, out };
+    },
+  ),
+  define(
+    new Command('html')
+      .description('Write a single HTML file that plays the run offline.')
+      .argument(...SCENARIO)
+      .option('--at <time>', "opening position (default: the scenario's)", parse.position('--at'))
+      .option(...OUT)
+      .option(...SEED),
+    'failover --at 205ms --out failover.html',
+    ({ seed = null, at = null, out = null }, input) => ({ name: 'html', input, seed, at, out }),
+  ),
+  define(
+    new Command('lab')
+      .description('Run a Lab experiment, with the same results as in the app.')
+      .argument(...SCENARIO)
+      .option(
+        '--ask <query>',
+        "rules, quorum, broken, recovery, or throughput, with optional settings in URL query form (default: the scenario's experiment, or rules)",
+      )
+      .option(...SHARD)
+      .option(...RESULTS)
+      .option(...WORKERS),
+    'first-write --ask "rules?of=4/6,2/3&runs=20&ms=50"',
+    ({ ask = null, ...options }, input) => {
+      return { name: 'lab', input, ask, ...parse.valueOrThrow(spreadFrom(options)) };
+    },
+  ),
+  define(
+    new Command('fuzz')
+      .description('Run random fault schedules and report invariant violations.')
+      .option('--seeds <range>', 'one seed or an inclusive range (default: 1..1000)', parse.seeds)
+      .option('--endless', 'without --seeds, run until stopped')
+      .option(
+        '--faults <profile>',
+        'a fault profile from "list" (default: all, or the best profile for --mutation)',
+        parse.faults,
+      )
+      .option('--mutation <name>', 'a deliberate protocol bug from "list"', parse.mutation)
+      .option('--engine <version>', `simulator version (default: ${ENGINE_VERSION})`, parse.engine)
+      .option('--log <file>', 'save progress to a file, so that a rerun resumes')
+      .option('--table', 'also print a coverage table to standard error')
+      .option(...SHARD)
+      .option(...RESULTS)
+      .option(...WORKERS),
+    '--seeds 1..20 --faults writer-crash',
+    ({ seeds, endless, faults, mutation, engine = ENGINE_VERSION, ...options }) => ({
+      name: 'fuzz',
+      ...(seeds ?? { from: 1, to: endless ? parse.MAX_SEED : 1_000 }),
+      ...parse.fuzzTarget(faults, mutation),
+      ...(engine !== ENGINE_VERSION && { engine }),
+      log: options.log ?? null,
+      table: options.table ?? false,
+      ...parse.valueOrThrow(spreadFrom(options)),
+    }),
+  ),
+  define(
+    new Command('join')
+      .description('Combine the results of lab or fuzz shards into one report.')
+      .argument('<files...>', 'the files written by --results'),
+    'results/*.jsonl',
+    (_, files) => ({ name: 'join', files }),
+  ),
+  define(
+    new Command('list').description('List the presets, fault profiles, mutations, and invariants.'),
+    '',
+    () => ({ name: 'list' }),
+  ),
+  define(new Command(WORKER).argument('[ignored...]'), '', (_, _ignored) => ({ name: WORKER })),
+] as const;
+
+const OVERVIEW = `
+Example:
+  redoscope run first-write --until 20ms
+
+In a checkout, use "npm run --silent sim --" instead of "redoscope".
+Results go to standard output. Help, progress, and errors go to standard error.
+
+Exit codes:
+  0  Success.
+  1  An invariant was violated, or a run stalled.
+  2  The command failed, or "join" is missing some results.`;
+
+export function createProgram() {
+  const program = new Command('redoscope')
+    .description("Simulate Amazon Aurora's distributed storage, deterministically.")
+    .usage('<command> [options]')
+    .helpCommand('help [command]', 'Show the options of a command, with an example.')
+    .addHelpText('after', OVERVIEW)
+    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .configureOutput({ outputError: () => undefined })
+    .exitOverride();
+  for (const { command } of COMMANDS)
+    program.addCommand(command, { hidden: command.name() === WORKER });
+  return program;
+}
+
+/** Prints the help of a command to standard error, or the overview if `topic` is not a command. */
+export function printHelp(topic: string | undefined): void {
+  const program = createProgram();
+  const command = program.commands.find((each) => each.name() === topic);
+  (command ?? program).outputHelp({ error: true });
+}

@@ -9,6 +9,8 @@ import { ELEMENT, SERVICE_WORKER } from './scripts/build/names.ts';
 import { slowTests } from './scripts/build/slow-tests.ts';
 import { standalonePage } from './scripts/build/standalone-page.ts';
 import { staticPages } from './scripts/build/static-pages.ts';
+import { swcCompress } from './scripts/build/swc-compress.ts';
+import { trimXstate } from './scripts/build/trim-xstate.ts';
 import { withoutTransitions } from './scripts/build/without-transitions.ts';
 
 /**
@@ -81,6 +83,8 @@ export default defineConfig(({ isSsrBuild }) => ({
   plugins: [
     react(),
     withoutTransitions,
+    trimXstate,
+    swcCompress,
     asDeveloped,
     staticPages,
     linkPreview,

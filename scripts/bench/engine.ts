@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
+import { swcCompress } from '../build/swc-compress.ts';
 import type { EngineFigures } from './engine-runs.ts';
 import { launch } from './subject.ts';
 import { figure, type Row, spreadOf, withSpread } from './table.ts';
@@ -13,6 +14,8 @@ async function bundled(folder: string, entry: URL, ssr: boolean): Promise<string
     configFile: false,
     logLevel: 'error',
     publicDir: false,
+    // The browser measures the engine as the page's build compresses it.
+    plugins: [swcCompress],
     ssr: { noExternal: true },
     build: {
       ssr,

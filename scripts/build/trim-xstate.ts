@@ -1,0 +1,39 @@
+import { type Plugin, parseSync } from 'vite';
+
+/**
+ * Methods that serialize, persist or debug machines. Redoscope replays a run from its seed and never calls them, but
+ * a bundler cannot remove unused methods from a class.
+ */
+const UNUSED: Readonly<Record<string, readonly string[]>> = {
+  StateNode: ['definition', 'toJSON'],
+  StateMachine: ['definition', 'toJSON', 'microstep', 'getPersistedSnapshot', 'restoreSnapshot'],
+  Actor: ['attachDevTools', 'getPersistedSnapshot', 'on', 'select', 'toJSON'],
+};
+
+/** Makes those methods throw in the page's build, so that their code and their helpers are left out. */
+export const trimXstate: Plugin = {
+  name: 'trim-xstate',
+  apply: (_, { command, isSsrBuild }) => command === 'build' && !isSsrBuild,
+  transform: {
+    filter: { id: /\/node_modules\/xstate\// },
+    handler(code, id) {
+      const bodies = parseSync(id, code).program.body.flatMap((node) => {
+        if (node.type !== 'ClassDeclaration') return [];
+        const unused = UNUSED[node.id?.name ?? ''] ?? [];
+        return node.body.body.flatMap((member) =>
+          member.type === 'MethodDefinition' &&
+          member.key.type === 'Identifier' &&
+          unused.includes(member.key.name)
+            ? (member.value.body ?? [])
+            : [],
+        );
+      });
+      const trimmed = bodies.reduceRight((text, { start, end }) => {
+        // Keeps the line numbers, and with them the source map.
+        const lineBreaks = text.slice(start, end).replace(/[^\n]/g, '');
+        return `${text.slice(0, start)}{throw Error('removed by trim-xstate')${lineBreaks}}${text.slice(end)}`;
+      }, code);
+      return { code: trimmed, map: null };
+    },
+  },
+};

@@ -122,7 +122,7 @@ export default defineConfig(({ isSsrBuild }) => ({
       },
       { extends: true, test: { name: 'slow', include: slowUnitTests } },
     ],
-    setupFiles: ['./scripts/test/property-seed.ts', './src/scenario/whole.ts'],
+    setupFiles: ['./scripts/test/property-seed.ts', './src/scenario/load-all-modules.ts'],
     // Properties run many cases, and a busy machine is no reason to fail one.
     testTimeout: 120_000,
     // Modules keep no state and are loaded once, not once a file; every core has files to run.

@@ -3,7 +3,7 @@ import type { BrokenStory } from '../../src/analysis/experiments/broken/broken-s
 import { FIND_BROKEN } from '../../src/analysis/experiments/broken/find-broken.ts';
 import { SHORTEN_BROKEN } from '../../src/analysis/experiments/broken/shorten-broken.ts';
 import type { MutationName } from '../../src/sim/aurora/settings/mutations.ts';
-import '../../src/scenario/whole.ts';
+import '../../src/scenario/load-all-modules.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, soon, test } from '../fixtures.ts';

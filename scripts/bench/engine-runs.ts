@@ -3,7 +3,7 @@
  * directly adds its own cost to every function. Prints one JSON value.
  */
 
-import '../../src/scenario/whole.ts';
+import '../../src/scenario/load-all-modules.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';

@@ -1,5 +1,5 @@
 /** Prints the tables that compare Aurora with mirrored MySQL in `docs/model.md`. Takes a few minutes. */
-import '../../src/scenario/whole.ts';
+import '../../src/scenario/load-all-modules.ts';
 import { compare, type SystemComparison } from '../../src/scenario/comparison/compare.ts';
 import { manyPagesRun } from '../../src/scenario/comparison/many-pages.testkit.ts';
 import { PAPER_LOAD } from '../../src/scenario/comparison/paper-load.ts';

@@ -16,7 +16,7 @@ import { difference, isRecord, isTooDeep, withChanges } from './plain.ts';
 import { PRESETS, presetOf } from './presets.ts';
 import { type Checked, checked, tooDeep } from './problems.ts';
 import { quoted, shortList } from './quoted.ts';
-import './whole.ts';
+import './load-all-modules.ts';
 import { MOST_INTERVENTIONS, type Run, type Scenario } from './run.ts';
 
 /** A run as somebody outside describes it: a preset, and what is different from it. */

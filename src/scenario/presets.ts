@@ -1,4 +1,4 @@
-import './acts/bring-rules.ts';
+import './acts/load-action-modules.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../sim/engine/time.ts';
 import { BASE, GENTLE, QUIET } from './demonstrations/base-config.ts';

@@ -5,7 +5,7 @@ import { CATALOGUE } from '../../sim/database/pages/layout.ts';
 import { catalogueOf, type Page } from '../../sim/database/pages/page.ts';
 import { cached } from '../../sim/database/pages/page-cache.ts';
 import type { PageOnWay, Survey } from '../../sim/database/reads/explain.ts';
-import { typed } from '../../sim/database/reads/read.ts';
+import { lazyQueries } from '../../sim/database/reads/read.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -26,7 +26,7 @@ export function pagesAsked(
       cached(cache, no) ?? newestPage({ view: player.view() }, world, no);
     const catalogue = getPage(CATALOGUE);
     if (!catalogue) return [];
-    const begun = typed.part.startSurvey(
+    const begun = lazyQueries.module.startSurvey(
       { kind: 'explain', of: statement },
       catalogueOf(catalogue),
       get(sessions, session)?.database ?? null,
@@ -38,7 +38,7 @@ export function pagesAsked(
 function surveyed(begun: Survey, getPage: (no: number) => Page | undefined): readonly PageOnWay[] {
   let survey = begun;
   while (survey.rest !== null) {
-    const next = typed.part.surveyOn(survey, survey.rest, getPage);
+    const next = lazyQueries.module.surveyOn(survey, survey.rest, getPage);
     if (next.stop) return [];
     survey = next.survey;
   }

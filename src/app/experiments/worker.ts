@@ -1,5 +1,5 @@
 /** A thread of its own for experiments, so that the page stays quick. */
-import '../../scenario/whole.ts';
+import '../../scenario/load-all-modules.ts';
 import type { PartsOrder } from '../../analysis/experiments/experiment.ts';
 import { carryOutParts } from '../../analysis/experiments/experiments.ts';
 

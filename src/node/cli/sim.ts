@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /** The command line: the engine of the page, without the page. */
-import '../../scenario/whole.ts';
+import '../../scenario/load-all-modules.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
 import { commandFrom } from './arguments.ts';
 import { compareCommand } from './compare.ts';

@@ -1,4 +1,4 @@
-import './bring-rules.ts';
+import './load-action-modules.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { clockText } from '../../sim/aurora/narration/clock-text.ts';
 import { nameIn } from '../../sim/aurora/narration/name-in.ts';

@@ -1,4 +1,4 @@
-import '../whole.ts';
+import '../load-all-modules.ts';
 import { afterAll, millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { insert, sql, you } from '../demonstrations/demonstration.ts';

@@ -6,7 +6,7 @@ import { reactTo } from './aurora-acts.ts';
 import type { Aurora } from './aurora-happening.ts';
 import type { ObjectStoreInput } from './backup/object-store.ts';
 import { objectStoreMachine } from './backup/object-store-chart.ts';
-import { restored } from './backup/restored.ts';
+import { lazyRestoredMachine } from './backup/restored.ts';
 import type { RestoredVolumeInput } from './backup/restored-volume.ts';
 import { clientMachine } from './client/client.ts';
 import type { ClientInput } from './client/client-connection.ts';
@@ -94,7 +94,8 @@ export function birthOf(cluster: Cluster, id: ActorId): Birth {
   if (id === LOAD) return { machine: loadMachine, input: loadInput(cluster) };
   if (id === CONTROL) return { machine: controlMachine, input: controlInput(cluster) };
   if (id === STORE) return { machine: objectStoreMachine, input: storeInput(cluster) };
-  if (id === RESTORED) return { machine: restored.part, input: restoredInput(cluster) };
+  if (id === RESTORED)
+    return { machine: lazyRestoredMachine.module, input: restoredInput(cluster) };
   return { machine: clientMachine, input: clientInput(cluster, id) };
 }
 

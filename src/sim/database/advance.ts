@@ -17,7 +17,7 @@ import { type ReadWork, stepSelect } from './reads/read.ts';
 import { type GetPage, miss, type ReadView } from './reads/read-view.ts';
 import { type Phase, type Session, sessionWith, type Wait, type Work } from './session.ts';
 import { get, remove } from './sorted-map.ts';
-import { changes, runStart } from './start.ts';
+import { lazyWriteStatements, runStart } from './start.ts';
 import { runCommit, runUndo } from './transactions/end-transaction.ts';
 import { awake, released } from './transactions/locks.ts';
 import { missed, on, type Progress, type Step, sleeps } from './transactions/mini-transaction.ts';
@@ -45,7 +45,8 @@ export function advance(start: Database, id: SessionId, view: ReadPoint): Progre
   if (still !== null && !isOverdue(start, id, view))
     return { kind: 'wait', db: start, reason: still.reason, on: still };
   const known = knowing(start, view);
-  let db = still === null ? awake(known, id) : changes.part.timedOut(known, id, still);
+  let db =
+    still === null ? awake(known, id) : lazyWriteStatements.module.timedOut(known, id, still);
   const used: PageNo[] = [];
   let needed: PageNo[] = [];
   const getPage: GetPage = (no) => {
@@ -71,7 +72,7 @@ export function minded(db: Database, id: SessionId, atUs: Micros, effects: Effec
   const { waiting, lockWaitS } = sessionOf(db, id);
   if (waiting?.wait.reason !== 'row-lock') return db;
   const hasEnd = lockWaitS !== null || goesByManual(db, Math.max(id, waiting.wait.holder));
-  return hasEnd ? changes.part.withDeadline(db, id, atUs, effects) : db;
+  return hasEnd ? lazyWriteStatements.module.withDeadline(db, id, atUs, effects) : db;
 }
 
 function knowing(db: Database, { vdl, readable = vdl }: ReadPoint): Database {
@@ -104,9 +105,9 @@ function run(db: Database, session: Session, work: Work, getPage: GetPage, atUs:
     case 'change':
       return runChange(db, session, phase, getPage);
     case 'pick':
-      return changes.part.runPick(db, session, phase, getPage);
+      return lazyWriteStatements.module.runPick(db, session, phase, getPage);
     case 'lock':
-      return changes.part.runLock(db, session, phase, getPage);
+      return lazyWriteStatements.module.runLock(db, session, phase, getPage);
     case 'commit':
       return runCommit(db, session, phase, getPage);
     case 'undo':

@@ -1,5 +1,5 @@
 import { InvariantError } from '../engine/assert.ts';
-import { Later } from '../engine/later.ts';
+import { Lazy } from '../engine/lazy.ts';
 import type { Mutable } from '../engine/mutable.ts';
 import { copyOf, type Database, databaseWith, sessionOf, withSession } from './database.ts';
 import type { Lsn, SessionId } from './ids.ts';
@@ -14,7 +14,7 @@ import { released } from './transactions/locks.ts';
 import { isFullUndo, purgeWork } from './transactions/undo-space.ts';
 
 /** What follows from changes of the catalogue and of free space: the built-in workload makes none. */
-export const following = new Later<
+export const lazyCatalogEffects = new Lazy<
   typeof import('./writes/after-removal.ts') & Pick<typeof import('./writes/space.ts'), 'regained'>
 >();
 
@@ -43,8 +43,8 @@ function installOne(db: Database, record: Stamped, issuing: SessionId | null): D
   let next: Database = installed;
   if (delta.kind === 'append-undo') trackAppend(installed, page, delta.newPage === true);
   else if (delta.kind === 'reset-undo') next = emptied(next, before ?? page, page);
-  else if (delta.kind === 'free-pages') next = following.part.regained(next, page);
-  else if (no === CATALOGUE) next = following.part.afterRemoval(next, delta);
+  else if (delta.kind === 'free-pages') next = lazyCatalogEffects.module.regained(next, page);
+  else if (no === CATALOGUE) next = lazyCatalogEffects.module.afterRemoval(next, delta);
   if (kind === 'commit' && issuing !== null) next = committed(next, issuing, { txn, lsn });
   if (delta.kind === 'end' && issuing !== null) next = released(next, issuing);
   return next;

@@ -1,4 +1,4 @@
-import { Later } from '../engine/later.ts';
+import { Lazy } from '../engine/lazy.ts';
 import { type Database, databaseWith, type FullUndo } from './database.ts';
 import { type Lsn, type PageNo, SYSTEM_TXN, samePointer, type TxnId } from './ids.ts';
 import type { Draft } from './pages/delta.ts';
@@ -10,7 +10,7 @@ import { descend, rowIn } from './reads/tree.ts';
 import { each } from './sorted-map.ts';
 
 /** How pages of dropped tables are given back: the built-in workload drops none. */
-export const reclaiming = new Later<typeof import('./writes/reclaim.ts')>();
+export const lazyPageReclaim = new Lazy<typeof import('./writes/reclaim.ts')>();
 
 export type PurgeProgress =
   /** As with a session's: stamp and install, or throw `db` away and try later. */
@@ -35,7 +35,7 @@ export function purgeStep(start: Database, oldestReadPoint: Lsn, vdl: Lsn): Purg
 
 /** One step of giving back the pages of a dropped table. */
 function givingBack(db: Database, root: PageNo): PurgeProgress {
-  const step = reclaiming.part.reclaim(db.layout, (no) => cached(db.cache, no), root);
+  const step = lazyPageReclaim.module.reclaim(db.layout, (no) => cached(db.cache, no), root);
   return step.kind === 'miss'
     ? { kind: 'miss', db, page: step.page }
     : { kind: 'mtr', db, drafts: step.drafts };

@@ -1,4 +1,4 @@
-import { Later } from '../engine/later.ts';
+import { Lazy } from '../engine/lazy.ts';
 import { bad, good, type Result } from '../engine/result.ts';
 import { type Database, inPhase, withSession, withTransaction } from './database.ts';
 import { SYSTEM_TXN } from './ids.ts';
@@ -9,7 +9,7 @@ import type { Circumstances } from './reads/given.ts';
 import { findTable } from './reads/plan.ts';
 import { planInsert } from './reads/plan-insert.ts';
 import { planSet } from './reads/plan-set.ts';
-import { ONLY_INSTANCES, type ReadStatement, startRead, typed } from './reads/read.ts';
+import { lazyQueries, ONLY_INSTANCES, type ReadStatement, startRead } from './reads/read.ts';
 import { type GetPage, miss } from './reads/read-view.ts';
 import { select } from './reads/selection.ts';
 import { type Phase, type Session, sessionWith, transactionWith, type Work } from './session.ts';
@@ -21,7 +21,7 @@ import { miniTransaction, missed, on, type Step } from './transactions/mini-tran
 import { failed, READ_ONLY, told } from './transactions/outcome.ts';
 
 /** What the built-in workload never does: definitions, savepoints, changes of rows in an order. */
-export const changes = new Later<
+export const lazyWriteStatements = new Lazy<
   typeof import('./writes/create.ts') &
     typeof import('./writes/alter.ts') &
     typeof import('./writes/drop.ts') &
@@ -48,7 +48,7 @@ export function runStart(
     case 'savepoint':
     case 'rollback-to':
     case 'release-savepoint':
-      return changes.part.save(db, session, statement);
+      return lazyWriteStatements.module.save(db, session, statement);
     case 'set-isolation': {
       const { level } = statement;
       return into(db, sessionWith(session, { isolation: level }), reply(levelSet(level)));
@@ -61,7 +61,7 @@ export function runStart(
         reply('This setting has no effect on the writer. It applies only to read replicas.'),
       );
     case 'set-lock-wait':
-      return changes.part.setLockWait(db, session, statement.seconds);
+      return lazyWriteStatements.module.setLockWait(db, session, statement.seconds);
     case 'system':
       return failed(db, session, ONLY_INSTANCES);
     case 'commit':
@@ -71,7 +71,8 @@ export function runStart(
       return into(db, session, { kind: 'undo', to: null, whole: true, onward });
     }
     case 'select':
-      if (statement.lock) return changes.part.startLock(db, session, statement, getPage);
+      if (statement.lock)
+        return lazyWriteStatements.module.startLock(db, session, statement, getPage);
       return read(db, session, statement, atUs);
     case 'use':
     case 'values':
@@ -154,7 +155,7 @@ function define(
   const page = getPage(CATALOGUE);
   if (page === undefined) return missed(db, miss(CATALOGUE));
   const catalogue = catalogueOf(page);
-  const { createDatabase, createTable, alterTable, removeTables } = changes.part;
+  const { createDatabase, createTable, alterTable, removeTables } = lazyWriteStatements.module;
   switch (statement.kind) {
     case 'create-database':
       return createDatabase(db, session, catalogue, statement);
@@ -245,7 +246,7 @@ function planChange(
   } as const;
   const { order: by = [], limit = null } = statement;
   if (by.length === 0 && limit === null) return good(change);
-  const order = typed.part.planOrder(table, by);
+  const order = lazyQueries.module.planOrder(table, by);
   if (!order.ok) return order;
   return good({ kind: 'pick', order: order.value, limit, found: [], rest, onward: change });
 }

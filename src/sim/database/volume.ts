@@ -1,4 +1,4 @@
-import { Later } from '../engine/later.ts';
+import { Lazy } from '../engine/lazy.ts';
 import type { Lsn, Row, TxnId, Value } from './ids.ts';
 import { keptPages, shapeOf } from './pages/first-pages.ts';
 import type { Layout } from './pages/layout.ts';
@@ -77,7 +77,7 @@ export const DEFAULT_VOLUME: VolumeSpec = {
 const ROWS_PER_INSERT = 20;
 
 /** What the default volume does without. */
-export const building = new Later<typeof import('./build-volume.ts')>();
+export const lazyVolumeBuilder = new Lazy<typeof import('./build-volume.ts')>();
 
 /**
  * Builds a volume by running its statements through the database itself, with everything cached and
@@ -133,7 +133,7 @@ const firstVersion = (values: readonly Value[], txn: TxnId): Row => ({
 });
 
 const built = (spec: VolumeSpec, layout: Layout): Bootstrap => ({
-  ...building.part.build(statementsOf(spec), layout, FIRST_LSN - 1),
+  ...lazyVolumeBuilder.module.build(statementsOf(spec), layout, FIRST_LSN - 1),
   nextLsn: FIRST_LSN,
 });
 

@@ -3,7 +3,7 @@ import { messagesOf, tracesOf } from '../../scenario/sequence/ownership.ts';
 import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
 import { at, type Changes, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { forwarding } from '../../sim/aurora/replica/replica-forwarding.ts';
+import { lazyReplicaForwarding } from '../../sim/aurora/replica/replica-forwarding.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { checked } from '../../verify/checked.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
@@ -130,8 +130,8 @@ describe('a read after a write', () => {
     ['session', ownCommit],
     ['global', othersCommit],
   ])('that does not wait at %s is caught by the checker', async (level, steps) => {
-    const rules = forwarding.part;
-    forwarding.bring({
+    const rules = lazyReplicaForwarding.module;
+    lazyReplicaForwarding.load({
       ...rules,
       takeStatement(replica, ...rest) {
         const forwarders = replica.forwarders.map((each) => ({
@@ -141,9 +141,9 @@ describe('a read after a write', () => {
         return rules.takeStatement({ ...replica, forwarders }, ...rest);
       },
     });
-    await expect(played(level, steps).finally(() => forwarding.bring(rules))).rejects.toThrow(
-      'I37',
-    );
+    await expect(
+      played(level, steps).finally(() => lazyReplicaForwarding.load(rules)),
+    ).rejects.toThrow('I37');
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import '../../scenario/whole.ts';
+import '../../scenario/load-all-modules.ts';
 import { at, type Changes, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { type Step, typedInto } from '../../sql/integration/cluster.testkit.ts';

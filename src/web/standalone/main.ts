@@ -1,5 +1,5 @@
 /** One run as a page of its own: the simple stage, without a server, a network or storage. */
-import '../../scenario/whole.ts';
+import '../../scenario/load-all-modules.ts';
 import './standalone.css';
 import { prefersReducedMotion } from '../../app/browser/browser.ts';
 import { installConsole } from '../../app/console/console-api.ts';

@@ -1,4 +1,4 @@
-import '../../scenario/whole.ts';
+import '../../scenario/load-all-modules.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { chaptersInOrder } from '../../lessons/contents.ts';
 import { appendices } from './appendices.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import '../../../scenario/whole.ts';
+import '../../../scenario/load-all-modules.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import { MUTATIONS, type MutationName } from '../../../sim/aurora/settings/mutation-list.ts';
 import { carryOutSchedule } from '../../../verify/fuzz/carry-out.ts';

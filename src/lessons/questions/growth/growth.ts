@@ -1,4 +1,4 @@
-import '../../../scenario/whole.ts';
+import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
 import { playsBy } from '../../../sim/aurora/settings/engine-version.ts';

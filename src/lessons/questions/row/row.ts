@@ -1,4 +1,4 @@
-import '../../../scenario/whole.ts';
+import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START } from '../../../sim/engine/time.ts';

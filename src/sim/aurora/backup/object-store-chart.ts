@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
 import { protocolActions, step } from '../../engine/charts/step.ts';
 import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import type { RestoreVolume } from '../messages/messages.ts';
 import type { Stage, Staged } from '../messages/messages-upkeep.ts';
 import { note } from '../notes/note.ts';
@@ -26,7 +26,7 @@ function stage(store: ObjectStore, { message }: Delivery<Stage>): Outcome<Object
 }
 
 /** Nothing is restored in the first picture, so these rules load later. */
-export const restoreRules = new Later<typeof import('./object-store-restore.ts')>();
+export const lazyRestore = new Lazy<typeof import('./object-store-restore.ts')>();
 
 export type ObjectStoreEvent = Delivery<Stage> | Delivery<RestoreVolume>;
 
@@ -42,7 +42,7 @@ export const objectStoreMachine = setup({
     available: {
       on: {
         STAGE: { actions: step(stage) },
-        RESTORE_VOLUME: { actions: step(restoreRules.forward('restore')) },
+        RESTORE_VOLUME: { actions: step(lazyRestore.forward('restore')) },
       },
     },
   },

@@ -1,4 +1,6 @@
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 
 /** The chart of a restored volume, which there is only when somebody has asked for one. */
-export const restored = new Later<typeof import('./restored-chart.ts').restoredVolumeMachine>();
+export const lazyRestoredMachine = new Lazy<
+  typeof import('./restored-chart.ts').restoredVolumeMachine
+>();

@@ -1,25 +1,27 @@
 /** Entry points of the rules that change the volume's geometry. The first picture never needs them, so they load later. */
 import { arm, type Delivery, type Effect, type Outcome } from '../../engine/effect.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { signal } from '../../engine/signal.ts';
 import type { AskGeometry } from '../messages/messages-growth.ts';
 import { type HostId, partsOf } from '../volume/topology.ts';
 import { type Control, type Growth, growsOnQuorum } from './control-state.ts';
 
-export const growthRules = new Later<typeof import('./control-growth.ts')>();
-export const reformRules = new Later<typeof import('./control-reform.ts')>();
+export const lazyControlGrowth = new Lazy<typeof import('./control-growth.ts')>();
+export const lazyQuorumChange = new Lazy<typeof import('./control-reform.ts')>();
 
 export function askGeometry(control: Control, delivery: Delivery<AskGeometry>): Outcome<Control> {
   const { full, groups } = delivery.message;
   const hasWork = full || groups < control.repair.groups;
-  return hasWork ? growthRules.part.askGeometry(control, delivery) : [control, []];
+  return hasWork ? lazyControlGrowth.module.askGeometry(control, delivery) : [control, []];
 }
 
 export const growthReclaimed = (control: Control): Outcome<Control> =>
-  control.growth === null ? [control, []] : growthRules.part.growthReclaimed(control);
+  control.growth === null ? [control, []] : lazyControlGrowth.module.growthReclaimed(control);
 
 export const reformIfComplete = (control: Control, effects: Effect[]): Control =>
-  control.repair.reform === null ? control : reformRules.part.reformIfComplete(control, effects);
+  control.repair.reform === null
+    ? control
+    : lazyQuorumChange.module.reformIfComplete(control, effects);
 
 /** A host that carries part of a group to be is gone with it: another is asked at the next turn. */
 export const withoutHost = (growth: Growth | null, host: HostId): Growth | null =>

@@ -7,7 +7,7 @@ import {
   NO_EFFECTS,
   type Outcome,
 } from '../../engine/effect.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import type { Signals } from '../../engine/signal.ts';
 import type { ExtendedLoss, Patch, Promote, Replace } from '../messages/messages.ts';
 import type { AskGeometry, Hosted } from '../messages/messages-growth.ts';
@@ -44,7 +44,12 @@ import {
   watch,
   watchAgain,
 } from './control-failover.ts';
-import { askGeometry, growthResumed, growthRules, reformRules } from './control-geometry.ts';
+import {
+  askGeometry,
+  growthResumed,
+  lazyControlGrowth,
+  lazyQuorumChange,
+} from './control-geometry.ts';
 import { healthCheckDue, healthy, withHealthChecks } from './control-health.ts';
 import { addInstance, zoneStatus } from './control-instances.ts';
 import { answers, joined, recorded, resumed, retiring, round } from './control-membership.ts';
@@ -54,7 +59,7 @@ import { openVolume, recordRange, volumeReady } from './control-volume.ts';
 import { newRepair, type RepairSettings } from './control-work.ts';
 
 /** No host is patched unless somebody orders it. */
-export const hostPatching = new Later<typeof import('./control-patch.ts')>();
+export const lazyHostPatching = new Lazy<typeof import('./control-patch.ts')>();
 
 export interface ControlInput {
   readonly settings: GrowthSettings;
@@ -167,9 +172,9 @@ export const controlMachine = setup({
         PROMOTE: { actions: step(promote) },
         ASK_AGAIN: { actions: step(askAgain) },
         ASK_GEOMETRY: { actions: step(askGeometry) },
-        HOSTED: { actions: step(growthRules.forward('hosted')) },
-        GROW: { actions: step(growthRules.forward('grow')) },
-        GROW_AGAIN: { actions: step(growthRules.forward('growAgain')) },
+        HOSTED: { actions: step(lazyControlGrowth.forward('hosted')) },
+        GROW: { actions: step(lazyControlGrowth.forward('grow')) },
+        GROW_AGAIN: { actions: step(lazyControlGrowth.forward('growAgain')) },
         RECONNECTED: { actions: step(reconnected) },
         SUSPECT: { actions: step(suspect) },
         ANSWERS: { actions: step(answers) },
@@ -178,12 +183,12 @@ export const controlMachine = setup({
         RECORDED: { actions: step(recorded) },
         RETIRING: { actions: step(retiring) },
         ROUND: { actions: step(round) },
-        EXTENDED_LOSS: { actions: step(reformRules.forward('extendedLoss')) },
-        PATCH: { actions: step(hostPatching.forward('patch')) },
-        PATCHED: { actions: step(hostPatching.forward('patched')) },
+        EXTENDED_LOSS: { actions: step(lazyQuorumChange.forward('extendedLoss')) },
+        PATCH: { actions: step(lazyHostPatching.forward('patch')) },
+        PATCHED: { actions: step(lazyHostPatching.forward('patched')) },
         HOST_LOST: { actions: step(hostLost) },
         HOST_MISSED: { actions: step(hostMissed) },
-        PATCH_NEXT: { actions: step(hostPatching.forward('patchNext')) },
+        PATCH_NEXT: { actions: step(lazyHostPatching.forward('patchNext')) },
         CONTROL_DOWN: { target: 'unavailable', actions: step(goDown) },
       },
     },

@@ -44,13 +44,13 @@ import {
 import { decide, heard, membersChanged, pollAgain } from '../recovery/recovery-poll.ts';
 import { rangeRecorded, truncateAgain, truncated } from '../recovery/recovery-truncate.ts';
 import { newReplica, type ReplicaInput } from '../replica/replica.ts';
-import { forwarding } from '../replica/replica-forwarding.ts';
+import { lazyReplicaForwarding } from '../replica/replica-forwarding.ts';
 import * as reader from '../replica/replica-sessions.ts';
 import { askToAttach, attached, receiveStream, sendFeedback } from '../replica/replica-stream.ts';
 import { newWriter, type Writer, type WriterInput } from '../writer/writer.ts';
 import { acknowledge } from '../writer/writer-acks.ts';
-import { forwarded } from '../writer/writer-forwarding.ts';
-import { writerGrowth } from '../writer/writer-geometry.ts';
+import { lazyWriterForwarding } from '../writer/writer-forwarding.ts';
+import { lazyWriterGrowth } from '../writer/writer-geometry.ts';
 import { flush } from '../writer/writer-issue.ts';
 import { adoptMembership, refresh } from '../writer/writer-membership.ts';
 import { tellPoints } from '../writer/writer-points.ts';
@@ -81,7 +81,7 @@ import {
   standBack,
 } from './instance-life.ts';
 import { answerMembership, followMembership } from './instance-membership.ts';
-import { mindingPatch, patching } from './patching.ts';
+import { lazyInstancePatching, mindingPatch } from './patching.ts';
 import { claimAgain, recoverInPlace, takeOver, volumeOpened } from './recovery-claim.ts';
 import { onReplicaConnection, refuseAndClose } from './replica-connections.ts';
 import { fallBehind, resumed } from './replica-resume.ts';
@@ -158,10 +158,12 @@ const leadsElsewhere = ({
 
 /** That no transaction is open: the instant that a patch waits for. */
 const isQuiet = ({ context }: { context: Instance }): boolean =>
-  patching.part.isQuiet(context as Writer);
+  lazyInstancePatching.module.isQuiet(context as Writer);
 const spool = (instance: Instance, delivery: Delivery) =>
-  patching.part.spool(instance as Writer, delivery);
-const lookAgain = asWriter((instance, delivery) => patching.part.lookAgain(instance, delivery));
+  lazyInstancePatching.module.spool(instance as Writer, delivery);
+const lookAgain = asWriter((instance, delivery) =>
+  lazyInstancePatching.module.lookAgain(instance, delivery),
+);
 
 /** What happens to an instance in every state in which its process runs. */
 const RUNNING = {
@@ -170,11 +172,21 @@ const RUNNING = {
 } as const;
 
 /** Rules of write forwarding, which are brought later. */
-const takeRequest = asWriter<Delivery<Forward>>((...args) => forwarded.part.takeRequest(...args));
-const expire = asWriter<Delivery<ForwardDue>>((...args) => forwarded.part.expire(...args));
-const hear = asReplica<Delivery<Forwarded>>((...args) => forwarding.part.hear(...args));
-const goOn = asReplica<Delivery<ForwardDue>>((...args) => forwarding.part.goOn(...args));
-const waitOn = asReplica<Delivery<ForwardDue>>((...args) => forwarding.part.waitOn(...args));
+const takeRequest = asWriter<Delivery<Forward>>((...args) =>
+  lazyWriterForwarding.module.takeRequest(...args),
+);
+const expire = asWriter<Delivery<ForwardDue>>((...args) =>
+  lazyWriterForwarding.module.expire(...args),
+);
+const hear = asReplica<Delivery<Forwarded>>((...args) =>
+  lazyReplicaForwarding.module.hear(...args),
+);
+const goOn = asReplica<Delivery<ForwardDue>>((...args) =>
+  lazyReplicaForwarding.module.goOn(...args),
+);
+const waitOn = asReplica<Delivery<ForwardDue>>((...args) =>
+  lazyReplicaForwarding.module.waitOn(...args),
+);
 
 /** While a writer works, it may learn that it was replaced. */
 const FENCED = { guard: isNews, target: 'fenced', actions: step(mindingPatch(fence)) } as const;
@@ -203,8 +215,8 @@ const OPEN = {
     MEMBERSHIP: { actions: step(asWriter(adoptMembership)) },
     ASK_MEMBERSHIP: { actions: step(asWriter(answerMembership)) },
     TELL_POINTS: { actions: step(asWriter(tellPoints)) },
-    GEOMETRY: { actions: step(asWriter(writerGrowth.forward('adoptGeometry'))) },
-    ASK_AGAIN_TO_GROW: { actions: step(asWriter(writerGrowth.forward('askForGroupAgain'))) },
+    GEOMETRY: { actions: step(asWriter(lazyWriterGrowth.forward('adoptGeometry'))) },
+    ASK_AGAIN_TO_GROW: { actions: step(asWriter(lazyWriterGrowth.forward('askForGroupAgain'))) },
     READY_AGAIN: { actions: step(asWriter(readyAgain)) },
     ENDPOINT: [FENCED, { actions: step(asWriter(readyKnown)) }],
     REFUSED: [FENCED, { actions: step(asWriter(refresh)) }],

@@ -22,7 +22,7 @@ import { askToAttach } from '../replica/replica-stream.ts';
 import { newSession } from '../replica/replica-transactions.ts';
 import { CONTROL } from '../volume/topology.ts';
 import type { Writer } from '../writer/writer.ts';
-import { forwarded } from '../writer/writer-forwarding.ts';
+import { lazyWriterForwarding } from '../writer/writer-forwarding.ts';
 import { heartbeatSoon } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
 import { cacheOf, cacheSurvives, withSurvivingCache } from './surviving-cache.ts';
@@ -70,7 +70,7 @@ function emptiedWriter(writer: Writer): Outcome<Instance> {
   each(writer.db.sessions, (id, { work }) => {
     if (id > 0 && (work !== null || waiting.has(id))) effects.push(disconnected(id, LOST_WRITER));
   });
-  if (writer.forwarded.length > 0) forwarded.part.relayStop(writer, effects);
+  if (writer.forwarded.length > 0) lazyWriterForwarding.module.relayStop(writer, effects);
   const cache = emptyCache(writer.db.cache.capacity);
   return [
     {

@@ -1,15 +1,15 @@
 import type { Delivery, Rule } from '../../engine/effect.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import type { Instance } from './instance.ts';
 import type * as rules from './instance-patch.ts';
 
 /** The rules of zero-downtime patching. */
-export const patching = new Later<typeof rules>();
+export const lazyInstancePatching = new Lazy<typeof rules>();
 
 /** A rule of an instance's life in which a patch has a say, if there is one. */
 export const mindingPatch =
   <D extends Delivery>(rule: Rule<Instance, D>): Rule<Instance, D> =>
   (instance, delivery) =>
     instance.role === 'writer' && instance.patch
-      ? patching.part.amend(instance, delivery, rule(instance, delivery))
+      ? lazyInstancePatching.module.amend(instance, delivery, rule(instance, delivery))
       : rule(instance, delivery);

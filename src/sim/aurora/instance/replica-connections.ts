@@ -3,7 +3,7 @@ import type { Delivery, Effect, Outcome, Rule } from '../../engine/effect.ts';
 import type { Query } from '../messages/messages.ts';
 import { refusedAt } from '../messages/reply.ts';
 import { copyOf, type Replica } from '../replica/replica.ts';
-import { forwarding } from '../replica/replica-forwarding.ts';
+import { lazyReplicaForwarding } from '../replica/replica-forwarding.ts';
 import { newSession } from '../replica/replica-transactions.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
@@ -73,5 +73,5 @@ function withoutTransaction(
     each === session ? { ...session, txn: null, lost: false } : each,
   );
   const forwarder = replica.forwarders.find((each) => each.id === id);
-  return [next, forwarder ? forwarding.part.letGo(next, forwarder) : []];
+  return [next, forwarder ? lazyReplicaForwarding.module.letGo(next, forwarder) : []];
 }

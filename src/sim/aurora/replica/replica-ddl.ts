@@ -11,7 +11,7 @@ import { disconnected } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
-import { forwarding } from './replica-forwarding.ts';
+import { lazyReplicaForwarding } from './replica-forwarding.ts';
 
 const DDL = {
   'add-columns': 'ALTER TABLE',
@@ -47,12 +47,12 @@ function disconnect(
 ): readonly Effect[] {
   const { id, work } = session;
   const forwarder = replica.forwarders.find((each) => each.id === id);
-  if (forwarder?.held) return forwarding.part.breakOff(replica, forwarder, problem);
+  if (forwarder?.held) return lazyReplicaForwarding.module.breakOff(replica, forwarder, problem);
   const lost = work === null && problem;
   replica.sessions = replica.sessions.map((each) =>
     each.id === id ? { ...session, txn: null, work: null, lost } : each,
   );
-  const rollback = forwarder ? forwarding.part.letGo(replica, forwarder) : [];
+  const rollback = forwarder ? lazyReplicaForwarding.module.letGo(replica, forwarder) : [];
   if (work === null) return rollback;
   const failed = note({ type: 'statement-failed', instance: replica.id, session: id, problem });
   return [...rollback, failed, disconnected(id, problem)];

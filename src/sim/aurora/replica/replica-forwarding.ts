@@ -1,5 +1,5 @@
 import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Query } from '../messages/messages.ts';
 import type { ForwardDue, Forwarded } from '../messages/messages-forwarding.ts';
@@ -7,7 +7,7 @@ import type { Forwarder } from './forwarder-state.ts';
 import type { Replica } from './replica.ts';
 
 /** A replica's part in write forwarding, from `protocol/forwarding`: nothing but a typed SET leads there. */
-export const forwarding = new Later<{
+export const lazyReplicaForwarding = new Lazy<{
   takeStatement(replica: Replica, query: Delivery<Query>, effects: Effect[]): Outcome<Replica>;
   hear(replica: Replica, answer: Delivery<Forwarded>): Outcome<Replica>;
   goOn(replica: Replica, due: Delivery<ForwardDue>): Outcome<Replica>;

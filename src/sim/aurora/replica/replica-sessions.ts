@@ -35,7 +35,7 @@ import {
   type ReplicaRead,
   type ReplicaSession,
 } from './replica.ts';
-import { forwarding } from './replica-forwarding.ts';
+import { lazyReplicaForwarding } from './replica-forwarding.ts';
 import { withOpenedTable } from './replica-tables.ts';
 import {
   cutOff,
@@ -53,7 +53,7 @@ export function startRead(replica: Replica, query: Delivery<Query>): Outcome<Rep
   const { session, statement, text } = query.message;
   const effects: Effect[] = [note({ type: 'statement', instance: replica.id, session, text })];
   return replica.forwarders.length > 0 || statement.kind === 'set-consistency'
-    ? forwarding.part.takeStatement(replica, query, effects)
+    ? lazyReplicaForwarding.module.takeStatement(replica, query, effects)
     : readHere(replica, query, effects);
 }
 
@@ -330,7 +330,9 @@ export function abandonReads(replica: Replica, problem: string): Outcome<Replica
   next.sessions = interrupted.sessions.map(cutOff);
   return [
     next,
-    next.forwarders.length > 0 ? [...effects, ...forwarding.part.abandon(next)] : effects,
+    next.forwarders.length > 0
+      ? [...effects, ...lazyReplicaForwarding.module.abandon(next)]
+      : effects,
   ];
 }
 

@@ -25,9 +25,9 @@ import { type MutationName, mutated } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { CONTROL } from '../volume/topology.ts';
 import { copyOf, groupAt, NO_STREAM_EPOCH, type Replica, type ReplicaGroup } from './replica.ts';
-import { forwarding } from './replica-forwarding.ts';
+import { lazyReplicaForwarding } from './replica-forwarding.ts';
 import { learnGeometry } from './replica-growth.ts';
-import { ddlRules } from './replica-tables.ts';
+import { lazyReplicaDdl } from './replica-tables.ts';
 import { cutOff, viewsOf } from './replica-transactions.ts';
 import { withPart } from './stream-rate.ts';
 
@@ -126,7 +126,8 @@ function apply(replica: Mutable<Replica>, atUs: Micros, effects: Effect[]): void
   noteReplay(replica, atUs);
   const { id, vdl, lagUs } = replica;
   effects.push(note({ type: 'read-view', replica: id, from, to: vdl, lagUs }));
-  if (replica.forwarders.length > 0) effects.push(...forwarding.part.readsDue(replica));
+  if (replica.forwarders.length > 0)
+    effects.push(...lazyReplicaForwarding.module.readsDue(replica));
 }
 
 /** The VDL it knows; under mutations anything it was sent, or one record less than whole mini-transactions. */
@@ -163,7 +164,7 @@ function applyRecord(replica: Mutable<Replica>, record: LogRecord, effects: Effe
   const { lsn, page, group: id } = record;
   replica.groups = withTail(replica.groups, id, lsn);
   replica.history = observe(replica.history, record);
-  if (page === CATALOGUE) ddlRules.part.applyDdl(replica, record.delta, effects);
+  if (page === CATALOGUE) lazyReplicaDdl.module.applyDdl(replica, record.delta, effects);
   if (record.kind === 'commit')
     effects.push(note({ type: 'commit-noticed', replica: replica.id, txn: record.txn, lsn }));
   if (replica.reads.some((read) => read.page === page))

@@ -2,11 +2,11 @@ import { CATALOGUE } from '../../database/pages/layout.ts';
 import { catalogueOf } from '../../database/pages/page.ts';
 import { cached } from '../../database/pages/page-cache.ts';
 import { findTable } from '../../database/reads/plan.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
 
 /** The first picture runs no DDL, so these rules load later. */
-export const ddlRules = new Later<typeof import('./replica-ddl.ts')>();
+export const lazyReplicaDdl = new Lazy<typeof import('./replica-ddl.ts')>();
 
 /** Adds the table that the session's SELECT is about to open to the tables of its transaction. */
 export function withOpenedTable(replica: Replica, session: ReplicaSession): ReplicaSession {

@@ -1,12 +1,12 @@
 import type { Page } from '../../database/pages/page.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 
 /** No sum is added up before somebody has damaged a block. */
-export const checkSums = new Later<typeof import('./block-crc.ts')>();
+export const lazyChecksums = new Lazy<typeof import('./block-crc.ts')>();
 
 /**
  * Whether a block still has the sum that it was written with. An image never changes, and a damaged copy is
  * another one: so only that has to be added up.
  */
 export const isAsWritten = (block: Page, written: Page): boolean =>
-  block === written || checkSums.part.crcOf(block) === checkSums.part.crcOf(written);
+  block === written || lazyChecksums.module.crcOf(block) === lazyChecksums.module.crcOf(written);

@@ -14,7 +14,7 @@ import type { Corrupt } from '../messages/messages.ts';
 import type { Block, FetchBlock } from '../messages/messages-upkeep.ts';
 import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
-import { checkSums } from './block-check.ts';
+import { lazyChecksums } from './block-check.ts';
 import { countAbove, indexAt, soundImage } from './rebuild-page.ts';
 import { type BadBlock, copyOf, isKnownBad, type Segment } from './segment.ts';
 import { inBackground } from './segment-background.ts';
@@ -31,7 +31,7 @@ export function damage(segment: Segment, { message }: Delivery<Corrupt>): Outcom
   const stored = segment.pages[index];
   const newest = stored?.versions.at(-1);
   if (stored === undefined || newest === undefined) return [segment, []];
-  const versions = stored.versions.with(-1, checkSums.part.damaged(newest));
+  const versions = stored.versions.with(-1, lazyChecksums.module.damaged(newest));
   const { written, head, chain } = stored;
   const next = copyOf(segment);
   next.pages = segment.pages.with(index, { versions, written, head, chain });
@@ -71,7 +71,7 @@ export function foundBad(
   if (segment.scrub.bad.length === 0) effects.push(askAgainSoon());
   segment.scrub = { ...segment.scrub, bad: [...segment.scrub.bad, bad] };
   const { id } = segment;
-  const { crcOf } = checkSums.part;
+  const { crcOf } = lazyChecksums.module;
   const sums = { sum: crcOf(version), expected: crcOf(written) };
   effects.push(
     note({ type: 'block-bad', segment: id, page, lsn, ...sums, found }),

@@ -64,7 +64,7 @@ import {
   startRead,
 } from './segment-read.ts';
 import { answerRecovery, truncate } from './segment-recovery.ts';
-import { blockRepair, scrub } from './segment-scrub.ts';
+import { lazyBlockRepair, scrub } from './segment-scrub.ts';
 import { caughtUp, hostDown, hostUp, persist, receive, refuseWrite } from './segment-write.ts';
 
 export type SegmentEvent =
@@ -128,10 +128,10 @@ const upkeep = {
   STAGED: { actions: step(backedUp) },
   COLLECT: { actions: step(later('collect')) },
   SCRUB: { actions: step(later('scrub')) },
-  REPAIR_AGAIN: { actions: step(blockRepair.forward('repairAgain')) },
-  FETCH_BLOCK: { actions: step(blockRepair.forward('giveBlock')) },
-  BLOCK: { actions: step(blockRepair.forward('takeBlock')) },
-  CORRUPT: { actions: step(blockRepair.forward('damageInService')) },
+  REPAIR_AGAIN: { actions: step(lazyBlockRepair.forward('repairAgain')) },
+  FETCH_BLOCK: { actions: step(lazyBlockRepair.forward('giveBlock')) },
+  BLOCK: { actions: step(lazyBlockRepair.forward('takeBlock')) },
+  CORRUPT: { actions: step(lazyBlockRepair.forward('damageInService')) },
 } as const;
 
 /** What ends a copy, or its host's day, whatever it is doing. */
@@ -225,7 +225,7 @@ const machineFrom = (initial: 'complete' | 'absent') =>
       },
       down: {
         on: {
-          CORRUPT: { actions: step(blockRepair.forward('damage')) },
+          CORRUPT: { actions: step(lazyBlockRepair.forward('damage')) },
           HOST_UP: [
             {
               guard: ({ context }) => context.retired,

@@ -1,5 +1,5 @@
 import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import type { DiskDone } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { isSound } from './rebuild-page.ts';
@@ -7,9 +7,9 @@ import { copyOf, counted, type Segment, STEP } from './segment.ts';
 import { inBackground } from './segment-background.ts';
 
 /** No block goes bad unless the user corrupts one, so the repair rules load after the first picture. */
-export const blockRepair = new Later<typeof import('./segment-block-repair.ts')>();
+export const lazyBlockRepair = new Lazy<typeof import('./segment-block-repair.ts')>();
 
-export const foundBad = blockRepair.forward('foundBad');
+export const foundBad = lazyBlockRepair.forward('foundBad');
 
 /** Step 8: every stored version is read and its sum computed and compared (SIGMOD'17 §3.3). */
 export function scrub(segment: Segment, { atUs }: Delivery<DiskDone>): Outcome<Segment> {

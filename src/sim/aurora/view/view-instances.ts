@@ -9,7 +9,7 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { PendingRead } from '../access/page-fetch.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import { simulatedAt } from '../cluster/simulated.ts';
-import { patching } from '../instance/patching.ts';
+import { lazyInstancePatching } from '../instance/patching.ts';
 import type { Replica, ReplicaSession } from '../replica/replica.ts';
 import { statusOf } from '../replica/replica-status.ts';
 import { oldestReadPoint as oldestOfReplica } from '../replica/replica-stream.ts';
@@ -115,7 +115,7 @@ function writerView(world: World, writer: Writer, how: How): InstanceView {
     tier: 0,
     refusedBy: how.state === 'fenced' ? controlIn(world).context.volumeEpoch : null,
     recovery: recoveryView(world, writer, how.chart),
-    ...(writer.patch && patching.part.patchView(writer, world.position.timeUs)),
+    ...(writer.patch && lazyInstancePatching.module.patchView(writer, world.position.timeUs)),
     ...undoHeldBy(writer),
     ...undoOverflow(writer),
     undoLeft: undoLeft(writer),

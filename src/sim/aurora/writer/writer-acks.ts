@@ -22,7 +22,7 @@ import {
   type Writer,
   type WriterGroup,
 } from './writer.ts';
-import { forwarded } from './writer-forwarding.ts';
+import { lazyWriterForwarding } from './writer-forwarding.ts';
 import { streamSoon } from './writer-stream.ts';
 import { askMembership, isBack } from './writer-suspects.ts';
 import { durableMoved } from './writer-wake.ts';
@@ -114,7 +114,7 @@ function replyToAcked(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]):
   const all = [...commits];
   for (const commit of all.filter(isAcked)) effects.push(...answer(commit, atUs));
   writer.commits = AppendLog.of(all.filter((commit) => !isAcked(commit)));
-  if (writer.forwarded.length > 0) forwarded.part.relay(writer, atUs, effects);
+  if (writer.forwarded.length > 0) lazyWriterForwarding.module.relay(writer, atUs, effects);
 }
 
 /** Each group's last record at or below the new VDL. */
@@ -147,7 +147,7 @@ function replyToDurable(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]
   if (answered === 0) return;
   writer.commits = commits.drop(answered);
   count(writer, 'commits', answered);
-  if (writer.forwarded.length > 0) forwarded.part.relay(writer, atUs, effects);
+  if (writer.forwarded.length > 0) lazyWriterForwarding.module.relay(writer, atUs, effects);
 }
 
 /** The commit's reply and its account. */

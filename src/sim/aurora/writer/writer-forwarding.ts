@@ -1,5 +1,5 @@
 import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Query } from '../messages/messages.ts';
@@ -7,7 +7,7 @@ import type { Forward, ForwardDue } from '../messages/messages-forwarding.ts';
 import type { Writer } from './writer.ts';
 
 /** The writer's part in write forwarding, from `protocol/forwarding`. */
-export const forwarded = new Later<{
+export const lazyWriterForwarding = new Lazy<{
   takeDirect(writer: Writer, query: Delivery<Query>): Outcome<Writer>;
   takeRequest(writer: Writer, request: Delivery<Forward>): Outcome<Writer>;
   expire(writer: Writer, due: Delivery<ForwardDue>): Outcome<Writer>;

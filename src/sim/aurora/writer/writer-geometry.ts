@@ -1,4 +1,4 @@
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 
 /** The volume of the first picture never grows, so these rules load later. */
-export const writerGrowth = new Later<typeof import('./writer-growth.ts')>();
+export const lazyWriterGrowth = new Lazy<typeof import('./writer-growth.ts')>();

@@ -34,8 +34,8 @@ import { lowestReadPoint } from './read-floor.ts';
 import { allocationCeiling, copyOf, count, type WaitingCommit, type Writer } from './writer.ts';
 import { answer } from './writer-acks.ts';
 import { evictions } from './writer-cache.ts';
-import { forwarded } from './writer-forwarding.ts';
-import { writerGrowth } from './writer-geometry.ts';
+import { lazyWriterForwarding } from './writer-forwarding.ts';
+import { lazyWriterGrowth } from './writer-geometry.ts';
 import { issue, mayAllocate } from './writer-issue.ts';
 import { fetchPage } from './writer-reads.ts';
 import { probeSoon } from './writer-stream.ts';
@@ -54,7 +54,9 @@ type Part<K extends Progress['kind']> = Extract<Progress, { readonly kind: K }>;
 
 /** A statement arrives from a client. */
 export const startStatement = (writer: Writer, query: Delivery<Query>): Outcome<Writer> =>
-  writer.forwarded.length > 0 ? forwarded.part.takeDirect(writer, query) : startHere(writer, query);
+  writer.forwarded.length > 0
+    ? lazyWriterForwarding.module.takeDirect(writer, query)
+    : startHere(writer, query);
 
 /** A statement begins on a connection; the connection is opened with the first one. */
 export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): Outcome<Writer> {
@@ -118,7 +120,7 @@ function progress(
     case 'wait':
       effects.push(...waitNote(before, session, step.on));
       writer.db = minded(step.db, session, atUs, effects);
-      if (step.reason === 'volume-growth') writerGrowth.part.askForGroup(writer, effects);
+      if (step.reason === 'volume-growth') lazyWriterGrowth.module.askForGroup(writer, effects);
       if (step.on.reason === 'undo-full') probeSoon(writer, effects);
       return;
     case 'deadlock':
@@ -145,7 +147,7 @@ function progress(
         ),
       );
   }
-  if (writer.forwarded.length > 0) forwarded.part.relay(writer, atUs, effects);
+  if (writer.forwarded.length > 0) lazyWriterForwarding.module.relay(writer, atUs, effects);
   wake(writer, effects);
 }
 

@@ -1,4 +1,4 @@
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { isBefore, type Key, type Lsn, type PageNo, type Row, type TxnId } from '../ids.ts';
 import { type Schema, widened } from '../statements/schema.ts';
 import type { CatalogueDelta } from './catalogue-delta.ts';
@@ -16,7 +16,7 @@ import {
 import { extended, withoutOldest } from './undo-chain.ts';
 
 /** The built-in workload leaves the catalogue as it is. */
-export const cataloguing = new Later<typeof import('./catalogue-delta.ts')>();
+export const lazyCatalogDeltas = new Lazy<typeof import('./catalogue-delta.ts')>();
 
 /** A small change to one page: what a redo record carries, and all that ever reaches storage. */
 export type Delta =
@@ -133,7 +133,7 @@ function bodyAfter(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
     case 'touch':
       return body;
     default:
-      return cataloguing.part.catalogueAfter(catalogueIn(body), delta);
+      return lazyCatalogDeltas.module.catalogueAfter(catalogueIn(body), delta);
   }
 }
 

@@ -1,6 +1,6 @@
 import { formatCount, formatList, plural } from '../../../text/format.ts';
 import type { Row, Value } from '../ids.ts';
-import { cataloguing, type Delta } from './delta.ts';
+import { type Delta, lazyCatalogDeltas } from './delta.ts';
 import { pagesIn } from './layout.ts';
 import { NUMBER_BYTES, PAGE_BYTES, type UndoEntry } from './page.ts';
 
@@ -45,7 +45,7 @@ function wordsOf(delta: Delta): string {
     case 'free-pages':
       return `${plural(pagesIn(delta.freed).length, 'page')} ${formatList(pagesIn(delta.freed).map(String))} of the protection group freed`;
     default:
-      return cataloguing.part.wordsOf(delta);
+      return lazyCatalogDeltas.module.wordsOf(delta);
   }
 }
 
@@ -88,7 +88,7 @@ function payloadBytes(delta: Delta): number {
     case 'free-pages':
       return NUMBER_BYTES;
     default:
-      return cataloguing.part.payloadBytes(delta);
+      return lazyCatalogDeltas.module.payloadBytes(delta);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Value } from '../ids.ts';
-import { converted, typedValues } from '../statements/column-value.ts';
+import { converted, lazyValueConversion } from '../statements/column-value.ts';
 import type { Given } from '../statements/statement.ts';
 import type { Column } from '../statements/table.ts';
 
@@ -23,9 +23,9 @@ export function resolved(
     case 'default':
       return undefined;
     case 'now':
-      return typedValues.part.clockText(atUs);
+      return lazyValueConversion.module.clockText(atUs);
     case 'today':
-      return typedValues.part.clockText(atUs).slice(0, 10);
+      return lazyValueConversion.module.clockText(atUs).slice(0, 10);
     case 'last-id':
       return lastId;
   }
@@ -40,5 +40,7 @@ export function givenTo(
   if (when.byManual && (typeof given === 'string' || typeof given === 'number'))
     return converted(column, given);
   const value = resolved(given, when);
-  return value === undefined && column.stamps ? typedValues.part.clockText(when.atUs) : value;
+  return value === undefined && column.stamps
+    ? lazyValueConversion.module.clockText(when.atUs)
+    : value;
 }

@@ -1,12 +1,12 @@
 import { bad, good, type Result } from '../../engine/result.ts';
 import type { Row, Value } from '../ids.ts';
 import { isNumberType } from '../statements/column-type.ts';
-import { converted, shownOf, storedIn, typedValues } from '../statements/column-value.ts';
+import { converted, lazyValueConversion, shownOf, storedIn } from '../statements/column-value.ts';
 import type { Assignment, Term } from '../statements/statement.ts';
 import { type Column, sameName, type Table } from '../statements/table.ts';
 import { type Circumstances, givenTo } from './given.ts';
 import { columnIndex } from './plan.ts';
-import { typed } from './read.ts';
+import { lazyQueries } from './read.ts';
 
 /** An assignment with its columns found. */
 export interface Setter {
@@ -45,7 +45,7 @@ function renewing(
 ): readonly Setter[] {
   return table.columns.flatMap((column, at) => {
     if (!column.renews || setters.some((setter) => setter.column === at)) return [];
-    const now = storedIn(column, typedValues.part.clockText(atUs));
+    const now = storedIn(column, lazyValueConversion.module.clockText(atUs));
     return now.ok ? [{ column: at, of: null, value: now.value, renews: true as const }] : [];
   });
 }
@@ -62,7 +62,7 @@ function planAssignment(table: Table, assignment: Assignment, when: Circumstance
   }
   if ('term' in assignment) {
     const { term } = assignment;
-    const found = typed.part.checkTerm(table, term);
+    const found = lazyQueries.module.checkTerm(table, term);
     return found.ok ? good({ column: at.value, of: null, value: null, term }) : found;
   }
   if (!('value' in assignment)) return planCopy(table, assignment, at.value, column);
@@ -89,7 +89,9 @@ function planCopy(
   if (isInserted) return good({ column: at, of: of.value, value: 0, inserted: true });
   const { plus } = assignment;
   const source = table.columns[of.value] ?? column;
-  const problem = table.collated ? null : typedValues.part.problemOfCopied(column, source, name);
+  const problem = table.collated
+    ? null
+    : lazyValueConversion.module.problemOfCopied(column, source, name);
   if (problem !== null) return bad(problem);
   const types = [column.type, source.type];
   if (plus === 0 || types.every(isNumberType))
@@ -131,7 +133,7 @@ function setOne(
   const given =
     term === undefined
       ? good(copied(table, setter, setter.inserted ? inserted : row))
-      : typed.part.termIn(table, term, row, inserted);
+      : lazyQueries.module.termIn(table, term, row, inserted);
   if (!given.ok) return given;
   return storedIn(column, byManual ? converted(column, given.value) : given.value);
 }
@@ -140,5 +142,7 @@ function copied({ columns }: Table, { of, value }: Setter, from: readonly Value[
   const source = of === null ? undefined : columns[of];
   if (of === null || source === undefined) return value;
   const old = from[of] ?? null;
-  return value === 0 ? shownOf(source.type, old) : typedValues.part.sumOf(source.type, old, value);
+  return value === 0
+    ? shownOf(source.type, old)
+    : lazyValueConversion.module.sumOf(source.type, old, value);
 }

@@ -1,4 +1,4 @@
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { bad, good, type Result } from '../../engine/result.ts';
 import { guardLoop } from '../../engine/stall.ts';
 import type { Row, Value } from '../ids.ts';
@@ -30,7 +30,7 @@ export type ReadStatement =
   | Show;
 
 /** What the built-in workload never asks for: it reads rows as they are. */
-export const typed = new Later<
+export const lazyQueries = new Lazy<
   typeof import('./answer.ts') &
     typeof import('./explain.ts') &
     typeof import('./seen-table.ts') &
@@ -110,7 +110,7 @@ export const startRead = (
   when: Circumstances,
 ): ReadWork => ({
   statement:
-    statement.kind === 'values' ? typed.part.settled(statement, database, when) : statement,
+    statement.kind === 'values' ? lazyQueries.module.settled(statement, database, when) : statement,
   database,
   scan: null,
 });
@@ -135,7 +135,7 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
   if (work.scan !== null) return scanOn(work, work.scan, getPage, view);
   if (work.survey) return goThrough(work, work.survey, getPage);
   const { statement, database } = work;
-  if (statement.kind === 'values') return answered(good(typed.part.valuesOf(statement)));
+  if (statement.kind === 'values') return answered(good(lazyQueries.module.valuesOf(statement)));
   const page = getPage(CATALOGUE);
   if (page === undefined) return { kind: 'miss', page: CATALOGUE, work };
   const catalogue = catalogueOf(page);
@@ -143,7 +143,7 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
     case 'use':
       return answered(chosenDatabase(catalogue, statement.database));
     case 'explain': {
-      const survey = typed.part.startSurvey(statement, catalogue, database);
+      const survey = lazyQueries.module.startSurvey(statement, catalogue, database);
       return survey.ok
         ? { kind: 'on', work: { ...work, survey: survey.value } }
         : { kind: 'failed', problem: survey.problem };
@@ -155,7 +155,7 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
         : { kind: 'failed', problem: scan.problem };
     }
     default:
-      return answered(typed.part.shown(statement, catalogue, database));
+      return answered(lazyQueries.module.shown(statement, catalogue, database));
   }
 }
 
@@ -185,8 +185,9 @@ function scanOn(work: ReadWork, scan: Scan, getPage: GetPage, view: ReadView): R
 }
 
 function goThrough(work: ReadWork, before: Survey, getPage: GetPage): ReadStep {
-  if (before.rest === null) return { kind: 'done', result: typed.part.resultOfSurvey(before) };
-  const { survey, stop } = typed.part.surveyOn(before, before.rest, getPage);
+  if (before.rest === null)
+    return { kind: 'done', result: lazyQueries.module.resultOfSurvey(before) };
+  const { survey, stop } = lazyQueries.module.surveyOn(before, before.rest, getPage);
   if (stop?.kind === 'damage') return { kind: 'failed', problem: stop.problem };
   const next = { ...work, survey };
   return stop ? { kind: 'miss', page: stop.page, work: next } : { kind: 'on', work: next };
@@ -226,20 +227,20 @@ function startScan(
 ): Result<Scan> {
   const found = findTable(catalogue, statement.table, database);
   const hasChanged = found.ok && (found.value.since || found.value.schema);
-  const table = hasChanged ? typed.part.seenTable(found.value, view) : found;
+  const table = hasChanged ? lazyQueries.module.seenTable(found.value, view) : found;
   if (!table.ok) return table;
   const where = select(table.value, statement.where);
   if (!where.ok) return where;
   const { columns, order, offset, distinct, limit } = statement;
   const asTheyAre = columns === 'all' && !order && !offset && !distinct;
-  const answer = asTheyAre ? good(null) : typed.part.planAnswer(table.value, statement);
+  const answer = asTheyAre ? good(null) : lazyQueries.module.planAnswer(table.value, statement);
   if (!answer.ok) return answer;
   return good({
     table: table.value,
     checks: where.value.checks,
     answer: answer.value,
     rest: where.value.range,
-    enough: answer.value ? typed.part.enoughRows(answer.value) : limit,
+    enough: answer.value ? lazyQueries.module.enoughRows(answer.value) : limit,
     count: 0,
     found: null,
   });
@@ -249,7 +250,7 @@ function resultOf({ table, answer, found }: Scan): QueryResult {
   const rows: (readonly Value[])[] = [];
   for (let each = found; each !== null; each = each.before) rows.push(each.values);
   rows.reverse();
-  if (answer) return typed.part.answerOf(answer, rows);
+  if (answer) return lazyQueries.module.answerOf(answer, rows);
   const { columns } = table;
   return {
     kind: 'rows',

@@ -1,4 +1,4 @@
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { good, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import type { Condition } from '../statements/select.ts';
@@ -8,14 +8,16 @@ import type { Check } from './check.ts';
 import type { Selection } from './where.ts';
 
 /** Conditions that the built-in workload never has: it only says which keys it wants. */
-export const conditions = new Later<typeof import('./where.ts') & typeof import('./check.ts')>();
+export const lazyConditions = new Lazy<typeof import('./where.ts') & typeof import('./check.ts')>();
 
 /** The keys to scan for a WHERE, and what their rows must satisfy. */
 export function select(table: Table, where: readonly Condition[]): Result<Selection> {
   const range = plainRange(table, where);
-  return range === null ? conditions.part.planWhere(table, where) : good({ range, checks: [] });
+  return range === null
+    ? lazyConditions.module.planWhere(table, where)
+    : good({ range, checks: [] });
 }
 
 /** Whether a row is one that the WHERE selects among those of its keys. */
 export const isSelected = (values: readonly Value[], checks: readonly Check[]): boolean =>
-  checks.length === 0 || conditions.part.satisfies(values, checks);
+  checks.length === 0 || lazyConditions.module.satisfies(values, checks);

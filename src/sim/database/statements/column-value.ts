@@ -1,10 +1,10 @@
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { good, type Result } from '../../engine/result.ts';
 import type { Key, Value } from '../ids.ts';
 import type { Column } from './table.ts';
 
 /** All that the built-in workload does without: it gives whole numbers for BIGINT and short texts for VARCHAR. */
-export const typedValues = new Later<
+export const lazyValueConversion = new Lazy<
   typeof import('./typed-value.ts') &
     typeof import('./converted.ts') &
     typeof import('./unconverted.ts')
@@ -14,11 +14,11 @@ export const typedValues = new Later<
 export const storedIn = (column: Column, literal: Value, converts = true): Result<Value> =>
   isKeptAsIs(column, literal)
     ? good(literal)
-    : typedValues.part.storedIn(column, literal, converts);
+    : lazyValueConversion.module.storedIn(column, literal, converts);
 
 /** What MySQL makes of a value before it looks whether the column can hold it. */
 export const converted = (column: Column, literal: Value): Value =>
-  isKeptAsIs(column, literal) ? literal : typedValues.part.converted(column, literal);
+  isKeptAsIs(column, literal) ? literal : lazyValueConversion.module.converted(column, literal);
 
 function isKeptAsIs({ type }: Column, literal: Value): boolean {
   if (type.kind === 'bigint') return Number.isSafeInteger(literal) && !type.unsigned;
@@ -29,8 +29,8 @@ function isKeptAsIs({ type }: Column, literal: Value): boolean {
 export const comparableIn = (column: Column, literal: Key, converts: boolean): Result<Key> =>
   isKeptAsIs(column, literal)
     ? good(literal)
-    : typedValues.part.comparableIn(column, literal, converts);
+    : lazyValueConversion.module.comparableIn(column, literal, converts);
 
 /** What people see of what a row keeps. */
 export const shownOf = (type: Column['type'], value: Value): Value =>
-  type.kind === 'decimal' ? typedValues.part.shownOf(type, value) : value;
+  type.kind === 'decimal' ? lazyValueConversion.module.shownOf(type, value) : value;

@@ -1,10 +1,10 @@
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { given, literal, name, tableText, valueText } from './print-words.ts';
 import type { Chosen, Comparison, Condition, Select } from './select.ts';
 import type { Assignment, IsolationLevel, Statement } from './statement.ts';
 
 /** How statements are written that the built-in workload never has. */
-export const typed = new Later<
+export const lazyStatementPrinters = new Lazy<
   typeof import('./print-definition.ts') &
     typeof import('./print-select.ts') &
     typeof import('./print-system.ts')
@@ -31,7 +31,7 @@ export function printStatement(statement: Statement): string {
     case 'set-lock-wait':
       return `SET innodb_lock_wait_timeout = ${statement.seconds}`;
     case 'system':
-      return typed.part.printSystem(statement);
+      return lazyStatementPrinters.module.printSystem(statement);
     case 'show-databases':
       return `SHOW DATABASES${likeText(statement.like)}`;
     case 'show-tables':
@@ -48,7 +48,7 @@ export function printStatement(statement: Statement): string {
     case 'drop-database':
     case 'drop-table':
     case 'truncate-table':
-      return typed.part.printDefinition(statement);
+      return lazyStatementPrinters.module.printDefinition(statement);
     case 'insert':
       return insert(statement);
     case 'update':
@@ -81,7 +81,7 @@ export const levelText = (level: IsolationLevel): string => level.replace('-', '
 function select(statement: Select): string {
   const { table, columns, where, limit, offset, order, distinct, lock } = statement;
   const isPlain = columns === 'all' && limit === null && !(offset || order || distinct || lock);
-  if (!isPlain) return typed.part.printSelect(statement);
+  if (!isPlain) return lazyStatementPrinters.module.printSelect(statement);
   return `SELECT * FROM ${tableText(table)}${rowsOf({ table, where })}`;
 }
 
@@ -93,7 +93,7 @@ function rowsOf(statement: Chosen): string {
   const { where, order, limit } = statement;
   const bounds = where.filter(isComparison);
   if (where.length === 0 || bounds.length < where.length || order || limit !== undefined)
-    return typed.part.chosen(statement);
+    return lazyStatementPrinters.module.chosen(statement);
   return ` WHERE ${bounds.map(({ column, is, value }) => `${name(column)} ${is} ${literal(value)}`).join(' AND ')}`;
 }
 
@@ -116,7 +116,8 @@ function assignmentText(assignment: Assignment): string {
   const column = name(assignment.column);
   if ('value' in assignment) return `${column} = ${given(assignment.value)}`;
   if ('inserted' in assignment) return `${column} = VALUES(${name(assignment.inserted)})`;
-  if ('term' in assignment) return `${column} = ${typed.part.termText(assignment.term)}`;
+  if ('term' in assignment)
+    return `${column} = ${lazyStatementPrinters.module.termText(assignment.term)}`;
   const { of, plus } = assignment;
   const amount = String(plus);
   return `${column} = ${name(of)} ${amount.startsWith('-') ? '-' : '+'} ${amount.replace('-', '')}`;

@@ -1,5 +1,5 @@
 import { formatCount, plural } from '../../../text/format.ts';
-import { Later } from '../../engine/later.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { type Database, inPhase, sessionOf, withSession, withTransaction } from '../database.ts';
 import type { Row } from '../ids.ts';
 import { goesByManual } from '../manual.ts';
@@ -17,7 +17,7 @@ import { failed, finished, rowsText, unchanged } from '../transactions/outcome.t
 import { changeRow } from './change-row.ts';
 
 /** The built-in workload fills no leaf of the default volume. */
-export const splitting = new Later<typeof import('./split.ts')>();
+export const lazyPageSplit = new Lazy<typeof import('./split.ts')>();
 
 type Insert = Extract<Phase, { readonly kind: 'insert' }>;
 
@@ -42,7 +42,7 @@ export function runInsert(
   if (path.kind === 'damage') return failed(db, own, path.problem);
   const row = rowIn(path.leaf, key) ?? null;
   if (row === null && path.leaf.body.rows.length >= LEAF_ROWS)
-    return splitting.part.makeRoom(db, own, path, key, getPage);
+    return lazyPageSplit.module.makeRoom(db, own, path, key, getPage);
   if (row !== null && !row.deleted) return onDuplicate(db, own, phase, path, row, getPage);
   return write(db, own, phase, path, row, values, getPage);
 }

@@ -1,44 +1,43 @@
 /**
- * Brings what the first picture does without. Whoever plays a run that may hold more than the built-in workload imports
- * this.
+ * Fills every `Lazy` slot. Import this for its side effect wherever a run can contain more than the built-in workload.
  */
 
-import './acts/bring-rules.ts';
-import { restored } from '../sim/aurora/backup/restored.ts';
+import './acts/load-action-modules.ts';
+import { lazyRestoredMachine } from '../sim/aurora/backup/restored.ts';
 import { restoredVolumeMachine } from '../sim/aurora/backup/restored-chart.ts';
 import * as replicaRequests from '../sim/aurora/forwarding/replica-requests.ts';
 import * as replicaWaits from '../sim/aurora/forwarding/replica-waits.ts';
 import * as writerRequests from '../sim/aurora/forwarding/writer-requests.ts';
 import * as patch from '../sim/aurora/instance/instance-patch.ts';
-import { patching } from '../sim/aurora/instance/patching.ts';
-import { system } from '../sim/aurora/instance/system-statements.ts';
-import { forwarding } from '../sim/aurora/replica/replica-forwarding.ts';
+import { lazyInstancePatching } from '../sim/aurora/instance/patching.ts';
+import { lazySystemStatements } from '../sim/aurora/instance/system-statements.ts';
+import { lazyReplicaForwarding } from '../sim/aurora/replica/replica-forwarding.ts';
 import * as systemStatements from '../sim/aurora/system/take-statement.ts';
-import { forwarded } from '../sim/aurora/writer/writer-forwarding.ts';
+import { lazyWriterForwarding } from '../sim/aurora/writer/writer-forwarding.ts';
 import * as volume from '../sim/database/build-volume.ts';
-import { reclaiming } from '../sim/database/purge.ts';
+import { lazyPageReclaim } from '../sim/database/purge.ts';
 import * as answer from '../sim/database/reads/answer.ts';
 import * as check from '../sim/database/reads/check.ts';
 import * as explain from '../sim/database/reads/explain.ts';
-import { typed } from '../sim/database/reads/read.ts';
+import { lazyQueries } from '../sim/database/reads/read.ts';
 import * as seen from '../sim/database/reads/seen-table.ts';
-import { conditions } from '../sim/database/reads/selection.ts';
+import { lazyConditions } from '../sim/database/reads/selection.ts';
 import * as terms from '../sim/database/reads/set-term.ts';
 import * as show from '../sim/database/reads/show.ts';
 import * as constants from '../sim/database/reads/values.ts';
 import * as where from '../sim/database/reads/where.ts';
-import { changes } from '../sim/database/start.ts';
-import { typedValues } from '../sim/database/statements/column-value.ts';
+import { lazyWriteStatements } from '../sim/database/start.ts';
+import { lazyValueConversion } from '../sim/database/statements/column-value.ts';
 import * as conversion from '../sim/database/statements/converted.ts';
 import * as definitions from '../sim/database/statements/print-definition.ts';
 import * as questions from '../sim/database/statements/print-select.ts';
-import { typed as printed } from '../sim/database/statements/print-statement.ts';
+import { lazyStatementPrinters } from '../sim/database/statements/print-statement.ts';
 import * as systemWords from '../sim/database/statements/print-system.ts';
 import * as values from '../sim/database/statements/typed-value.ts';
 import * as unconverted from '../sim/database/statements/unconverted.ts';
 import * as lockWait from '../sim/database/transactions/lock-wait.ts';
 import * as savepoint from '../sim/database/transactions/savepoint.ts';
-import { building } from '../sim/database/volume.ts';
+import { lazyVolumeBuilder } from '../sim/database/volume.ts';
 import * as alteration from '../sim/database/writes/alter.ts';
 import * as creation from '../sim/database/writes/create.ts';
 import * as removal from '../sim/database/writes/drop.ts';
@@ -46,11 +45,11 @@ import * as lock from '../sim/database/writes/lock.ts';
 import * as pick from '../sim/database/writes/pick.ts';
 import * as reclaim from '../sim/database/writes/reclaim.ts';
 
-typed.bring({ ...answer, ...explain, ...seen, ...terms, ...show, ...constants });
-typedValues.bring({ ...values, ...conversion, ...unconverted });
-conditions.bring({ ...where, ...check });
-reclaiming.bring(reclaim);
-changes.bring({
+lazyQueries.load({ ...answer, ...explain, ...seen, ...terms, ...show, ...constants });
+lazyValueConversion.load({ ...values, ...conversion, ...unconverted });
+lazyConditions.load({ ...where, ...check });
+lazyPageReclaim.load(reclaim);
+lazyWriteStatements.load({
   ...creation,
   ...alteration,
   ...removal,
@@ -59,10 +58,10 @@ changes.bring({
   ...savepoint,
   ...lockWait,
 });
-printed.bring({ ...definitions, ...questions, ...systemWords });
-patching.bring(patch);
-system.bring(systemStatements);
-building.bring(volume);
-forwarding.bring({ ...replicaRequests, ...replicaWaits });
-forwarded.bring(writerRequests);
-restored.bring(restoredVolumeMachine);
+lazyStatementPrinters.load({ ...definitions, ...questions, ...systemWords });
+lazyInstancePatching.load(patch);
+lazySystemStatements.load(systemStatements);
+lazyVolumeBuilder.load(volume);
+lazyReplicaForwarding.load({ ...replicaRequests, ...replicaWaits });
+lazyWriterForwarding.load(writerRequests);
+lazyRestoredMachine.load(restoredVolumeMachine);

@@ -1,0 +1,38 @@
+/**
+ * Fills the `Lazy` slots that a menu action or a preset can need before `src/scenario/load-all-modules.ts` has loaded.
+ */
+
+import { lazyRestore } from '../../sim/aurora/backup/object-store-chart.ts';
+import * as restore from '../../sim/aurora/backup/object-store-restore.ts';
+import { lazyHostPatching } from '../../sim/aurora/control/control.ts';
+import { lazyControlGrowth, lazyQuorumChange } from '../../sim/aurora/control/control-geometry.ts';
+import * as growth from '../../sim/aurora/control/control-growth.ts';
+import * as patch from '../../sim/aurora/control/control-patch.ts';
+import * as reform from '../../sim/aurora/control/control-reform.ts';
+import * as ddl from '../../sim/aurora/replica/replica-ddl.ts';
+import { lazyReplicaDdl } from '../../sim/aurora/replica/replica-tables.ts';
+import { lazyChecksums } from '../../sim/aurora/storage/block-check.ts';
+import * as crc from '../../sim/aurora/storage/block-crc.ts';
+import * as blockRules from '../../sim/aurora/storage/segment-block-repair.ts';
+import { lazyBlockRepair } from '../../sim/aurora/storage/segment-scrub.ts';
+import { lazyWriterGrowth } from '../../sim/aurora/writer/writer-geometry.ts';
+import * as writerRules from '../../sim/aurora/writer/writer-growth.ts';
+import { lazyCatalogEffects } from '../../sim/database/install.ts';
+import * as catalogue from '../../sim/database/pages/catalogue-delta.ts';
+import { lazyCatalogDeltas } from '../../sim/database/pages/delta.ts';
+import { afterRemoval } from '../../sim/database/writes/after-removal.ts';
+import { lazyPageSplit } from '../../sim/database/writes/insert.ts';
+import { regained } from '../../sim/database/writes/space.ts';
+import { makeRoom } from '../../sim/database/writes/split.ts';
+
+lazyPageSplit.load({ makeRoom });
+lazyCatalogDeltas.load(catalogue);
+lazyCatalogEffects.load({ afterRemoval, regained });
+lazyHostPatching.load(patch);
+lazyChecksums.load(crc);
+lazyControlGrowth.load(growth);
+lazyQuorumChange.load(reform);
+lazyWriterGrowth.load(writerRules);
+lazyBlockRepair.load(blockRules);
+lazyReplicaDdl.load(ddl);
+lazyRestore.load(restore);

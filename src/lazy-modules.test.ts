@@ -1,0 +1,169 @@
+/**
+ * Catches a forgotten load of a `Lazy` slot. Other unit tests cannot, because the test setup fills every slot, so this
+ * one reads the import graph.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { parseSync } from 'vite';
+import { describe, expect, it } from 'vitest';
+import { openTimeline } from './scenario/open.ts';
+import { SIX_COPIES } from './scenario/six-copies.ts';
+import type { Intervention } from './sim/aurora/intervention.ts';
+import { viewOf } from './sim/aurora/view/cluster-view.ts';
+import { Lazy } from './sim/engine/lazy.ts';
+import { afterAll, millis, type Position } from './sim/engine/time.ts';
+
+const LOAD_ALL = 'src/scenario/load-all-modules.ts';
+const LOAD_ACTIONS = 'src/scenario/acts/load-action-modules.ts';
+
+/** Entry points that import the engine without importing `LOAD_ALL`. A path that ends in a slash covers a folder. */
+const EXEMPT: readonly string[] = [
+  // The first picture runs only the built-in workload, as the last test in this file checks.
+  'src/main.ts',
+  // These show or check a run that another entry point has opened.
+  'src/app/reading/run-checker.ts',
+  'src/lessons/questions/heights/looks.ts',
+  'src/sim/aurora/narration/narrate.ts',
+  'src/web/landing/',
+  // These load after `scenario/links/link.ts` has been requested, which imports `LOAD_ALL`.
+  'src/app/story/storyteller.ts',
+  'src/lessons/chapters/chapters.ts',
+  'src/web/embed/older-engine.ts',
+  'src/web/workbench/',
+  // These questions need no more than `LOAD_ACTIONS`, which the workbench imports before it opens one.
+  ...['mysql', 'odds', 'own', 'page', 'reader', 'repair', 'three', 'write', 'writer', 'zone'].map(
+    (name) => `src/lessons/questions/${name}/${name}.ts`,
+  ),
+  // Only tests import these.
+  'src/lessons/glossary/introduced.ts',
+  'src/verify/commit-stalls/stall-run.ts',
+  'src/verify/invariants/twin.ts',
+];
+
+interface SourceFile {
+  readonly text: string;
+  /** Static imports and re-exports that remain at run time. */
+  readonly imports: readonly string[];
+  readonly dynamicImports: readonly string[];
+}
+
+function readSource(path: string): SourceFile {
+  const text = readFileSync(path, 'utf8');
+  const { staticImports, staticExports, dynamicImports } = parseSync(path, text).module;
+  const resolve = (specifiers: readonly string[]) =>
+    specifiers.filter((s) => s.startsWith('.')).map((s) => posix.join(posix.dirname(path), s));
+  const imported = staticImports
+    .filter(({ entries }) => entries.length === 0 || entries.some(({ isType }) => !isType))
+    .map(({ moduleRequest }) => moduleRequest.value);
+  const reExported = staticExports
+    .flatMap(({ entries }) => entries)
+    .flatMap(({ isType, moduleRequest }) => (moduleRequest && !isType ? moduleRequest.value : []));
+  return {
+    text,
+    imports: resolve([...imported, ...reExported]),
+    dynamicImports: resolve(
+      dynamicImports.map(({ moduleRequest: { start, end } }) => text.slice(start + 1, end - 1)),
+    ),
+  };
+}
+
+const sources = new Map(
+  ['src', 'scripts']
+    .flatMap((root) =>
+      readdirSync(root, { recursive: true, encoding: 'utf8' }).map(
+        (path) => `${root}/${path.replaceAll('\\', '/')}`,
+      ),
+    )
+    .filter((path) => /\.(tsx?|mjs)$/.test(path) && !/\.(d|test|testkit)\.tsx?$/.test(path))
+    .map((path) => [path, readSource(path)]),
+);
+
+/** A file and everything that is evaluated with it. */
+function importClosure(entry: string): ReadonlySet<string> {
+  const closure = new Set([entry]);
+  for (const path of closure) for (const next of sources.get(path)?.imports ?? []) closure.add(next);
+  return closure;
+}
+
+/** Targets of `import()`, and files that nothing imports: pages, workers, the CLI, the package and scripts. */
+function entryPoints(): readonly string[] {
+  const entries = new Set(sources.keys());
+  const rootOf = (path: string) => path.split('/')[0];
+  for (const [path, { imports }] of sources)
+    // The package is still an entry point when a script imports it.
+    for (const target of imports) if (rootOf(target) === rootOf(path)) entries.delete(target);
+  for (const { dynamicImports } of sources.values())
+    for (const target of dynamicImports) entries.add(target);
+  return [...entries];
+}
+
+const declarations = [...sources].flatMap(([path, { text }]) =>
+  [...text.matchAll(/(\w*)[ =]*new Lazy\b/g)].map(([, name = '']) => ({ path, name })),
+);
+const SLOTS: readonly Lazy<unknown>[] = await Promise.all(
+  declarations.map(async ({ path, name }) => (await import(/* @vite-ignore */ `/${path}`))[name]),
+);
+
+describe('every lazy slot', () => {
+  it('is exported under a name of its own', () => {
+    expect(declarations.length).toBeGreaterThan(0);
+    expect(declarations.filter((_, i) => !(SLOTS[i] instanceof Lazy))).toEqual([]);
+    expect(new Set(declarations.map(({ name }) => name)).size).toBe(declarations.length);
+  });
+
+  it('is filled by one of the two loaders', () => {
+    const loaders = [LOAD_ALL, LOAD_ACTIONS].map((path) => sources.get(path)?.text).join('\n');
+    expect(declarations.filter(({ name }) => !loaders.includes(`\n${name}.load(`))).toEqual([]);
+  });
+});
+
+describe('entry points that import the engine', () => {
+  const withoutLoader = entryPoints().filter((entry) => {
+    const closure = importClosure(entry);
+    return declarations.some(({ path }) => closure.has(path)) && !closure.has(LOAD_ALL);
+  });
+  const covers = (exempt: string, entry: string): boolean =>
+    exempt.endsWith('/') ? entry.startsWith(exempt) : entry === exempt;
+
+  it(`import ${LOAD_ALL} unless they are exempt`, () => {
+    expect(withoutLoader.filter((entry) => !EXEMPT.some((e) => covers(e, entry)))).toEqual([]);
+  });
+
+  it('have no exemption that is not needed', () => {
+    expect(EXEMPT.filter((e) => !withoutLoader.some((entry) => covers(e, entry)))).toEqual([]);
+  });
+});
+
+it.each([
+  LOAD_ALL,
+  'src/scenario/acts/acts.ts',
+  'src/scenario/presets.ts',
+  'src/web/workbench/start.ts',
+])(`%s imports ${LOAD_ACTIONS}`, (path) => {
+  expect(importClosure(path).has(LOAD_ACTIONS)).toBe(true);
+});
+
+it('the first picture runs, and can be broken, before the rest of the program has come', () => {
+  const modules = SLOTS.map(({ module }) => module);
+  for (const slot of SLOTS) slot.load(null);
+  try {
+    const at = (ms: number): Position => afterAll(millis(ms));
+    const interventions: readonly Intervention[] = [
+      { at: at(20), act: { op: 'crash', target: 'B1' } },
+      { at: at(40), act: { op: 'write', count: 20 } },
+      { at: at(60), act: { op: 'crash-zone', az: 'A' } },
+      { at: at(80), act: { op: 'read', target: 'R1' } },
+      { at: at(200), act: { op: 'restore-zone', az: 'A' } },
+      { at: at(300), act: { op: 'crash', target: 'W' } },
+    ];
+    const timeline = openTimeline({ scenario: SIX_COPIES, seed: 114, interventions });
+    const views = [10, 100, 250, 2_000, 11_000].map((ms) => {
+      timeline.seek(at(ms));
+      return viewOf(timeline.world);
+    });
+    expect(views.map(({ restored }) => restored)).toEqual([null, null, null, null, null]);
+    expect(views.at(-1)?.timeUs).toBe(millis(11_000));
+  } finally {
+    for (const [i, slot] of SLOTS.entries()) slot.load(modules[i]);
+  }
+});

@@ -81,7 +81,8 @@ const sources = new Map(
 /** A file and everything that is evaluated with it. */
 function importClosure(entry: string): ReadonlySet<string> {
   const closure = new Set([entry]);
-  for (const path of closure) for (const next of sources.get(path)?.imports ?? []) closure.add(next);
+  for (const path of closure)
+    for (const next of sources.get(path)?.imports ?? []) closure.add(next);
   return closure;
 }
 
@@ -89,8 +90,8 @@ function importClosure(entry: string): ReadonlySet<string> {
 function entryPoints(): readonly string[] {
   const entries = new Set(sources.keys());
   const rootOf = (path: string) => path.split('/')[0];
+  // The package is still an entry point when a script imports it.
   for (const [path, { imports }] of sources)
-    // The package is still an entry point when a script imports it.
     for (const target of imports) if (rootOf(target) === rootOf(path)) entries.delete(target);
   for (const { dynamicImports } of sources.values())
     for (const target of dynamicImports) entries.add(target);

@@ -1,20 +1,34 @@
 import type { Plugin } from 'vite';
 
 /**
+ * Code that runs for every event or frame. SWC turns a function with one caller into a closure that is allocated on each
+ * call, so it must leave the functions of these modules alone.
+ */
+const HOT_MODULE =
+  /\/src\/(graphics|verify|analysis|sim(?!\/aurora\/(backup|control|narration|recovery)\/))\/|\/node_modules\/(react|scheduler|d3)/;
+
+/** The name in an unindented `function name` or `const name = (…) =>`. */
+const TOP_LEVEL_FUNCTION = /^(?:function\*? |(?:const|var) (?=[\w$]+ = \())([\w$]+)/gm;
+
+/**
  * Runs SWC's compressor on each chunk before Vite's own minifier. Unlike that minifier, it inlines top-level constants
- * and functions that are used only once, which makes the compressed scripts about 3% smaller.
+ * and functions that are used only once, so the chunk has fewer names and compresses better.
  */
 export const swcCompress: Plugin = {
   name: 'swc-compress',
   apply: (_, { command, isSsrBuild }) => command === 'build' && !isSsrBuild,
-  async renderChunk(code, _, { sourcemap }) {
+  async renderChunk(code, { modules }, { sourcemap }) {
+    const hotFunctions = Object.entries(modules)
+      .filter(([id]) => HOT_MODULE.test(id.replaceAll('\\', '/')))
+      .flatMap(([, module]) => [...(module.code ?? '').matchAll(TOP_LEVEL_FUNCTION)])
+      .map(([, name = '']) => name);
     // Imported here so that tests and the dev server do not load the native binary.
     const { minify } = await import('@swc/core');
     const result = await minify(code, {
       module: true,
       ecma: 2020,
       // Copying function bodies into their callers shortens the text but compresses worse.
-      compress: { inline: 0, reduce_funcs: false },
+      compress: { inline: 0, reduce_funcs: false, top_retain: hotFunctions },
       mangle: false,
       // Vite's minifier reads the annotations, and decides which comments stay.
       format: { comments: 'all' },

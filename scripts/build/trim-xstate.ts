@@ -4,13 +4,20 @@ import { type Plugin, parseSync } from 'vite';
  * Methods that serialize, persist or debug machines. Redoscope replays a run from its seed and never calls them, but
  * a bundler cannot remove unused methods from a class.
  */
-const UNUSED: Readonly<Record<string, readonly string[]>> = {
+const UNUSED_METHODS: Readonly<Record<string, readonly string[]>> = {
   StateNode: ['definition', 'toJSON'],
   StateMachine: ['definition', 'toJSON', 'microstep', 'getPersistedSnapshot', 'restoreSnapshot'],
   Actor: ['attachDevTools', 'getPersistedSnapshot', 'on', 'select', 'toJSON'],
 };
 
-/** Makes those methods throw in the page's build, so that their code and their helpers are left out. */
+/** Functions behind child actors, messages between actors and history states. Here the kernel owns actors and messages. */
+const UNUSED_FUNCTIONS: readonly string[] = [
+  ...['resolveSpawn', 'executeSpawn', 'resolveReferencedActor', 'resolveStop', 'executeStop'],
+  ...['resolveSendTo', 'retryResolveSendTo', 'executeSendTo', 'resolveEmit', 'executeEmit'],
+  'resolveHistoryDefaultTransition',
+];
+
+/** Makes all of these throw in the page's build, so that their code and their helpers are left out. */
 export const trimXstate: Plugin = {
   name: 'trim-xstate',
   apply: (_, { command, isSsrBuild }) => command === 'build' && !isSsrBuild,
@@ -18,8 +25,10 @@ export const trimXstate: Plugin = {
     filter: { id: /\/node_modules\/xstate\// },
     handler(code, id) {
       const bodies = parseSync(id, code).program.body.flatMap((node) => {
+        if (node.type === 'FunctionDeclaration')
+          return UNUSED_FUNCTIONS.includes(node.id?.name ?? '') ? (node.body ?? []) : [];
         if (node.type !== 'ClassDeclaration') return [];
-        const unused = UNUSED[node.id?.name ?? ''] ?? [];
+        const unused = UNUSED_METHODS[node.id?.name ?? ''] ?? [];
         return node.body.body.flatMap((member) =>
           member.type === 'MethodDefinition' &&
           member.key.type === 'Identifier' &&

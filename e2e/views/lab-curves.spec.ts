@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { csvParse } from 'd3';
+import { csvParse } from 'd3-dsv';
 import { swept } from '../../src/analysis/experiments/curves/sweep.testkit.ts';
 import { THROUGHPUT_EXPERIMENT } from '../../src/analysis/experiments/throughput/throughput-experiment.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';

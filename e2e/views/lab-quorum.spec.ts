@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { csvParse } from 'd3';
+import { csvParse } from 'd3-dsv';
 import { QUORUM_EXPERIMENT } from '../../src/analysis/experiments/quorum/quorum-experiment.ts';
 import { quorumReport } from '../../src/analysis/experiments/quorum/quorum-report.ts';
 import {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { csvParse } from 'd3';
+import { csvParse } from 'd3-dsv';
 import { ruleFigures } from '../../src/analysis/experiments/rules/figures.ts';
 import { RULES_EXPERIMENT } from '../../src/analysis/experiments/rules/rules-experiment.ts';
 import { conditionsOf, readRules } from '../../src/analysis/experiments/rules/rules-settings.ts';

@@ -1,4 +1,5 @@
-import { select, type ZoomBehavior, zoom, zoomIdentity } from 'd3';
+import { select } from 'd3-selection';
+import { type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
 
 /** Scene to screen: `screen = k · scene + (x, y)`, in CSS pixels. */
 export interface Transform {

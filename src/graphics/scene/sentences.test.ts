@@ -1,4 +1,4 @@
-import { max, range } from 'd3';
+import { max, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
 import { LogHistory } from '../../analysis/history/log-history.ts';

@@ -1,4 +1,4 @@
-import { groups, max } from 'd3';
+import { groups, max } from 'd3-array';
 import type { Rect } from '../drawing/display.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { Bar, Waterfall } from './waterfall.ts';

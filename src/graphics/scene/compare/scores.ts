@@ -1,4 +1,4 @@
-import { quantile } from 'd3';
+import { quantile } from 'd3-array';
 import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
 import type { AuroraCommits } from '../../../analysis/history/commits/aurora-commits.ts';
 import type { MirroredCommit } from '../../../analysis/history/commits/mirrored-commits.ts';

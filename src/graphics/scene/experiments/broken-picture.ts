@@ -1,4 +1,4 @@
-import { cumsum } from 'd3';
+import { cumsum } from 'd3-array';
 import type { BrokenStory, StoryLine } from '../../../analysis/experiments/broken/broken-story.ts';
 import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';

@@ -1,4 +1,4 @@
-import { greatest, groups } from 'd3';
+import { greatest, groups } from 'd3-array';
 import type { Dot } from '../../../analysis/experiments/rules/dots.ts';
 import type { Example, Standstill } from '../../../analysis/experiments/rules/rules-experiment.ts';
 import type { Micros } from '../drawing/view-types.ts';

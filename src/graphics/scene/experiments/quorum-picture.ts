@@ -1,4 +1,4 @@
-import { scaleLog } from 'd3';
+import { scaleLog } from 'd3-scale';
 import type { Loss } from '../../../analysis/experiments/quorum/group.ts';
 import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';

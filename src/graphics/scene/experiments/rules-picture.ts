@@ -1,4 +1,5 @@
-import { least, max, type ScaleLinear, scaleLinear } from 'd3';
+import { least, max } from 'd3-array';
+import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { formatCount } from '../../../text/format.ts';
 import { durationText } from '../drawing/amount-words.ts';
 import type { Rect } from '../drawing/display.ts';

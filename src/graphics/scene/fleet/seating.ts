@@ -1,4 +1,4 @@
-import { range, sort } from 'd3';
+import { range, sort } from 'd3-array';
 import type { Rect } from '../drawing/display.ts';
 import { type Comb, cellX, cellY, combIn, ROOT_3 } from './comb.ts';
 

@@ -1,4 +1,4 @@
-import { min } from 'd3';
+import { min } from 'd3-array';
 import type { Fleet } from '../../../analysis/history/fleet/fleet.ts';
 import { sectorCentre, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,4 +1,4 @@
-import { maxIndex } from 'd3';
+import { maxIndex } from 'd3-array';
 import type { Pen } from '../drawing/pen.ts';
 import { mixed } from '../theme/colour.ts';
 import { type Cell, type CombWindow, cellX, cellY, groupAt, ROOT_3, spanIn } from './comb.ts';

@@ -1,4 +1,4 @@
-import { groups as groupedBy } from 'd3';
+import { groups as groupedBy } from 'd3-array';
 import type { LogEntry } from '../../../analysis/history/log-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isOff } from '../../../status/components/machines.ts';

@@ -1,4 +1,4 @@
-import { min } from 'd3';
+import { min } from 'd3-array';
 import type { LogEntry } from '../../../analysis/history/log-history.ts';
 import { recoveringIn } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';

@@ -1,4 +1,4 @@
-import { groups as groupedBy } from 'd3';
+import { groups as groupedBy } from 'd3-array';
 import { isWriting, openReplicas } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
 import type { Rect } from '../drawing/display.ts';

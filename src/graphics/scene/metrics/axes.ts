@@ -1,4 +1,4 @@
-import { type ScaleLinear, scaleLinear } from 'd3';
+import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import type { Rect } from '../drawing/display.ts';
 import { timeTexts } from './axis-words.ts';
 import type { Panel, PlotMark } from './plot.ts';

@@ -1,4 +1,4 @@
-import { max, range } from 'd3';
+import { max, range } from 'd3-array';
 
 export const msOf = (us: number): number => us / 1_000;
 

@@ -1,4 +1,4 @@
-import { least } from 'd3';
+import { least } from 'd3-array';
 import type { Rect } from '../drawing/display.ts';
 import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,4 +1,4 @@
-import { median, pairs, quantile } from 'd3';
+import { median, pairs, quantile } from 'd3-array';
 import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
 import type { CommitAck } from '../../../analysis/history/commits/commits.ts';
 import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';

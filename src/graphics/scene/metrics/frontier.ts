@@ -1,4 +1,4 @@
-import { max, min, range } from 'd3';
+import { max, min, range } from 'd3-array';
 import type { FrontierSample } from '../../../analysis/history/metrics/frontier-history.ts';
 import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';

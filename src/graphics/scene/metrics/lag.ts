@@ -1,4 +1,4 @@
-import { max, median } from 'd3';
+import { max, median } from 'd3-array';
 import type { LagSample } from '../../../analysis/history/metrics/frontier-history.ts';
 import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { axisFromZero, lengthText, msOf } from './axis-words.ts';

@@ -1,4 +1,4 @@
-import { bisector } from 'd3';
+import { bisector } from 'd3-array';
 import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
 
 /** The stretch of time that all charts show. */

@@ -1,4 +1,4 @@
-import { bisector, tickStep } from 'd3';
+import { bisector, tickStep } from 'd3-array';
 import type { Micros } from '../drawing/view-types.ts';
 
 /** A stretch of time in which something happens. */

@@ -1,4 +1,4 @@
-import { max } from 'd3';
+import { max } from 'd3-array';
 import type { Outage } from '../../../analysis/history/messages/message.ts';
 import { isOff } from '../../../status/components/machines.ts';
 import { durationText } from '../drawing/amount-words.ts';

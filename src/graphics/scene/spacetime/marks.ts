@@ -1,4 +1,4 @@
-import { bisectRight } from 'd3';
+import { bisectRight } from 'd3-array';
 import type { LocalDeed, LocalEvent } from '../../../analysis/history/messages/message.ts';
 import type { Rect } from '../drawing/display.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';

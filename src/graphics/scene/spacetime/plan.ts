@@ -1,4 +1,4 @@
-import { bisector } from 'd3';
+import { bisector } from 'd3-array';
 import type { LocalEvent } from '../../../analysis/history/messages/message.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { clamp } from '../drawing/geometry.ts';

@@ -1,4 +1,4 @@
-import { csvFormatRows } from 'd3';
+import { csvFormatRows } from 'd3-dsv';
 import type { OfferedRows } from '../hooks/offer.ts';
 
 type Cell = OfferedRows['rows'][number][number];

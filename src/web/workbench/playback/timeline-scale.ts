@@ -1,4 +1,4 @@
-import { bisectRight } from 'd3';
+import { bisectRight } from 'd3-array';
 import type { ThinnedTimes } from '../../../analysis/history/track/thinned-times.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 

@@ -1,4 +1,4 @@
-import { min } from 'd3';
+import { min } from 'd3-array';
 import type { LogPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import type { LogPlan } from '../../../../graphics/scene/log/plan.ts';
 import { openReplicas } from '../../../../status/components/machines.ts';

@@ -1,4 +1,4 @@
-import { bisector } from 'd3';
+import { bisector } from 'd3-array';
 import { type CursorStop, laneOf, stopsOf } from '../../../../graphics/scene/spacetime/cursor.ts';
 import type { Diagram } from '../../../../graphics/scene/spacetime/diagram.ts';
 import type { SpacetimePlan } from '../../../../graphics/scene/spacetime/seen.ts';

@@ -29,6 +29,8 @@ interface Layer {
 }
 
 const parser = 'node-sql-parser';
+/** The D3 modules that only compute. The others use the DOM, the clock, the network or randomness. */
+const pureD3 = ['d3-array', 'd3-ease', 'd3-interpolate', 'd3-path', 'd3-scale', 'd3-shape'];
 const model = ['sim/aurora', 'sim/mysql', 'sim/database', 'sim/engine'];
 const belowRender = [
   ...[
@@ -70,7 +72,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'analysis/experiments': { imports: ['scenario', 'analysis/history', 'verify', ...model] },
   'graphics/scene': {
-    imports: ['status/components', 'd3'],
+    imports: ['status/components', ...pureD3],
     types: ['analysis/experiments', 'scenario', 'analysis/history', 'sim/aurora', 'sim/mysql'],
   },
   'lessons/questions': {
@@ -82,12 +84,15 @@ const layers: Readonly<Record<string, Layer>> = {
       'status/cluster',
       'status/components',
       ...model,
+      ...pureD3,
     ],
   },
-  'graphics/render': { imports: ['d3'], types: ['graphics/scene'] },
+  'graphics/render': { imports: ['d3-selection', 'd3-zoom'], types: ['graphics/scene'] },
   'graphics/host': { imports: ['graphics/render', 'graphics/scene'] },
   app: { imports: [...belowRender, 'zustand/vanilla', 'xstate', 'valibot'] },
-  'web/landing': { imports: ['app', 'graphics/host', 'graphics/render', ...belowRender, 'uqr'] },
+  'web/landing': {
+    imports: ['app', 'graphics/host', 'graphics/render', ...belowRender, 'd3-ease', 'uqr'],
+  },
   'web/embed': {
     imports: ['web/landing', 'app', 'graphics/host', 'graphics/render', ...belowRender],
   },
@@ -109,7 +114,8 @@ const layers: Readonly<Record<string, Layer>> = {
       'lucide-react',
       'react-error-boundary',
       'zustand',
-      'd3',
+      'd3-array',
+      'd3-dsv',
       'fflate',
     ],
     lazy: ['mediabunny'],
@@ -234,21 +240,15 @@ function mayImport(layer: Layer, target: string, { typeOnly, lazy }: Import): bo
   return [...layer.imports, ...types, ...late].some(covers(target));
 }
 
-/** The parts of d3 that touch the document, the clock or chance. */
-const impureD3 = new RegExp(
-  `^(${[
-    'select|creat|matcher|pointer|style|window|zoom|drag|brush|transition|active|interrupt|axis',
-    'time|utc|interval|now|scaleTime|scaleUtc|random|shuffle',
-    'json|csv|tsv|dsv|text|xml|html|svg|image|blob|buffer',
-  ].join('|')})`,
-);
+/** The exports of `pureD3` that depend on the time zone, the calendar or randomness. */
+const impureD3 = /^(scaleTime|scaleUtc|shuffle)/;
 
 function impureOf(node: Node): readonly string[] {
   const specifiers = Array.isArray(node['specifiers']) ? (node['specifiers'] as Node[]) : [];
   return specifiers
     .map(({ imported }) => nameOf(imported) || '*')
     .filter((imported) => imported === '*' || impureD3.test(imported))
-    .map((imported) => `scene may not import ${imported} of d3`);
+    .map((imported) => `may not import ${imported} of D3`);
 }
 
 const isTest = (path: string): boolean => /\.(test|testkit)\.tsx?$/.test(path);
@@ -263,7 +263,7 @@ function importOffences(path: string, name: string, layer: Layer, node: Node): r
   const how = found.typeOnly ? 'types of ' : '';
   return [
     ...(allowed ? [] : [`${name} may not import ${how}'${from}'`]),
-    ...(name === 'graphics/scene' && target === 'd3' ? impureOf(node) : []),
+    ...(pureD3.some(covers(target)) ? impureOf(node) : []),
   ];
 }
 
@@ -393,9 +393,19 @@ describe('this test', () => {
     ['lessons/a.ts', 'document.title = "a";'],
     ['graphics/scene/a.ts', 'requestAnimationFrame(() => {});'],
     ['graphics/scene/a.ts', 'const a = Math.random();'],
-    ['graphics/scene/a.ts', "import { line, select } from 'd3';"],
-    ['graphics/scene/a.ts', "import * as d3 from 'd3';"],
-    ['graphics/scene/a.ts', "import { randomUniform } from 'd3';"],
+    ['graphics/scene/a.ts', "import { line } from 'd3';"],
+    ['graphics/scene/a.ts', "import { select } from 'd3-selection';"],
+    ['graphics/scene/a.ts', "import { transition } from 'd3-transition';"],
+    ['graphics/scene/a.ts', "import { now } from 'd3-timer';"],
+    ['graphics/scene/a.ts', "import { randomUniform } from 'd3-random';"],
+    ['graphics/scene/a.ts', "import * as scales from 'd3-scale';"],
+    ['graphics/scene/a.ts', "import { scaleLinear, scaleTime } from 'd3-scale';"],
+    ['graphics/scene/a.ts', "import { shuffle } from 'd3-array';"],
+    ['lessons/questions/a.ts', "import { scaleUtc } from 'd3-scale';"],
+    ['lessons/questions/a.ts', "import { timer } from 'd3-timer';"],
+    ['graphics/render/a.ts', "import { transition } from 'd3-transition';"],
+    ['web/workbench/a.ts', "import { max } from 'd3';"],
+    ['sim/aurora/a.ts', "import { scaleLog } from 'd3-scale';"],
     ['sql/a.ts', "import { Parser } from 'node-sql-parser';"],
     ['graphics/scene/a.ts', 'const a = (('],
   ])('sees an offence in %s: %s', (path, source) => {
@@ -412,14 +422,18 @@ describe('this test', () => {
     ['sim/engine/a.test.ts', "import { b } from '../aurora/b.ts';"],
     ['sim/database/a.ts', "import type { AnyStateMachine } from 'xstate';"],
     ['sql/a.ts', "const { Parser } = await import('node-sql-parser/build/mysql.js');"],
-    ['graphics/scene/a.ts', "import { interpolateNumber, line, quadtree, scaleLinear } from 'd3';"],
+    [
+      'graphics/scene/a.ts',
+      "import { line } from 'd3-shape'; import { scaleLinear } from 'd3-scale';",
+    ],
+    ['lessons/questions/a.ts', "import { easeSinInOut } from 'd3-ease';"],
     ['verify/a.ts', "import { b } from '../sim/aurora/b.ts';"],
     ['verify/oracle.ts', "import type { B } from '../sim/aurora/b.ts';"],
     [
       'graphics/scene/a.ts',
       "import type { B } from '../../scenario/b.ts'; const c = Math.sin(1) ** 2;",
     ],
-    ['graphics/render/a.ts', "import { zoom } from 'd3'; document.title = 'a';"],
+    ['graphics/render/a.ts', "import { zoom } from 'd3-zoom'; document.title = 'a';"],
     ['app/a.ts', "import { createStore } from 'zustand/vanilla';"],
     ['web/workbench/a.tsx', "import { createRoot } from 'react-dom/client'; import './a.css';"],
     [

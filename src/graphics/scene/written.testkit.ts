@@ -3,10 +3,12 @@ import type { DisplayItem, Scene } from './drawing/display.ts';
 import type { Theme } from './theme/palettes.ts';
 import { type Shades, shades } from './theme/shades.ts';
 
-/** So much of a shape as shows that it has changed. */
+/** So much of a shape as shows that it has changed. Commas and spaces are equivalent in path data. */
 const mark = (shape: string): string =>
   ` #${createHash('sha1')
-    .update(shape.replace(/-?\d*\.?\d+/g, (n) => String(Math.round(Number(n)))))
+    .update(
+      shape.replaceAll(',', ' ').replace(/-?\d*\.?\d+/g, (n) => String(Math.round(Number(n)))),
+    )
     .digest('hex')
     .slice(0, 4)}`;
 

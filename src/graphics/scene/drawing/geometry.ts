@@ -1,3 +1,6 @@
+import { interpolateNumber } from 'd3-interpolate';
+import { pathRound } from 'd3-path';
+import { pointRadial } from 'd3-shape';
 import type { Point, Rect } from './display.ts';
 
 export const rect = (x: number, y: number, w: number, h: number): Rect => ({ x, y, w, h });
@@ -27,5 +30,39 @@ export const encloses = (outer: Rect, inner: Rect): boolean =>
 export const contains = (area: Rect, { x, y }: Point): boolean =>
   x >= area.x && x < area.x + area.w && y >= area.y && y < area.y + area.h;
 
+export const radians = (degrees: number): number => (degrees * Math.PI) / 180;
+
+/** The point at distance `r` from `origin`, at an angle in degrees clockwise from the top. */
+export function polar(degrees: number, r: number, origin: Point = { x: 0, y: 0 }): Point {
+  const [dx, dy] = pointRadial(radians(degrees), r);
+  return { x: origin.x + dx, y: origin.y + dy };
+}
+
+/** The point at a fraction `t` (0–1) of the line from `a` to `b`. */
+export const pointBetween = (a: Point, b: Point, t: number): Point => ({
+  x: interpolateNumber(a.x, b.x)(t),
+  y: interpolateNumber(a.y, b.y)(t),
+});
+
 export const clamp = (value: number, least: number, most: number): number =>
   Math.max(least, Math.min(most, value));
+
+function trace(points: readonly Point[], digits: number) {
+  const path = pathRound(digits);
+  points.forEach(({ x, y }, i) => {
+    if (i === 0) path.moveTo(x, y);
+    else path.lineTo(x, y);
+  });
+  return path;
+}
+
+/** SVG path data of an open line through the points, rounded to `digits` decimals. */
+export const polylinePath = (points: readonly Point[], digits = 2): string =>
+  trace(points, digits).toString();
+
+/** SVG path data of a closed polygon, rounded to `digits` decimals. */
+export function polygonPath(corners: readonly Point[], digits = 2): string {
+  const path = trace(corners, digits);
+  path.closePath();
+  return path.toString();
+}

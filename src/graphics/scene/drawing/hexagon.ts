@@ -1,4 +1,5 @@
 import type { Point } from './display.ts';
+import { polar, polygonPath, radians } from './geometry.ts';
 
 /**
  * Six copies, two in each of three zones: a hexagon of six sectors in three pairs. Zones lie as on
@@ -21,18 +22,6 @@ export interface HexagonShape {
 
 const LOGO: HexagonShape = { r: 30, hole: 0, gap: 2.4, pairGap: 4.4 };
 
-const radians = (degrees: number): number => (degrees * Math.PI) / 180;
-const polar = (degrees: number, r: number): Point => ({
-  x: Math.sin(radians(degrees)) * r,
-  y: -Math.cos(radians(degrees)) * r,
-});
-
-/** The line through two points, moved sideways; `side` 1 is clockwise. */
-function shifted(degrees: number, by: number, side: number): Point {
-  const across = polar(degrees + 90 * side, 1);
-  return { x: across.x * by, y: across.y * by };
-}
-
 /** Whether the border between two neighbouring sectors (slots k, k+1) parts two zones. */
 const partsZones = (k: number): boolean => k % 2 === 1;
 
@@ -53,15 +42,12 @@ export function sectorCorners(slot: string, shape: HexagonShape): readonly Point
   return [clockwise.inner, counter.inner, counter.outer, clockwise.outer];
 }
 
-/** Where a sector's border, moved inwards by `by`, meets the outer and the inner hexagon. */
+/** Where a sector's border, moved inwards by `by`, meets the outer and the inner hexagon. `side` 1 is clockwise. */
 function edge(degrees: number, shape: HexagonShape, by: number, side: number) {
-  const offset = shifted(degrees, by, side);
+  const offset = polar(degrees + 90 * side, by);
   // Along the border the hexagon's side is met earlier by by·tan 30° once it is moved aside.
   const lost = by * Math.tan(radians(30));
-  const at = (r: number): Point => {
-    const along = polar(degrees, Math.max(0, r - lost));
-    return { x: along.x + offset.x, y: along.y + offset.y };
-  };
+  const at = (r: number): Point => polar(degrees, Math.max(0, r - lost), offset);
   return { offset, outer: at(shape.r), inner: at(shape.r * shape.hole) };
 }
 
@@ -75,10 +61,6 @@ function meet(facing: number, a: Point, b: Point, alongA: number, alongB: number
   return { x: a.x + u.x * t, y: a.y + u.y * t };
 }
 
-const figure = (value: number): string => String(Math.round(value * 100) / 100);
-const pathOf = (corners: readonly Point[]): string =>
-  `M${corners.map(({ x, y }) => `${figure(x)} ${figure(y)}`).join('L')}Z`;
-
 const known = new Map<string, string>();
 
 /** SVG path data of one sector around (0, 0). */
@@ -86,17 +68,23 @@ export function sectorPath(slot: string, shape: HexagonShape): string {
   const key = `${slot}/${shape.r}/${shape.hole}/${shape.gap}/${shape.pairGap}`;
   const found = known.get(key);
   if (found) return found;
-  const fresh = pathOf(sectorCorners(slot, shape));
+  const fresh = polygonPath(sectorCorners(slot, shape));
   known.set(key, fresh);
   return fresh;
 }
 
-/** The corners of the outline around (0, 0), clockwise from the top. */
-const outlineCorners = (r: number): readonly Point[] =>
-  [0, 60, 120, 180, 240, 300].map((degrees) => polar(degrees, r));
+/** The corners of the outline around `origin` or (0, 0), clockwise from the top. */
+export const outlineCorners = (r: number, origin?: Point): readonly Point[] =>
+  [0, 60, 120, 180, 240, 300].map((degrees) => polar(degrees, r, origin));
 
-/** SVG path data of the closed outline. */
-export const outlinePath = (r: number): string => pathOf(outlineCorners(r));
+const outlines = new Map<number, string>();
+
+/** SVG path data of the closed outline. Cached, because the commit wave needs it in every frame. */
+export function outlinePath(r: number): string {
+  const path = outlines.get(r) ?? polygonPath(outlineCorners(r));
+  outlines.set(r, path);
+  return path;
+}
 
 /** The two corners of the outline beside a sector. */
 export function sideOf(slot: string, r: number): readonly [Point, Point] {

@@ -1,11 +1,6 @@
 import type { Point } from './display.ts';
+import { pointBetween, polylinePath } from './geometry.ts';
 import { type HexagonShape, sectorCorners } from './hexagon.ts';
-
-export const between = (a: Point, b: Point, share: number): Point => ({
-  x: a.x + (b.x - a.x) * share,
-  y: a.y + (b.y - a.y) * share,
-});
-export const pointText = ({ x, y }: Point): string => `${x.toFixed(2)} ${y.toFixed(2)}`;
 
 const hatches = new Map<string, string>();
 
@@ -19,7 +14,7 @@ export function hatchPath(slot: string, shape: HexagonShape, pitch: number): str
   const reach = Math.ceil((2 * shape.r) / pitch) * pitch;
   for (let at = -reach; at <= reach; at += pitch) {
     const ends = crossings(corners, at);
-    if (ends) strokes.push(`M${pointText(ends[0])}L${pointText(ends[1])}`);
+    if (ends) strokes.push(polylinePath(ends));
   }
   const fresh = strokes.join('');
   hatches.set(key, fresh);
@@ -32,7 +27,7 @@ export function crossings(corners: readonly Point[], at: number): readonly [Poin
   corners.forEach((a, i) => {
     const b = corners[(i + 1) % corners.length] ?? a;
     const [from, to] = [a.x + a.y - at, b.x + b.y - at];
-    if (from * to < 0) found.push(between(a, b, from / (from - to)));
+    if (from * to < 0) found.push(pointBetween(a, b, from / (from - to)));
   });
   const [one, other] = found;
   return one && other ? [one, other] : null;

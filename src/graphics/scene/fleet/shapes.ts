@@ -1,5 +1,6 @@
+import { interpolateNumber } from 'd3-interpolate';
+import { pointBetween, polylinePath } from '../drawing/geometry.ts';
 import { type HexagonShape, outlinePath, sectorPath, sideOf } from '../drawing/hexagon.ts';
-import { between, pointText } from '../drawing/sector-hatch.ts';
 
 /** Shapes are made once, this large, and drawn at any scale. */
 export const UNIT = 100;
@@ -35,8 +36,7 @@ export function brokenPath(mask: number): string {
   return sides
     .map((slot) => {
       const [a, b] = sideOf(slot, SEAL);
-      const [from, to] = [between(a, b, 0.16), between(a, b, 0.84)];
-      return `M${pointText(from)}L${pointText(to)}`;
+      return polylinePath([pointBetween(a, b, 0.16), pointBetween(a, b, 0.84)]);
     })
     .join('');
 }
@@ -44,7 +44,7 @@ export function brokenPath(mask: number): string {
 /** As much of a sector as has been filled, from the inside out. */
 export function filledPath(slot: string, shape: HexagonShape, percent: number): string {
   const share = Math.max(0.05, Math.round(percent / 5) / 20);
-  const r = shape.r * (shape.hole + (1 - shape.hole) * share);
+  const r = shape.r * interpolateNumber(shape.hole, 1)(share);
   return sectorPath(slot, { ...shape, r, hole: (shape.hole * shape.r) / r });
 }
 

@@ -1,4 +1,6 @@
 import { maxIndex } from 'd3-array';
+import type { Point } from '../drawing/display.ts';
+import { polar, polygonPath, polylinePath } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { mixed } from '../theme/colour.ts';
 import { type Cell, type CombWindow, cellX, cellY, groupAt, ROOT_3, spanIn } from './comb.ts';
@@ -99,11 +101,10 @@ function barTone(plan: FleetPlan, look: number): string {
 function drawSeams(pen: Pen, { comb, room }: FleetPlan, look: number): void {
   const { r } = comb;
   const w = ROOT_3 * r;
-  const p = (x: number, y: number): string => `${(x * w).toFixed(3)} ${(y * r).toFixed(3)}`;
-  const seams = [
-    `M${p(0, 0.5)}L${p(0.5, 0)}L${p(1, 0.5)}L${p(1, 1.5)}L${p(0.5, 2)}L${p(0, 1.5)}Z`,
-    `M${p(0.5, 2)}L${p(0.5, 3)}`,
-  ].join('');
+  const p = (x: number, y: number): Point => ({ x: x * w, y: y * r });
+  const seams =
+    polygonPath([p(0, 0.5), p(0.5, 0), p(1, 0.5), p(1, 1.5), p(0.5, 2), p(0, 1.5)], 3) +
+    polylinePath([p(0.5, 2), p(0.5, 3)], 3);
   const stroke = { stroke: pen.ink.stage, width: Math.max(0.7, r * 0.16) };
   pen.weave(
     'seams',
@@ -131,16 +132,14 @@ function goneIn(mask: number, r: number, w: number): string {
     [0, -0.5 * r],
     [w, -0.5 * r],
   ] as const;
-  const corner = (k: number, x: number, y: number): string => {
-    const angle = (k * Math.PI) / 3;
-    return `${(x + Math.sin(angle) * r).toFixed(3)} ${(y - Math.cos(angle) * r).toFixed(3)}`;
-  };
+  const sector = (slot: number, middle: Point): string =>
+    polygonPath([middle, polar(60 * (6 - slot), r, middle), polar(60 * (5 - slot), r, middle)], 3);
   return middles
     .flatMap(([x, y]) =>
       [0, 1, 2, 3, 4, 5]
         .filter((slot) => ((mask >> slot) & 1) === 1)
         // Slots run counter-clockwise from the top.
-        .map((slot) => `M${x} ${y}L${corner(6 - slot, x, y)}L${corner(5 - slot, x, y)}Z`),
+        .map((slot) => sector(slot, { x, y })),
     )
     .join('');
 }

@@ -1,4 +1,5 @@
 import type { Measure, Point } from '../drawing/display.ts';
+import { polar } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { faces } from '../theme/fonts.ts';
@@ -9,11 +10,6 @@ const FAR_PX = 4_000;
 /** Each zone lies between two corners of the hexagon, in degrees clockwise from the top. */
 const ZONES = { A: [240, 360], B: [120, 240], C: [0, 120] } as const;
 
-const polar = (degrees: number, r: number): Point => ({
-  x: Math.sin((degrees * Math.PI) / 180) * r,
-  y: -Math.cos((degrees * Math.PI) / 180) * r,
-});
-
 /** One zone: a third of the plane around the middle, without half of the gap to each neighbour. */
 export function thirdOf(az: keyof typeof ZONES, narrow: boolean): readonly Point[] {
   const [from, to] = ZONES[az];
@@ -21,10 +17,8 @@ export function thirdOf(az: keyof typeof ZONES, narrow: boolean): readonly Point
   const middle = (from + to) / 2;
   // Both borders moved inwards meet here.
   const apex = polar(middle, gap / Math.sin(Math.PI / 3));
-  const out = (degrees: number, side: number): Point => {
-    const [far, off] = [polar(degrees, FAR_PX), polar(degrees + 90 * side, gap)];
-    return { x: far.x + off.x, y: far.y + off.y };
-  };
+  const out = (degrees: number, side: number): Point =>
+    polar(degrees, FAR_PX, polar(degrees + 90 * side, gap));
   return [apex, out(from, 1), polar(middle, FAR_PX * 2), out(to, -1)];
 }
 

@@ -1,3 +1,4 @@
+import { pointRadial } from 'd3-shape';
 import type { WriteTale } from '../../../analysis/history/write-tale.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import { bottom, clamp, overlaps, right } from '../drawing/geometry.ts';
@@ -32,7 +33,7 @@ const placesAround = (mark: Point, layout: SimpleLayout, w: number, h: number): 
   Array.from({ length: DIRECTIONS }, (_, k) => {
     const turn = (Math.ceil(k / 2) * (k % 2 ? 2 : -2) * Math.PI) / DIRECTIONS;
     const angle = preferredAngle(mark, layout) + turn;
-    const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
+    const [dx, dy] = pointRadial(angle, 1);
     const edge = Math.max(Math.abs(dx), Math.abs(dy));
     const [offsetX, offsetY] = [(dx / edge) * (w / 2 + GAP_PX), (dy / edge) * (h / 2 + GAP_PX)];
     return { x: mark.x + offsetX - w / 2, y: mark.y + offsetY - h / 2, w, h };

@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type { FlightView } from '../../../sim/aurora/view/view.ts';
 import { drawGlyph, drawLoss, glyphs, tint } from '../drawing/glyphs.ts';
 import { outlinePath } from '../drawing/hexagon.ts';
@@ -19,6 +20,9 @@ const TAIL = 0.26;
 const TAIL_POINTS = 9;
 /** A wave lasts so much of a second of the screen. */
 const WAVE = 1.1;
+const waveScale = interpolateNumber(1, 4.4);
+const waveAlpha = interpolateNumber(0.7, 0);
+const waveWidth = interpolateNumber(3.5, 0.5);
 
 /** The ways there are, made once for a layout. */
 export interface Ways {
@@ -139,11 +143,10 @@ export function drawWave(
   if (sinceUs === null || reducedMotion) return;
   const share = (shownUs - sinceUs) / (rateUs * WAVE);
   if (share < 0 || share >= 1) return;
-  const grown = 1 + share * 3.4;
-  pen.for('wave', (1 - share) * 0.7, () =>
-    pen.path('outline', 'light', outlinePath(r), [centre.x, centre.y, grown], {
+  pen.for('wave', waveAlpha(share), () =>
+    pen.path('outline', 'light', outlinePath(r), [centre.x, centre.y, waveScale(share)], {
       stroke: pen.ink.ackStroke,
-      width: 0.5 + 3 * (1 - share),
+      width: waveWidth(share),
     }),
   );
 }

@@ -1,5 +1,5 @@
 import type { Point, Rect } from '../drawing/display.ts';
-import { centre as middle } from '../drawing/geometry.ts';
+import { centre as middle, pointBetween, polar } from '../drawing/geometry.ts';
 import { type Route, Tracer } from '../travel/route.ts';
 import type { SimpleLayout } from './layout.ts';
 
@@ -11,11 +11,6 @@ const GAP_PX = 10;
 /** How far a wire keeps to the way that its sector looks, as a share of its length. */
 const BEND = 0.55;
 
-const pointed = (degrees: number): Point => ({
-  x: Math.sin((degrees * Math.PI) / 180),
-  y: -Math.cos((degrees * Math.PI) / 180),
-});
-
 /** Where the line from a point to the middle of a plate meets its edge. */
 function edgeOf(plate: Rect, from: Point): Point {
   const to = middle(plate);
@@ -24,29 +19,25 @@ function edgeOf(plate: Rect, from: Point): Point {
     dx === 0 ? 1 : plate.w / 2 / Math.abs(dx),
     dy === 0 ? 1 : plate.h / 2 / Math.abs(dy),
   );
-  return { x: to.x + dx * share, y: to.y + dy * share };
+  return pointBetween(to, from, share);
 }
 
 /** One even bend: a tracer's curves have two points that pull. */
 function arc(from: Point, pull: Point, to: Point): Route {
-  const towards = ({ x, y }: Point): Point => ({
-    x: x + ((pull.x - x) * 2) / 3,
-    y: y + ((pull.y - y) * 2) / 3,
-  });
+  const towards = (end: Point): Point => pointBetween(end, pull, 2 / 3);
   return new Tracer().to(from.x, from.y).curve(towards(from), towards(to), to.x, to.y).route();
 }
 
 /** The way from the quorum to each plate, in slot order. */
 export function wiresOf({ plates, centre, r }: SimpleLayout): readonly Route[] {
   return plates.map((plate, k) => {
-    const way = pointed(FACING[k] ?? 0);
-    const out = r * APOTHEM + GAP_PX;
-    const from = { x: centre.x + way.x * out, y: centre.y + way.y * out };
+    const facing = FACING[k] ?? 0;
+    const from = polar(facing, r * APOTHEM + GAP_PX, centre);
     const to = middle(plate);
     const distanceTo = ({ x, y }: Point): number => Math.hypot(x - from.x, y - from.y);
     // On a phone the plate is so close that the bend would otherwise lie inside it.
     const bend = Math.min(distanceTo(to) * BEND, distanceTo(edgeOf(plate, from)) * 0.9);
-    const control = { x: from.x + way.x * bend, y: from.y + way.y * bend };
+    const control = polar(facing, bend, from);
     return arc(from, control, edgeOf(plate, control));
   });
 }

@@ -1,5 +1,5 @@
-import { area, curveLinear, curveStepAfter, line } from 'd3-shape';
 import type { ScaleLinear } from 'd3-scale';
+import { area, curveLinear, curveStepAfter, line } from 'd3-shape';
 import type { Mark2, Mark3, Panel, PlotMark } from './plot.ts';
 
 type Scale = ScaleLinear<number, number>;

@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type { RebuildView } from '../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import { bottom, centre, inset, rect, right } from '../drawing/geometry.ts';
@@ -181,7 +182,7 @@ function drawStack(pen: Pen, rebuild: RebuildView, stage: Staging, moment: Rebui
       return;
     }
     // The next one leaves the stack and settles on the page.
-    const x = box.x + (edge - box.x) * settling;
+    const x = interpolateNumber(box.x, edge)(settling);
     pen.glow(`glow-${record.lsn}`, x + 4.5, y - 4.5, 22, ink.redo, 0.8);
     drawRecord(pen, record, { x, y }, settling < 0.25 ? box.w : 0, 1);
   });

@@ -11,7 +11,10 @@ const SAMPLES = 48;
 const CURVE_STEPS = 24;
 const CORNER_STEPS = 6;
 
-/** Draws a path as points: straight runs, curves and rounded corners. */
+/**
+ * Draws a path as points: straight runs, curves and rounded corners. D3 emits Bézier curves but cannot evaluate them,
+ * and a moving message needs its position on the curve.
+ */
 export class Tracer {
   readonly points: number[] = [];
   readonly #fineness: number;
@@ -107,6 +110,7 @@ function cutEvenly(points: readonly number[], count: number): Route {
   return { samples, length };
 }
 
+// Runs for every point of every trail in every frame, where `interpolateNumber` would allocate a closure per call.
 const mix = (list: readonly number[], a: number, b: number, t: number): number =>
   num(list, a) + (num(list, b) - num(list, a)) * t;
 

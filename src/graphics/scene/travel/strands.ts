@@ -1,6 +1,6 @@
 import type { Slot } from '../../../sim/aurora/volume/topology.ts';
 import type { Point } from '../drawing/display.ts';
-import { clamp } from '../drawing/geometry.ts';
+import { clamp, polar } from '../drawing/geometry.ts';
 import type { HexagonPlace } from '../layout/layout-types.ts';
 import { Tracer } from './route.ts';
 
@@ -69,9 +69,7 @@ export function strandOf(
   end: Point,
 ): Tracer {
   const k = Math.max(0, ORDER.indexOf(slot));
-  const turn = ((FACING[k] ?? 0) * Math.PI) / 180;
-  const out = r * APOTHEM + GAP_PX;
-  const start = { x: x + Math.sin(turn) * out, y: y - Math.cos(turn) * out };
+  const start = polar(FACING[k] ?? 0, r * APOTHEM + GAP_PX, { x, y });
   const isMirrored = zone === 'last' || (zone === 'middle' && k < 3);
   const side = isMirrored ? -1 : 1;
   const way = zone === 'middle' ? FROM_MIDDLE[k] : FROM_SIDE[isMirrored ? ORDER.length - 1 - k : k];

@@ -1,3 +1,4 @@
+import { pointRadial } from 'd3-shape';
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import { isFolded } from '../drawing/attention.ts';
 import { glyphs, tint } from '../drawing/glyphs.ts';
@@ -55,11 +56,11 @@ function drawLamp(pen: Pen, edge: Edge, layout: ClusterLayout): void {
   const route = routeOf(layout, flight);
   const end = pointOn(route, 0.97);
   const before = pointOn(route, 0.92);
-  const angle = Math.atan2(end.y - before.y, end.x - before.x);
-  const wing = (turn: number) => [
-    end.x - 7 * Math.cos(angle + turn),
-    end.y - 7 * Math.sin(angle + turn),
-  ];
+  const backwards = Math.atan2(before.x - end.x, end.y - before.y);
+  const wing = (turn: number) => {
+    const [dx, dy] = pointRadial(backwards + turn, 7);
+    return [end.x + dx, end.y + dy];
+  };
   pen.for(String(flight.id), 1, () => {
     pen.poly('lamp', 'flight', route.samples, {
       stroke,

@@ -1,5 +1,6 @@
+import { easeSinInOut } from 'd3-ease';
 import type { DisplayItem, Point, Rect } from '../drawing/display.ts';
-import { centre, contains } from '../drawing/geometry.ts';
+import { centre, clamp, contains, pointBetween } from '../drawing/geometry.ts';
 
 /** What can be seen, and where things are in it that may be seen elsewhere, too. */
 export interface Sight {
@@ -27,12 +28,9 @@ function placed(
 ): Omit<Passage, 'items' | 'strength'> {
   const size = sizeOf(from) * (sizeOf(to) / sizeOf(from)) ** share;
   const k = size / sizeOf(own);
-  const [a, b, middle] = [centre(from), centre(to), centre(own)];
-  return {
-    k,
-    x: a.x + (b.x - a.x) * share - middle.x * k,
-    y: a.y + (b.y - a.y) * share - middle.y * k,
-  };
+  const { x, y } = pointBetween(centre(from), centre(to), share);
+  const middle = centre(own);
+  return { k, x: x - middle.x * k, y: y - middle.y * k };
 }
 
 /** The largest thing that both show is what the camera moves around; null where they share nothing. */
@@ -70,10 +68,7 @@ function passages(sight: Sight, from: Sight, to: Sight, share: number, strength:
   return found;
 }
 
-const smooth = (share: number): number => {
-  const t = Math.max(0, Math.min(1, share));
-  return t * t * (3 - 2 * t);
-};
+const smooth = (share: number): number => easeSinInOut(clamp(share, 0, 1));
 
 /** What lies between two pictures, bottom first: the old one goes as the new one comes, around what both show. */
 export const between = (from: Sight, to: Sight, share: number): readonly Passage[] => [

@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { hostIn, isOff } from '../../../status/components/machines.ts';
 import type { Ink, Point, Rect } from '../drawing/display.ts';
@@ -115,7 +116,7 @@ export const shapeOf = (r: number): HexagonShape => ({
 
 /** The part of a sector that has arrived, from the inside out. */
 function partOf(shape: HexagonShape, share: number): HexagonShape {
-  const r = shape.r * (shape.hole + (1 - shape.hole) * share);
+  const r = shape.r * interpolateNumber(shape.hole, 1)(share);
   return { ...shape, r, hole: (shape.r * shape.hole) / r };
 }
 

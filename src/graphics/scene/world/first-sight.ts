@@ -3,7 +3,7 @@ import type { Sight } from './between.ts';
 import { hexagonRect } from './copies.ts';
 
 /** Half the height of the hexagon stands at the beginning of its outline. */
-const TOP = /^M0 -([\d.]+)/;
+const TOP = /^M0,-([\d.]+)/;
 
 /** Where plates and quorum stand on the first stage, for whoever moves on from there. */
 export function sightOf(items: readonly DisplayItem[]): Sight {

@@ -1,4 +1,6 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type { Point } from '../drawing/display.ts';
+import { polar } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { pointOn, type Route, Tracer } from '../travel/route.ts';
@@ -11,17 +13,15 @@ export interface Side extends Point {
 /** How far a ribbon goes straight on before it turns: a share of its way, and at least so much. */
 const BOW = 0.42;
 
-const ahead = ({ x, y, facing }: Side, by: number): Point => ({
-  x: x + Math.sin((facing * Math.PI) / 180) * by,
-  y: y - Math.cos((facing * Math.PI) / 180) * by,
-});
+const ribbonWidth = interpolateNumber(0.3, 1);
+const sheetScale = interpolateNumber(0.75, 1.25);
 
 /** From one side to another: it leaves and comes at right angles. */
 export function ribbonRoute(from: Side, to: Side, leastPx: number): Route {
   const bow = Math.max(leastPx, BOW * Math.hypot(to.x - from.x, to.y - from.y));
   return new Tracer()
     .to(from.x, from.y)
-    .curve(ahead(from, bow), ahead(to, bow), to.x, to.y)
+    .curve(polar(from.facing, bow, from), polar(to.facing, bow, to), to.x, to.y)
     .route();
 }
 
@@ -47,7 +47,7 @@ export function bandAlong(
 
 /** Content on its way: it widens to where it goes. */
 export function drawRibbon(pen: Pen, { samples }: Route, widthPx: number): void {
-  const band = bandAlong(samples, (share) => (widthPx / 2) * (0.3 + 0.7 * share));
+  const band = bandAlong(samples, (share) => (widthPx / 2) * ribbonWidth(share));
   pen.for(pen.owner, 0.5, () => pen.poly('ribbon', 'tail', band, { fill: pen.ink.page }, true));
 }
 
@@ -67,7 +67,7 @@ export function drawSheets(
     // It comes out of one thing, and goes into another.
     const strength = Math.min(1, 8 * share, 8 * (1 - share));
     pen.for(`${pen.owner}.${i}`, strength, () =>
-      drawGlyph(pen, 'page', x, y, { scale: scale * (0.75 + 0.5 * share) }),
+      drawGlyph(pen, 'page', x, y, { scale: scale * sheetScale(share) }),
     );
   }
 }

@@ -1,4 +1,5 @@
 import type { Point } from '../drawing/display.ts';
+import { pointBetween, polar } from '../drawing/geometry.ts';
 import type { Hexagon } from './copies.ts';
 import { type Honeycomb, reachOf } from './honeycomb.ts';
 import type { QuestionRoom } from './question-room.ts';
@@ -10,14 +11,9 @@ const CLOSER = 0.85;
 const LEAST_PX = 2;
 
 /** A place on a hexagon that stands on a point: so many sides clockwise from its top. */
-function onHexagon({ x, y }: Point, r: number, sides: number): Point {
-  const corner = (n: number): Point => ({
-    x: x + r * Math.sin((n * Math.PI) / 3),
-    y: y - r * Math.cos((n * Math.PI) / 3),
-  });
-  const [from, to] = [corner(Math.floor(sides)), corner(Math.floor(sides) + 1)];
-  const share = sides % 1;
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+function onHexagon(origin: Point, r: number, sides: number): Point {
+  const degrees = 60 * Math.floor(sides);
+  return pointBetween(polar(degrees, r, origin), polar(degrees + 60, r, origin), sides % 1);
 }
 
 /** Places so far apart, on one hexagon around the other, as far as the room goes. */

@@ -1,4 +1,5 @@
 import type { Point } from '../drawing/display.ts';
+import { polar } from '../drawing/geometry.ts';
 import { type Route, Tracer } from '../travel/route.ts';
 import type { Hexagon } from './copies.ts';
 
@@ -16,13 +17,10 @@ const BOW_OF = [0, 1, 2, 2, 1, 0] as const;
 
 /** The ways from whoever writes, above the hexagon, to its six copies, in slot order. */
 export function stringsOf(hexagon: Hexagon, from: Point, k: number): readonly Route[] {
-  const { x, y, r } = hexagon;
   return FACING.map((degrees, i) => {
     const side = i < 3 ? -1 : 1;
     const bow = BOWS[BOW_OF[i] ?? 0] ?? BOWS[0];
-    const reach = r * APOTHEM + 9 * k;
-    const turn = (degrees * Math.PI) / 180;
-    const end = { x: x + Math.sin(turn) * reach, y: y - Math.cos(turn) * reach };
+    const end = polar(degrees, hexagon.r * APOTHEM + 9 * k, hexagon);
     const start = { x: from.x + side * bow.out * k, y: from.y };
     const pull = (at: Point, [dx, dy]: readonly [number, number]): Point => ({
       x: at.x + side * dx * k,

@@ -1,6 +1,7 @@
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display.ts';
-import { outlinePath } from '../drawing/hexagon.ts';
+import { polygonPath } from '../drawing/geometry.ts';
+import { outlineCorners, outlinePath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { ROOT_3 } from '../fleet/comb.ts';
 import { CLOSED, COUNTED, sectorsPath, UNIT } from '../fleet/shapes.ts';
@@ -66,11 +67,8 @@ export function drawRoom(pen: Pen, { comb }: Volume): void {
   const [tileW, tileH] = [ROOT_3 * r, 3 * r];
   // A tile has one whole hexagon, and the quarters of four others.
   const middles = [0, 1].flatMap((x) => [-0.5, 2.5].map((y) => [x * tileW, y * r] as const));
-  const [across, side] = [(tileW / 2) * SHARE, r * SHARE].map((px) => px.toFixed(3));
-  const half = ((r * SHARE) / 2).toFixed(3);
-  const around = `l${across} ${half}v${side}l-${across} ${half}l-${across} -${half}v-${side}z`;
   const d = [[tileW / 2, r] as const, ...middles]
-    .map(([x, y]) => `M${x.toFixed(3)} ${(y - r * SHARE).toFixed(3)}${around}`)
+    .map(([x, y]) => polygonPath(outlineCorners(r * SHARE, { x, y }), 3))
     .join('');
   const at = { x: large.x - tileW / 2, y: large.y - r };
   pen.weave('room', 'band', area, { at, tileW, tileH, parts: [{ d, fill: pen.ink.line }] });

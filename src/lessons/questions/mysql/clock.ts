@@ -1,3 +1,5 @@
+import { easeSinInOut } from 'd3-ease';
+import { interpolateNumber, quantize } from 'd3-interpolate';
 import type { Point } from '../../../graphics/scene/drawing/display.ts';
 import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
 
@@ -19,6 +21,8 @@ export interface Clock {
   readonly markR: number;
   /** So many microseconds are as long as the clock. */
   readonly lengthUs: number;
+  /** Maps microseconds to an x coordinate. */
+  xAt(us: number): number;
 }
 
 const WIDE = {
@@ -49,12 +53,14 @@ const PHONE = {
 
 export function clockIn({ narrow, k, at }: QuestionRoom, lengthUs: number): Clock {
   const drawn = narrow ? PHONE : WIDE;
+  const [startX, endX] = [at(drawn.from, 0).x, at(drawn.to, 0).x];
+  const along = interpolateNumber(startX, endX);
   return {
     k,
     narrow,
     axisY: at(0, drawn.axisY).y,
-    startX: at(drawn.from, 0).x,
-    endX: at(drawn.to, 0).x,
+    startX,
+    endX,
     highPx: drawn.high * k,
     deepPx: drawn.deep * k,
     auroraY: at(0, drawn.auroraY).y,
@@ -63,11 +69,10 @@ export function clockIn({ narrow, k, at }: QuestionRoom, lengthUs: number): Cloc
     lettersPx: Math.max(13, Math.round(drawn.letters * k)),
     markR: Math.max(15, drawn.mark * k),
     lengthUs,
+    // d3-scale would put this question over its size limit.
+    xAt: (us) => along(us / lengthUs),
   };
 }
-
-export const xAt = ({ startX, endX, lengthUs }: Clock, us: number): number =>
-  startX + ((endX - startX) * us) / lengthUs;
 
 /** A way through time that swings up or down from the clock and comes back to it. */
 export interface Swing {
@@ -77,7 +82,7 @@ export interface Swing {
 }
 
 function swingPx(clock: Clock, { fromUs, toUs, side }: Swing): number {
-  const w = xAt(clock, toUs) - xAt(clock, fromUs);
+  const w = clock.xAt(toUs) - clock.xAt(fromUs);
   const { highPx, deepPx, k } = clock;
   return side === 'up' ? -Math.min(highPx, 36 * k + w * 0.62) : Math.min(deepPx, 22 * k + w * 0.5);
 }
@@ -85,7 +90,7 @@ function swingPx(clock: Clock, { fromUs, toUs, side }: Swing): number {
 /** Where somebody is on their way at a time: right above or below it. */
 export function pointAt(clock: Clock, swing: Swing, us: number): Point {
   const part = Math.min(1, Math.max(0, (us - swing.fromUs) / (swing.toUs - swing.fromUs)));
-  const x = xAt(clock, swing.fromUs + (swing.toUs - swing.fromUs) * part);
+  const x = clock.xAt(interpolateNumber(swing.fromUs, swing.toUs)(part));
   return { x, y: clock.axisY + swingPx(clock, swing) * 2 * Math.sqrt(part * (1 - part)) };
 }
 
@@ -96,10 +101,10 @@ export function wayUpTo(clock: Clock, swing: Swing, us: number): readonly number
   const { fromUs, toUs } = swing;
   const part = Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
   // Even steps of the angle: the ends are the steepest.
-  const whole = Math.acos(1 - 2 * part);
-  return Array.from({ length: STEPS + 1 }, (_, i) => {
-    const share = (1 - Math.cos((whole * i) / STEPS)) / 2;
-    const { x, y } = pointAt(clock, swing, fromUs + (toUs - fromUs) * share);
+  const whole = Math.acos(1 - 2 * part) / Math.PI;
+  const timeAt = interpolateNumber(fromUs, toUs);
+  return quantize((t) => {
+    const { x, y } = pointAt(clock, swing, timeAt(easeSinInOut(whole * t)));
     return [x, y];
-  }).flat();
+  }, STEPS + 1).flat();
 }

@@ -11,7 +11,7 @@ import {
 import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
 import { layered } from '../layered.ts';
 import type { DrawMoment, Moment } from '../question.ts';
-import { type Clock, clockIn, pointAt, type Swing, wayUpTo, xAt } from './clock.ts';
+import { type Clock, clockIn, pointAt, type Swing, wayUpTo } from './clock.ts';
 import { type Race, raceAt, type Step } from './race.ts';
 
 interface Stand {
@@ -65,7 +65,7 @@ function drawClock(pen: Pen, { clock, race }: Stand, { widthPx, heightPx }: Ques
   if (!race) return;
   const stepUs = lengthUs > LONG_US ? 10_000 : 1_000;
   const count = Math.floor(lengthUs / stepUs);
-  const xs = Array.from({ length: count }, (_, i) => xAt(clock, (i + 1) * stepUs));
+  const xs = Array.from({ length: count }, (_, i) => clock.xAt((i + 1) * stepUs));
   const ticks = xs.flatMap((x) => [x, y, x, y - 7]);
   pen.lines('ticks', 'ruler', ticks, { stroke: ink.text, width: 1.75 });
   // One of them says what they are: past the ways above.
@@ -136,7 +136,7 @@ function drawAgain(pen: Pen, clock: Clock, fromUs: number, toUs: number): void {
     pen.text('names', names, startX, y, { face: sized('ui', 13, 500), fill: ink.redoText });
     return;
   }
-  const [left, right] = [xAt(clock, fromUs) + 6, xAt(clock, toUs) - 6];
+  const [left, right] = [clock.xAt(fromUs) + 6, clock.xAt(toUs) - 6];
   const middle = (left + right) / 2;
   const how = { face, fill: ink.redoText, align: 'center' } as const;
   const half = pen.text('again', 'binlog', middle, y + lettersPx * 0.35, how) / 2 + 10;
@@ -147,7 +147,7 @@ function drawAgain(pen: Pen, clock: Clock, fromUs: number, toUs: number): void {
 
 /** The name of a step, where its way has room for it; all of them are said once. */
 function drawName(pen: Pen, clock: Clock, { fromUs, toUs }: Swing, name: string): void {
-  const [left, right] = [xAt(clock, fromUs), xAt(clock, toUs)];
+  const [left, right] = [clock.xAt(fromUs), clock.xAt(toUs)];
   const face = sized('ui', Math.max(13, clock.lettersPx - 2), 600);
   if (clock.narrow || pen.measure(name, face.font) + 6 > right - left) return;
   const y = clock.axisY + clock.lettersPx * 1.4;
@@ -220,7 +220,7 @@ function drawSeal(pen: Pen, stand: Stand, { group }: Moment, nowUs: number): voi
 
 /** It stands on the clock where the fourth answer came. */
 const sealOf = ({ clock, race }: Stand): Hexagon => ({
-  x: xAt(clock, race?.aurora.waitedUs ?? 0),
+  x: clock.xAt(race?.aurora.waitedUs ?? 0),
   y: clock.axisY - clock.markR - 2,
   r: clock.markR,
 });

@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type { Measure, Point, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
 import { outlinePath } from '../../../graphics/scene/drawing/hexagon.ts';
@@ -59,7 +60,9 @@ const copiesOf = (name: string, slots: string): readonly Copy[] =>
 function layout(moment: Moment, room: QuestionRoom): Years {
   const { narrow, k, at, widthPx } = room;
   const [from, decade, y, top] = narrow ? [34, 31.5, 372, 216] : [150, 112, 508, 286];
-  const x = (years: number): number => at(from + decade * Math.log10(years), 0).x;
+  // `scaleLog` would load d3-array, which is bundled with the workbench's panels.
+  const decadeX = interpolateNumber(at(from, 0).x, at(from + decade, 0).x);
+  const x = (years: number): number => decadeX(Math.log10(years));
   const r = Math.min(MOST_R, (narrow ? 52 : 100) * k);
   const fate = (name: string, slots: string, perYear: number): Fate => {
     // What is rarer than the ruler is long stands just beyond its last name.

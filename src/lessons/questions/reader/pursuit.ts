@@ -1,3 +1,5 @@
+import { easeSinInOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
@@ -87,5 +89,5 @@ export function seenBehindUs(pursuit: Pursuit, nowUs: number): number {
   if (!last) return now;
   const part = Math.min(1, Math.max(0, nowUs - last.atUs) / STEP_US);
   const was = Math.max(usualUs(before, pursuit.reader), missingUs(pursuit, last.from, last.atUs));
-  return was + (now - was) * part * part * (3 - 2 * part);
+  return interpolateNumber(was, now)(easeSinInOut(part));
 }

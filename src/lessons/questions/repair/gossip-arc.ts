@@ -1,3 +1,5 @@
+import { interpolateNumber, quantize } from 'd3-interpolate';
+import { pointRadial } from 'd3-shape';
 import type { Point } from '../../../graphics/scene/drawing/display.ts';
 import { sideOf } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
@@ -17,13 +19,13 @@ function angleOf(slot: string): number {
 export function drawGossipArc(pen: Pen, { x, y, r }: Hexagon, from: string, to: string): void {
   const { ink } = pen;
   const [start, end] = [angleOf(from), angleOf(to)];
-  const at = (angle: number, radius: number): Point => ({
-    x: x + Math.sin(angle) * radius,
-    y: y - Math.cos(angle) * radius,
-  });
+  const at = (angle: number, radius: number): Point => {
+    const [dx, dy] = pointRadial(angle, radius);
+    return { x: x + dx, y: y + dy };
+  };
   const [edge, outer] = [r * 0.87 + 3, r + 10];
-  const points = Array.from({ length: STEPS + 1 }, (_, i) =>
-    at(start + ((end - start) * i) / STEPS, outer),
+  const points = quantize(interpolateNumber(start, end), STEPS + 1).map((angle) =>
+    at(angle, outer),
   );
   const tip = at(end, edge);
   const [left, right] = [-1, 1].map((side) =>

@@ -1,4 +1,5 @@
 import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import { polar } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { drawThirds } from '../../../graphics/scene/landing/ground.ts';
 import { type Copy, copiesOf } from '../../../graphics/scene/world/copies.ts';
@@ -103,9 +104,9 @@ function drawLost(pen: Pen, { at, narrow, k }: QuestionRoom): void {
   const points = [to.x, to.y, (from.x + to.x) / 2, (from.y + to.y) / 2, from.x, from.y];
   const tail = { kind: 'tail', id: 'lost.tail', role: 'tail', points } as const;
   pen.items.push({ ...tail, stroke: ink.redo, width: 1.4 * r * k });
-  const turned = [24, 114, 204, 294].flatMap((degrees) => {
-    const turn = (degrees * Math.PI) / 180;
-    return [to.x + Math.cos(turn) * r * k, to.y + Math.sin(turn) * r * k];
+  const turned = [114, 204, 294, 24].flatMap((degrees) => {
+    const { x, y } = polar(degrees, r * k, to);
+    return [x, y];
   });
   pen.poly('lost', 'drama', turned, { fill: ink.redo, stroke: ink.redoStroke, width: 1.5 }, true);
 }

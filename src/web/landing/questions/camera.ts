@@ -1,3 +1,4 @@
+import { easePolyOut, easeSinInOut } from 'd3-ease';
 import { themeNow } from '../../../graphics/host/theme-now.ts';
 import { paintItems } from '../../../graphics/render/canvas-painter.ts';
 import { createSheet, resizeSheet, type Sheet } from '../../../graphics/render/layers.ts';
@@ -15,8 +16,9 @@ const MOST_DENSITY = 2;
 /** What moves need not be sharp: half as many pixels are painted twice as fast. */
 const SHARPNESS = 0.7;
 
+const frontLoaded = easePolyOut.exponent(1.7);
 /** Begins gently and ends more gently still. */
-const eased = (share: number): number => 1 - (1 - share) ** 3 * (1 + 3 * share * (1 - share));
+const eased = (share: number): number => easeSinInOut(frontLoaded(share));
 
 /** Moves from one picture to the next in one space, over what is drawn below. */
 export class Camera {

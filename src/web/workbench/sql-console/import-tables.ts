@@ -1,5 +1,5 @@
-import { dsvFormat } from 'd3-dsv';
 import { greatest, sum } from 'd3-array';
+import { dsvFormat } from 'd3-dsv';
 import type { AppParts } from '../../../app/app.ts';
 import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
 import { name } from '../../../sim/database/statements/print-words.ts';

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { readingMs } from '../../src/app/story/watching.ts';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { prosePieces } from '../../src/lessons/glossary/prose.ts';
-import type { Chapter, StoryStep } from '../../src/lessons/step.ts';
+import type { Chapter, StoryStep } from '../../src/lessons/steps/step.ts';
 import { literally } from '../../src/literally.testkit.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { numberOf } from './chapter-number.ts';
+import { numberOf } from './chapters/chapter-number.ts';
 import { CHAPTERS } from './chapters/chapters.ts';
 import { chaptersInOrder, extentOf, PUZZLES_CHAPTER } from './contents.ts';
 import { PUZZLES } from './puzzles/puzzles.ts';

@@ -1,8 +1,8 @@
 import { formatCount } from '../text/format.ts';
 import { CORRECTIONS } from './articles/corrections.ts';
-import { numberOf, PUZZLES_ID } from './chapter-number.ts';
+import { numberOf, PUZZLES_ID } from './chapters/chapter-number.ts';
 import { PUZZLES } from './puzzles/puzzles.ts';
-import type { Chapter } from './step.ts';
+import type { Chapter } from './steps/step.ts';
 
 /** What stands in the place of a chapter where the puzzles are. */
 export const PUZZLES_CHAPTER = {

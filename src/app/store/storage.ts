@@ -1,7 +1,7 @@
 import { LABEL_DENSITIES, type LabelDensity } from '../../graphics/scene/drawing/labels.ts';
 import { PALETTES, type PaletteName } from '../../graphics/scene/theme/palettes.ts';
-import { readPlace } from '../../lessons/place.ts';
 import { type StopName, stopNamed } from '../../lessons/questions/names.ts';
+import { readPlace } from '../../lessons/steps/place.ts';
 import type { PaceName } from '../player/guided-pace.ts';
 import { STORAGE_KEY } from './stored.ts';
 

@@ -1,4 +1,4 @@
-import type { StoryPlace } from '../../lessons/place.ts';
+import type { StoryPlace } from '../../lessons/steps/place.ts';
 import type { Slice } from './slice.ts';
 
 /** The lists of the story, one of which shows while nobody reads a step. */

@@ -1,5 +1,5 @@
-import type { Chapter, StoryStep } from '../../lessons/step.ts';
-import { type StepWay, wayOf } from '../../lessons/way.ts';
+import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
+import { type StepWay, wayOf } from '../../lessons/steps/way.ts';
 import { saysSame } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';

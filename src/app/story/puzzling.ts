@@ -1,7 +1,7 @@
-import { PUZZLES_ID } from '../../lessons/chapter-number.ts';
-import { printPlace } from '../../lessons/place.ts';
+import { PUZZLES_ID } from '../../lessons/chapters/chapter-number.ts';
 import { isFrom, type Judgement, judging } from '../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
+import { printPlace } from '../../lessons/steps/place.ts';
 import { TimeSlice } from '../clock/errand.ts';
 import type { Frames } from '../clock/frames.ts';
 import type { RunPlayer } from '../run/run-player.ts';

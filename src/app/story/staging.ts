@@ -1,5 +1,5 @@
-import type { StoryStep } from '../../lessons/step.ts';
-import type { StepWay } from '../../lessons/way.ts';
+import type { StoryStep } from '../../lessons/steps/step.ts';
+import type { StepWay } from '../../lessons/steps/way.ts';
 import { saysSame } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import { settingsOf } from '../../sim/aurora/settings/config.ts';

@@ -1,6 +1,6 @@
-import type { StoryStep } from '../../lessons/step.ts';
-import { watchStep } from '../../lessons/walk.ts';
-import { type Watch, watched } from '../../lessons/watch.ts';
+import { type Watch, watched } from '../../lessons/conditions/watch.ts';
+import type { StoryStep } from '../../lessons/steps/step.ts';
+import { watchStep } from '../../lessons/steps/walk.ts';
 import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 

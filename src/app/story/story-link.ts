@@ -1,4 +1,4 @@
-import { readPlace, type StoryPlace } from '../../lessons/place.ts';
+import { readPlace, type StoryPlace } from '../../lessons/steps/place.ts';
 
 /** The step that an address names and nothing else: `#ch=s05.count` opens it where it begins. */
 export const stepOfAddress = (address: string): StoryPlace | null =>

@@ -1,4 +1,4 @@
-import { readPlace, type StoryPlace } from '../../lessons/place.ts';
+import { readPlace, type StoryPlace } from '../../lessons/steps/place.ts';
 import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
 import type { StoryParts, Storyteller } from './storyteller.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
-import { readPlace } from '../../lessons/place.ts';
-import { wayOf } from '../../lessons/way.ts';
+import { readPlace } from '../../lessons/steps/place.ts';
+import { wayOf } from '../../lessons/steps/way.ts';
 import { openedApp, testApp } from '../app.testkit.ts';
 import { readingMs } from './watching.ts';
 

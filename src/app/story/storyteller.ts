@@ -1,11 +1,11 @@
 import { createActor } from 'xstate';
-import { asksChecker } from '../../lessons/condition.ts';
-import { figuresOf } from '../../lessons/figures.ts';
+import { asksChecker } from '../../lessons/conditions/condition.ts';
+import { type Around, holds, type Watch, watched } from '../../lessons/conditions/watch.ts';
 import { plainText } from '../../lessons/glossary/prose.ts';
-import { isOnFirstStage } from '../../lessons/on-first-stage.ts';
-import { printPlace, type StoryPlace } from '../../lessons/place.ts';
-import type { Chapter } from '../../lessons/step.ts';
-import { type Around, holds, type Watch, watched } from '../../lessons/watch.ts';
+import { figuresOf } from '../../lessons/steps/figures.ts';
+import { isOnFirstStage } from '../../lessons/steps/on-first-stage.ts';
+import { printPlace, type StoryPlace } from '../../lessons/steps/place.ts';
+import type { Chapter } from '../../lessons/steps/step.ts';
 import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { Frames } from '../clock/frames.ts';

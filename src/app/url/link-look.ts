@@ -1,4 +1,4 @@
-import { printPlace } from '../../lessons/place.ts';
+import { printPlace } from '../../lessons/steps/place.ts';
 import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUi } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';

@@ -1,5 +1,5 @@
-import { printPlace, readPlace, type StoryPlace } from '../../lessons/place.ts';
 import { type StopName, stopNamed } from '../../lessons/questions/names.ts';
+import { printPlace, readPlace, type StoryPlace } from '../../lessons/steps/place.ts';
 import type {
   decodeLink,
   encodeLink,

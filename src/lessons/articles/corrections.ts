@@ -1,5 +1,5 @@
 import { REPLICA_LAG } from '../../scenario/published.ts';
-import type { PassageVerdict, StepName } from '../verdict.ts';
+import type { PassageVerdict, StepName } from './verdict.ts';
 
 /** A common misconception about Aurora, and its correction. */
 export interface Correction {

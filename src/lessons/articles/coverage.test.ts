@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import { readPlace } from '../place.ts';
+import { readPlace } from '../steps/place.ts';
 import { CORRECTIONS } from './corrections.ts';
 
 describe('corrections', () => {

@@ -1,4 +1,4 @@
-import type { Chapter } from '../step.ts';
+import type { Chapter } from '../steps/step.ts';
 import { KILL_A_NODE } from './s00-kill-a-node.ts';
 import { TWO_TIERS } from './s01-two-tiers.ts';
 import { FROM_SQL_TO_REDO } from './s02-from-sql-to-redo.ts';

@@ -1,5 +1,5 @@
-import { working } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { working } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 export const KILL_A_NODE: Chapter = {
   id: 's00',

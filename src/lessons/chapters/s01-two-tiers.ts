@@ -1,6 +1,6 @@
-import { insertOrder } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** All of the volume's protection groups. */
 const GROUPS = [0, 1, 2, 3];

@@ -1,7 +1,7 @@
 import { ASKS } from '../../scenario/asks.ts';
-import { insertOrder } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 export const FROM_SQL_TO_REDO: Chapter = {
   id: 's02',

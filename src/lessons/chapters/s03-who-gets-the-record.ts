@@ -1,6 +1,6 @@
-import { insertOrder, insertTogether, YOURS } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder, insertTogether, YOURS } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 export const WHO_GETS_THE_RECORD: Chapter = {
   id: 's03',

@@ -1,6 +1,6 @@
-import { insertOrder, insertOrders } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder, insertOrders } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** Upkeep comes round several times a second, so that one can wait for it. */
 const BUSY_UPKEEP = { backupEveryUs: 200_000, scrubEveryUs: 500_000 };

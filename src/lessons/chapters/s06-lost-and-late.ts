@@ -1,7 +1,7 @@
 import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
-import { insertOrder, loseNext, steadyLoad } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder, loseNext, steadyLoad } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 const RETURNED = { type: 'commit-returned' } as const;
 const GAP = { type: 'gap-found' } as const;

@@ -1,7 +1,13 @@
 import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
-import { loseNext, readOneOrder, readOrders, updateEvictRead, updateOrder } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import {
+  loseNext,
+  readOneOrder,
+  readOrders,
+  updateEvictRead,
+  updateOrder,
+} from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 const RETURNED = { type: 'commit-returned' } as const;
 const REQUESTED = { type: 'page-requested' } as const;

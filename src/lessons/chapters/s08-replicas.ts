@@ -1,9 +1,9 @@
 import { ASKS } from '../../scenario/asks.ts';
 import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
 import { REPLICA_LAG } from '../../scenario/published.ts';
-import { insertOrder, readOneOrder, steadyLoad, updateOrder } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder, readOneOrder, steadyLoad, updateOrder } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 const RETURNED = { type: 'commit-returned' } as const;
 const REPLIED_BY_R1 = { type: 'replied', instance: 'R1' } as const;

@@ -1,8 +1,8 @@
 import { ASKS } from '../../scenario/asks.ts';
 import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
-import { insertOrder, readOneOrder, updateOrder } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder, readOneOrder, updateOrder } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 const RETURNED = { type: 'commit-returned' } as const;
 const REPLIED = { type: 'replied' } as const;

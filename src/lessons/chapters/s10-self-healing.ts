@@ -1,7 +1,7 @@
 import { ASKS } from '../../scenario/asks.ts';
-import { insertOrder } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** One group, and in each zone a third node for a copy that needs another place. */
 const ONE_GROUP = { groups: 1, maxGroups: 1, pagesPerGroup: 31, hostsPerZone: 3, replicas: 1 };

@@ -1,8 +1,8 @@
 import { BEGIN, BY_HAND, sql, update, you } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { insertOrder } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** The six nodes of group 0 hear nothing of the writer, or hear it again. */
 const cutOff = (on: boolean): Act => ({

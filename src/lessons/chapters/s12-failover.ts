@@ -1,8 +1,8 @@
 import { ASKS } from '../../scenario/asks.ts';
 import { insert, selectAll, sql, you } from '../../scenario/demonstrations/demonstration.ts';
-import { insertOrder } from '../deeds.ts';
-import { openingLater, quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder } from '../setup/deeds.ts';
+import { openingLater, quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 export const FAILOVER: Chapter = {
   id: 's12',

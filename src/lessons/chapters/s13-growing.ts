@@ -1,8 +1,8 @@
 import { sql, you } from '../../scenario/demonstrations/demonstration.ts';
 import { rowsFor, THREE_DATABASES } from '../../scenario/demonstrations/demonstrations-volume.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 const { databases } = THREE_DATABASES;
 

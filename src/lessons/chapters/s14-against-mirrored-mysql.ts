@@ -1,8 +1,8 @@
 import { ASKS } from '../../scenario/asks.ts';
 import { load } from '../../scenario/demonstrations/demonstration.ts';
-import { insertOrder } from '../deeds.ts';
-import { quiet } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** Long enough for the other system to answer as well. */
 const BOTH_ANSWERED_US = 40_000;

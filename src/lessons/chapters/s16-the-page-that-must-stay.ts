@@ -7,9 +7,9 @@ import {
   you,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
-import { crashAll, selectOrder } from '../deeds.ts';
-import { prepared } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { crashAll, selectOrder } from '../setup/deeds.ts';
+import { prepared } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** Order 1000 is on it. */
 const PAGE = 6;

@@ -3,9 +3,9 @@ import { ON_WRITES } from '../../scenario/demonstrations/demonstrations-writes.t
 import type { Opening } from '../../scenario/openings.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
-import { crashAll } from '../deeds.ts';
-import { prepared } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { crashAll } from '../setup/deeds.ts';
+import { prepared } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 const HOSTS_PER_ZONE = 4;
 /** The figure's record 104. */

@@ -1,8 +1,8 @@
 import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
-import { insertOrder } from '../deeds.ts';
-import { prepared } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { insertOrder } from '../setup/deeds.ts';
+import { prepared } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** One group and one replica, slow enough that somebody can act between two of its messages. */
 const slowReplica = (mutations: readonly MutationName[]) =>

@@ -1,8 +1,8 @@
 import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
-import { crashAll, insertOrder, keepApart } from '../deeds.ts';
-import { prepared, type Timed } from '../openings.ts';
-import type { Chapter } from '../step.ts';
+import { crashAll, insertOrder, keepApart } from '../setup/deeds.ts';
+import { prepared, type Timed } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** Two sides of a network: the writer with four of six copies, and two copies with a spare node. */
 const LEFT = ['W', 'A1', 'A2', 'B1', 'C2'];

@@ -1,4 +1,4 @@
-import type { Chapter } from '../step.ts';
+import type { Chapter } from '../steps/step.ts';
 import { termsUsedIn } from './explained.ts';
 import { isTerm, type TermKey } from './glossary.ts';
 import { termsIn, textsOf } from './step-texts.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { literally } from '../../literally.testkit.ts';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import type { Chapter, StoryStep } from '../step.ts';
+import type { Chapter, StoryStep } from '../steps/step.ts';
 import { GLOSSARY, type GlossaryEntry, type TermKey } from './glossary.ts';
 import { introducedIn } from './introduced.ts';
 import { prosePieces } from './prose.ts';

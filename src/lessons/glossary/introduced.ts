@@ -1,5 +1,5 @@
 import { CHAPTERS } from '../chapters/chapters.ts';
-import type { Chapter, StoryStep } from '../step.ts';
+import type { Chapter, StoryStep } from '../steps/step.ts';
 import type { TermKey } from './glossary.ts';
 import { termsIn, textsOf } from './step-texts.ts';
 

@@ -1,4 +1,4 @@
-import type { StoryStep } from '../step.ts';
+import type { StoryStep } from '../steps/step.ts';
 import { prosePieces } from './prose.ts';
 
 /** The texts of a step in reading order, without its title. */

@@ -6,7 +6,7 @@ import { decodeLink } from '../../scenario/links/link.ts';
 import { type Opening, openingOf } from '../../scenario/openings.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { afterAll, millis } from '../../sim/engine/time.ts';
-import { printPlace } from '../place.ts';
+import { printPlace } from '../steps/place.ts';
 import { SYSTEM_COMPARISONS } from './comparisons.ts';
 import { PAPER_GUIDE } from './guide.ts';
 import { sectionAnchor } from './papers.ts';

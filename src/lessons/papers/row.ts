@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/openings.ts';
-import type { StepName } from '../verdict.ts';
+import type { StepName } from '../articles/verdict.ts';
 
 /** What a row of the guide opens in the app. */
 export type RunTarget =

@@ -4,7 +4,7 @@ import type { Run } from '../../scenario/run.ts';
 import { settingsOf } from '../../sim/aurora/settings/config.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
-import { type Around, allPatterns, holds, watched, watchFor } from '../watch.ts';
+import { type Around, allPatterns, holds, watched, watchFor } from '../conditions/watch.ts';
 import { isOneOf, isUse, type Puzzle, type PuzzleRule } from './puzzle.ts';
 
 /** A rule that did not hold, and when. */

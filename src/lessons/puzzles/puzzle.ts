@@ -1,8 +1,8 @@
 import type { Opening } from '../../scenario/openings.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { isInstance, isReplica } from '../../sim/aurora/volume/topology.ts';
-import type { StoryCondition } from '../condition.ts';
-import type { Timed } from '../openings.ts';
+import type { StoryCondition } from '../conditions/condition.ts';
+import type { Timed } from '../setup/openings.ts';
 
 /** What an act is done to. A tear in the network is done to everybody at its edges. */
 type Kind = 'node' | 'instance' | 'replica';

@@ -3,7 +3,7 @@ import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.
 import type { Run } from '../../scenario/run.ts';
 import { afterAll, millis } from '../../sim/engine/time.ts';
 import { wordCount } from '../glossary/prose.ts';
-import type { Timed } from '../openings.ts';
+import type { Timed } from '../setup/openings.ts';
 import { type Judgement, judging } from './judge.ts';
 import type { Puzzle } from './puzzle.ts';
 import { PUZZLES } from './puzzles.ts';

@@ -1,8 +1,8 @@
 import { NETWORK_ACTS } from '../../scenario/acts/network.ts';
 import { BY_HAND, insert, load, sql, you } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { crashAll, insertOrder, keepApart } from '../deeds.ts';
-import { prepared, type Timed } from '../openings.ts';
+import { crashAll, insertOrder, keepApart } from '../setup/deeds.ts';
+import { prepared, type Timed } from '../setup/openings.ts';
 import type { Puzzle } from './puzzle.ts';
 
 /** Every act by which something gets through or does not. */

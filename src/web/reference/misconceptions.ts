@@ -1,6 +1,6 @@
 import { escaped } from '../../graphics/render/escaped.ts';
 import { CORRECTIONS, type Correction } from '../../lessons/articles/corrections.ts';
-import { OUTCOME_WORDS } from '../../lessons/verdict.ts';
+import { OUTCOME_WORDS } from '../../lessons/articles/verdict.ts';
 
 /** The list of common misconceptions. `hrefOf` gives the address of the step that shows each one. */
 export function misconceptionList(hrefOf: (correction: Correction) => string): string {

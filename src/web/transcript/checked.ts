@@ -1,4 +1,4 @@
-import type { Onlooking } from '../../lessons/walk.ts';
+import type { Onlooking } from '../../lessons/steps/walk.ts';
 import { Checker } from '../../verify/checker.ts';
 
 /** The checker as an onlooker: it finds what a step that breaks a rule waits for. */

@@ -1,5 +1,5 @@
 import { escaped } from '../../graphics/render/escaped.ts';
-import { numberOf } from '../../lessons/chapter-number.ts';
+import { numberOf } from '../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import {
   chaptersInOrder,
@@ -7,7 +7,7 @@ import {
   LIST_TITLES,
   type PUZZLES_CHAPTER,
 } from '../../lessons/contents.ts';
-import type { Chapter } from '../../lessons/step.ts';
+import type { Chapter } from '../../lessons/steps/step.ts';
 
 /** What there is to read, with every chapter and every step. */
 export const contents = (): string => `<nav class="contents" aria-labelledby="contents-title">

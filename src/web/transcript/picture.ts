@@ -14,7 +14,7 @@ import { timeRange } from '../../graphics/scene/metrics/range.ts';
 import { diagramOf } from '../../graphics/scene/spacetime/diagram.ts';
 import { clusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
 import type { Brightness } from '../../graphics/scene/theme/tokens.ts';
-import type { StoryStep } from '../../lessons/step.ts';
+import type { StoryStep } from '../../lessons/steps/step.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Inks } from './inks.ts';
 import { letterWidths } from './letter-widths.ts';

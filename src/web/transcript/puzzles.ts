@@ -1,5 +1,5 @@
 import { escaped } from '../../graphics/render/escaped.ts';
-import { numberOf } from '../../lessons/chapter-number.ts';
+import { numberOf } from '../../lessons/chapters/chapter-number.ts';
 import { PUZZLES_CHAPTER } from '../../lessons/contents.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';

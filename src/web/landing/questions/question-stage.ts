@@ -16,7 +16,6 @@ import {
   type QuestionRoom,
   questionRoom,
 } from '../../../graphics/scene/world/question-room.ts';
-import { readPlace } from '../../../lessons/place.ts';
 import { type StopName, stopBeside } from '../../../lessons/questions/names.ts';
 import type {
   Deed,
@@ -25,6 +24,7 @@ import type {
   Telling,
   WorldPicture,
 } from '../../../lessons/questions/question.ts';
+import { readPlace } from '../../../lessons/steps/place.ts';
 import simple from '../simple.module.css';
 import type { SimpleStage, StageLook, Surrounding } from '../simple-stage.ts';
 import { anythingTold } from './anything-told.ts';

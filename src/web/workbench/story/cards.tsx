@@ -1,9 +1,9 @@
 import { CircleAlert, CircleX } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { CORRECTIONS, type Correction } from '../../../lessons/articles/corrections.ts';
+import { OUTCOME_WORDS, type PassageVerdict } from '../../../lessons/articles/verdict.ts';
 import { LIST_TITLES } from '../../../lessons/contents.ts';
-import type { Chapter } from '../../../lessons/step.ts';
-import { OUTCOME_WORDS, type PassageVerdict } from '../../../lessons/verdict.ts';
+import type { Chapter } from '../../../lessons/steps/step.ts';
 import styles from './story.module.css';
 
 const ICONS = {

@@ -1,7 +1,7 @@
 import { Fragment, useMemo } from 'react';
 import { prerequisiteTerms } from '../../../lessons/glossary/chapter-terms.ts';
 import { GLOSSARY, type GlossaryEntry, type TermKey } from '../../../lessons/glossary/glossary.ts';
-import type { Chapter } from '../../../lessons/step.ts';
+import type { Chapter } from '../../../lessons/steps/step.ts';
 import styles from './chapter-terms.module.css';
 import type { ReadingPlace } from './use-story.ts';
 

@@ -1,10 +1,10 @@
 import { Check, Play } from 'lucide-react';
 import { puzzleName } from '../../../app/story/puzzling.ts';
-import { numberOf } from '../../../lessons/chapter-number.ts';
+import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
 import { chaptersInOrder, extentOf, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
-import { printPlace } from '../../../lessons/place.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
-import type { Chapter } from '../../../lessons/step.ts';
+import { printPlace } from '../../../lessons/steps/place.ts';
+import type { Chapter } from '../../../lessons/steps/step.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './story.module.css';

@@ -1,8 +1,8 @@
 import { CORRECTIONS } from '../../../lessons/articles/corrections.ts';
-import { numberOf } from '../../../lessons/chapter-number.ts';
+import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
 import { CORRECTIONS_SAY } from '../../../lessons/contents.ts';
-import { readPlace } from '../../../lessons/place.ts';
-import type { Chapter } from '../../../lessons/step.ts';
+import { readPlace } from '../../../lessons/steps/place.ts';
+import type { Chapter } from '../../../lessons/steps/step.ts';
 import { Card } from './cards.tsx';
 import styles from './pages.module.css';
 import { SeeStep } from './see-step.tsx';

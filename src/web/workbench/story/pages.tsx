@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { StoryPage } from '../../../app/store/story.ts';
 import { LIST_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
-import type { Chapter } from '../../../lessons/step.ts';
+import type { Chapter } from '../../../lessons/steps/step.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { Contents } from './contents.tsx';

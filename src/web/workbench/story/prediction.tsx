@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import type { Storyteller } from '../../../app/story/storyteller.ts';
-import type { Prediction } from '../../../lessons/step.ts';
+import type { Prediction } from '../../../lessons/steps/step.ts';
 import { useApp } from '../hooks/page.ts';
 import { Prose } from './prose.tsx';
 import styles from './story.module.css';

@@ -1,10 +1,10 @@
 import { Check } from 'lucide-react';
 import type { StoryPage } from '../../../app/store/story.ts';
-import { numberOf } from '../../../lessons/chapter-number.ts';
+import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
 import { LIST_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
-import { readPlace } from '../../../lessons/place.ts';
 import type { QuestionName } from '../../../lessons/questions/names.ts';
 import { QUESTIONS } from '../../../lessons/questions/words.ts';
+import { readPlace } from '../../../lessons/steps/place.ts';
 import { glyphOf } from '../../landing/questions/glyphs.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import styles from './questions.module.css';

@@ -1,5 +1,5 @@
 import { Play } from 'lucide-react';
-import type { StoryPlace } from '../../../lessons/place.ts';
+import type { StoryPlace } from '../../../lessons/steps/place.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 

@@ -2,7 +2,7 @@ import { ArrowLeft, ArrowRight, Play, RotateCcw, X } from 'lucide-react';
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Storyteller } from '../../../app/story/storyteller.ts';
-import { printPlace } from '../../../lessons/place.ts';
+import { printPlace } from '../../../lessons/steps/place.ts';
 import { STORY_ID } from '../../landing/simple-stage.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';

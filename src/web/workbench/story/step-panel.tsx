@@ -10,9 +10,9 @@ import {
 } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { AT_ONCE, type Storyteller } from '../../../app/story/storyteller.ts';
-import { numberOf } from '../../../lessons/chapter-number.ts';
-import { printPlace } from '../../../lessons/place.ts';
-import type { Chapter } from '../../../lessons/step.ts';
+import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
+import { printPlace } from '../../../lessons/steps/place.ts';
+import type { Chapter } from '../../../lessons/steps/step.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { Cards } from './cards.tsx';

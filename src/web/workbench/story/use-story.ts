@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { StoryNow } from '../../../app/store/story.ts';
 import type { Storyteller } from '../../../app/story/storyteller.ts';
-import { numberOf } from '../../../lessons/chapter-number.ts';
-import type { Chapter, StoryStep } from '../../../lessons/step.ts';
+import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
+import type { Chapter, StoryStep } from '../../../lessons/steps/step.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 
 interface Loading {

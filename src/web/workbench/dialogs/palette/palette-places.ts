@@ -1,12 +1,12 @@
 import { openPuzzle } from '../../../../app/story/puzzling.ts';
 import { openStoryList } from '../../../../app/story/story-list.ts';
-import { numberOf } from '../../../../lessons/chapter-number.ts';
+import { numberOf } from '../../../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
 import { chaptersInOrder, LIST_TITLES, PUZZLES_CHAPTER } from '../../../../lessons/contents.ts';
 import { GLOSSARY, type GlossaryEntry, isTerm } from '../../../../lessons/glossary/glossary.ts';
 import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
 import { QUESTIONS } from '../../../../lessons/questions/words.ts';
-import type { Chapter } from '../../../../lessons/step.ts';
+import type { Chapter } from '../../../../lessons/steps/step.ts';
 import type { PageParts } from '../../hooks/page.ts';
 import type { PaletteLine } from './palette-lines.ts';
 import { CHAPTER_WORDS, GLOSSARY_WORDS, QUESTION_WORDS } from './palette-words.ts';

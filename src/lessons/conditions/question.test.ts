@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { openWorld } from '../scenario/open.ts';
-import { viewOf } from '../sim/aurora/view/cluster-view.ts';
-import type { ClusterView } from '../sim/aurora/view/view.ts';
-import { insertOrder } from './deeds.ts';
-import { quiet } from './openings.ts';
+import { openWorld } from '../../scenario/open.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { insertOrder } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
 import { isTrueAt } from './question.ts';
 
 const atRest = quiet();

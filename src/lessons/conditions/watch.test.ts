@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { openWorld } from '../scenario/open.ts';
-import type { AuroraHappening } from '../sim/aurora/aurora-happening.ts';
-import { viewOf } from '../sim/aurora/view/cluster-view.ts';
-import { quiet } from './openings.ts';
+import { openWorld } from '../../scenario/open.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { quiet } from '../setup/openings.ts';
 import { holds, valueAt, type Watch, watched, watchFor } from './watch.ts';
 
 const view = viewOf(openWorld(quiet().run));

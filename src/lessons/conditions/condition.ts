@@ -3,8 +3,8 @@
  * printed or compared; conditions on the page's elements would break with the interface.
  */
 
-import type { NoteOf, NoteType } from '../sim/aurora/notes/notes.ts';
-import type { Micros } from '../sim/engine/time.ts';
+import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 
 /** A number that is this one or greater. */
 export interface AtLeast {

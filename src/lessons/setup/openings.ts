@@ -1,8 +1,8 @@
-import { BASE, QUIET } from '../scenario/demonstrations/base-config.ts';
-import type { Opening } from '../scenario/openings.ts';
-import type { Act } from '../sim/aurora/intervention.ts';
-import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
-import { afterAll, millis, START } from '../sim/engine/time.ts';
+import { BASE, QUIET } from '../../scenario/demonstrations/base-config.ts';
+import type { Opening } from '../../scenario/openings.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { afterAll, millis, START } from '../../sim/engine/time.ts';
 
 /** A cluster at rest: nothing happens until somebody does something. */
 export const quiet = (changes: Partial<ClusterConfig> = {}, seed = 1): Opening => ({

@@ -1,5 +1,5 @@
-import type { ClusterView, GroupView, InstanceView } from '../sim/aurora/view/view.ts';
-import type { Micros } from '../sim/engine/time.ts';
+import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import type { MomentQuestion } from './condition.ts';
 
 /** The answer to a question about one moment. What is asked about something that is not there is false. */

@@ -1,8 +1,8 @@
-import { span } from '../sim/aurora/narration/words.ts';
-import { formatNumber } from '../text/format.ts';
-import type { Pattern } from './condition.ts';
+import { span } from '../../sim/aurora/narration/words.ts';
+import { formatNumber } from '../../text/format.ts';
+import type { Pattern } from '../conditions/condition.ts';
+import { fieldOf, type Met, valueAt, type Watch } from '../conditions/watch.ts';
 import type { Figure, StoryStep } from './step.ts';
-import { fieldOf, type Met, valueAt, type Watch } from './watch.ts';
 
 /** What has to be watched for the figures of a step. */
 export const figurePatterns = ({ figures = {} }: StoryStep): readonly Pattern[] =>

@@ -1,8 +1,8 @@
-import type { AuroraHappening } from '../sim/aurora/aurora-happening.ts';
-import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
-import type { ClusterView } from '../sim/aurora/view/view.ts';
-import { AppendLog } from '../sim/engine/containers/append-log.ts';
-import type { Micros } from '../sim/engine/time.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { AppendLog } from '../../sim/engine/containers/append-log.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import { type AtLeast, type Pattern, patternsIn, type StoryCondition } from './condition.ts';
 import { isTrueAt } from './question.ts';
 

@@ -1,4 +1,4 @@
-import type { Chapter } from './step.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** Where the puzzles stand among the chapters. */
 export const PUZZLES_ID = 's15';

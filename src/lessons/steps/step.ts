@@ -1,6 +1,6 @@
-import type { Opening } from '../scenario/openings.ts';
-import type { Act } from '../sim/aurora/intervention.ts';
-import type { Pattern, StoryCondition } from './condition.ts';
+import type { Opening } from '../../scenario/openings.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Pattern, StoryCondition } from '../conditions/condition.ts';
 
 /** The views of the page, as a step asks for them. */
 type StoryView = 'cluster' | 'log' | 'spacetime' | 'fleet' | 'metrics' | 'compare';

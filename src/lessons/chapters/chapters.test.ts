@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { layoutCluster, topologyOf } from '../graphics/scene/layout/layout.ts';
-import { DEFAULT_LINK, decodeLink, encodeLink } from '../scenario/links/link.ts';
-import { withChecker } from '../web/transcript/checked.ts';
-import { namesOf } from '../web/workbench/stage/spot-names.ts';
-import { CHAPTERS } from './chapters/chapters.ts';
-import { figuresOf } from './figures.ts';
-import { GLOSSARY } from './glossary/glossary.ts';
-import { plainText, prosePieces, wordCount } from './glossary/prose.ts';
-import { textsOf } from './glossary/step-texts.ts';
-import { printPlace } from './place.ts';
-import { walk } from './walk.ts';
-import { holds } from './watch.ts';
-import { wayOf } from './way.ts';
+import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
+import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
+import { withChecker } from '../../web/transcript/checked.ts';
+import { namesOf } from '../../web/workbench/stage/spot-names.ts';
+import { holds } from '../conditions/watch.ts';
+import { GLOSSARY } from '../glossary/glossary.ts';
+import { plainText, prosePieces, wordCount } from '../glossary/prose.ts';
+import { textsOf } from '../glossary/step-texts.ts';
+import { figuresOf } from '../steps/figures.ts';
+import { printPlace } from '../steps/place.ts';
+import { walk } from '../steps/walk.ts';
+import { wayOf } from '../steps/way.ts';
+import { CHAPTERS } from './chapters.ts';
 
 it('gives every chapter and every step of it a name of its own', () => {
   const names = CHAPTERS.flatMap(({ id, steps }) => [
@@ -30,7 +30,7 @@ it('when each step comes true is written down', async () => {
       return `  "${name}": { "timeUs": ${at.timeUs}, "n": ${at.n} }`;
     }),
   );
-  await expect(`{\n${lines.join(',\n')}\n}\n`).toMatchFileSnapshot('ends.json');
+  await expect(`{\n${lines.join(',\n')}\n}\n`).toMatchFileSnapshot('../steps/ends.json');
 });
 
 describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(

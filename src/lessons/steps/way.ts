@@ -1,6 +1,6 @@
-import type { Opening } from '../scenario/openings.ts';
-import type { Run } from '../scenario/run.ts';
-import { comparePositions, type Position } from '../sim/engine/time.ts';
+import type { Opening } from '../../scenario/openings.ts';
+import type { Run } from '../../scenario/run.ts';
+import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import ENDS from './ends.json' with { type: 'json' };
 import { printPlace } from './place.ts';
 import type { Chapter, StoryStep } from './step.ts';

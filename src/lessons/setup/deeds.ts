@@ -6,10 +6,10 @@ import {
   sql,
   update,
   you,
-} from '../scenario/demonstrations/demonstration.ts';
-import type { Act } from '../sim/aurora/intervention.ts';
-import type { Condition } from '../sim/database/statements/select.ts';
-import type { Statement } from '../sim/database/statements/statement.ts';
+} from '../../scenario/demonstrations/demonstration.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Condition } from '../../sim/database/statements/select.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
 
 /** The reader's own connection: the first console. */
 export const YOURS = you(1);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { openWorld } from '../scenario/open.ts';
-import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
-import { viewOf } from '../sim/aurora/view/cluster-view.ts';
+import { openWorld } from '../../scenario/open.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { quiet } from '../setup/openings.ts';
 import type { StoryCondition } from './condition.ts';
-import { quiet } from './openings.ts';
 import { allPatterns, holds, meets, watched, watchFor } from './watch.ts';
 
 const returned = (waitedUs: number): AuroraNote => ({

@@ -1,13 +1,20 @@
-import { openWorld } from '../scenario/open.ts';
-import type { Opening } from '../scenario/openings.ts';
-import type { AuroraHappening } from '../sim/aurora/aurora-happening.ts';
-import { viewOf } from '../sim/aurora/view/cluster-view.ts';
-import type { ClusterView } from '../sim/aurora/view/view.ts';
-import type { World } from '../sim/aurora/view/view-actors.ts';
-import { comparePositions } from '../sim/engine/time.ts';
+import { openWorld } from '../../scenario/open.ts';
+import type { Opening } from '../../scenario/openings.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { comparePositions } from '../../sim/engine/time.ts';
+import {
+  type Around,
+  allPatterns,
+  holds,
+  type Watch,
+  watched,
+  watchFor,
+} from '../conditions/watch.ts';
 import { figurePatterns } from './figures.ts';
 import type { Chapter, StoryStep } from './step.ts';
-import { type Around, allPatterns, holds, type Watch, watched, watchFor } from './watch.ts';
 import { type StepWay, withDeed } from './way.ts';
 
 /** More events than any step needs. */

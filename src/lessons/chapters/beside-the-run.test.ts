@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { PageOwners } from '../analysis/history/fleet/page-owners.ts';
-import { placesPages } from '../analysis/history/fleet/placements.ts';
-import { openMirrored } from '../scenario/comparison/mirrored.ts';
-import { openTimeline } from '../scenario/open.ts';
-import type { AuroraHappening } from '../sim/aurora/aurora-happening.ts';
-import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
-import { bootstrapVolume } from '../sim/database/volume.ts';
-import type { Micros } from '../sim/engine/time.ts';
-import { isOf } from '../sim/mysql/baseline.testkit.ts';
-import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from '../sim/mysql/notes.ts';
-import { GROWING } from './chapters/s13-growing.ts';
-import { AGAINST_MIRRORED_MYSQL } from './chapters/s14-against-mirrored-mysql.ts';
-import { type Walked, walk } from './walk.ts';
+import { PageOwners } from '../../analysis/history/fleet/page-owners.ts';
+import { placesPages } from '../../analysis/history/fleet/placements.ts';
+import { openMirrored } from '../../scenario/comparison/mirrored.ts';
+import { openTimeline } from '../../scenario/open.ts';
+import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import { bootstrapVolume } from '../../sim/database/volume.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { isOf } from '../../sim/mysql/baseline.testkit.ts';
+import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from '../../sim/mysql/notes.ts';
+import { type Walked, walk } from '../steps/walk.ts';
+import { GROWING } from './s13-growing.ts';
+import { AGAINST_MIRRORED_MYSQL } from './s14-against-mirrored-mysql.ts';
 
 /** What chapters claim of things that the steps' own conditions cannot ask about. */
 

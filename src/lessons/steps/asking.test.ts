@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { BEGIN, insert, sql, you } from '../scenario/demonstrations/demonstration.ts';
-import { millis } from '../sim/engine/time.ts';
-import { CRASH_RECOVERY } from './chapters/s11-crash-recovery.ts';
-import type { Pattern, StoryCondition } from './condition.ts';
-import { insertOrder } from './deeds.ts';
+import { BEGIN, insert, sql, you } from '../../scenario/demonstrations/demonstration.ts';
+import { millis } from '../../sim/engine/time.ts';
+import { CRASH_RECOVERY } from '../chapters/s11-crash-recovery.ts';
+import type { Pattern, StoryCondition } from '../conditions/condition.ts';
+import { holds } from '../conditions/watch.ts';
+import { insertOrder } from '../setup/deeds.ts';
+import { quiet } from '../setup/openings.ts';
 import { figuresOf } from './figures.ts';
-import { quiet } from './openings.ts';
 import type { Chapter, StoryStep } from './step.ts';
 import { type Walked, walk } from './walk.ts';
-import { holds } from './watch.ts';
 
 /** A step that does something to a quiet cluster, as it goes. */
 function walked(changes: Pick<StoryStep, 'deed' | 'until'> & Partial<StoryStep>): Walked {

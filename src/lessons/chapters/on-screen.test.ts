@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { CHAPTERS } from './chapters/chapters.ts';
+import { CHAPTERS } from './chapters.ts';
 
 /** Words for places on the page, and the view that has them; null where not every screen shows them beside a step. */
 const PLACES: readonly (readonly [words: RegExp, view: string | null])[] = [

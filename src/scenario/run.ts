@@ -1,5 +1,6 @@
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
+import { comparePositions, type Position } from '../sim/engine/time.ts';
 
 /** Where a run starts from: a named preset, or a file's own configuration. */
 export interface Scenario {
@@ -23,6 +24,10 @@ export interface Run {
 
 /** More acts than this are not read from a link or a file, and not done on the page. */
 export const MOST_INTERVENTIONS = 2_000;
+
+/** The interventions at or before a position. */
+export const interventionsUpTo = (run: Run, to: Position): readonly Intervention[] =>
+  run.interventions.filter(({ at }) => comparePositions(at, to) <= 0);
 
 /** The same scenario, seed and interventions, played by another engine. */
 export const withEngine = (run: Run, engine: ClusterConfig['engine']): Run => ({

@@ -1,11 +1,17 @@
 import type { Height } from '../../lessons/questions/heights/height.ts';
 import type { StopName } from '../../lessons/questions/names.ts';
-import type { Deed, Moment, Opening, Question, Telling } from '../../lessons/questions/question.ts';
+import type {
+  Moment,
+  Opening,
+  Question,
+  QuestionAction,
+  Telling,
+} from '../../lessons/questions/question.ts';
 import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../../scenario/first-run.ts';
 import { saysSame } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { Micros, Position } from '../../sim/engine/time.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import { newestGroup } from '../../status/components/groups.ts';
 import { TaleReader } from '../reading/tales.ts';
 import { happensByItself } from '../run/happens-by-itself.ts';
@@ -21,10 +27,7 @@ interface AskingParts {
 }
 
 /** A run as it was left. */
-interface Left {
-  readonly run: Run;
-  readonly at: Position;
-  readonly rateUs: Micros;
+interface Left extends Opening {
   /** Where sliders stood. */
   readonly chosen?: readonly number[];
 }
@@ -32,8 +35,8 @@ interface Left {
 const UNREADABLE = 'This question could not be loaded. Check your connection and try again.';
 
 /** Whether a deed does nothing but let time run. */
-const onlyWaits = ({ first, act, opens, returns }: Deed): boolean =>
-  !(first || act || opens || returns);
+const onlyWaits = ({ acts, opens, returns }: QuestionAction): boolean =>
+  !(acts?.length || opens || returns);
 
 /** What leads to the questions is itself loaded with the first. */
 const named = async (name: StopName): Promise<Question | null> =>
@@ -48,7 +51,7 @@ function givenIn(run: Run, question: Question | null): number {
 }
 
 /** The first question has the run of the first visit. */
-const FIRST: Opening = { run: firstRun(), from: FIRST_MOMENT, rateUs: FIRST_RATE_US };
+const FIRST: Opening = { run: firstRun(), at: FIRST_MOMENT, rateUs: FIRST_RATE_US };
 
 /** Asks the twelve questions of the run that the page plays. Knows no page. */
 export class Asking {
@@ -101,7 +104,7 @@ export class Asking {
     const opening = name === 'copies' ? FIRST : question?.opening();
     this.question = null;
     if (left) this.#openRun(left, question);
-    else if (opening) this.#begin(opening, question);
+    else if (opening) this.#openRun(opening, question);
     this.#ask(name, question, left?.chosen);
     if (!left) await this.#play(opening);
   }
@@ -175,11 +178,7 @@ export class Asking {
     }
   }
 
-  #begin({ run, from: at, rateUs }: Opening, question: Question | null): void {
-    this.#openRun({ run, at, rateUs }, question);
-  }
-
-  #openRun({ run, at, rateUs }: Left, question: Question | null): void {
+  #openRun({ run, at, rateUs }: Opening, question: Question | null): void {
     const { player } = this.#parts;
     this.#paceUs = rateUs;
     player.pause();
@@ -243,32 +242,33 @@ export class Asking {
   }
 
   /** Does what the question proposes, and lets time run until it has been seen. */
-  async press({ first, act, opens, until, returns }: Deed): Promise<void> {
+  async press({ acts = [], opens, until, returns }: QuestionAction): Promise<void> {
     const { player } = this.#parts;
     if (returns) this.#return();
-    if (opens?.until) this.#begin(opens, this.question);
+    if (opens?.until) this.#openRun(opens, this.question);
     // Where nothing is played, the run before can be had again as it stood.
-    else if (opens) player.beginAnew(opens.run, opens.from);
-    if (first) player.intervene(first);
+    else if (opens) player.beginAnew(opens.run, opens.at);
     const seen = until ?? opens?.until;
-    if (act && !seen) return this.#see(act);
-    if (act) player.intervene(act);
-    if (seen) await this.#waiting.until(seen);
+    if (!seen) return this.#see(acts);
+    for (const act of acts) player.intervene(act);
+    await this.#waiting.until(seen);
   }
 
   /** Does something in the picture: what is proposed, or something else. */
   async act(act: Act): Promise<void> {
     const deed = this.telling()?.deed;
-    if (deed?.act && saysSame(deed.act, act)) return this.press(deed);
-    await this.#see(act);
+    if (deed && saysSame(deed.acts?.at(-1), act)) return this.press(deed);
+    await this.#see([act]);
   }
 
   /** Does something, and lets time run until what comes of it has been seen. */
-  async #see(act: Act): Promise<void> {
+  async #see(acts: readonly Act[]): Promise<void> {
+    const last = acts.at(-1);
+    if (!last) return;
     const { player } = this.#parts;
     const { outcomeOf } = await import('../../lessons/questions/load.ts');
-    const until = outcomeOf(player.view(), act, this.#paceUs ?? player.rateUs());
-    player.intervene(act);
+    const until = outcomeOf(player.view(), last, this.#paceUs ?? player.rateUs());
+    for (const act of acts) player.intervene(act);
     await this.#waiting.until(until);
   }
 

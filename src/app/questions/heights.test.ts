@@ -15,7 +15,7 @@ it('looks from the volume down to a page of any run, and up again', async () => 
   for (let i = 0; i < 4; i++) await asking.zoom(-1, null);
   expect(said()).toBe('This volume has one protection group.');
   const deed = asking.telling()?.deed;
-  expect(deed?.words).toBe('Back to the question');
+  expect(deed?.label).toBe('Back to the question');
   if (deed) await asking.press(deed);
   expect(asking.question).toBe(question);
   expect(player.canUndo()).toBe(false);

@@ -6,7 +6,7 @@ it('adds three copies, and takes them back', async () => {
   expect(openedMs).toBe(0);
   expect(telling()).toMatchObject({
     says: 'With three copies, data is lost once in 81 years.',
-    deed: { words: 'Add three copies' },
+    deed: { label: 'Add three copies' },
   });
   expect(await press()).toBe(0);
   expect(telling()).toMatchObject({

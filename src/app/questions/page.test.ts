@@ -12,7 +12,7 @@ it('builds a page from the log of one copy when somebody reads a row of it', asy
   const { telling, press, openedMs, asking } = await asked('page');
   expect(openedMs).toBeLessThan(5_000);
   expect(telling().says).toBe('B1 has an old page and three newer redo records.');
-  expect(telling().deed?.words).toBe('Read row 1970 on R1');
+  expect(telling().deed?.label).toBe('Read row 1970 on R1');
   const ms = await press();
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
@@ -41,7 +41,7 @@ it('goes on without the copy that is asked first, and without the reader', async
   rest();
   expect(telling().says).toBe('R1 is down. It held only cached pages.');
   expect(await press()).toBeLessThan(5_000);
-  expect(telling().deed?.words).toBe('Read another row');
+  expect(telling().deed?.label).toBe('Read another row');
   expect(says).not.toBe(telling().says);
 });
 

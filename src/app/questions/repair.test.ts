@@ -23,7 +23,7 @@ describe('the sixth copy', () => {
   it('is filled by one of the others', async () => {
     const { telling, press, openedMs, player } = await asked('repair');
     expect(openedMs).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({ deed: { words: 'Kill A2' } });
+    expect(telling()).toMatchObject({ deed: { label: 'Kill A2' } });
     expect(telling().answers).toBeUndefined();
 
     expect(await press()).toBeLessThan(5_000);
@@ -82,7 +82,7 @@ describe('the sixth copy', () => {
     player.open({ ...player.run(), seed }, player.position());
     await asking.act({ op: 'crash', target: dead });
     rest();
-    if (telling().deed?.words === 'Continue') await press();
+    if (telling().deed?.label === 'Continue') await press();
     expect(telling().says).toBe(`${dead[0]}3 is copying the segment from ${source}.`);
     await press();
     expect(telling().says).toBe(

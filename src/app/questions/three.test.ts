@@ -37,7 +37,7 @@ describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
       const opening = asking.question?.opening();
       if (!opening) throw new Error('it has a run of its own');
       await asking.press({
-        words: '',
+        label: '',
         opens: { ...opening, run: { ...opening.run, seed } },
       });
       rest();
@@ -77,7 +77,7 @@ describe('whoever does something else', () => {
     await press();
     expect(telling()).toMatchObject({
       says: 'R1 can reach three storage nodes.',
-      deed: { words: 'Reconnect the network' },
+      deed: { label: 'Reconnect the network' },
     });
     await press();
     expect(telling().says).toBe('No commit was lost.');
@@ -90,7 +90,7 @@ describe('whoever does something else', () => {
     await press();
     expect(telling()).toMatchObject({
       says: 'R1 can reach two storage nodes.',
-      deed: { words: 'Reconnect the network' },
+      deed: { label: 'Reconnect the network' },
     });
     await press();
     expect(telling().says).toBe('The committed row survived.');

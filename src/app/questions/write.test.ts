@@ -29,7 +29,7 @@ it.each(SEEDS)(
     const { telling, press, player, asking, openedMs } = question;
     expect(openedMs).toBe(0);
     const { timeUs } = player.position();
-    expect(telling()).toMatchObject({ deed: { words: 'Update a row' } });
+    expect(telling()).toMatchObject({ deed: { label: 'Update a row' } });
     expect(telling().answers).toBeUndefined();
 
     expect(await press()).toBeLessThan(5_000);

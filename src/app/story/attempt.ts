@@ -1,8 +1,8 @@
 import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
 import { type StepWay, wayOf } from '../../lessons/steps/way.ts';
 import { saysSame } from '../../scenario/plain.ts';
-import type { Run } from '../../scenario/run.ts';
-import type { Intervention } from '../../sim/aurora/intervention.ts';
+import { interventionsUpTo, type Run } from '../../scenario/run.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { afterAll, comparePositions, type Position } from '../../sim/engine/time.ts';
 import { RunReader } from '../reading/run-reader.ts';
 import { StepReader } from './step-reader.ts';
@@ -29,9 +29,6 @@ export interface Attempt {
   met: Met | null;
 }
 
-const upTo = ({ interventions }: Run, at: Position): readonly Intervention[] =>
-  interventions.filter((each) => comparePositions(each.at, at) <= 0);
-
 /** At a step of that number: from where it begins by itself, or on from a moment of a run. Null when there is none. */
 export function attemptAt(
   chapter: Chapter,
@@ -48,7 +45,7 @@ export function attemptAt(
     step,
     way,
     since,
-    before: upTo(from?.run ?? way.begin.run, since).length,
+    before: interventionsUpTo(from?.run ?? way.begin.run, since).length,
     reader: new RunReader(() => new StepReader(step, since)),
     looked: new Set(),
     met: null,
@@ -56,8 +53,8 @@ export function attemptAt(
 }
 
 /** What the step asks for and nobody has done since it began: all of it, or nothing. */
-export function deedLeft({ step, before }: Attempt, run: Run): StoryStep['deed']['acts'] {
-  const { acts } = step.deed;
+export function deedLeft({ step, before }: Attempt, run: Run): readonly Act[] {
+  const { acts = [] } = step.deed;
   const done = run.interventions.slice(before).map(({ act }) => act);
   const countIn = (all: readonly unknown[], act: unknown): number =>
     all.filter((each) => saysSame(each, act)).length;
@@ -65,7 +62,7 @@ export function deedLeft({ step, before }: Attempt, run: Run): StoryStep['deed']
 }
 
 /** What came true in that run at that moment. */
-export const metIn = (run: Run, at: Position): Met => ({ at, past: upTo(run, at) });
+export const metIn = (run: Run, at: Position): Met => ({ at, past: interventionsUpTo(run, at) });
 
 /** Whether everything that had been done by then is in a run still. */
 export const isStillPast = ({ past }: Met, { interventions }: Run): boolean =>

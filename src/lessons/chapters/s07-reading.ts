@@ -61,7 +61,7 @@ export const READING: Chapter = {
           },
         ],
       },
-      deed: { says: 'Read order 2000', acts: [readOneOrder(2000, 'W')], plays: true },
+      deed: { label: 'Read order 2000', acts: [readOneOrder(2000, 'W')], plays: true },
       until: { all: [{ noted: REQUESTED }, { noted: ADMITTED }] },
       hint: 'Press R until you read a row whose page is not cached.',
       out: 'The writer asked only one segment, {segment}, and the page arrived after {waited}. Reads are sometimes said to return immediately, but that is true only of cache hits. This read took a network round trip, plus some work on the storage node (SIGMOD 2017, §4.2.3).',
@@ -84,7 +84,7 @@ export const READING: Chapter = {
       view: 'cluster',
       focus: ['instance:W', 'segment:1/a'],
       deed: {
-        says: 'Update order 2000 twice',
+        label: 'Update order 2000 twice',
         acts: [updateOrder(2000, 'tea'), updateOrder(2000, 'pot')],
         plays: true,
       },
@@ -104,7 +104,7 @@ export const READING: Chapter = {
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
       deed: {
-        says: 'Read orders 1000 to 1900',
+        label: 'Read orders 1000 to 1900',
         acts: [readOrders(1000, 1900, 'W')],
         plays: true,
       },
@@ -129,7 +129,7 @@ export const READING: Chapter = {
       view: 'spacetime',
       focus: ['segment:1/a'],
       deed: {
-        says: 'Read order 2000 again',
+        label: 'Read order 2000 again',
         acts: [readOneOrder(2000, 'W')],
         plays: true,
       },
@@ -158,7 +158,7 @@ export const READING: Chapter = {
       focus: ['segment:1/a', 'segment:1/b'],
       opening: OPENING,
       deed: {
-        says: 'Drop two messages, update, evict, and read',
+        label: 'Drop two messages, update, evict, and read',
         acts: [...loseNext('1/a', '1/b'), updateEvictRead(1000, 'jar', 1200, 1990)],
         plays: true,
       },

@@ -53,7 +53,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       deed: {
-        says: 'Update two orders',
+        label: 'Update two orders',
         acts: [sql(you(1), 'cluster', ...changes)],
         plays: true,
       },
@@ -96,7 +96,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
         ],
       },
       deed: {
-        says: 'Read order 2100',
+        label: 'Read order 2100',
         acts: [sql(you(1), 'cluster', selectOrder(2100))],
         plays: true,
       },
@@ -116,7 +116,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       deed: {
-        says: 'Read order 1000',
+        label: 'Read order 1000',
         acts: [sql(you(1), 'cluster', selectOrder(1000))],
         plays: true,
       },
@@ -135,7 +135,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       focus: ['instance:W'],
       opening: fullCache([]),
       deed: {
-        says: 'Repeat the updates and reads',
+        label: 'Repeat the updates and reads',
         acts: [sql(you(1), 'cluster', ...changes, selectOrder(2100), selectOrder(1000))],
         plays: true,
       },

@@ -6,7 +6,7 @@ export const textsOf = ({ say, out, hint, predict, deed }: StoryStep): readonly 
   say,
   ...(predict ? [predict.asks] : []),
   ...(predict?.choices.flatMap(({ says, feedback }) => [says, feedback]) ?? []),
-  deed.says,
+  deed.label,
   hint,
   out,
 ];

@@ -1,4 +1,4 @@
-import { openWorld } from '../../scenario/open.ts';
+import { hasReached, openWorld } from '../../scenario/open.ts';
 import { saysSame } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import { settingsOf } from '../../sim/aurora/settings/config.ts';
@@ -59,12 +59,10 @@ function* outcome(puzzle: Puzzle, run: Run, upTo: Position): Judging<Judgement |
     if (rule) return { solved: null, broken: breach(rule, world.position) };
     return holds(solved, watch, view, ALONE) ? { solved: world.position, broken: null } : null;
   };
-  const isPast = (to: Position): boolean =>
-    comparePositions(world.position, to) >= 0 || !world.reaches(to);
   let nextLookUs = opening.at.timeUs;
-  for (let events = 1; !isPast(opening.at) || !isPast(upTo); events++) {
+  for (let events = 1; !hasReached(world, opening.at) || !hasReached(world, upTo); events++) {
     if (events % CHUNK === 0) yield;
-    const isBefore = !isPast(opening.at);
+    const isBefore = !hasReached(world, opening.at);
     const happening = world.step();
     if (happening === null) break;
     if (isBefore) continue;

@@ -4,13 +4,14 @@ import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { Picture } from '../../graphics/scene/drawing/picture.ts';
 import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
 import type { QuestionRoom } from '../../graphics/scene/world/question-room.ts';
+import type { LessonAction } from '../../scenario/lesson-action.ts';
+import type { Opening as RunOpening } from '../../scenario/openings.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { Micros, Position } from '../../sim/engine/time.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 
 /** How far time runs by itself. */
 export interface Until {
@@ -27,22 +28,16 @@ export interface Until {
 }
 
 /** A run, and where a question begins in it. */
-export interface Opening {
-  readonly run: Run;
-  readonly from: Position;
+export interface Opening extends RunOpening {
   readonly rateUs: Micros;
   /** What is to be seen before anybody does anything; without it time stands. */
   readonly until?: Until;
 }
 
-/** What the reader does: one act in the run, or another run, or only time that passes. */
-export interface Deed {
-  readonly words: string;
+/** The action behind a question's button. It applies acts, opens another run, or only advances time. */
+export interface QuestionAction extends LessonAction {
   /** Back from a closer look, or one from farther away, to the question itself. */
   readonly returns?: true;
-  readonly act?: Act;
-  /** Done just before it. */
-  readonly first?: Act;
   readonly opens?: Opening;
   readonly until?: Until;
 }
@@ -61,7 +56,7 @@ export type Field =
       /** What stands there before anybody types. */
       readonly example: string;
       /** What is done with what was typed. */
-      deed(typed: string): Deed;
+      deed(typed: string): QuestionAction;
     };
 
 /** What is true of a moment, as the question sees it. */
@@ -70,7 +65,7 @@ export interface Telling {
   readonly says: string;
   /** One line of why. */
   readonly why: string;
-  readonly deed?: Deed;
+  readonly deed?: QuestionAction;
   readonly fields?: readonly Field[];
   /** What its figures rest on, and where they were published: one press away. */
   readonly assumes?: string;

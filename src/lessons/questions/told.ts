@@ -6,5 +6,5 @@ export function situationTold({ view, group, run }: Moment): Telling | null {
   const situation = situationOf(view, run.scenario.config.detection, group);
   if (!situation) return null;
   const { says, why, deed, awaits } = situation;
-  return { says, why, awaits, ...(deed ? { deed } : {}) };
+  return { says, why, awaits, ...(deed ? { deed: { label: deed.words, acts: [deed.act] } } : {}) };
 }

@@ -5,7 +5,7 @@ import { printStatement } from '../../sim/database/statements/print-statement.ts
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { millis } from '../../sim/engine/time.ts';
-import type { Deed } from './question.ts';
+import type { Until } from './question.ts';
 import { commits } from './until.ts';
 
 /** A row that every volume of the questions has. */
@@ -22,7 +22,7 @@ const typed = (endpoint: ActorId, ...statements: readonly Statement[]): Act => (
 });
 
 /** Changes a row through one instance, and shows how it is committed. */
-export function writeAt(endpoint: ActorId, { interventions }: Run): Omit<Deed, 'words'> {
+export function writeAt(endpoint: ActorId, { interventions }: Run): { acts: [Act]; until: Until } {
   // The same item once more would write nothing.
   const before = interventions.filter(({ act }) => act.op === 'sql').length;
   const item = before === 0 ? 'tea' : `tea ${before + 1}`;
@@ -32,7 +32,7 @@ export function writeAt(endpoint: ActorId, { interventions }: Run): Omit<Deed, '
     set: [{ column: 'item', value: item }],
     where: [{ column: 'id', is: '=', value: ROW }],
   });
-  return { act, until: commits(1, millis(20)) };
+  return { acts: [act], until: commits(1, millis(20)) };
 }
 
 const inserts = (first: number, items: readonly string[]): Statement => ({

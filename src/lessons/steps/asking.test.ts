@@ -38,7 +38,7 @@ function walked(changes: Pick<StoryStep, 'deed' | 'until'> & Partial<StoryStep>)
 
 const returned: Pattern = { type: 'commit-returned' };
 const queued: Pattern = { type: 'commit-queued' };
-const write = { says: '', acts: [insertOrder(7, 'tea')], plays: true };
+const write = { label: '', acts: [insertOrder(7, 'tea')], plays: true };
 
 it('a step can wait until some time has passed since something happened, whenever that was', () => {
   const later: StoryCondition = { since: returned, passedUs: millis(5) };
@@ -62,7 +62,7 @@ it('a figure can tell how long something took, and nothing until it is over', ()
 
 it('a write has two lists of members to satisfy while a copy is being replaced', () => {
   const deed = {
-    says: '',
+    label: '',
     plays: true,
     acts: [{ op: 'replace', target: '0/d', reason: 'hot' } as const],
   };

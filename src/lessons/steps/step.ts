@@ -1,5 +1,5 @@
+import type { LessonAction } from '../../scenario/lesson-action.ts';
 import type { Opening } from '../../scenario/openings.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Pattern, StoryCondition } from '../conditions/condition.ts';
 
 /** The views of the page, as a step asks for them. */
@@ -18,11 +18,8 @@ export interface Prediction {
   }[];
 }
 
-/** What the reader does, in words for the button, and what the button does for those who rather watch. */
-interface Deed {
-  readonly says: string;
-  /** Acts on the run, in order; none where time passing or a look is all it takes. */
-  readonly acts: readonly Act[];
+/** What a step asks the user to do. "Show me" does it for them. */
+interface StepAction extends LessonAction {
   /** What is selected, or shown, for a step about looking. */
   readonly looks?: readonly (Place | `record:${string}`)[];
   /** Whether the run plays on until the condition holds; otherwise it stands. */
@@ -60,7 +57,7 @@ export interface StoryStep {
   /** Where it starts; otherwise where the step before ended. */
   readonly opening?: Opening;
   readonly predict?: Prediction;
-  readonly deed: Deed;
+  readonly deed: StepAction;
   readonly until: StoryCondition;
   /** Said when the reader has been at it for a while. */
   readonly hint: string;

@@ -1,10 +1,9 @@
-import { openWorld } from '../../scenario/open.ts';
+import { hasReached, openWorld } from '../../scenario/open.ts';
 import type { Opening } from '../../scenario/openings.ts';
 import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import { comparePositions } from '../../sim/engine/time.ts';
 import {
   type Around,
   allPatterns,
@@ -68,14 +67,14 @@ function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked
     if (happening) onlooker.see(happening, world);
     return happening;
   };
-  goTo(begin, world, next);
+  while (!hasReached(world, begin.at)) next();
   let watch = watchStep(step);
   const isDone = (): boolean => {
     const { violated } = onlooker;
     const around: Around = { looked: deed.looks ?? [], violated };
     return holds(until, watch, () => viewOf(world), around);
   };
-  const { length: acts } = deed.acts;
+  const acts = deed.acts?.length ?? 0;
   const most = deed.plays ? MOST_EVENTS : acts;
   let done = acts === 0 && isDone();
   for (let events = 1; !done && events <= most; events++) {
@@ -87,9 +86,4 @@ function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked
   const end: Opening = { run, at: world.position };
   const { violated } = onlooker;
   return { step, begin, end, watch, view: viewOf(world), violated, done };
-}
-
-/** Plays on to where something opens. */
-function goTo({ at }: Opening, world: World, next: () => AuroraHappening | null): void {
-  while (comparePositions(world.position, at) < 0 && world.reaches(at)) if (next() === null) return;
 }

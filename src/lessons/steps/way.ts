@@ -1,6 +1,7 @@
+import { withActs } from '../../scenario/lesson-action.ts';
 import type { Opening } from '../../scenario/openings.ts';
-import type { Run } from '../../scenario/run.ts';
-import { comparePositions, type Position } from '../../sim/engine/time.ts';
+import { interventionsUpTo, type Run } from '../../scenario/run.ts';
+import type { Position } from '../../sim/engine/time.ts';
 import ENDS from './ends.json' with { type: 'json' };
 import { printPlace } from './place.ts';
 import type { Chapter, StoryStep } from './step.ts';
@@ -29,7 +30,7 @@ export function wayOf(chapter: Chapter, number: number): StepWay | null {
 
 /** The run with what a step does, done where it begins; what was to come after that is not done any more. */
 export function withDeed({ run, at }: Opening, { deed }: StoryStep): Run {
-  if (deed.acts.length === 0) return run;
-  const past = run.interventions.filter((each) => comparePositions(each.at, at) <= 0);
-  return { ...run, interventions: [...past, ...deed.acts.map((act) => ({ at, act }))] };
+  if (!deed.acts?.length) return run;
+  const past = { ...run, interventions: interventionsUpTo(run, at) };
+  return withActs({ run: past, at }, deed.acts);
 }

@@ -7,8 +7,9 @@ import { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
 import { layoutSimple, type SimpleLayout } from '../../graphics/scene/landing/layout.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
+import { interventionsUpTo } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { afterAll, comparePositions } from '../../sim/engine/time.ts';
+import { afterAll } from '../../sim/engine/time.ts';
 import { Dial } from './dial.ts';
 import { Hurry } from './hurry.ts';
 import { TrackMarks } from './marks.ts';
@@ -214,7 +215,7 @@ export class SimpleStage {
       this.#words.show(step, open && ['Continue with the questions', open]);
     } else {
       const now = player.position();
-      const done = player.run().interventions.filter(({ at }) => comparePositions(at, now) <= 0);
+      const done = interventionsUpTo(player.run(), now);
       const canUndo = standing.left < standing.copies && player.canUndo();
       const undo: CaptionLink | null = canUndo ? ['Undo', () => this.#undo()] : null;
       const lost = this.#reader.lost();

@@ -6,7 +6,7 @@ import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START, seconds } from '../../../sim/engine/time.ts';
 import { isOff, machineAnswers, writerOf } from '../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
-import type { Deed, Moment, Opening, Question, Telling } from '../question.ts';
+import type { Moment, Opening, Question, QuestionAction, Telling } from '../question.ts';
 import { commits } from '../until.ts';
 import { VOLUME_LIMIT, volumePicture } from '../volume-picture.ts';
 import { fillAt } from '../write-at.ts';
@@ -44,7 +44,7 @@ const opening = (): Opening => ({
     seed: 1,
     interventions: [],
   },
-  from: START,
+  at: START,
   rateUs: 1_800,
 });
 
@@ -54,12 +54,12 @@ function fill(
   writer: string,
   { times, rows }: { readonly times: number; readonly rows: number },
   rateUs?: number,
-): Omit<Deed, 'words'> {
+): Omit<QuestionAction, 'label'> {
   const first = 5_000 + 300 * run.interventions.length;
   // The writer knows it is safe, and its answer is on the way to the client.
   const answered = { ...commits(times, millis(200)), lingersUs: 700 };
   const until = rateUs === undefined ? answered : { ...answered, rateUs };
-  return { act: fillAt(writer, first, times, rows), until };
+  return { acts: [fillAt(writer, first, times, rows)], until };
 }
 
 /** A group is founded when all of its machines are there. */
@@ -81,8 +81,8 @@ function underWay({ view, run }: Moment): Telling {
       says: 'The new protection group cannot be created yet.',
       why: `It needs six storage nodes, and ${dead.id} is down. The write waits too.`,
       deed: {
-        words: `Restart ${dead.id}`,
-        act: { op: 'restore', target: dead.id },
+        label: `Restart ${dead.id}`,
+        acts: [{ op: 'restore', target: dead.id }],
         until: { comes: isFounded, withinUs: seconds(10), rateUs: seconds(1), lingersUs: 1_000 },
       },
     };
@@ -109,7 +109,7 @@ function tell(moment: Moment): Telling | null {
     return {
       says: `This volume’s only protection group is full: ${GROUP_GB} GB.`,
       why: `In this simulation, ${PAGES} pages stand for ${GROUP_GB} GB. Where do new rows go?`,
-      deed: { words: 'Insert more rows', ...fill(moment, writer.id, FEW) },
+      deed: { label: 'Insert more rows', ...fill(moment, writer.id, FEW) },
     };
   }
   return {
@@ -118,7 +118,7 @@ function tell(moment: Moment): Telling | null {
         ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
         : `${formatCount(length, 'protection group')} hold up to ${formatNumber(length * GROUP_GB)} GB.`,
     why: `Each has its own six segments. Existing data does not move. The gray grid shows the ${VOLUME_LIMIT.size} limit: ${formatNumber(VOLUME_LIMIT.groups)} groups.`,
-    deed: { words: 'Keep inserting', ...fill(moment, writer.id, MANY, 12_000) },
+    deed: { label: 'Keep inserting', ...fill(moment, writer.id, MANY, 12_000) },
     answers: true,
   };
 }

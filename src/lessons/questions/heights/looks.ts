@@ -8,7 +8,7 @@ import { groupOf, type Height } from './height.ts';
 
 export { closer, farther, heightOf } from './height.ts';
 
-const BACK = { words: 'Back to the question', returns: true } as const;
+const BACK = { label: 'Back to the question', returns: true } as const;
 
 function told(height: Height, moment: Moment): Telling {
   const { view } = moment;

@@ -1,8 +1,9 @@
 import { PUBLISHED } from '../../../scenario/comparison/compare.ts';
+import { withActs } from '../../../scenario/lesson-action.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { type Micros, millis, START } from '../../../sim/engine/time.ts';
-import type { Deed, Moment, Opening, Question, Telling } from '../question.ts';
+import type { Moment, Opening, Question, QuestionAction, Telling } from '../question.ts';
 import { writeAt } from '../write-at.ts';
 import { mysqlPicture } from './picture.ts';
 import { newestWrite, type Race, raceAt, raceOf } from './race.ts';
@@ -32,27 +33,21 @@ const opening = (): Opening => ({
     seed: 97,
     interventions: [],
   },
-  from: { timeUs: 5_000, n: 0 },
+  at: { timeUs: 5_000, n: 0 },
   rateUs: RATE_US,
 });
 
 /** Writes a row on both, and waits for the slower one. */
-function write(moment: Moment, words: string, rateUs: number, first?: Act): Deed {
-  const { act } = writeAt('W', moment.run);
-  if (!act) throw new Error('a write is an act');
+function write(moment: Moment, label: string, rateUs: number, first?: Act): QuestionAction {
+  const [act] = writeAt('W', moment.run).acts;
   const [{ timeUs, n } = START] = moment.back();
   const at = { timeUs, n };
   const acts = first ? [first, act] : [act];
-  const { run } = moment;
-  const next = {
-    ...run,
-    interventions: [...run.interventions, ...acts.map((each) => ({ at, act: each }))],
-  };
+  const next = withActs({ run: moment.run, at }, acts);
   let doneUs: Micros | null = null;
   return {
-    words,
-    act,
-    ...(first ? { first } : {}),
+    label,
+    acts,
     until: {
       comes: ({ timeUs: nowUs }) => {
         // The first that is heard of is the act itself.

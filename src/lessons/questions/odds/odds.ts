@@ -19,7 +19,7 @@ const under = (quorumModel: '2/3' | '4/6'): Opening => ({
     seed: 1,
     interventions: [],
   },
-  from: START,
+  at: START,
   rateUs: 1_000,
 });
 
@@ -51,7 +51,7 @@ function tell(moment: Moment): Telling {
       ...common,
       says: `With three copies, data is lost ${oftenText(risksFor(chosen).three)}.`,
       why: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
-      deed: { words: 'Add three copies', opens: under('4/6') },
+      deed: { label: 'Add three copies', opens: under('4/6') },
     };
   }
   return {

@@ -15,7 +15,7 @@ const opening = (): Opening => {
       seed: 114,
       interventions: [],
     },
-    from: { timeUs: 1_000, n: 0 },
+    at: { timeUs: 1_000, n: 0 },
     rateUs: 500,
   };
 };

@@ -37,7 +37,7 @@ const run: Run = {
   interventions: [],
 };
 
-const opening = (): Opening => ({ run, from: { timeUs: 45_000, n: 0 }, rateUs: 300 });
+const opening = (): Opening => ({ run, at: { timeUs: 45_000, n: 0 }, rateUs: 300 });
 
 /** Something becomes of the page that somebody asked for; others ask for pages, too. */
 const comes =
@@ -72,11 +72,11 @@ const isBuilt = ({ row, changes }: Next, isSilent: boolean): Until => ({
 function reading({ next, read }: Seen, isSilent: boolean): Pick<Telling, 'deed'> {
   if (!next) return {};
   const [row] = next.row.where;
-  const words =
+  const label =
     !read && row && 'value' in row
       ? `Read row ${row.value} on ${next.row.replica}`
       : 'Read another row';
-  return { deed: { words, act: next.row.read, until: isBuilt(next, isSilent) } };
+  return { deed: { label, acts: [next.row.read], until: isBuilt(next, isSilent) } };
 }
 
 /** Whoever reads is gone, or not back yet; null while it serves. */
@@ -91,8 +91,8 @@ function aboutReader(reader: InstanceView): Telling | null {
     says: `${id} is down. It held only cached pages.`,
     why,
     deed: {
-      words: `Restart ${id}`,
-      act: { op: 'restore', target: id },
+      label: `Restart ${id}`,
+      acts: [{ op: 'restore', target: id }],
       until: { comes: isBack, withinUs: seconds(1), rateUs: 40_000 },
     },
   };

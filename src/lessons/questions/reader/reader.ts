@@ -9,7 +9,7 @@ import {
   machineAnswers,
   writerOf,
 } from '../../../status/components/machines.ts';
-import type { Deed, Moment, Opening, Question, Telling, Until } from '../question.ts';
+import type { Moment, Opening, Question, QuestionAction, Telling, Until } from '../question.ts';
 import { readerPicture } from './picture.ts';
 import { behindUs, type Change, medianUs, msText, type Pursuit, pursuitOf } from './pursuit.ts';
 
@@ -40,7 +40,7 @@ const opening = (): Opening => ({
     seed: 114,
     interventions: [],
   },
-  from: { timeUs: 5_000, n: 0 },
+  at: { timeUs: 5_000, n: 0 },
   rateUs: RATE_US,
   until: { comes: () => false, withinUs: 1_800 },
 });
@@ -61,17 +61,17 @@ const shows = (id: string, isLate: (lagUs: number) => boolean, times: number): U
   };
 };
 
-const slowDown = (id: string): Deed => ({
-  words: `Slow down ${id}`,
-  act: { op: 'slow', target: id, on: true },
+const slowDown = (id: string): QuestionAction => ({
+  label: `Slow down ${id}`,
+  acts: [{ op: 'slow', target: id, on: true }],
   until: shows(id, (lagUs) => lagUs > FAR_US, 2),
 });
 
 const caughtUp = (id: string): Until => shows(id, (lagUs) => lagUs < NEAR_US, 4);
 
-const speedUp = (id: string): Deed => ({
-  words: 'Restore speed',
-  act: { op: 'slow', target: id, on: false },
+const speedUp = (id: string): QuestionAction => ({
+  label: 'Restore speed',
+  acts: [{ op: 'slow', target: id, on: false }],
   until: caughtUp(id),
 });
 
@@ -120,7 +120,7 @@ function follows(moment: Moment, pursuit: Pursuit): Telling {
     return {
       says: `${id} is catching up.`,
       why: 'The redo records sent while it was slow have yet to arrive.',
-      deed: { words: 'Let it catch up', until: caughtUp(id) },
+      deed: { label: 'Let it catch up', until: caughtUp(id) },
       answers: true,
     };
   }
@@ -145,8 +145,8 @@ function tell(moment: Moment): Telling | null {
       says: `${reader.id} is down. Writes continue.`,
       why: 'A read replica holds only a cache, so no data is lost.',
       deed: {
-        words: `Restart ${reader.id}`,
-        act: { op: 'restore', target: reader.id },
+        label: `Restart ${reader.id}`,
+        acts: [{ op: 'restore', target: reader.id }],
         until: { ...shows(reader.id, () => true, 3), withinUs: millis(300), rateUs: millis(40) },
       },
       answers: true,
@@ -156,7 +156,7 @@ function tell(moment: Moment): Telling | null {
     says: `${reader.id} is restarting.`,
     why: 'No data has to be copied, because it shares the writer’s storage.',
     deed: {
-      words: 'Continue',
+      label: 'Continue',
       until: { ...shows(reader.id, () => true, 3), withinUs: millis(300), rateUs: millis(40) },
     },
     answers: true,

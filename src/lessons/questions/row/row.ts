@@ -4,7 +4,7 @@ import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START } from '../../../sim/engine/time.ts';
 import { isOff, machineAnswers, writerOf } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
-import type { Deed, Field, Moment, Opening, Question, Telling } from '../question.ts';
+import type { Field, Moment, Opening, Question, QuestionAction, Telling } from '../question.ts';
 import { commits } from '../until.ts';
 import { insertAt } from '../write-at.ts';
 import { type FoundRow, foundRow } from './found.ts';
@@ -43,7 +43,7 @@ const opening = (): Opening => {
       seed: 1,
       interventions: [],
     },
-    from: START,
+    at: START,
     rateUs: 500,
   };
 };
@@ -52,11 +52,11 @@ const opening = (): Opening => {
 const EXAMPLES = ['tea', 'moon', 'bicycle', 'giraffe', 'yogurt'] as const;
 
 /** Puts what was typed into the table, as it is. */
-function typing({ run }: Moment, writer: string, words: string): Pick<Telling, 'deed' | 'fields'> {
+function typing({ run }: Moment, writer: string, label: string): Pick<Telling, 'deed' | 'fields'> {
   const nth = run.interventions.length + 1;
-  const deed = (typed: string): Deed => ({
-    words,
-    act: insertAt(writer, keyOf(typed, nth), [typed]),
+  const deed = (typed: string): QuestionAction => ({
+    label,
+    acts: [insertAt(writer, keyOf(typed, nth), [typed])],
     until: { ...commits(1, millis(20)), lingersUs: 600 },
   });
   const example = EXAMPLES[(nth - 1) % EXAMPLES.length] ?? '';

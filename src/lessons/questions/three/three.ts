@@ -5,7 +5,7 @@ import { AWAITS_HEIR, awaitsHeir } from '../../../status/cluster/heir.ts';
 import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { machineName } from '../describe-machines.ts';
-import type { Deed, Moment, Opening, Question, Telling, Until } from '../question.ts';
+import type { Moment, Opening, Question, QuestionAction, Telling, Until } from '../question.ts';
 import { CLAIMED, isOpened, writePasses } from '../until.ts';
 import { insertAt } from '../write-at.ts';
 import { holdersOf, isTorn, neededIn, reachedBy } from './holders.ts';
@@ -52,14 +52,14 @@ const written = (needed: 3 | 4): Opening => ({
       ...(needed === 3 ? [] : at(MENDED_US, tear(false))),
     ],
   },
-  from: afterAll(WRITTEN_US),
+  at: afterAll(WRITTEN_US),
   rateUs: RATE_US,
   until: writePasses('answered', null, seconds(1)),
 });
 
-const killWriter: Omit<Deed, 'until'> = {
-  words: 'Kill the writer',
-  act: { op: 'crash', target: 'W' },
+const killWriter: Omit<QuestionAction, 'until'> = {
+  label: 'Kill the writer',
+  acts: [{ op: 'crash', target: 'W' }],
 };
 const opened: Until = {
   comes: isOpened,
@@ -79,9 +79,9 @@ const takenOver: Until = {
 };
 
 /** Joins both halves, and shows what comes of it. */
-const mend = (until: Until): Deed => ({
-  words: 'Reconnect the network',
-  act: { op: 'partition', from: HALVES.flat(), to: HALVES.flat(), on: false },
+const mend = (until: Until): QuestionAction => ({
+  label: 'Reconnect the network',
+  acts: [{ op: 'partition', from: HALVES.flat(), to: HALVES.flat(), on: false }],
   until,
 });
 
@@ -120,7 +120,7 @@ function reaching(name: string, id: string, moment: Moment, until: Until): Telli
         : `In this run, the write quorum is ${spellNumber(needed)}.`,
     deed: isStuck
       ? mend({ ...until, withinUs: seconds(2), rateUs: seconds(0.5) })
-      : { words: 'Continue', until },
+      : { label: 'Continue', until },
   };
 }
 
@@ -130,7 +130,7 @@ function handedOver(heir: string, { lost, write, group }: Moment): Telling {
     return {
       says: 'A committed row was lost.',
       why: `Two sets of three nodes need not overlap: ${heir} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,
-      deed: { words: 'Try a quorum of four', opens: written(4) },
+      deed: { label: 'Try a quorum of four', opens: written(4) },
       answers: true,
     };
   }
@@ -162,7 +162,7 @@ function tell(moment: Moment): Telling | null {
     return {
       says: 'The writer is down. Will the row survive?',
       why: AWAITS_HEIR,
-      deed: { words: 'Continue', until: takenOver },
+      deed: { label: 'Continue', until: takenOver },
     };
   }
   if (writer.id !== 'W') return handedOver(writer.id, moment);

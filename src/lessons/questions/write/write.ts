@@ -4,7 +4,7 @@ import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { machineAnswers, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
-import type { Deed, Moment, Opening, Question, Telling, Until } from '../question.ts';
+import type { Moment, Opening, Question, QuestionAction, Telling, Until } from '../question.ts';
 import { writePasses } from '../until.ts';
 import { writeAt } from '../write-at.ts';
 import { ownWrite } from './own-write.ts';
@@ -25,7 +25,7 @@ const opening = (): Opening => ({
     seed: 114,
     interventions: [],
   },
-  from: { timeUs: 2_600, n: 0 },
+  at: { timeUs: 2_600, n: 0 },
   rateUs: RATE_US,
 });
 
@@ -51,7 +51,7 @@ const isSent = (write: WriteTale | null): Until => ({
 function before({ run, view, group }: Moment, writer: string): Telling {
   const { left, copies, needed } = standingOf(view, group, null);
   const deed = {
-    words: 'Update a row',
+    label: 'Update a row',
     ...writeAt(writer, run),
     until: isSent(null),
   };
@@ -73,8 +73,8 @@ const nextStep = (
   write: WriteTale,
   station: (typeof WRITE_STATIONS)[number],
   lingersUs = 0,
-): Deed => ({
-  words: 'Next step',
+): QuestionAction => ({
+  label: 'Next step',
   until: { ...writePasses(station, write, millis(2)), lingersUs },
 });
 
@@ -86,7 +86,7 @@ function underWay(write: WriteTale, moment: Moment): Telling {
       return {
         says: 'The writer changes the page in its buffer cache.',
         why: 'It logs the change as redo records. Nothing has been sent yet.',
-        deed: { words: 'Next step', until: isSent(write) },
+        deed: { label: 'Next step', until: isSent(write) },
       };
     case 2:
       return {

@@ -17,7 +17,7 @@ import { zonesDown } from '../../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { COMES_BACK } from '../outcome.ts';
 import { platesPicture } from '../plates.ts';
-import type { Deed, Moment, Opening, Question, Telling, Until } from '../question.ts';
+import type { Moment, Opening, Question, QuestionAction, Telling, Until } from '../question.ts';
 import { writePasses } from '../until.ts';
 
 const RATE_US = 700;
@@ -33,7 +33,7 @@ const opening = (): Opening => ({
     seed: 114,
     interventions: [],
   },
-  from: { timeUs: 2_530, n: 0 },
+  at: { timeUs: 2_530, n: 0 },
   rateUs: RATE_US,
 });
 
@@ -51,14 +51,14 @@ function lacksOne(): Until {
   };
 }
 
-const burn = (): Deed => ({
-  words: 'Kill AZ C',
-  act: { op: 'crash-zone', az: 'C' },
+const burn = (): QuestionAction => ({
+  label: 'Kill AZ C',
+  acts: [{ op: 'crash-zone', az: 'C' }],
   until: writePasses('answered', null, millis(3)),
 });
 
 /** Reads more than the writer keeps in its memory: a copy has to send a page. */
-function readAll(endpoint: string): Deed {
+function readAll(endpoint: string): QuestionAction {
   const statement: Statement = {
     kind: 'select',
     table: { database: 'shop', table: 'orders' },
@@ -68,8 +68,8 @@ function readAll(endpoint: string): Deed {
   };
   const text = printStatement(statement);
   return {
-    words: 'Read all rows',
-    act: { op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements: [statement], text },
+    label: 'Read all rows',
+    acts: [{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements: [statement], text }],
     until: {
       comes: ({ notes }) => notes.some(({ type }) => type === 'page-answered'),
       lingersUs: 60,
@@ -89,7 +89,7 @@ function bringBack({ view, write }: Moment): Pick<Telling, 'deed'> {
   const help = copyToBringBack(view);
   if (!help) return {};
   const until = { ...writePasses('answered', write, COMES_BACK.withinUs), ...COMES_BACK };
-  return { deed: { ...help, until } };
+  return { deed: { label: help.words, acts: [help.act], until } };
 }
 
 /** Too few are left to write, by one. */
@@ -147,7 +147,9 @@ function surviving(moment: Moment, { left, needed }: GroupStanding, zone: string
     says: `Availability Zone ${zone} is down. Writes continue.`,
     why: `${capitalize(spellCount(left, 'storage node'))} are left, and the write quorum is ${spellNumber(needed)}. What if one more fails?`,
     ...(target
-      ? { deed: { words: `Kill ${target} too`, act: { op: 'crash', target }, until: lacksOne() } }
+      ? {
+          deed: { label: `Kill ${target} too`, acts: [{ op: 'crash', target }], until: lacksOne() },
+        }
       : {}),
   };
 }

@@ -18,9 +18,9 @@ import {
 } from '../../../graphics/scene/world/question-room.ts';
 import { type StopName, stopBeside } from '../../../lessons/questions/names.ts';
 import type {
-  Deed,
   DrawMoment,
   Question,
+  QuestionAction,
   Telling,
   WorldPicture,
 } from '../../../lessons/questions/question.ts';
@@ -250,7 +250,7 @@ export class QuestionStage {
     return picture;
   }
 
-  #press(deed: Deed): void {
+  #press(deed: QuestionAction): void {
     void this.#parts.asking.press(deed);
   }
 

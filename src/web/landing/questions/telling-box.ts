@@ -1,7 +1,7 @@
 import { button, element, svg } from '../../../graphics/host/dom.ts';
 import { withTerms } from '../../../graphics/host/terms.ts';
 import { numberOf, type StopName } from '../../../lessons/questions/names.ts';
-import type { Deed, Telling } from '../../../lessons/questions/question.ts';
+import type { QuestionAction, Telling } from '../../../lessons/questions/question.ts';
 import { chapterAbout, titleOf } from '../../../lessons/questions/words.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
 import simple from '../simple.module.css';
@@ -9,7 +9,7 @@ import styles from './questions.module.css';
 import { type FieldOf, Sliders } from './sliders.ts';
 
 interface TellingActs {
-  press(deed: Deed): void;
+  press(deed: QuestionAction): void;
   choose(slider: number, step: number): void;
   undo(): void;
   /** Opens all questions. */
@@ -78,7 +78,7 @@ export class TellingBox {
     this.#telling = telling;
     this.#sliders.show(fields.filter((field) => field.kind === 'slider'));
     const typed = fields.find((field) => field.kind === 'text');
-    const key = JSON.stringify([name, says, why, deed?.words, typed, assumes, canUndo, answers]);
+    const key = JSON.stringify([name, says, why, deed?.label, typed, assumes, canUndo, answers]);
     if (key === this.#shown) return;
     this.#shown = key;
     this.#number.textContent = String(numberOf(name) ?? '');
@@ -109,7 +109,7 @@ export class TellingBox {
     this.#keepInput(typed);
     // One button at a time is filled: once the answer is there, the way on.
     const look = `${simple['button']} ${simple[answers ? 'line' : 'filled']} ${styles['deed']}`;
-    const does = deed && button(look, () => this.#press(), deed.words);
+    const does = deed && button(look, () => this.#press(), deed.label);
     if (does) does.dataset['is'] = 'deed';
     this.#does.replaceChildren(
       ...(this.#input ? [this.#input] : []),

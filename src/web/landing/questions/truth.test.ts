@@ -86,8 +86,8 @@ it.each(CASES)(
     for (let step = 0; step < SUGGESTED_STEPS; step++) {
       const { deed, answers } = question.asking.telling() ?? {};
       // Repeating an action after the answer shows no new caption, and is slow.
-      if (!deed || (answers && done.includes(deed.words))) break;
-      done.push(deed.words);
+      if (!deed || (answers && done.includes(deed.label))) break;
+      done.push(deed.label);
       await question.asking.press(deed);
       playAndCheck(question, done);
     }
@@ -113,7 +113,7 @@ it.each(CASES)('says only what is so, whatever somebody does: %s, seed %i', asyn
   for (let step = 0; step < STEPS; step++) {
     const deed = roll(2) === 0 ? asking.telling()?.deed : undefined;
     const act = anyAct(player.view(), roll);
-    done.push(deed?.words ?? JSON.stringify(act));
+    done.push(deed?.label ?? JSON.stringify(act));
     await (deed ? asking.press(deed) : asking.act(act));
     playAndCheck(question, done);
   }

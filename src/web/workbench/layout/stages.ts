@@ -41,7 +41,7 @@ export class Stages {
   readonly #zoomable: Zoomable = {
     zoomIn: () => void this.#app.asking.zoom(1, null),
     zoomOut: () => void this.#app.asking.zoom(-1, null),
-    fit: () => void this.#app.asking.press({ words: '', returns: true }),
+    fit: () => void this.#app.asking.press({ label: '', returns: true }),
   };
 
   constructor(

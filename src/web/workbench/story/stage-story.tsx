@@ -97,7 +97,7 @@ function Deed({ reading: { now, step }, teller }: StepProps) {
   if (now.done) return null;
   return (
     <>
-      <p>{step.deed.says}</p>
+      <p>{step.deed.label}</p>
       <Button kind="primary" icon={Play} onClick={() => teller.show()}>
         Show me
       </Button>

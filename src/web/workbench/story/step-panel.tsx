@@ -129,7 +129,7 @@ function Deed({ reading, teller }: StepPanelProps) {
   return (
     <div key="deed" className={styles['deed']}>
       <p className={styles['todo']}>
-        <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.deed.says}
+        <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.deed.label}
       </p>
       <Button kind="primary" icon={Play} onClick={() => teller.show()}>
         Show me

@@ -2,8 +2,8 @@ import { TaleReader } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { layoutSimple } from '../../../graphics/scene/landing/layout.ts';
 import { createSimpleScene } from '../../../graphics/scene/landing/simple-scene.ts';
+import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
-import { comparePositions } from '../../../sim/engine/time.ts';
 import { type Read, readMoment } from '../../landing/read-moment.ts';
 import { sentenceOf } from '../../landing/sentence.ts';
 import type { Shoot, ShotSetting } from './shots.ts';
@@ -22,7 +22,7 @@ export function simpleShots(player: RunPlayer, group: GroupId | null, setting: S
       read = readMoment(view, tales, group, { page: null, asked: null });
     const look = { theme, shownUs, rateUs, reducedMotion: false };
     const now = player.position();
-    const done = player.run().interventions.filter(({ at }) => comparePositions(at, now) <= 0);
+    const done = interventionsUpTo(player.run(), now);
     const { says } = sentenceOf({ ...read, done, lost: reader.lost() });
     return { ...frame(read.moment, layout, look), sentence: says, wordsY: layout.sentenceY };
   };

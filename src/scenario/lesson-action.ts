@@ -1,0 +1,16 @@
+import type { Act } from '../sim/aurora/intervention.ts';
+import type { Opening } from './openings.ts';
+import type { Run } from './run.ts';
+
+/** What a question or a chapter step asks the user to do. Each of the two adds its own stop condition. */
+export interface LessonAction {
+  readonly label: string;
+  /** Applied in order, at the current position. Omitted if the action does not change the run. */
+  readonly acts?: readonly Act[];
+}
+
+/** Returns the run with `acts` appended as interventions at the given position. */
+export const withActs = ({ run, at }: Opening, acts: readonly Act[]): Run => ({
+  ...run,
+  interventions: [...run.interventions, ...acts.map((act) => ({ at, act }))],
+});

@@ -1,7 +1,7 @@
 import type { DetectionConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { worstGroup } from '../components/groups.ts';
-import { isWriting, recoveringIn, writerOf } from '../components/machines.ts';
+import { classifyWriter } from './classify.ts';
 import type { Situation } from './contract.ts';
 import { lackIn } from './reach.ts';
 import { tellClients } from './tell-clients.ts';
@@ -18,8 +18,7 @@ export function situationOf(
   detection: DetectionConfig,
   looked: GroupView | null = null,
 ): Situation | null {
-  const writer = writerOf(view);
-  const asker = writer && isWriting(writer) ? writer : (recoveringIn(view) ?? writer);
+  const asker = classifyWriter(view).instance;
   const lacks = view.groups.map((each) => lackIn(view, each, asker));
   const most = Math.max(...lacks);
   const group = most > 0 ? view.groups[lacks.indexOf(most)] : (looked ?? worstGroup(view));

@@ -1,6 +1,7 @@
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
-import { capitalize, formatCount, formatList, plural, spellCount } from '../../text/format.ts';
-import { isStarting } from '../components/machines.ts';
+import { capitalize, formatCount, plural, spellCount } from '../../text/format.ts';
+import { nodesAre } from '../components/words.ts';
+import { classifyStorage, startingIn } from './classify.ts';
 import type { Situation, Standing } from './contract.ts';
 import { mending, rescue } from './mending.ts';
 import { lateIn } from './reach.ts';
@@ -18,17 +19,7 @@ export const reachable = ({ healthy, copies }: GroupView): string =>
 export const inGroup = ({ groups }: ClusterView, { id, healthy }: GroupView): string =>
   groups.every((each) => each.healthy === healthy) ? '' : ` in PG ${id}`;
 
-/** Storage nodes that come back just now. */
-export const startingIn = ({ hosts }: ClusterView): readonly string[] =>
-  hosts.filter(isStarting).map(({ id }) => id);
-
-/** "B1 and B2 are restarting", "three nodes are catching up". */
-function together(names: readonly string[], doing: string): string {
-  const subject = names.length > 2 ? spellCount(names.length, 'node') : formatList(names);
-  return `${subject} ${plural(names.length, 'is', 'are')} ${doing}`;
-}
-
-export const startWords = (names: readonly string[]): string => together(names, 'restarting');
+export const startWords = (names: readonly string[]): string => `${nodesAre(names)} restarting`;
 
 function tellStarting(names: readonly string[], isHalted: boolean): Situation {
   return {
@@ -85,7 +76,7 @@ function tellLate(standing: Standing): Situation | null {
   const late = [...new Set(view.groups.flatMap((group) => lateIn(view, group, asker)))];
   if (late.length === 0) return null;
   return {
-    says: `Writes are blocked: ${together(late, 'catching up')}.`,
+    says: `Writes are blocked: ${nodesAre(late)} catching up.`,
     why: 'A segment counts toward the write quorum only after it has filled its gaps.',
     deed: mending(standing).deed,
     isHalted: true,
@@ -96,16 +87,15 @@ function tellLate(standing: Standing): Situation | null {
 /** Copies are away or on their way back; null while all of them answer. */
 export function tellCopies(standing: Standing): Situation | null {
   const { view, group, lack, asker } = standing;
-  const { healthy, copies: all } = group;
-  const starting = startingIn(view);
-  if (starting.length > 0) return tellStarting(starting, lack > 0);
-  if (lack > 0) return tellLack(standing);
+  const state = classifyStorage(view, group, lack === 0);
+  if (state === 'restarting') return tellStarting(startingIn(view), lack > 0);
+  if (state === 'no-quorum') return tellLack(standing);
   const late = tellLate(standing);
   if (late) return late;
-  if (healthy === all) return null;
+  if (state === 'healthy') return null;
   const rest = 'needs only a write quorum, not every segment.';
   return {
-    says: `Writes continue with ${spellCount(healthy, 'segment')}${inGroup(view, group)}.`,
+    says: `Writes continue with ${spellCount(group.healthy, 'segment')}${inGroup(view, group)}.`,
     why: asker?.id === 'W' ? `The writer ${rest}` : `${asker?.id}, the new writer, ${rest}`,
     isHalted: false,
     ...mending(standing),

@@ -1,9 +1,10 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { capitalize, formatCount } from '../../text/format.ts';
-import { conditionOf, instanceIn, isOff, isStarting, isWriting } from '../components/machines.ts';
+import { conditionOf, instanceIn, isOff, isStarting } from '../components/machines.ts';
 import { isControlUp } from '../components/services.ts';
 import { nth } from '../components/words.ts';
 import { outageOf, zoneIn } from '../components/zones.ts';
+import { classifyWriter, startingIn } from './classify.ts';
 import type { Situation, Standing } from './contract.ts';
 import { heirIn } from './heir.ts';
 import {
@@ -18,7 +19,7 @@ import {
 import { rescue } from './mending.ts';
 import { canRead, reached } from './reach.ts';
 import { filledPercent } from './repair.ts';
-import { inGroup, more, repairProgress, startingIn, startWords } from './tell-copies.ts';
+import { inGroup, more, repairProgress, startWords } from './tell-copies.ts';
 import { tellPatch } from './tell-patch.ts';
 
 const halted = (
@@ -158,9 +159,10 @@ const isUnhindered = ({ view, lack }: Standing, { isolated }: InstanceView): boo
 
 /** Somebody opens the volume, or will; null while there is a writer. */
 export function tellWriter(standing: Standing): Situation | null {
-  const { view, asker } = standing;
+  const { view } = standing;
   const { control, endpoint } = view;
-  const isThere = asker !== undefined && isWriting(asker);
+  const { state, instance: asker } = classifyWriter(view);
+  const isThere = state === 'writing';
   const isKnown = asker?.id === endpoint.writer && control.failover?.phase !== 'reconnecting';
   if (isThere && (isKnown || isControlUp(view))) return null;
   if (!isControlUp(view)) {
@@ -169,5 +171,5 @@ export function tellWriter(standing: Standing): Situation | null {
     return halted(`${who}: the control plane is down.`, why, false, CONTROL_BACK);
   }
   if (asker?.patching && isUnhindered(standing, asker)) return tellPatch(asker);
-  return asker?.state === 'recovering' ? tellOpening(standing, asker) : tellSilence(standing);
+  return state === 'recovering' ? tellOpening(standing, asker) : tellSilence(standing);
 }

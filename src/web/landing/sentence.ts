@@ -2,6 +2,7 @@ import type { GroupStanding } from '../../analysis/history/group-standing.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
+import { classifyStorage, classifyWriter, startingIn } from '../../status/cluster/classify.ts';
 import { heirIn } from '../../status/cluster/heir.ts';
 import { behindIn } from '../../status/components/behind.ts';
 import {
@@ -9,11 +10,11 @@ import {
   isStarting,
   isUp,
   machineAnswers,
-  recoveringIn,
   writerOf,
 } from '../../status/components/machines.ts';
+import { nodesAre } from '../../status/components/words.ts';
 import { outageOf, zoneCondition, zonesDown } from '../../status/components/zones.ts';
-import { capitalize, formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
+import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
 import { silences } from './marks.ts';
 
 /** A headline and the line under it. */
@@ -85,10 +86,6 @@ const writes = ({ writesOk }: GroupStanding): string => `writes ${writesOk ? 'co
 const quorumRule = ({ needed, copies }: GroupStanding): string =>
   `The write quorum is ${needed} of ${copies}.`;
 
-/** `A1 is`, `A1 and B1 are`, `four nodes are`. */
-const nodesAre = (names: readonly string[]): string =>
-  `${names.length > 2 ? spellCount(names.length, 'node') : formatList(names)} ${plural(names.length, 'is', 'are')}`;
-
 /** Two sets of so few may have no machine in common: what one has, the other never hears of. */
 const isRisky = ({ copies, needed }: GroupStanding): boolean => 2 * needed <= copies;
 
@@ -133,10 +130,11 @@ function aboutSilence(
 function aboutWriter(facts: SentenceFacts): StageSentence | null {
   const { view, standing } = facts;
   const writer = writerOf(view);
+  // While the old writer still answers, the caption describes storage, even if another instance is recovering.
   if (!writer || machineAnswers(writer)) return null;
-  const next = recoveringIn(view);
+  const { state, instance } = classifyWriter(view);
   const heir = heirIn(view);
-  if ((next ?? heir) && !standing.writesOk) {
+  if ((state === 'recovering' || heir) && !standing.writesOk) {
     const { left, toOpen, needed, copies } = standing;
     return sentence(
       'recovery-blocked',
@@ -146,11 +144,10 @@ function aboutWriter(facts: SentenceFacts): StageSentence | null {
     );
   }
   const recovers = 'It asks a read quorum of storage nodes which redo records are durable.';
-  if (next && next !== writer)
-    return sentence('promoting', `Failover: ${next.id} is being promoted.`, recovers);
-  return next || isStarting(writer)
+  if (state === 'unavailable') return aboutSilence(facts, writer, heir);
+  return instance === writer
     ? sentence('writer-restarting', 'The writer is restarting.', recovers)
-    : aboutSilence(facts, writer, heir);
+    : sentence('promoting', `Failover: ${instance.id} is being promoted.`, recovers);
 }
 
 /** What a client was told is safe is not there any more. */
@@ -173,13 +170,15 @@ function aboutHeir({ view }: SentenceFacts): StageSentence | null {
 }
 
 /** A machine that was switched on again answers once it has started and caught up. */
-function aboutReturn({ view, group, standing }: SentenceFacts): StageSentence | null {
-  const starting = view.hosts.filter(isStarting).map(({ id }) => id);
+function aboutReturn(
+  { view, group, standing }: SentenceFacts,
+  isRestarting: boolean,
+): StageSentence | null {
   const behind = behindIn(group).map(({ host }) => host);
   const meanwhile = standing.writesOk && !standing.waits ? 'continue' : 'wait for a write quorum';
   const detail = `Writes ${meanwhile}. Playback speeds up in the meantime.`;
-  if (starting.length > 0)
-    return sentence('restarting', `${nodesAre(starting)} restarting.`, detail);
+  if (isRestarting)
+    return sentence('restarting', `${nodesAre(startingIn(view))} restarting.`, detail);
   if (behind.length === 0) return null;
   return sentence('catching-up', `${nodesAre(behind)} catching up by gossip.`, detail);
 }
@@ -275,12 +274,14 @@ function aboutStandstill(facts: SentenceFacts): StageSentence {
 
 /** What is true of a moment, in words for somebody who sees it for the first time. */
 export function sentenceOf(facts: SentenceFacts): StageSentence {
-  const { standing, done, group } = facts;
-  const special = aboutWriter(facts) ?? aboutReturn(facts) ?? aboutCut(facts);
+  const { view, standing, done, group } = facts;
+  const storage = classifyStorage(view, group);
+  const special =
+    aboutWriter(facts) ?? aboutReturn(facts, storage === 'restarting') ?? aboutCut(facts);
   if (special) return special;
-  if (!standing.writesOk) return aboutStandstill(facts);
+  if (storage === 'no-quorum') return aboutStandstill(facts);
   if (facts.lost !== null) return aboutLoss(facts);
-  if (standing.left < standing.copies) return aboutSurvival(facts);
+  if (storage === 'degraded') return aboutSurvival(facts);
   const heir = aboutHeir(facts);
   if (heir) return heir;
   const broke = done.some(

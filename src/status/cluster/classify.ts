@@ -1,0 +1,39 @@
+/**
+ * Classifies the state of the writer and of storage. The workbench's status line (`situationOf`) and the landing
+ * page's captions both start from these states, and each adds its own detail and wording. This file is part of the
+ * first script, so it contains no text.
+ */
+import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { isStarting, isWriting, recoveringIn, writerOf } from '../components/machines.ts';
+
+/** `instance` is the writer or, during recovery, the instance that is about to become the writer. */
+type WriterStatus =
+  | { readonly state: 'writing' | 'recovering' | 'restarting'; readonly instance: InstanceView }
+  | { readonly state: 'unavailable'; readonly instance: InstanceView | undefined };
+
+export function classifyWriter(view: ClusterView): WriterStatus {
+  const instance = writerOf(view);
+  if (instance && isWriting(instance)) return { state: 'writing', instance };
+  const recovering = recoveringIn(view);
+  if (recovering) return { state: 'recovering', instance: recovering };
+  if (instance && isStarting(instance)) return { state: 'restarting', instance };
+  return { state: 'unavailable', instance };
+}
+
+/** Storage nodes that come back just now. */
+export const startingIn = ({ hosts }: ClusterView): readonly string[] =>
+  hosts.filter(isStarting).map(({ id }) => id);
+
+/**
+ * A restart takes precedence over a lost quorum, because it may restore the quorum. A caller that also accounts for
+ * cut links between the writer and storage passes its own `hasQuorum`.
+ */
+export function classifyStorage(
+  view: ClusterView,
+  group: GroupView,
+  hasQuorum = group.writesOk,
+): 'restarting' | 'no-quorum' | 'degraded' | 'healthy' {
+  if (view.hosts.some(isStarting)) return 'restarting';
+  if (!hasQuorum) return 'no-quorum';
+  return group.healthy < group.copies ? 'degraded' : 'healthy';
+}

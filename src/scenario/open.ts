@@ -2,7 +2,6 @@ import { auroraModel } from '../sim/aurora/aurora.ts';
 import type { Aurora } from '../sim/aurora/aurora-happening.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
 import { Kernel } from '../sim/engine/kernel/kernel.ts';
-import { comparePositions, type Position } from '../sim/engine/time.ts';
 import { type Landmark, Timeline } from '../sim/engine/timeline.ts';
 import type { Run } from './run.ts';
 
@@ -19,7 +18,3 @@ export const openTimeline = (
 /** The same without a past to go back to: for whoever only looks on. */
 export const openWorld = ({ scenario, seed, interventions }: Run): World =>
   new Kernel(auroraModel(scenario.config), seed, interventions);
-
-/** True once the world is at or past a position, or has no event left to process before it. */
-export const hasReached = (world: World, to: Position): boolean =>
-  comparePositions(world.position, to) >= 0 || !world.reaches(to);

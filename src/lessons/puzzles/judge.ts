@@ -1,9 +1,10 @@
-import { hasReached, openWorld } from '../../scenario/open.ts';
+import { openWorld } from '../../scenario/open.ts';
 import { saysSame } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import { settingsOf } from '../../sim/aurora/settings/config.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
+import { hasReached } from '../conditions/has-reached.ts';
 import { type Around, allPatterns, holds, watched, watchFor } from '../conditions/watch.ts';
 import { isOneOf, isUse, type Puzzle, type PuzzleRule } from './puzzle.ts';
 

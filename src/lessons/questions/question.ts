@@ -4,7 +4,7 @@ import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { Picture } from '../../graphics/scene/drawing/picture.ts';
 import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
 import type { QuestionRoom } from '../../graphics/scene/world/question-room.ts';
-import type { LessonAction } from '../../scenario/lesson-action.ts';
+import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { Opening as RunOpening } from '../../scenario/openings.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';

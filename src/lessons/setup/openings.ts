@@ -1,5 +1,5 @@
+import { withActs } from '../../scenario/acts/lesson-action.ts';
 import { BASE, QUIET } from '../../scenario/demonstrations/base-config.ts';
-import { withActs } from '../../scenario/lesson-action.ts';
 import type { Opening } from '../../scenario/openings.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -38,8 +38,8 @@ export const working = (seed = 1): Opening => ({
 });
 
 /** An opening some time later, after something was done in it at its beginning. */
-export const openingLater = (opening: Opening, acts: readonly Act[], ms: number): Opening => ({
-  run: withActs(opening, acts),
+export const openingLater = ({ run, at }: Opening, acts: readonly Act[], ms: number): Opening => ({
+  run: withActs(run, at, acts),
   at: afterAll(millis(ms)),
 });
 

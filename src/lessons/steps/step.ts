@@ -1,4 +1,4 @@
-import type { LessonAction } from '../../scenario/lesson-action.ts';
+import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { Opening } from '../../scenario/openings.ts';
 import type { Pattern, StoryCondition } from '../conditions/condition.ts';
 

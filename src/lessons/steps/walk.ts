@@ -1,9 +1,10 @@
-import { hasReached, openWorld } from '../../scenario/open.ts';
+import { openWorld } from '../../scenario/open.ts';
 import type { Opening } from '../../scenario/openings.ts';
 import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { hasReached } from '../conditions/has-reached.ts';
 import {
   type Around,
   allPatterns,

@@ -1,4 +1,4 @@
-import { withActs } from '../../scenario/lesson-action.ts';
+import { withActs } from '../../scenario/acts/lesson-action.ts';
 import type { Opening } from '../../scenario/openings.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Position } from '../../sim/engine/time.ts';
@@ -32,5 +32,5 @@ export function wayOf(chapter: Chapter, number: number): StepWay | null {
 export function withDeed({ run, at }: Opening, { deed }: StoryStep): Run {
   if (!deed.acts?.length) return run;
   const past = { ...run, interventions: interventionsUpTo(run, at) };
-  return withActs({ run: past, at }, deed.acts);
+  return withActs(past, at, deed.acts);
 }

@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../text/format.ts';
-import { nodesAre } from '../components/words.ts';
+import { nodesAre } from '../components/node-names.ts';
 import { classifyStorage, startingIn } from './classify.ts';
 import type { Situation, Standing } from './contract.ts';
 import { mending, rescue } from './mending.ts';

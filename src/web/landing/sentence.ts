@@ -12,7 +12,7 @@ import {
   machineAnswers,
   writerOf,
 } from '../../status/components/machines.ts';
-import { nodesAre } from '../../status/components/words.ts';
+import { nodesAre } from '../../status/components/node-names.ts';
 import { outageOf, zoneCondition, zonesDown } from '../../status/components/zones.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
 import { silences } from './marks.ts';

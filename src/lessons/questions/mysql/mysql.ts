@@ -1,5 +1,5 @@
+import { withActs } from '../../../scenario/acts/lesson-action.ts';
 import { PUBLISHED } from '../../../scenario/comparison/compare.ts';
-import { withActs } from '../../../scenario/lesson-action.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { type Micros, millis, START } from '../../../sim/engine/time.ts';
@@ -43,7 +43,7 @@ function write(moment: Moment, label: string, rateUs: number, first?: Act): Ques
   const [{ timeUs, n } = START] = moment.back();
   const at = { timeUs, n };
   const acts = first ? [first, act] : [act];
-  const next = withActs({ run: moment.run, at }, acts);
+  const next = withActs(moment.run, at, acts);
   let doneUs: Micros | null = null;
   return {
     label,

@@ -1,6 +1,6 @@
-import type { Act } from '../sim/aurora/intervention.ts';
-import type { Opening } from './openings.ts';
-import type { Run } from './run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import type { Run } from '../run.ts';
 
 /** What a question or a chapter step asks the user to do. Each of the two adds its own stop condition. */
 export interface LessonAction {
@@ -10,7 +10,7 @@ export interface LessonAction {
 }
 
 /** Returns the run with `acts` appended as interventions at the given position. */
-export const withActs = ({ run, at }: Opening, acts: readonly Act[]): Run => ({
+export const withActs = (run: Run, at: Position, acts: readonly Act[]): Run => ({
   ...run,
   interventions: [...run.interventions, ...acts.map((act) => ({ at, act }))],
 });

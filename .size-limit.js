@@ -59,7 +59,7 @@ function broughtBy(name) {
   return filesOf(`src/lessons/questions/${name}/${name}.ts`).filter((file) => !there.has(file));
 }
 
-// What counts, and why there are two figures: docs/decisions.md, "The picture comes before the page".
+// What counts, and why there are two figures: docs/decisions.md, "The first screen loads without React".
 export default [
   { name: 'Up to the first live picture', path: filesOf(page), limit: '140 kB', gzip: true },
   { name: 'The whole page', path: filesOf(page, ...surroundings), limit: '445 kB', gzip: true },

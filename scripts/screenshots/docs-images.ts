@@ -44,6 +44,8 @@ await captureBuiltPage(async (browser, url) => {
       // Questions then skip their animations. The first screen needs its messages in flight.
       reducedMotion: fragment === '' ? 'no-preference' : 'reduce',
     });
+    // tsx wraps named functions in `__name`, including those that `rest` runs in the page.
+    await page.addInitScript('globalThis.__name = (fn) => fn');
     await page.goto(`${url}${fragment}`);
     await prepare(page);
     await page.evaluate(async () => {

@@ -1,4 +1,4 @@
-# A million seeds in a hundred pods. Its image has Redoscope installed; all pods write to one volume.
+# Fuzzes a million seeds in 100 pods. The image must have Redoscope installed, and all pods write to one volume.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -7,7 +7,7 @@ spec:
   completionMode: Indexed
   completions: 100
   parallelism: 10
-  # A pod that was stopped goes on with its file.
+  # A restarted pod resumes from its results file.
   backoffLimit: 100
   template:
     spec:

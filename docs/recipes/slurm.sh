@@ -1,6 +1,6 @@
 #!/bin/bash
-# A million seeds on a hundred nodes: `sbatch slurm.sh`, in a folder that all nodes share.
-# For the shards that `redoscope join` misses: `sbatch --array=7,12 slurm.sh`.
+# Fuzzes a million seeds in 100 tasks. Run `sbatch slurm.sh` in a directory that all nodes share.
+# To rerun shards that `redoscope join` reports as missing: `sbatch --array=7,12 slurm.sh`.
 #SBATCH --job-name=redoscope
 #SBATCH --array=1-100
 #SBATCH --cpus-per-task=4

@@ -1,12 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { CODE_BLOCKS, DOC_PAGES } from './docs.testkit.ts';
 import { commandFrom } from './node/cli/arguments.ts';
 import { createProgram } from './node/cli/program.ts';
-
-const PAGES = ['README.md', ...readdirSync('docs').map((name) => join('docs', name))].filter(
-  (path) => path.endsWith('.md'),
-);
 
 /** The names that GitHub gives to the headings of a page. */
 const anchorsOf = (path: string): readonly string[] =>
@@ -30,7 +27,7 @@ const isUnderstood = (line: string): boolean =>
 
 /** Everything of a kind in the docs, each with its page. */
 const found = (kind: RegExp): readonly (readonly [page: string, text: string])[] =>
-  PAGES.flatMap((page) =>
+  DOC_PAGES.flatMap((page) =>
     [...readFileSync(page, 'utf8').matchAll(kind)].map(([, text = '']) => [page, text] as const),
   );
 
@@ -60,4 +57,42 @@ describe('the CLI reference', () => {
       for (const { flags } of options) expect(section).toContain(`\`${flags}\``);
     },
   );
+});
+
+describe('the code blocks in the docs', () => {
+  /** Diagrams and sample output. */
+  const NOT_EXAMPLES = ['mermaid', 'text'];
+
+  /** The test that runs each kind of example. Without `page` it runs all pages; with `limit`, only the first blocks. */
+  const RUNNERS: readonly { language: string; page?: string; limit?: number; test: string }[] = [
+    { language: 'sh', test: 'src/docs-commands.test.ts' },
+    { language: 'sql', test: 'src/docs-data.test.ts' },
+    { language: 'json', page: 'docs/scenario.md', test: 'src/docs-data.test.ts' },
+    { language: 'json', page: 'docs/trace.md', limit: 1, test: 'src/scenario/files/trace.test.ts' },
+    {
+      language: 'json',
+      page: 'docs/shards.md',
+      limit: 1,
+      test: 'src/node/cli/shards/shards.test.ts',
+    },
+    { language: 'js', page: 'docs/package.md', test: 'e2e/package/package.spec.ts' },
+    { language: 'js', page: 'docs/console.md', test: 'e2e/embedding/docs-examples.spec.ts' },
+    { language: 'js', page: 'docs/embedding.md', test: 'e2e/embedding/docs-examples.spec.ts' },
+    { language: 'html', page: 'docs/embedding.md', test: 'e2e/embedding/docs-examples.spec.ts' },
+  ];
+
+  it('are all run by a test', () => {
+    const tested = RUNNERS.flatMap(({ language, page, limit }) =>
+      CODE_BLOCKS.filter(
+        (block) => block.language === language && (page === undefined || block.page === page),
+      ).slice(0, limit),
+    );
+    const examples = CODE_BLOCKS.filter(({ language }) => !NOT_EXAMPLES.includes(language));
+    expect(examples.length).toBeGreaterThan(30);
+    expect(examples.filter((block) => !tested.includes(block))).toEqual([]);
+  });
+
+  it.each(RUNNERS)('in $language are read by $test', ({ page = 'DOC_PAGES', test }) => {
+    expect(readFileSync(test, 'utf8')).toContain(page);
+  });
 });

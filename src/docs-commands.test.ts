@@ -1,0 +1,122 @@
+/** Runs the shell examples of every page in order, in a temporary folder, with the bundled CLI. */
+import { spawnSync } from 'node:child_process';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { DOC_PAGES, examplesIn } from './docs.testkit.ts';
+import { bundledProgram } from './node/cli/long/program.testkit.ts';
+
+/** Commands that install, build or test the repository, each with the file that runs it or its steps. */
+const COVERED_ELSEWHERE: readonly (readonly [command: RegExp, coveredBy: string])[] = [
+  // The end-to-end tests use the same build and preview server.
+  [/^npm start$/, 'playwright.config.ts'],
+  [/^npm (test|run (lint|test:slow))$/, '.ci/run'],
+  [/^npx vitest run \S+$/, '.ci/run'],
+  [/^npm run build$/, '.github/workflows/publish.yml'],
+  [/^npm install git\+file:\S+$/, 'e2e/package/from-source.spec.ts'],
+  [/^npm install \S+\.tgz$/, 'e2e/package/package.spec.ts'],
+];
+
+/** Long examples run with these smaller sizes. */
+const SHRINK: readonly (readonly [RegExp, string])[] = [
+  [/--seeds 1\.\.\d+(?=.*--shard)/, '--seeds 1..2'],
+  [/--seeds 1\.\.\d+\b(?!.*--shard)/, '--seeds 1'],
+  [/redoscope fuzz(?!.*--seeds)/, '$& --seeds 1'],
+  [/redoscope (fuzz|lab)(?!.*--workers)/, '$& --workers 1'],
+  [/runs=\d{3,}/, 'runs=20&ms=50'],
+  [/^seq 100 /, 'seq 1 '],
+];
+
+/** Stands in for GNU parallel, which may not be installed: it runs the jobs one after another. */
+const PARALLEL = `parallel() {
+  while [ "$1" != redoscope ]; do shift; done
+  while read -r job; do $(echo "$@" | sed "s/{}/$job/g") || return; done
+}`;
+
+const { scripts } = JSON.parse(readFileSync('package.json', 'utf8'));
+
+const commandsOf = (page: string): readonly string[] =>
+  examplesIn(page, 'sh')
+    .flatMap((code) => code.replaceAll('\\\n', '').split('\n'))
+    .map((line) => line.replace(/(^|\s)#.*/, '').trim())
+    .filter((line) => line !== '');
+
+const withoutVariables = (command: string): string => command.replace(/^([A-Z_]+=\S+ )+/, '');
+
+const coverOf = (command: string): string | undefined =>
+  COVERED_ELSEWHERE.find(([pattern]) => pattern.test(withoutVariables(command)))?.[1];
+
+function runnable(command: string): string {
+  const direct = command
+    .replace(/npx redoscope|npm run --silent sim --/, 'redoscope')
+    .replace(/npm run fuzz( --(?= ))?/, 'redoscope fuzz --endless');
+  // Any other program could install packages or never end.
+  expect(direct, 'List this command in COVERED_ELSEWHERE').toMatch(
+    /^(redoscope|mkdir|seq \d+ \| parallel) /,
+  );
+  return SHRINK.reduce((text, [long, short]) => text.replace(long, short), direct);
+}
+
+let root = '';
+
+beforeAll(() => {
+  root = mkdtempSync(join(tmpdir(), 'redoscope-docs-'));
+  cpSync(dirname(bundledProgram()), join(root, 'lib'), { recursive: true });
+  symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
+  writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
+  // `html` fills in a page from the build. Unit tests run without one, so it gets the page's template.
+  cpSync('index.html', join(root, 'dist/index.html'));
+  cpSync('src/web/standalone/standalone.html', join(root, 'dist/standalone.html'));
+}, 120_000);
+
+afterAll(() => rmSync(root, { recursive: true }));
+
+function run(command: string, cwd: string) {
+  const redoscope = `redoscope() { "${process.execPath}" "${root}/lib/sim.js" "$@"; }`;
+  const script = [redoscope, PARALLEL, command].join('\n');
+  return spawnSync('sh', ['-c', script], { cwd, encoding: 'utf8', timeout: 120_000 });
+}
+
+/**
+ * Only mutations and old engines may violate an invariant. An example that names one seed reproduces a known failure.
+ * A shortened search may miss the bug, so its exit code has to match its report.
+ */
+function expectedExitCode(command: string, stdout: string): number {
+  if (!/\bfuzz .*--(mutation|engine [2-6])/.test(command)) return 0;
+  const isKnownFailure = /--seeds (\d+)(\.\.\1)?( |$)/.test(command);
+  return isKnownFailure || JSON.parse(stdout).violations > 0 ? 1 : 0;
+}
+
+describe.each(DOC_PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) => {
+  it.each(commandsOf(page))(
+    '%s',
+    (command) => {
+      const [, script] = /\bnpm (?:run (?:--silent )?|(?=start|test))(\S+)/.exec(command) ?? [];
+      if (script) expect(Object.keys(scripts)).toContain(script);
+
+      const coveredBy = coverOf(command);
+      if (coveredBy) {
+        const paths = [coveredBy, ...(command.match(/\bsrc\/\S+/g) ?? [])];
+        expect(paths.filter((path) => !existsSync(path))).toEqual([]);
+        return;
+      }
+
+      const cwd = join(root, page);
+      mkdirSync(cwd, { recursive: true });
+      const shortened = runnable(command);
+      const { status, stdout, stderr } = run(shortened, cwd);
+      expect(status, stderr).toBe(expectedExitCode(command, stdout));
+    },
+    120_000,
+  );
+});

@@ -20,8 +20,7 @@ import { bundledProgram } from './node/cli/long/program.testkit.ts';
 const COVERED_ELSEWHERE: readonly (readonly [command: RegExp, coveredBy: string])[] = [
   // The end-to-end tests use the same build and preview server.
   [/^npm start$/, 'playwright.config.ts'],
-  [/^npm (test|run (lint|test:slow))$/, '.ci/run'],
-  [/^npx vitest run \S+$/, '.ci/run'],
+  [/^npm test$/, '.ci/run'],
   [/^npm run build$/, '.github/workflows/publish.yml'],
   [/^npm install git\+file:\S+$/, 'e2e/package/from-source.spec.ts'],
   [/^npm install \S+\.tgz$/, 'e2e/package/package.spec.ts'],
@@ -31,7 +30,6 @@ const COVERED_ELSEWHERE: readonly (readonly [command: RegExp, coveredBy: string]
 const SHRINK: readonly (readonly [RegExp, string])[] = [
   [/--seeds 1\.\.\d+(?=.*--shard)/, '--seeds 1..2'],
   [/--seeds 1\.\.\d+\b(?!.*--shard)/, '--seeds 1'],
-  [/redoscope fuzz(?!.*--seeds)/, '$& --seeds 1'],
   [/redoscope (fuzz|lab)(?!.*--workers)/, '$& --workers 1'],
   [/runs=\d{3,}/, 'runs=20&ms=50'],
   [/^seq 100 /, 'seq 1 '],
@@ -57,9 +55,7 @@ const coverOf = (command: string): string | undefined =>
   COVERED_ELSEWHERE.find(([pattern]) => pattern.test(withoutVariables(command)))?.[1];
 
 function runnable(command: string): string {
-  const direct = command
-    .replace(/npx redoscope|npm run --silent sim --/, 'redoscope')
-    .replace(/npm run fuzz( --(?= ))?/, 'redoscope fuzz --endless');
+  const direct = command.replace(/npx redoscope|npm run --silent sim --/, 'redoscope');
   // Any other program could install packages or never end.
   expect(direct, 'List this command in COVERED_ELSEWHERE').toMatch(
     /^(redoscope|mkdir|seq \d+ \| parallel) /,
@@ -87,16 +83,6 @@ function run(command: string, cwd: string) {
   return spawnSync('sh', ['-c', script], { cwd, encoding: 'utf8', timeout: 120_000 });
 }
 
-/**
- * Only mutations and old engines may violate an invariant. An example that names one seed reproduces a known failure.
- * A shortened search may miss the bug, so its exit code has to match its report.
- */
-function expectedExitCode(command: string, stdout: string): number {
-  if (!/\bfuzz .*--(mutation|engine [2-6])/.test(command)) return 0;
-  const isKnownFailure = /--seeds (\d+)(\.\.\1)?( |$)/.test(command);
-  return isKnownFailure || JSON.parse(stdout).violations > 0 ? 1 : 0;
-}
-
 describe.each(DOC_PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) => {
   it.each(commandsOf(page))(
     '%s',
@@ -106,16 +92,14 @@ describe.each(DOC_PAGES.filter((page) => commandsOf(page).length > 0))('%s', (pa
 
       const coveredBy = coverOf(command);
       if (coveredBy) {
-        const paths = [coveredBy, ...(command.match(/\bsrc\/\S+/g) ?? [])];
-        expect(paths.filter((path) => !existsSync(path))).toEqual([]);
+        expect(existsSync(coveredBy), coveredBy).toBe(true);
         return;
       }
 
       const cwd = join(root, page);
       mkdirSync(cwd, { recursive: true });
-      const shortened = runnable(command);
-      const { status, stdout, stderr } = run(shortened, cwd);
-      expect(status, stderr).toBe(expectedExitCode(command, stdout));
+      const { status, stderr } = run(runnable(command), cwd);
+      expect(status, stderr).toBe(0);
     },
     120_000,
   );

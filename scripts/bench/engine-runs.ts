@@ -128,8 +128,8 @@ function checked(): (events: number) => void {
   const checker = new Checker(kernel);
   return (events) => {
     for (let i = 0; i < events; i++) {
-      const happening = kernel.step();
-      if (happening !== null) checker.see(happening, kernel);
+      const event = kernel.step();
+      if (event !== null) checker.see(event, kernel);
     }
   };
 }

@@ -108,7 +108,7 @@ describe('pause on', () => {
     app.player.play();
     frames.pass(20_000);
     expect(app.player.state()).toBe('paused');
-    const notes = app.player.happening(app.player.count())?.notes.map(({ type }) => type);
+    const notes = app.player.eventAt(app.player.count())?.notes.map(({ type }) => type);
     expect(notes).toContain(moment === 'commit' ? 'commit-returned' : 'acked');
   });
 
@@ -119,7 +119,7 @@ describe('pause on', () => {
     app.player.play();
     frames.pass(60_000);
     expect(app.player.state()).toBe('paused');
-    expect(app.player.happening(app.player.count())?.notes).toContainEqual(
+    expect(app.player.eventAt(app.player.count())?.notes).toContainEqual(
       expect.objectContaining({ type: 'acked', copies: 4 }),
     );
   });

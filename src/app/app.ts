@@ -1,6 +1,6 @@
 import { actDone } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
-import type { AuroraHappening } from '../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
 import { type ParseSql, SqlRunner } from './answers/sql-runner.ts';
 import { dropStaleDescription } from './browser/description.ts';
 import { leadFocus } from './browser/focus.ts';
@@ -232,17 +232,17 @@ function pauseAt(
   const passes = passing(filter, { selection, followedTxn });
   return pauseTest(pauseOn, {
     view: () => player.view(),
-    passesFilter: (happening) => !isOpenFilter(filter) && feed.teller.rows(happening).some(passes),
+    passesFilter: (event) => !isOpenFilter(filter) && feed.teller.rows(event).some(passes),
   });
 }
 
-type Test = ((happening: AuroraHappening) => boolean) | null;
+type Test = ((event: AuroraEvent) => boolean) | null;
 
 /** Each looks at every event: it keeps count of what it saw. */
 function any(...tests: readonly Test[]): Test {
   const asked = tests.filter((test) => test !== null);
   if (asked.length === 0) return null;
-  return (happening) => asked.map((test) => test(happening)).includes(true);
+  return (event) => asked.map((test) => test(event)).includes(true);
 }
 
 interface AnnouncerParts {

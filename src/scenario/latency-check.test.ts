@@ -9,9 +9,9 @@ function* notesUntil(untilUs: number): Generator<readonly [AuroraNote, number]> 
   const scenario = presetOf('latency-check') ?? DEFAULT_RUN.scenario;
   const timeline = openTimeline({ ...DEFAULT_RUN, scenario });
   for (;;) {
-    const happening = timeline.stepForward();
-    if (happening === null || happening.timeUs > untilUs) return;
-    for (const note of happening.notes) yield [note, happening.timeUs];
+    const event = timeline.stepForward();
+    if (event === null || event.timeUs > untilUs) return;
+    for (const note of event.notes) yield [note, event.timeUs];
   }
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuroraHappening } from '../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { beatOf } from '../sim/aurora/narration/beats.ts';
 import { narrate } from '../sim/aurora/narration/narrate.ts';
@@ -35,15 +35,15 @@ const lookups: Lookups = {
   writer: WRITER,
 };
 
-function happenings(): readonly AuroraHappening[] {
+function simEvents(): readonly AuroraEvent[] {
   const timeline = openTimeline({ scenario, seed: 1, interventions });
   timeline.seek(wholeMicrosecond(millis(200)));
-  return timeline.happenings(START, timeline.position);
+  return timeline.eventsBetween(START, timeline.position);
 }
 
 describe('the story of a run with every kind of fault', () => {
-  const events = happenings();
-  const stories = events.map((happening) => narrate(happening, lookups));
+  const events = simEvents();
+  const stories = events.map((event) => narrate(event, lookups));
   const told: readonly Told[] = stories.flat();
 
   it('has a line for every event, each short enough and each complete', () => {
@@ -57,7 +57,7 @@ describe('the story of a run with every kind of fault', () => {
 
   it('has its beats where stepping by beats stops', () => {
     const beats = stories.map((story) => story.some(({ beat }) => beat !== null));
-    expect(events.map((happening) => beatOf(happening) !== null)).toEqual(beats);
+    expect(events.map((event) => beatOf(event) !== null)).toEqual(beats);
   });
 
   it('tells exactly one deciding acknowledgement for each move of a group’s durable point', () => {

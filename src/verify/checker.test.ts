@@ -55,7 +55,7 @@ describe('whatever fails and comes back', () => {
       fc.property(faultyRun, ({ changes, seed, faults, requests }) => {
         const trial = new Trial(config(changes), [...faults, ...requests], { seed });
         const checker = new Checker(trial.kernel);
-        trial.watch((happening) => checker.see(happening, trial.kernel));
+        trial.watch((event) => checker.see(event, trial.kernel));
         trial.to(lengthMs(changes));
         checker.finish();
         expect(checker.violations).toEqual([]);

@@ -1,4 +1,4 @@
-import type { AuroraFlight, AuroraHappening } from '../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../sim/aurora/notes/notes.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
 import { LOAD, RESTORED, WRITER } from '../sim/aurora/volume/topology.ts';
@@ -53,20 +53,20 @@ export class Checker {
   readonly rules: number = INVARIANTS.length;
 
   /** What happened, and the world as it is after it. */
-  see(happening: AuroraHappening, world: World): void {
+  see(event: AuroraEvent, world: World): void {
     const books = this.#books;
-    books.turnTo(happening, world);
-    const { flight, accepted } = happening;
-    this.#keeper.before(happening);
-    for (const note of happening.notes) {
+    books.turnTo(event, world);
+    const { flight, accepted } = event;
+    this.#keeper.before(event);
+    for (const note of event.notes) {
       this.#all(NOTES.get(note.type), note);
       this.#keeper.noted(note);
     }
     if (accepted) this.#all(ARRIVED.get(flight.type), flight);
     this.#actor(flight, accepted);
-    for (const sent of happening.sent) this.#all(SENT.get(sent.type), sent);
-    this.#keeper.after(happening);
-    this.#clients(happening);
+    for (const sent of event.sent) this.#all(SENT.get(sent.type), sent);
+    this.#keeper.after(event);
+    this.#clients(event);
     this.#events++;
     if (this.#events % SELDOM === 0) this.finish();
   }
@@ -109,7 +109,7 @@ export class Checker {
   }
 
   /** Passes on what clients can observe of an event, and nothing else. A restored volume has a history of its own. */
-  #clients({ flight, accepted, sent }: AuroraHappening): void {
+  #clients({ flight, accepted, sent }: AuroraEvent): void {
     if (accepted && flight.type === 'REPLY') {
       const anomaly = this.#history.reply(flight.to, flight.from, flight.message);
       if (anomaly) {

@@ -71,7 +71,7 @@ export function interrupted(
   );
   const trial = new Trial(config, all, { seed });
   const checker = new Checker(trial.kernel);
-  trial.watch((happening) => checker.see(happening, trial.kernel));
+  trial.watch((event) => checker.see(event, trial.kernel));
   trial.to((at.timeUs + HEALED_AFTER) / 1_000);
   const rests = (): boolean =>
     checker.violations.length > 0 || (trial.kernel.count % 64 === 0 && checker.open().length === 0);

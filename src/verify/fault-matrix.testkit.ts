@@ -122,11 +122,11 @@ export class Played {
     this.#row = row;
     this.trial = new Trial(cluster(row.changes), acts, { seed });
     this.checker = new Checker(this.trial.kernel);
-    this.trial.watch((happening) => {
-      this.checker.see(happening, this.trial.kernel);
-      for (const note of happening.notes)
+    this.trial.watch((event) => {
+      this.checker.see(event, this.trial.kernel);
+      for (const note of event.notes)
         if (note.type === 'commit-returned')
-          this.commits.push({ by: happening.flight.to, atUs: happening.timeUs, lsn: note.lsn });
+          this.commits.push({ by: event.flight.to, atUs: event.timeUs, lsn: note.lsn });
     });
     this.trial.to(quietMs);
     if (!row.isFinal) this.trial.until(() => this.#rests(), 30);

@@ -17,9 +17,9 @@ function longRead(endpoint: string, more: readonly Intervention[], changes: Chan
   checked(trial);
   const results: Reply['result'][] = [];
   const undoWaitsUs: number[] = [];
-  trial.watch((happening) => {
-    const { message } = happening.flight;
-    if (waitsForUndoSpace(happening, trial.kernel)) undoWaitsUs.push(happening.timeUs);
+  trial.watch((event) => {
+    const { message } = event.flight;
+    if (waitsForUndoSpace(event, trial.kernel)) undoWaitsUs.push(event.timeUs);
     if (message.type === 'REPLY' && message.session === SESSION && message.result?.kind === 'rows')
       results.push(message.result);
   });

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
 import { membershipIn, workIn } from '../sim/aurora/control/control-work.ts';
 import { type EngineVersion, playsBy } from '../sim/aurora/settings/engine-version.ts';
 import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
@@ -42,7 +42,7 @@ export class OlderEngineFaults {
     return this.#found;
   }
 
-  see(event: AuroraHappening, world: World): void {
+  see(event: AuroraEvent, world: World): void {
     if (this.#found !== null || !hasKnownFaults(world.network.cluster.config.engine)) return;
     if (this.#acknowledgesLostCommit(event, world)) this.#found = 'lost-commit';
     else if (launchesInFailedZone(event, world)) this.#found = 'instance-in-failed-zone';
@@ -51,7 +51,7 @@ export class OlderEngineFaults {
       this.#found = stuckRecovery(event.flight.to, world);
   }
 
-  #acknowledgesLostCommit({ flight, sent }: AuroraHappening, world: World): boolean {
+  #acknowledgesLostCommit({ flight, sent }: AuroraEvent, world: World): boolean {
     if (flight.type !== 'QUERY') return false;
     const { session, statement } = flight.message;
     if (statement.kind !== 'begin' && statement.kind !== 'commit') return false;
@@ -69,7 +69,7 @@ export class OlderEngineFaults {
   }
 }
 
-function launchesInFailedZone({ notes }: AuroraHappening, world: World): boolean {
+function launchesInFailedZone({ notes }: AuroraEvent, world: World): boolean {
   return notes.some((note) => {
     if (note.type !== 'failover' || note.step !== 'launching' || note.to === null) return false;
     const az = zoneOfInstance(note.to);

@@ -27,9 +27,9 @@ describe('what a replica may fail to show (I25)', () => {
     ]);
     const checker = new Checker(trial.kernel);
     const answers: (readonly [from: string, rows: number])[] = [];
-    trial.watch((happening) => {
-      checker.see(happening, trial.kernel);
-      for (const { type, from, message } of happening.sent) {
+    trial.watch((event) => {
+      checker.see(event, trial.kernel);
+      for (const { type, from, message } of event.sent) {
         const result = type === 'REPLY' ? message.result : null;
         if (result?.kind === 'rows') answers.push([from, result.rows.length]);
       }

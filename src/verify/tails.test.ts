@@ -20,7 +20,7 @@ function played(mutations: readonly MutationName[], acts: ReturnType<typeof at>[
   });
   const trial = new Trial(cluster, acts);
   const checker = new Checker(trial.kernel);
-  trial.watch((happening) => checker.see(happening, trial.kernel));
+  trial.watch((event) => checker.see(event, trial.kernel));
   return { trial, checker };
 }
 

@@ -13,9 +13,9 @@ function played(untilMs: number, interventions: readonly Intervention[] = []) {
   const world = new Kernel(auroraModel(config), 1, interventions);
   const history = new LogHistory();
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
-    const happening = world.step();
-    if (happening === null) break;
-    history.read(happening);
+    const event = world.step();
+    if (event === null) break;
+    history.read(event);
   }
   return { history, view: viewOf(world) };
 }

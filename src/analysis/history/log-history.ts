@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { partsOf, type SegmentId } from '../../sim/aurora/volume/topology.ts';
@@ -55,7 +55,7 @@ export class LogHistory {
     return this.#entries;
   }
 
-  read({ timeUs, notes }: AuroraHappening): void {
+  read({ timeUs, notes }: AuroraEvent): void {
     for (const note of notes) this.#note(note, timeUs);
   }
 

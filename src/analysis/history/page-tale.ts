@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Key, Lsn, PageNo, Row } from '../../sim/database/ids.ts';
@@ -66,12 +66,9 @@ function noted(tale: PageTale, note: About, at: Position): PageTale {
 }
 
 /** The newest page asked for, after one more event; null before the first. */
-export const pageAfterEvent = (
-  tale: PageTale | null,
-  happening: AuroraHappening,
-): PageTale | null =>
-  happening.notes.reduce<PageTale | null>(
+export const pageAfterEvent = (tale: PageTale | null, event: AuroraEvent): PageTale | null =>
+  event.notes.reduce<PageTale | null>(
     (told, note) =>
-      begun(note, happening) ?? (told && isAbout(told, note) ? noted(told, note, happening) : told),
+      begun(note, event) ?? (told && isAbout(told, note) ? noted(told, note, event) : told),
     tale,
   );

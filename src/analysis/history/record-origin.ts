@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
@@ -6,27 +6,27 @@ import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 /** How a copy came by a record: from the writer, or from another copy that it asked. */
 export type CopyOrigin = { readonly from: 'writer' } | { readonly from: SegmentId };
 
-const notesOf = ({ notes }: AuroraHappening): readonly AuroraNote[] => notes;
+const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
 
-const sessionOf = (happening: AuroraHappening, lsn: Lsn): SessionId | null =>
-  notesOf(happening).flatMap((note) =>
+const sessionOf = (event: AuroraEvent, lsn: Lsn): SessionId | null =>
+  notesOf(event).flatMap((note) =>
     note.type === 'mtr-closed' && note.records.some((record) => record.lsn === lsn)
       ? [note.session]
       : [],
   )[0] ?? null;
 
-const queryOf = ({ flight }: AuroraHappening, session: SessionId): string | null => {
+const queryOf = ({ flight }: AuroraEvent, session: SessionId): string | null => {
   if (flight.type !== 'QUERY') return null;
   const query = flight.message;
   return query.session === session ? query.text : null;
 };
 
 /** Looks through events, the newest first, for the statement that a record was written for. */
-export function originOf(events: Iterable<AuroraHappening>, lsn: Lsn): string | null {
+export function originOf(events: Iterable<AuroraEvent>, lsn: Lsn): string | null {
   let session: SessionId | null = null;
-  for (const happening of events) {
-    session ??= sessionOf(happening, lsn);
-    const text = session === null ? null : queryOf(happening, session);
+  for (const event of events) {
+    session ??= sessionOf(event, lsn);
+    const text = session === null ? null : queryOf(event, session);
     if (text !== null) return text;
   }
   return null;
@@ -43,12 +43,12 @@ function cameBy(note: AuroraNote, segment: SegmentId, lsn: Lsn): readonly CopyOr
 
 /** Looks through events, the newest first, for how a copy came by a record. */
 export function copyOriginOf(
-  events: Iterable<AuroraHappening>,
+  events: Iterable<AuroraEvent>,
   segment: SegmentId,
   lsn: Lsn,
 ): CopyOrigin | null {
-  for (const happening of events) {
-    const [origin] = notesOf(happening).flatMap((note) => cameBy(note, segment, lsn));
+  for (const event of events) {
+    const [origin] = notesOf(event).flatMap((note) => cameBy(note, segment, lsn));
     if (origin) return origin;
   }
   return null;

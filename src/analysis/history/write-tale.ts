@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Query } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
@@ -30,7 +30,7 @@ const WRITES: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
 const isWrite = ({ statement }: Query): boolean => WRITES.includes(statement.kind);
 
-function begun({ flight, ...at }: AuroraHappening): WriteTale | null {
+function begun({ flight, ...at }: AuroraEvent): WriteTale | null {
   if (flight.type !== 'QUERY') return null;
   const query = flight.message;
   if (!isWrite(query)) return null;
@@ -80,16 +80,16 @@ function noted(before: WriteTale, note: AuroraNote, at: Position): WriteTale {
   return { ...tale, storedBy, passed: [...tale.passed, placeOf(at)] };
 }
 
-const isAnswer = ({ session, passed }: WriteTale, { flight }: AuroraHappening): boolean =>
+const isAnswer = ({ session, passed }: WriteTale, { flight }: AuroraEvent): boolean =>
   passed.length === WRITE_STATIONS.length - 1 &&
   flight.type === 'REPLY' &&
   flight.message.session === session;
 
 /** The newest write after one more event; null before the first. */
-export function afterEvent(tale: WriteTale | null, happening: AuroraHappening): WriteTale | null {
-  const fresh = begun(happening);
+export function afterEvent(tale: WriteTale | null, event: AuroraEvent): WriteTale | null {
+  const fresh = begun(event);
   const now = fresh ?? tale;
   if (now === null) return null;
-  if (isAnswer(now, happening)) return { ...now, passed: [...now.passed, placeOf(happening)] };
-  return happening.notes.reduce((told, note) => noted(told, note, happening), now);
+  if (isAnswer(now, event)) return { ...now, passed: [...now.passed, placeOf(event)] };
+  return event.notes.reduce((told, note) => noted(told, note, event), now);
 }

@@ -1,17 +1,17 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Errand } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** Below 0 for what comes before the event wanted, above 0 for what comes after it; null when it does not say. */
-export type EventOrder = (happening: AuroraHappening) => number | null;
+export type EventOrder = (event: AuroraEvent) => number | null;
 
-type Events = Pick<RunPlayer, 'kept' | 'happening'>;
+type Events = Pick<RunPlayer, 'kept' | 'eventAt'>;
 
 /** Accounts let go of are computed anew so many at a time. */
 const CHUNK = 512;
 
 interface Placed {
-  readonly happening: AuroraHappening;
+  readonly event: AuroraEvent;
   readonly place: number;
 }
 
@@ -23,9 +23,9 @@ function* firstPlaced(
   to: number,
 ): Errand<Placed | null> {
   for (let at = from; at <= to; at++) {
-    const happening = player.happening(at);
-    const place = happening && order(happening);
-    if (happening && place !== null) return { happening, place };
+    const event = player.eventAt(at);
+    const place = event && order(event);
+    if (event && place !== null) return { event, place };
     if (at % CHUNK === 0) yield;
   }
   return null;
@@ -39,14 +39,14 @@ function* firstPlaced(
 export function* findEvent(
   player: Events,
   order: EventOrder,
-): Errand<AuroraHappening | 'never' | 'not yet'> {
+): Errand<AuroraEvent | 'never' | 'not yet'> {
   const { from, to } = player.kept();
   let [low, high] = [1, to];
   let isPassed = false;
   for (let next = from; low <= high; next = (low + high) >> 1) {
     const placed = yield* firstPlaced(player, order, next, high);
-    if (placed?.place === 0) return placed.happening;
-    if (placed && placed.place < 0) low = placed.happening.count + 1;
+    if (placed?.place === 0) return placed.event;
+    if (placed && placed.place < 0) low = placed.event.count + 1;
     else high = next - 1;
     isPassed ||= placed !== null && placed.place > 0;
     yield;

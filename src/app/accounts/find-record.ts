@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
@@ -7,10 +7,10 @@ import type { Errand } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type EventOrder, findEvent } from './find-event.ts';
 
-const notesOf = ({ notes }: AuroraHappening): readonly AuroraNote[] => notes;
+const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
 
-const recordsIn = (happening: AuroraHappening): readonly LogRecord[] =>
-  notesOf(happening).flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
+const recordsIn = (event: AuroraEvent): readonly LogRecord[] =>
+  notesOf(event).flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
 
 /** The first of these numbers before or after one, or that it is among them. */
 const placeAmong = (numbers: readonly number[], wanted: number): number | null => {
@@ -28,15 +28,15 @@ const begunBy = (note: AuroraNote): readonly TxnId[] => {
 /** Tells where a transaction got its number. */
 export const beginningOf =
   (txn: TxnId): EventOrder =>
-  (happening) =>
-    placeAmong(notesOf(happening).flatMap(begunBy), txn);
+  (event) =>
+    placeAmong(notesOf(event).flatMap(begunBy), txn);
 
 /** Tells where a record was written. */
 export const closingOf =
   (lsn: Lsn): EventOrder =>
-  (happening) =>
+  (event) =>
     placeAmong(
-      recordsIn(happening).map((record) => record.lsn),
+      recordsIn(event).map((record) => record.lsn),
       lsn,
     );
 
@@ -45,7 +45,7 @@ export class RecordReader {
   readonly #player: RunPlayer;
   readonly #lsn: Lsn;
   #run: Run | null = null;
-  #found: AuroraHappening | 'never' | 'not yet' = 'not yet';
+  #found: AuroraEvent | 'never' | 'not yet' = 'not yet';
 
   constructor(player: RunPlayer, lsn: Lsn) {
     this.#player = player;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { SLOTS, type Slot, segmentId } from '../../sim/aurora/volume/topology.ts';
@@ -80,7 +80,7 @@ const view = (to: number): AuroraNote => ({
 function follow(...notes: readonly AuroraNote[]): Following {
   const follower = new Follower(subject);
   notes.forEach((note, i) => {
-    follower.read({ timeUs: i + 1, n: 1, notes: [note] } as unknown as AuroraHappening);
+    follower.read({ timeUs: i + 1, n: 1, notes: [note] } as unknown as AuroraEvent);
   });
   return follower.result();
 }

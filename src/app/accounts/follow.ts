@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { lsnRange } from '../../sim/aurora/narration/words.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
@@ -74,7 +74,7 @@ export class Follower {
     return (isAllDone && isAllHeard) || (this.#endedWith !== null && this.#endedWith < since);
   }
 
-  read({ count, timeUs, n, notes }: AuroraHappening): void {
+  read({ count, timeUs, n, notes }: AuroraEvent): void {
     this.#at = { timeUs, n };
     this.#event = count;
     for (const note of notes) this.#note(note);

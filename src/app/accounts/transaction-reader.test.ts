@@ -15,7 +15,7 @@ function told(player: RunPlayer, txn: number): Following {
 
 const returned = (player: RunPlayer): readonly NoteOf<'commit-returned'>[] =>
   player
-    .happenings()
+    .events()
     .flatMap(({ notes }) => notes)
     .filter((note) => note.type === 'commit-returned');
 

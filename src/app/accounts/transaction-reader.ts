@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
@@ -33,7 +33,7 @@ export class TransactionReader {
   readonly #player: RunPlayer;
   readonly #txn: TxnId;
   #run: Run | null = null;
-  #begun: AuroraHappening | 'never' | 'not yet' = 'not yet';
+  #begun: AuroraEvent | 'never' | 'not yet' = 'not yet';
   /** Where its statement came in, and how far it was read from there. */
   #first = 0;
   #count = 0;
@@ -66,8 +66,8 @@ export class TransactionReader {
     const session = sessionIn(this.#begun, this.#txn);
     this.#first = count;
     for (let at = count; at > Math.max(0, count - FARTHEST_BACK); at--) {
-      const happening = this.#player.happening(at);
-      if (happening && asks(happening, session)) {
+      const event = this.#player.eventAt(at);
+      if (event && asks(event, session)) {
         this.#first = at;
         return;
       }
@@ -84,20 +84,20 @@ export class TransactionReader {
     const follower = this.#follower;
     while (this.#count < now && !follower.isOver(this.#count - FARTHEST_ON)) {
       this.#count++;
-      const happening = this.#player.happening(this.#count);
-      if (happening) follower.read(happening);
+      const event = this.#player.eventAt(this.#count);
+      if (event) follower.read(event);
       if (this.#count % CHUNK === 0) yield;
     }
     return follower.result();
   }
 }
 
-const notesOf = ({ notes }: AuroraHappening): readonly AuroraNote[] => notes;
+const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
 
-const sessionIn = (happening: AuroraHappening, txn: TxnId): number | null =>
-  notesOf(happening).flatMap((note) =>
+const sessionIn = (event: AuroraEvent, txn: TxnId): number | null =>
+  notesOf(event).flatMap((note) =>
     note.type === 'transaction-begun' && note.txn === txn ? [note.session] : [],
   )[0] ?? null;
 
-const asks = (happening: AuroraHappening, session: number | null): boolean =>
-  notesOf(happening).some((note) => note.type === 'statement' && note.session === session);
+const asks = (event: AuroraEvent, session: number | null): boolean =>
+  notesOf(event).some((note) => note.type === 'statement' && note.session === session);

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Submit } from '../../sim/aurora/messages/messages.ts';
 import type { ClientView, ClusterView } from '../../sim/aurora/view/view.ts';
@@ -44,9 +44,9 @@ export class AnswerWatch {
   /** Whether a connection still waits for an answer to the act. */
   waits = (client: ActorId): boolean => this.#asked.has(client);
 
-  read(happening: AuroraHappening): void {
-    const { flight, accepted, timeUs } = happening;
-    this.#passedOn(happening);
+  read(event: AuroraEvent): void {
+    const { flight, accepted, timeUs } = event;
+    this.#passedOn(event);
     const others = this.#asked.get(flight.to);
     if (flight.type !== 'REPLY' || !accepted || others === undefined) return;
     this.#heardUs = timeUs;
@@ -54,7 +54,7 @@ export class AnswerWatch {
     if (!client || unanswered(client) <= others) this.#asked.delete(flight.to);
   }
 
-  #passedOn({ flight, sent }: AuroraHappening): void {
+  #passedOn({ flight, sent }: AuroraEvent): void {
     const { type, message, order, to } = flight;
     // What an act asks for is put on its way just before the act itself is accounted for.
     if (type === 'INTERVENTION' && message.intervention.act === this.#act)

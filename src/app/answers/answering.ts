@@ -51,7 +51,7 @@ function listen(player: RunPlayer, store: AppStore, act: Act): void {
   const asked = interventions.find((each) => each.act === act);
   if (!asked) return;
   const watch = new AnswerWatch(act, () => player.view());
-  for (const happening of player.happenings(asked.at, player.position())) watch.read(happening);
+  for (const event of player.events(asked.at, player.position())) watch.read(event);
   if (watch.isOver) return;
   const fromUs = player.position().timeUs;
   const slowness = Math.max(1, scenario.config.latencyPermille / 1_000);
@@ -64,9 +64,9 @@ function listen(player: RunPlayer, store: AppStore, act: Act): void {
     return all.length > 0 && !all.includes(null);
   };
   player.playFor({
-    comes: (happening) => {
-      watch.read(happening);
-      return happening.flight.type === 'REPLY' && watch.isOver && !othersWait(player);
+    comes: (event) => {
+      watch.read(event);
+      return event.flight.type === 'REPLY' && watch.isOver && !othersWait(player);
     },
     untilUs: () =>
       Math.max(fromUs, watch.heardUs) + slowness * (isHopeless() ? HOPELESS_US : PATIENCE_US),

@@ -19,7 +19,7 @@ describe('a page from the log', () => {
   it('is asked for by a replica that lacks it, and seen on its way until it has come', async () => {
     const { app, api, frames, command } = await desk();
     const { player, store } = app;
-    const newest = () => player.happening(player.count())?.notes ?? [];
+    const newest = () => player.eventAt(player.count())?.notes ?? [];
     await api.seek(20_000);
     store.getState().setTab('metrics');
     expect(command.enabled()).toBe(true);
@@ -42,7 +42,7 @@ describe('a page from the log', () => {
     expect(newest()).toContainEqual(
       expect.objectContaining({ type: 'page-admitted', instance: 'R1' }),
     );
-    const notes = player.happenings().flatMap((happening) => happening.notes);
+    const notes = player.events().flatMap((event) => event.notes);
     expect(notes).toContainEqual(
       expect.objectContaining({ type: 'record-applied', instance: 'R1' }),
     );

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { openReplicas } from '../../status/components/machines.ts';
@@ -23,7 +23,7 @@ const WAY: readonly (readonly [until: PageNote['type'], rateUs: Micros])[] = [
 /** A page that nobody brings is not waited for longer. */
 const PATIENCE_US = 5_000;
 
-const askedIn = ({ notes }: AuroraHappening): Asked | undefined =>
+const askedIn = ({ notes }: AuroraEvent): Asked | undefined =>
   notes.find((note) => note.type === 'page-requested');
 
 /** True, or why no page has to be built. */
@@ -35,14 +35,11 @@ function isMissing(player: RunPlayer): true | string {
 }
 
 /** Plays until something has come. False when it has not, or somebody did something else meanwhile. */
-function playUntil(
-  player: RunPlayer,
-  comes: (happening: AuroraHappening) => boolean,
-): Promise<boolean> {
+function playUntil(player: RunPlayer, comes: (event: AuroraEvent) => boolean): Promise<boolean> {
   const untilUs = player.position().timeUs + PATIENCE_US;
   let come = false;
-  const see = (happening: AuroraHappening): boolean => {
-    come ||= comes(happening);
+  const see = (event: AuroraEvent): boolean => {
+    come ||= comes(event);
     return come;
   };
   player.playFor({ comes: see, untilUs: () => untilUs, missed: () => {} });
@@ -57,10 +54,10 @@ function playUntil(
 
 /** Goes to where a page is asked for, and plays slowly from there until it has come. */
 async function watchPage(player: RunPlayer): Promise<void> {
-  player.stepTo((happening) => askedIn(happening) !== undefined);
+  player.stepTo((event) => askedIn(event) !== undefined);
   if (!(await player.settled())) return;
   player.finishStep();
-  const last = player.happening(player.count());
+  const last = player.eventAt(player.count());
   const asked = last && askedIn(last);
   if (!asked) return;
   const usualUs = player.rateUs();

@@ -155,8 +155,8 @@ describe('window.redoscope', () => {
   it('computes no more of a long run anew than the events that are wanted', async () => {
     const { app, api } = await testApp();
     await api.seek(50_000);
-    const all = vi.spyOn(app.player, 'happenings');
-    const one = vi.spyOn(app.player, 'happening');
+    const all = vi.spyOn(app.player, 'events');
+    const one = vi.spyOn(app.player, 'eventAt');
     expect(api.events({ limit: 3 })).toHaveLength(3);
     const read = all.mock.results.flatMap(({ value }) => value).length + one.mock.calls.length;
     expect(read).toBeLessThan(app.player.count() / 10);

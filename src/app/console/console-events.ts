@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { QueryResult } from '../../sim/database/statements/statement.ts';
 import type { CheckedEventQuery } from './console-arguments.ts';
 
@@ -24,7 +24,7 @@ export interface EventRow {
 /** A copy of its own, which nothing changes afterwards. */
 export const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
-export function rowOf({ flight, ...event }: AuroraHappening): EventRow {
+export function rowOf({ flight, ...event }: AuroraEvent): EventRow {
   const { type, from, to, sentUs, timer, lost, message } = flight;
   const { count, timeUs, n, accepted, notes, sent } = event;
   return plain<EventRow>({
@@ -45,7 +45,7 @@ export function rowOf({ flight, ...event }: AuroraHappening): EventRow {
 }
 
 export const matchesQuery = (
-  { flight, notes }: AuroraHappening,
+  { flight, notes }: AuroraEvent,
   { type, actor }: CheckedEventQuery,
 ): boolean =>
   (type === null || flight.type === type || notes.some((note) => note.type === type)) &&

@@ -8,10 +8,10 @@ import { type EventRow, matchesQuery, rowOf } from './console-events.ts';
 export function* eventsOf(player: RunPlayer, wanted: CheckedEventQuery): Generator<EventRow> {
   let left = wanted.limit;
   for (let count = wanted.from ? firstFrom(player, wanted.from) : 1; left > 0; count++) {
-    const happening = player.happening(count);
-    if (happening === null || comparePositions(happening, wanted.to ?? happening) > 0) return;
-    if (!matchesQuery(happening, wanted)) continue;
-    yield rowOf(happening);
+    const event = player.eventAt(count);
+    if (event === null || comparePositions(event, wanted.to ?? event) > 0) return;
+    if (!matchesQuery(event, wanted)) continue;
+    yield rowOf(event);
     left--;
   }
 }

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { NoteType } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
@@ -98,13 +98,13 @@ export class DryRun {
   }
 
   step(): void {
-    const happening = this.#fork.step();
-    if (happening === null) return;
+    const event = this.#fork.step();
+    if (event === null) return;
     this.events++;
-    if (this.#hears(happening)) this.look();
+    if (this.#hears(event)) this.look();
   }
 
-  #hears({ notes }: AuroraHappening): boolean {
+  #hears({ notes }: AuroraEvent): boolean {
     let telling = false;
     for (const fact of notes) {
       if (fact.type === 'commit-returned')

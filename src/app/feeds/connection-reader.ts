@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { transactionAfter } from '../../sim/aurora/client/client-connection.ts';
 import { isGone, isToRetry } from '../../sim/aurora/client/client-reconnect.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -43,7 +43,7 @@ export class ConnectionReader {
   readonly #connections = new Map<ActorId, Connection>();
   readonly #outcomes = new Map<Act, SqlOutcome>();
 
-  read({ accepted, flight, notes, sent, timeUs }: AuroraHappening): void {
+  read({ accepted, flight, notes, sent, timeUs }: AuroraEvent): void {
     const { message, from, to, type } = flight;
     if (type === 'INTERVENTION') this.#submitted(message.intervention.act, timeUs);
     if (type === 'REPLY' && accepted) this.#replied(to, from, message, timeUs);

@@ -13,8 +13,8 @@ async function pausedOn(moment: PauseReason, source: object): Promise<readonly s
   player.play();
   for (let passed = 0; passed < 400 && player.state() !== 'paused'; passed++) frames.pass(16);
   expect(player.state()).toBe('paused');
-  const happening = player.happening(player.count())!;
-  return [...happening.notes.map(({ type }) => type), ...(happening.flight.lost ? ['lost'] : [])];
+  const event = player.eventAt(player.count())!;
+  return [...event.notes.map(({ type }) => type), ...(event.flight.lost ? ['lost'] : [])];
 }
 
 const crash = { at: { timeUs: 3_000, n: 0 }, act: { op: 'crash', target: 'B2' } };

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { isCommit } from '../../sim/aurora/narration/beats.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -10,12 +10,12 @@ export interface PauseJudge {
   /** The cluster just after the event in question. */
   view(): ClusterView;
   /** Whether an event passes the filter of the Events panel. */
-  passesFilter(happening: AuroraHappening): boolean;
+  passesFilter(event: AuroraEvent): boolean;
 }
 
 const writesWait = (view: ClusterView): boolean => view.groups.some(({ writesOk }) => !writesOk);
 
-const notesOf = ({ notes }: AuroraHappening): readonly AuroraNote[] => notes;
+const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
 
 /** Only these can change how many copies can answer: nothing else is worth the look. */
 const changesHealth = ({ type }: AuroraNote): boolean =>
@@ -40,35 +40,33 @@ function isFailure(note: AuroraNote): boolean {
 export function pauseTest(
   moments: readonly PauseReason[],
   judge: PauseJudge,
-): ((happening: AuroraHappening) => boolean) | null {
+): ((event: AuroraEvent) => boolean) | null {
   if (moments.length === 0) return null;
   let waited = moments.includes('quorum lost') && writesWait(judge.view());
-  const losesQuorum = (happening: AuroraHappening): boolean => {
-    if (!notesOf(happening).some(changesHealth)) return false;
+  const losesQuorum = (event: AuroraEvent): boolean => {
+    if (!notesOf(event).some(changesHealth)) return false;
     const waits = writesWait(judge.view());
     const lost = waits && !waited;
     waited = waits;
     return lost;
   };
-  const is = (moment: PauseReason, happening: AuroraHappening): boolean => {
+  const is = (moment: PauseReason, event: AuroraEvent): boolean => {
     switch (moment) {
       case 'fourth ack':
-        return notesOf(happening).some(
-          (note) => note.type === 'acked' && note.copies === note.needed,
-        );
+        return notesOf(event).some((note) => note.type === 'acked' && note.copies === note.needed);
       case 'commit':
-        return isCommit(happening);
+        return isCommit(event);
       case 'quorum lost':
-        return losesQuorum(happening);
+        return losesQuorum(event);
       case 'gap':
-        return notesOf(happening).some(({ type }) => type === 'gap-found');
+        return notesOf(event).some(({ type }) => type === 'gap-found');
       case 'failure':
-        return happening.flight.lost !== null || notesOf(happening).some(isFailure);
+        return event.flight.lost !== null || notesOf(event).some(isFailure);
       case 'filter':
-        return judge.passesFilter(happening);
+        return judge.passesFilter(event);
       default:
         return unreachable(moment);
     }
   };
-  return (happening) => moments.some((moment) => is(moment, happening));
+  return (event) => moments.some((moment) => is(moment, event));
 }

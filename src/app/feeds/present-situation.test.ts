@@ -22,7 +22,7 @@ it('tells how the newest write fares, and names the copy that is looked at', asy
     awaits: false,
     awaited: null,
   });
-  const last = player.happening(player.count())?.notes.find(({ type }) => type === 'acked');
+  const last = player.eventAt(player.count())?.notes.find(({ type }) => type === 'acked');
   if (last?.type !== 'acked') throw new Error('a copy answers');
   store.getState().select({ kind: 'node', id: last.host });
   expect(situation().says).toBe(

@@ -15,7 +15,7 @@ const FARTHEST = 500;
 function placeOf(player: RunPlayer, host: string, lsn: Lsn): LookedAt | null {
   let place: number | null = null;
   for (let count = player.count(); count > player.count() - FARTHEST; count--) {
-    const notes = player.happening(count)?.notes;
+    const notes = player.eventAt(count)?.notes;
     if (!notes) break;
     for (const note of notes)
       if (note.type === 'acked' && note.host === host && note.lsn === lsn) place = note.copies;

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Lookups, Told } from '../../sim/aurora/narration/told.ts';
 import { hostOfSegment } from '../../sim/aurora/volume/topology.ts';
 import { groupOf } from '../../sim/database/pages/layout.ts';
@@ -29,7 +29,7 @@ function placesOf({ config }: Scenario): Omit<Lookups, 'writer'> {
 }
 
 /** How events are put into words. */
-export type Narrate = (happening: AuroraHappening, lookups: Lookups) => readonly Told[];
+export type Narrate = (event: AuroraEvent, lookups: Lookups) => readonly Told[];
 
 /** What is asked of a player whose run is told. */
 type Narrated = Pick<RunPlayer, 'run' | 'writerAt'>;
@@ -39,10 +39,10 @@ export class EventTeller {
   readonly #narrate: Narrate;
   readonly #player: Narrated;
   readonly #places: Omit<Lookups, 'writer'>;
-  readonly #rows = new WeakMap<AuroraHappening, readonly ToldEvent[]>();
+  readonly #rows = new WeakMap<AuroraEvent, readonly ToldEvent[]>();
   readonly #future = new WeakMap<ToldEvent, ToldEvent>();
   /** What passed the filter of the last window, which is mostly the filter of the next. */
-  #passed = new WeakMap<AuroraHappening, readonly ToldEvent[]>();
+  #passed = new WeakMap<AuroraEvent, readonly ToldEvent[]>();
   #filter: ((row: ToldEvent) => boolean) | null = null;
 
   constructor(narrate: Narrate, player: Narrated) {
@@ -51,25 +51,25 @@ export class EventTeller {
     this.#places = placesOf(player.run().scenario);
   }
 
-  rows(happening: AuroraHappening): readonly ToldEvent[] {
-    const known = this.#rows.get(happening);
+  rows(event: AuroraEvent): readonly ToldEvent[] {
+    const known = this.#rows.get(event);
     if (known) return known;
-    const { count, timeUs, n } = happening;
+    const { count, timeUs, n } = event;
     const writer = this.#player.writerAt({ timeUs, n: n - 1 });
-    const rows = this.#narrate(happening, { ...this.#places, writer }).map((told, row) => ({
+    const rows = this.#narrate(event, { ...this.#places, writer }).map((told, row) => ({
       ...told,
       key: `${count}.${row}`,
       position: { timeUs, n },
       count,
       future: false,
     }));
-    this.#rows.set(happening, rows);
+    this.#rows.set(event, rows);
     return rows;
   }
 
   /** The last row of an event that says something of the given weight; null when none does. */
-  #lastIn(happening: AuroraHappening, wanted: (row: ToldEvent) => boolean): ToldEvent | null {
-    return this.rows(happening).findLast(wanted) ?? null;
+  #lastIn(event: AuroraEvent, wanted: (row: ToldEvent) => boolean): ToldEvent | null {
+    return this.rows(event).findLast(wanted) ?? null;
   }
 
   /** The last beat at or before the present position. */
@@ -77,8 +77,8 @@ export class EventTeller {
     const { from } = player.kept();
     const least = Math.max(from, player.count() - SEARCHED);
     for (let count = player.count(); count >= least; count--) {
-      const happening = player.happening(count);
-      const row = happening && this.#lastIn(happening, ({ beat }) => beat !== null);
+      const event = player.eventAt(count);
+      const row = event && this.#lastIn(event, ({ beat }) => beat !== null);
       if (row) return row;
     }
     const [earlier] = this.#earlier(player, least, ({ beat }) => beat !== null).slice(-1);
@@ -95,30 +95,28 @@ export class EventTeller {
       .landmarks()
       .filter(({ count }) => count < before)
       .slice(-EARLIER_ROWS)
-      .flatMap((happening) => this.rows(happening).filter(passes));
+      .flatMap((event) => this.rows(event).filter(passes));
   }
 
   /** The main row of the event that made the present position; null at the start. */
   present(player: RunPlayer): ToldEvent | null {
-    const happening = player.happening(player.count());
-    if (!happening) return null;
-    return (
-      this.#lastIn(happening, ({ beat }) => beat !== null) ?? this.#lastIn(happening, () => true)
-    );
+    const event = player.eventAt(player.count());
+    if (!event) return null;
+    return this.#lastIn(event, ({ beat }) => beat !== null) ?? this.#lastIn(event, () => true);
   }
 
   /** What the last step back undid: its last beat, or else the last thing there was to tell; null after anything else. */
-  undone(player: Pick<RunPlayer, 'undid' | 'count' | 'happening'>): ToldEvent | null {
+  undone(player: Pick<RunPlayer, 'undid' | 'count' | 'eventAt'>): ToldEvent | null {
     const from = player.undid();
     if (from === null) return null;
     let found: ToldEvent | null = null;
     const least = Math.max(player.count(), from - SEARCHED);
     for (let count = from; count > least; count--) {
-      const happening = player.happening(count);
-      if (!happening) continue;
-      const beat = this.#lastIn(happening, (row) => row.beat !== null);
+      const event = player.eventAt(count);
+      if (!event) continue;
+      const beat = this.#lastIn(event, (row) => row.beat !== null);
       if (beat) return beat;
-      found ??= this.#lastIn(happening, () => true);
+      found ??= this.#lastIn(event, () => true);
     }
     return found;
   }
@@ -161,12 +159,12 @@ export class EventTeller {
     count: number,
     passes: (row: ToldEvent) => boolean,
   ): readonly ToldEvent[] {
-    const happening = player.happening(count);
-    if (!happening) return [];
-    const known = this.#passed.get(happening);
+    const event = player.eventAt(count);
+    if (!event) return [];
+    const known = this.#passed.get(event);
     if (known) return known;
-    const rows = this.rows(happening).filter(passes);
-    this.#passed.set(happening, rows);
+    const rows = this.rows(event).filter(passes);
+    this.#passed.set(event, rows);
     return rows;
   }
 }

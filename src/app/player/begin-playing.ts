@@ -1,7 +1,7 @@
 import { placesPages } from '../../analysis/history/fleet/placements.ts';
 import { openTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { beatOf, changesCluster, isCommit } from '../../sim/aurora/narration/beats.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import { FrameStats, measured } from '../clock/frame-stats.ts';
@@ -36,8 +36,7 @@ export const ALONE: Surroundings = {
   nothingAhead: () => {},
 };
 
-const isLandmark = (happening: AuroraHappening): boolean =>
-  changesCluster(happening) || placesPages(happening);
+const isLandmark = (event: AuroraEvent): boolean => changesCluster(event) || placesPages(event);
 
 const openAurora: OpenTimeline = (run) => overTimeline(openTimeline(run, isLandmark), viewOf);
 
@@ -50,7 +49,7 @@ export function beginPlaying(browser: Frames, run: Run, first: Surroundings): Pl
     {
       open: openAurora,
       frames,
-      grains: { isBeat: (happening) => beatOf(happening) !== null, isCommit },
+      grains: { isBeat: (event) => beatOf(event) !== null, isCommit },
       scenarios: () => around.scenarios(),
       pauseAt: () => around.pauseAt(),
       reducedMotion: () => around.reducedMotion(),

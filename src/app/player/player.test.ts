@@ -22,7 +22,7 @@ describe('playing', () => {
     for (let i = 0; i < 200; i++) {
       frames.pass(7, 7);
       expect(player.shownUs()).toBeGreaterThanOrEqual(player.position().timeUs);
-      const [next] = player.happenings(player.position(), at(1e9)).slice(1);
+      const [next] = player.events(player.position(), at(1e9)).slice(1);
       expect(next?.timeUs ?? Infinity).toBeGreaterThanOrEqual(player.shownUs());
     }
     expect(player.count()).toBeGreaterThan(4);

@@ -3,7 +3,7 @@ import { actDone } from '../../scenario/acts/acts.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run, Scenario } from '../../scenario/run.ts';
 import { auroraModel } from '../../sim/aurora/aurora.ts';
-import type { Aurora, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Aurora, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { protocolActions, step } from '../../sim/engine/charts/step.ts';
@@ -165,7 +165,7 @@ export const openToy: OpenTimeline = (run) => {
 const scenario = { id: 'toy', title: 'Toy', says: 'Ticks.', lengthUs: 100_000 } as Scenario;
 export const toyRun: Run = { scenario, seed: 7, interventions: [] };
 
-const notes = ({ notes }: AuroraHappening): readonly string[] => notes.map(({ type }) => type);
+const notes = ({ notes }: AuroraEvent): readonly string[] => notes.map(({ type }) => type);
 
 /** A player over the toy model and a clock moved by hand. */
 export function toyPlayer(parts: Partial<PlayerParts> = {}): {

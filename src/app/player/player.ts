@@ -1,7 +1,7 @@
 import { createActor } from 'xstate';
 import { alreadySo } from '../../scenario/acts/already.ts';
 import { MOST_INTERVENTIONS, type Run, type Scenario } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
@@ -46,7 +46,7 @@ export interface PlayerParts {
   readonly grains: Grains;
   scenarios(): readonly Scenario[];
   /** Which events stop playing; null when nobody asked for that. */
-  pauseAt(): ((happening: AuroraHappening) => boolean) | null;
+  pauseAt(): ((event: AuroraEvent) => boolean) | null;
   reducedMotion(): boolean;
   /** Whether stretches in which nothing worth telling happens are shortened. */
   guided(): boolean;
@@ -117,7 +117,7 @@ export class TimelinePlayer implements RunPlayer {
   canUndo = (): boolean => undone(this.#history) !== null;
   canRedo = (): boolean => redone(this.#history) !== null;
   writerAt = (at: Position): ActorId => this.#head.writerAt(at);
-  landmarks = (): readonly AuroraHappening[] => this.#head.landmarks();
+  landmarks = (): readonly AuroraEvent[] => this.#head.landmarks();
   skipped = (): Skipped | null => this.#running.skipped;
   undid = (): number | null => this.#undid;
   loop = (): Loop | null => this.#running.loop;
@@ -127,15 +127,15 @@ export class TimelinePlayer implements RunPlayer {
   see = <Seen>(look: (world: World) => Seen): Seen => this.#head.timeline.see(look);
   fork = (act: Act | null): Fork =>
     this.#head.timeline.fork(act === null ? [] : [{ at: this.position(), act }]);
-  happening = (count: number): AuroraHappening | null =>
-    count > this.#head.seenCount ? null : this.#head.timeline.happening(count);
+  eventAt = (count: number): AuroraEvent | null =>
+    count > this.#head.seenCount ? null : this.#head.timeline.eventAt(count);
   kept = (): { readonly from: number; readonly to: number } => ({
     from: this.#head.timeline.oldestKept,
     to: this.#head.seenCount,
   });
 
-  happenings(from: Position = START, to: Position = this.edge()): readonly AuroraHappening[] {
-    return this.#head.happenings(from, to);
+  events(from: Position = START, to: Position = this.edge()): readonly AuroraEvent[] {
+    return this.#head.events(from, to);
   }
 
   subscribe = (listener: () => void): (() => void) => this.#audience.subscribe(listener);
@@ -193,11 +193,10 @@ export class TimelinePlayer implements RunPlayer {
     this.#jump(() => this.#head.seek(to));
   }
 
-  seekStop(toUs: Micros, comes?: (happening: AuroraHappening) => boolean): void {
+  seekStop(toUs: Micros, comes?: (event: AuroraEvent) => boolean): void {
     const asked = this.#parts.pauseAt();
     // Each looks at every event: it keeps count of what it saw.
-    const stops = (happening: AuroraHappening): boolean =>
-      [asked?.(happening), comes?.(happening)].includes(true);
+    const stops = (event: AuroraEvent): boolean => [asked?.(event), comes?.(event)].includes(true);
     this.#jump(() => this.#head.seekStop(toUs, asked || comes ? stops : null));
   }
 

@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { writerFrom } from '../../sim/aurora/narration/handover.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { WRITER } from '../../sim/aurora/volume/topology.ts';
@@ -38,7 +38,7 @@ interface Origin {
 const MOST_ORIGINS = 64;
 
 /** Whether to stop after an event; null when nobody asked for that. */
-export type Stops = ((happening: AuroraHappening) => boolean) | null;
+export type Stops = ((event: AuroraEvent) => boolean) | null;
 
 /** A way that takes longer than a frame: from where to where. */
 interface Way {
@@ -120,23 +120,23 @@ export class Playhead {
     return this.#view;
   }
 
-  happenings(from: Position, to: Position): readonly AuroraHappening[] {
+  events(from: Position, to: Position): readonly AuroraEvent[] {
     const end = comparePositions(to, this.#seen) < 0 ? to : this.#seen;
-    return this.#timeline.happenings({ timeUs: from.timeUs, n: from.n - 1 }, end);
+    return this.#timeline.eventsBetween({ timeUs: from.timeUs, n: from.n - 1 }, end);
   }
 
   writerAt(at: Position): ActorId {
     const { landmarks } = this.#timeline;
     const last = landmarks.findLast(
-      (happening) => comparePositions(happening, at) <= 0 && writerFrom(happening) !== null,
+      (event) => comparePositions(event, at) <= 0 && writerFrom(event) !== null,
     );
     return (last && writerFrom(last)) ?? WRITER;
   }
 
   /** The landmarks up to the present position. */
-  landmarks(): readonly AuroraHappening[] {
+  landmarks(): readonly AuroraEvent[] {
     const { landmarks, count } = this.#timeline;
-    return landmarks.filter((happening) => happening.count <= count);
+    return landmarks.filter((event) => event.count <= count);
   }
 
   /** Another run, at its beginning. */
@@ -276,10 +276,10 @@ export class Playhead {
     }
     this.#stepping = null;
     for (let done = 1; comparePositions(this.#timeline.position, stepping.target) < 0; done++) {
-      const happening = this.#timeline.stepForward();
+      const event = this.#timeline.stepForward();
       this.#arrived();
-      if (happening === null) break;
-      if (stops(happening)) return false;
+      if (event === null) break;
+      if (stops(event)) return false;
       if (done % CHUNK === 0 && this.#slice.late()) yield;
     }
     return true;
@@ -350,15 +350,12 @@ export class Playhead {
     return 'arrived';
   }
 
-  #watch(
-    toUs: number,
-    stops: (happening: AuroraHappening) => boolean,
-  ): 'arrived' | 'late' | 'stopped' {
+  #watch(toUs: number, stops: (event: AuroraEvent) => boolean): 'arrived' | 'late' | 'stopped' {
     for (let done = 1; ; done++) {
       const next = this.#timeline.nextUs();
       if (next === null || next > toUs) break;
-      const happening = this.#timeline.stepForward();
-      if (happening !== null && stops(happening)) return 'stopped';
+      const event = this.#timeline.stepForward();
+      if (event !== null && stops(event)) return 'stopped';
       if (done % CHUNK === 0 && this.#slice.late()) return 'late';
     }
     this.#timeline.onward(afterAll(Math.floor(toUs)), CHUNK);

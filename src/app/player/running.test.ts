@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { at, crash, toyPlayer, toyRun } from './player.testkit.ts';
 
 /** Only commits are worth telling: one every two milliseconds, two seconds at the usual speed. */
-const isBeat = ({ notes }: AuroraHappening): boolean =>
+const isBeat = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'commit-returned');
 const rareBeats = { grains: { isBeat, isCommit: isBeat } };
 
@@ -19,7 +19,7 @@ describe('guided pace', () => {
       const before = player.view().timeUs;
       frames.pass(16);
       const { timeUs } = player.view();
-      const beats = player.happenings(at(before), at(timeUs)).filter(isBeat);
+      const beats = player.events(at(before), at(timeUs)).filter(isBeat);
       if (beats.length > 0) returned.push(frames.nowMs - beganMs);
     }
     for (const [i, ms] of returned.entries()) expect(ms - (returned[i - 1] ?? 0)).toBeLessThan(650);
@@ -37,7 +37,7 @@ describe('guided pace', () => {
     const there = toyPlayer().player;
     there.seek(player.position());
     expect(player.hash()).toBe(there.hash());
-    expect(player.happenings()).toEqual(there.happenings());
+    expect(player.events()).toEqual(there.events());
   });
 
   it('never skips when steady, nor where beats are near', () => {
@@ -68,7 +68,7 @@ describe('guided pace', () => {
     const { player, frames } = toyPlayer({
       ...rareBeats,
       guided: () => true,
-      pauseAt: () => (happening) => happening.timeUs === 1_250,
+      pauseAt: () => (event) => event.timeUs === 1_250,
     });
     player.play();
     frames.pass(1_000);
@@ -159,7 +159,7 @@ describe('a run that came with a script', () => {
   );
 
   it('ends there, too, when what is idle before its end is skipped', () => {
-    const isBeyond = ({ timeUs }: AuroraHappening): boolean => timeUs > 101_000;
+    const isBeyond = ({ timeUs }: AuroraEvent): boolean => timeUs > 101_000;
     const grains = { isBeat: isBeyond, isCommit: isBeyond };
     const { player, frames } = toyPlayer({ grains, guided: () => true });
     player.open(scripted, at(97_000));

@@ -173,9 +173,9 @@ export class Running {
   #pauseAt(): Stops {
     const stops = this.#parts.pauseAt();
     if (!this.awaits) return stops;
-    return (happening) => {
-      this.#awaited = this.#awaited.filter((awaited) => !awaited.comes(happening));
-      return (stops?.(happening) ?? false) || !this.awaits;
+    return (event) => {
+      this.#awaited = this.#awaited.filter((awaited) => !awaited.comes(event));
+      return (stops?.(event) ?? false) || !this.awaits;
     };
   }
 
@@ -184,9 +184,9 @@ export class Running {
     const { guided, grains } = this.#parts;
     const stops = this.#pauseAt();
     if (!guided()) return stops;
-    return (happening) => {
-      if (grains.isBeat(happening)) this.#idleness.end();
-      return stops?.(happening) ?? false;
+    return (event) => {
+      if (grains.isBeat(event)) this.#idleness.end();
+      return stops?.(event) ?? false;
     };
   }
 

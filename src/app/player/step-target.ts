@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { type Position, START } from '../../sim/engine/time.ts';
 import { CHUNK, type Errand, type TimeSlice } from '../clock/errand.ts';
 import type { Grain } from '../run/contract.ts';
@@ -6,27 +6,27 @@ import type { RunTimeline } from '../run/run-timeline.ts';
 
 /** Which events end a step, for the grains that skip some. */
 export interface Grains {
-  isBeat(happening: AuroraHappening): boolean;
-  isCommit(happening: AuroraHappening): boolean;
+  isBeat(event: AuroraEvent): boolean;
+  isCommit(event: AuroraEvent): boolean;
 }
 
 /** Where a step ends: at the next event of a grain, or at one that somebody describes. */
-export type Goal = Grain | ((happening: AuroraHappening) => boolean);
+export type Goal = Grain | ((event: AuroraEvent) => boolean);
 
 /** How far ahead a step looks: further, nothing is on its way that a person would wait for. */
 const FARTHEST = 20_000;
 
-const placeOf = ({ timeUs, n }: AuroraHappening): Position => ({ timeUs, n });
+const placeOf = ({ timeUs, n }: AuroraEvent): Position => ({ timeUs, n });
 
-const endOf = (grains: Grains, goal: Goal): ((happening: AuroraHappening) => boolean) => {
+const endOf = (grains: Grains, goal: Goal): ((event: AuroraEvent) => boolean) => {
   if (typeof goal === 'function') return goal;
   switch (goal) {
     case 'event':
       return () => true;
     case 'beat':
-      return (happening) => grains.isBeat(happening);
+      return (event) => grains.isBeat(event);
     case 'commit':
-      return (happening) => grains.isCommit(happening);
+      return (event) => grains.isCommit(event);
   }
 };
 
@@ -56,14 +56,14 @@ function nextPlace(timeline: RunTimeline): Position | null {
 
 function* lookAhead(
   timeline: RunTimeline,
-  ends: (happening: AuroraHappening) => boolean,
+  ends: (event: AuroraEvent) => boolean,
   slice: TimeSlice,
   comeBack: () => void,
 ): Errand<Position | null> {
   for (let looked = 1; looked <= FARTHEST; looked++) {
-    const happening = timeline.stepForward();
-    if (happening === null) return null;
-    if (ends(happening)) return placeOf(happening);
+    const event = timeline.stepForward();
+    if (event === null) return null;
+    if (ends(event)) return placeOf(event);
     if (looked % CHUNK > 0 || !slice.late()) continue;
     const goOn = timeline.mark();
     comeBack();
@@ -83,11 +83,11 @@ export function* findBack(
   const ends = endOf(grains, grain);
   let oldest: Position = START;
   for (let count = timeline.count - 1; count > 0; count--) {
-    const happening = timeline.happening(count);
+    const event = timeline.eventAt(count);
     // Older accounts are no longer kept: as far back as is known, rather than all the way.
-    if (happening === null) return oldest;
-    oldest = placeOf(happening);
-    if (ends(happening)) return oldest;
+    if (event === null) return oldest;
+    oldest = placeOf(event);
+    if (ends(event)) return oldest;
     if (slice.late()) yield;
   }
   return START;

@@ -36,7 +36,7 @@ describe('why it is faster than mirrored MySQL', () => {
     const { aurora, mysql } = measured();
     expect([aurora.transactions, mysql.transactions]).toEqual([2, 2]);
     const waits = player
-      .happenings()
+      .events()
       .flatMap(({ notes }) => notes)
       .flatMap((note) => (note.type === 'commit-returned' ? [note.waitedUs] : []));
     const second = waits[1] ?? 0;

@@ -55,7 +55,7 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
     expect(await press()).toBeLessThan(5_000);
     const notes = [...asking.moment().back()]
       .slice(0, player.count() - before)
-      .flatMap((happening) => happening.notes);
+      .flatMap((event) => event.notes);
     const base = notes.find((note) => note.type === 'page-base' && note.instance === 'R1');
     if (base?.type !== 'page-base') throw new Error('nobody answered');
     const host = hostOf(asking.moment(), base.segment);

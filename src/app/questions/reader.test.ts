@@ -8,7 +8,7 @@ type Asked = Awaited<ReturnType<typeof asked>>;
 /** Every commit up to now, with its time, the oldest first. */
 const commitsOf = ({ player }: Asked) =>
   player
-    .happenings()
+    .events()
     .flatMap(({ timeUs, notes }) =>
       notes
         .filter((note): note is NoteOf<'commit-returned'> => note.type === 'commit-returned')

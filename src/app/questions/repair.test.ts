@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { openTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import { asked } from './asking.testkit.ts';
@@ -11,9 +11,9 @@ function notesOf(run: Run, untilUs: number) {
   const timeline = openTimeline(run);
   const found: { readonly timeUs: number; readonly note: AuroraNote }[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
-    const happening: AuroraHappening | null = timeline.stepForward();
-    if (!happening) break;
-    const { timeUs, notes } = happening;
+    const event: AuroraEvent | null = timeline.stepForward();
+    if (!event) break;
+    const { timeUs, notes } = event;
     for (const note of notes) found.push({ timeUs, note });
   }
   return found;

@@ -1,5 +1,5 @@
 import type { Until } from '../../lessons/questions/question.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** Time runs until something has come, and then perhaps for the next thing, at another pace. */
@@ -21,17 +21,17 @@ export class Wait {
   }
 
   /** Hears every event in order; true for the one at which time stands again. */
-  hears(happening: AuroraHappening): boolean {
+  hears(event: AuroraEvent): boolean {
     const { comes, next, lingersUs = 0 } = this.#now;
-    if (this.#hasCome || !comes(happening)) return false;
+    if (this.#hasCome || !comes(event)) return false;
     if (next) {
       this.#now = next;
-      this.#untilUs = happening.timeUs + next.withinUs;
+      this.#untilUs = event.timeUs + next.withinUs;
       // One event may bring both.
-      return this.hears(happening);
+      return this.hears(event);
     }
     this.#hasCome = true;
-    this.#untilUs = happening.timeUs + lingersUs;
+    this.#untilUs = event.timeUs + lingersUs;
     return lingersUs === 0;
   }
 }

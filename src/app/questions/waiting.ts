@@ -1,5 +1,5 @@
 import type { Until } from '../../lessons/questions/question.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { Wait } from './wait.ts';
@@ -38,13 +38,13 @@ export class Waiting {
     };
     keepPace();
     if (reducedMotion()) {
-      player.stepTo((happening) => wait.hears(happening) || happening.timeUs >= wait.untilUs());
+      player.stepTo((event) => wait.hears(event) || event.timeUs >= wait.untilUs());
       const timeUs = (await player.settled()) ? wait.untilUs() : Number.POSITIVE_INFINITY;
       // A step ends at an event, which may be long after.
       if (player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
       return;
     }
-    const comes = (happening: AuroraHappening): boolean => wait.hears(happening);
+    const comes = (event: AuroraEvent): boolean => wait.hears(event);
     player.playFor({ comes, untilUs: wait.untilUs, missed: () => {} });
     this.isPaced = until.next !== undefined;
     // The player hears of another pace between two frames.

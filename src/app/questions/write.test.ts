@@ -16,10 +16,8 @@ async function askedOf(seed: number): Promise<Asked> {
 
 /** All that the writer has sent to copies since a moment, by kind. */
 const sentSince = ({ player }: Asked, timeUs: number) =>
-  Array.from({ length: player.count() }, (_, i) => player.happening(i + 1)).flatMap((happening) =>
-    happening && happening.timeUs >= timeUs
-      ? happening.notes.filter(({ type }) => type === 'batch-sent')
-      : [],
+  Array.from({ length: player.count() }, (_, i) => player.eventAt(i + 1)).flatMap((event) =>
+    event && event.timeUs >= timeUs ? event.notes.filter(({ type }) => type === 'batch-sent') : [],
   );
 
 it.each(SEEDS)(

@@ -52,10 +52,10 @@ export class FaultChecker {
 
   #seeUntil(upTo: Position, late: () => boolean): boolean {
     for (let done = 1; this.#world.reaches(upTo); done++) {
-      const happening = this.#world.step();
-      if (happening === null) break;
-      this.#checker?.see(happening, this.#world);
-      this.#faults.see(happening, this.#world);
+      const event = this.#world.step();
+      if (event === null) break;
+      this.#checker?.see(event, this.#world);
+      this.#faults.see(event, this.#world);
       if (done % CHUNK === 0 && late()) return false;
     }
     return true;

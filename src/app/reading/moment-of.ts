@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import { findEvent } from '../accounts/find-event.ts';
@@ -6,7 +6,7 @@ import { beginningOf, closingOf } from '../accounts/find-record.ts';
 import { finishedAtOnce } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
-type Events = Pick<RunPlayer, 'kept' | 'happening'>;
+type Events = Pick<RunPlayer, 'kept' | 'eventAt'>;
 
 /** A moment in the life of a record or of a transaction. */
 export type Milestone =
@@ -25,16 +25,16 @@ export function milestonePosition(player: Events, milestone: Milestone): Positio
   // From there on: what was sent twice was sent when it was sent first.
   const last = Math.min(player.kept().to, begun.count + FARTHEST);
   for (let count = begun.count; count <= last; count++) {
-    const happening = player.happening(count);
-    if (happening && isAt(happening, milestone)) {
-      const { timeUs, n } = happening;
+    const event = player.eventAt(count);
+    if (event && isAt(event, milestone)) {
+      const { timeUs, n } = event;
       return { timeUs, n };
     }
   }
   return null;
 }
 
-function isAt({ notes, sent }: AuroraHappening, milestone: Milestone): boolean {
+function isAt({ notes, sent }: AuroraEvent, milestone: Milestone): boolean {
   if (milestone.of === 'sending')
     return sent.some(
       ({ type, message }) =>

@@ -1,6 +1,6 @@
 import { PageOwners } from '../../analysis/history/fleet/page-owners.ts';
 import { placesPages } from '../../analysis/history/fleet/placements.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -8,7 +8,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 /** Whose pages are at the present position; the same object for as long as nobody gets any. */
 export class PageOwnersReader {
   #config: ClusterConfig | null = null;
-  #last: AuroraHappening | null = null;
+  #last: AuroraEvent | null = null;
   #owners: PageOwners | null = null;
 
   now(player: RunPlayer): PageOwners {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 
 import { at, crash, toyPlayer } from '../player/player.testkit.ts';
 import { RunReader } from './run-reader.ts';
@@ -7,7 +7,7 @@ import { RunReader } from './run-reader.ts';
 /** Notes every event that it is given. */
 class Counts {
   readonly counts: number[] = [];
-  read({ count }: AuroraHappening): void {
+  read({ count }: AuroraEvent): void {
     this.counts.push(count);
   }
 }

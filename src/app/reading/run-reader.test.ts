@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { RunReader } from './run-reader.ts';
 
@@ -10,7 +10,7 @@ function playerAt(count: number, kept: number) {
     run: () => run,
     count: () => count,
     kept: () => ({ from: kept, to: 100_000 }),
-    happening: (n: number) => ({ count: n }) as AuroraHappening,
+    eventAt: (n: number) => ({ count: n }) as AuroraEvent,
   };
   return player as unknown as RunPlayer;
 }
@@ -23,7 +23,7 @@ function readBy(reader: RunReader<Seen>, player: RunPlayer): readonly (number | 
 
 class Seen {
   readonly counts: number[] = [];
-  read({ count }: AuroraHappening): void {
+  read({ count }: AuroraEvent): void {
     this.counts.push(count);
   }
 }

@@ -1,10 +1,10 @@
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** Something that learns from events in order. */
 export interface Reads {
-  read(happening: AuroraHappening): void;
+  read(event: AuroraEvent): void;
 }
 
 /** Before what is kept, events are computed anew: no more than these. */
@@ -51,8 +51,8 @@ export class RunReader<R extends Reads> {
     }
     while (this.#count < end) {
       this.#count++;
-      const happening = player.happening(this.#count);
-      if (happening) reader.read(happening);
+      const event = player.eventAt(this.#count);
+      if (event) reader.read(event);
     }
     return reader;
   }

@@ -1,7 +1,7 @@
 import { lostCommit } from '../../analysis/history/commits/lost-commit.ts';
 import { type PageTale, pageAfterEvent } from '../../analysis/history/page-tale.ts';
 import { afterEvent, type WriteTale } from '../../analysis/history/write-tale.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { writerFrom } from '../../sim/aurora/narration/handover.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
@@ -26,7 +26,7 @@ export class TaleReader {
   #stations: readonly Position[] = [];
 
   /** Who became the writer last, in which run, and how far it was looked for what it found. */
-  #opened: AuroraHappening | undefined;
+  #opened: AuroraEvent | undefined;
   #openedIn: unknown = null;
   #sought = 0;
   #found: { readonly count: number; readonly lost: Lsn | null } | null = null;
@@ -70,7 +70,7 @@ export class TaleReader {
     // What it found is known some time after it began to ask.
     const count = player.count();
     while (opened && !this.#found && this.#sought < count) {
-      const notes = player.happening(++this.#sought)?.notes;
+      const notes = player.eventAt(++this.#sought)?.notes;
       if (notes?.some(({ type }) => type === 'recovery-points'))
         this.#found = { count: this.#sought, lost: lostCommit(this.back(this.#sought)) };
     }
@@ -78,11 +78,11 @@ export class TaleReader {
   }
 
   /** What has happened, the newest first. */
-  *back(from = this.#player.count()): Iterable<AuroraHappening> {
+  *back(from = this.#player.count()): Iterable<AuroraEvent> {
     for (let count = from; count > 0; count--) {
-      const happening = this.#player.happening(count);
-      if (happening === null) return;
-      yield happening;
+      const event = this.#player.eventAt(count);
+      if (event === null) return;
+      yield event;
     }
   }
 
@@ -90,12 +90,12 @@ export class TaleReader {
     let tales = { write, page };
     const stations: Position[] = [];
     for (let count = after + 1; count <= upTo; count++) {
-      const happening = this.#player.happening(count);
-      if (happening === null) continue;
+      const event = this.#player.eventAt(count);
+      if (event === null) continue;
       const passed = tales.write?.passed;
       tales = {
-        write: afterEvent(tales.write, happening),
-        page: pageAfterEvent(tales.page, happening),
+        write: afterEvent(tales.write, event),
+        page: pageAfterEvent(tales.page, event),
       };
       const last = tales.write?.passed.at(-1);
       if (last && tales.write?.passed !== passed) stations.push(last);

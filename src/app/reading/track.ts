@@ -55,12 +55,12 @@ export class TrackReader {
     const edge = player.edge();
     if (comparePositions(edge, this.#upTo) < 0) return;
     const { from, to } = player.kept();
-    const oldest = from > Math.max(1, this.#count) ? player.happening(from) : null;
+    const oldest = from > Math.max(1, this.#count) ? player.eventAt(from) : null;
     if (oldest && comparePositions(this.#upTo, oldest) < 0) {
       // How things stand is seen only of the present: until that is the edge, nothing is said.
       if (comparePositions(player.position(), edge) < 0) return;
       history.skip({ fromUs: this.#upTo.timeUs, toUs: edge.timeUs }, player.view());
-    } else for (const happening of player.happenings(this.#upTo, edge)) history.read(happening);
+    } else for (const event of player.events(this.#upTo, edge)) history.read(event);
     this.#upTo = { timeUs: edge.timeUs, n: edge.n + 1 };
     this.#count = to;
   }

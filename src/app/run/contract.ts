@@ -1,5 +1,5 @@
 import type { Run, Scenario } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
@@ -27,7 +27,7 @@ export interface Player {
   /** Plain data of the current position; the same object until an event changes it. */
   view(): ClusterView;
   /** Events already computed, oldest first; `from`/`to` inclusive, default everything kept. */
-  happenings(from?: Position, to?: Position): readonly AuroraHappening[];
+  events(from?: Position, to?: Position): readonly AuroraEvent[];
   /** Number of events up to the position. */
   count(): number;
   hash(): string;

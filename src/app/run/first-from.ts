@@ -2,15 +2,12 @@ import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 
 /** The number of the first event at or after a position. What is kept is looked at first: all else is computed anew. */
-export function firstFrom(
-  player: Pick<RunPlayer, 'kept' | 'happening'>,
-  position: Position,
-): number {
+export function firstFrom(player: Pick<RunPlayer, 'kept' | 'eventAt'>, position: Position): number {
   const { from, to } = player.kept();
   let [low, high] = [1, to + 1];
   for (let next = Math.min(from, to); low < high; next = Math.floor((low + high) / 2)) {
-    const happening = player.happening(next);
-    if (happening !== null && comparePositions(happening, position) < 0) low = next + 1;
+    const event = player.eventAt(next);
+    if (event !== null && comparePositions(event, position) < 0) low = next + 1;
     else high = next;
   }
   return low;

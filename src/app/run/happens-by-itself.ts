@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { NoteType } from '../../sim/aurora/notes/notes.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 
@@ -11,7 +11,7 @@ const TURNS: readonly NoteType[] = [
 ];
 
 /** Whether an event changes how the cluster stands, or answers a statement that was typed. */
-export const happensByItself = ({ flight, notes }: AuroraHappening): boolean =>
+export const happensByItself = ({ flight, notes }: AuroraEvent): boolean =>
   notes.some(
     (note) =>
       TURNS.includes(note.type) ||

@@ -137,8 +137,8 @@ export class MirroredRun {
   #readOn(timeline: MirroredTimeline): void {
     while (this.#read < timeline.edgeCount) {
       this.#read++;
-      const happening = timeline.happening(this.#read);
-      if (happening !== null) this.#commits.read(happening);
+      const event = timeline.eventAt(this.#read);
+      if (event !== null) this.#commits.read(event);
     }
   }
 }

@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -34,7 +34,7 @@ export interface Skipped {
 /** Something that time runs for, by itself. */
 export interface Awaited {
   /** Reads every event in order; true for the one that was waited for. */
-  comes(happening: AuroraHappening): boolean;
+  comes(event: AuroraEvent): boolean;
   /** The time at which waiting ends. It may change while one waits. */
   untilUs(): Micros;
   /** It has not come. */
@@ -68,11 +68,11 @@ export interface RunPlayer extends Player {
   /** How many times slower than asked the simulation runs; 1 when it keeps up. */
   slowBy(): number;
   /** A step forward to an event that somebody describes. */
-  stepTo(ends: (happening: AuroraHappening) => boolean): void;
+  stepTo(ends: (event: AuroraEvent) => boolean): void;
   /** Completes a step under way at once, as pressing the key again does. */
   finishStep(): void;
   /** Goes straight to the event that would stop playing, or to one that `comes` describes, or to a time before it. */
-  seekStop(toUs: Micros, comes?: (happening: AuroraHappening) => boolean): void;
+  seekStop(toUs: Micros, comes?: (event: AuroraEvent) => boolean): void;
   /** Goes to the furthest position computed. */
   seekEdge(): void;
   /** What guided pace skipped last since time began to run; null when nothing was. */
@@ -101,7 +101,7 @@ export interface RunPlayer extends Player {
   /** Returns to a branch at the moment it was left; the present run becomes a branch. */
   switchTo(branch: number): boolean;
   /** The event with this number, if its account is kept. */
-  happening(count: number): AuroraHappening | null;
+  eventAt(count: number): AuroraEvent | null;
   /** The range of events whose accounts are kept: from, to, both included; empty when to < from. */
   kept(): { readonly from: number; readonly to: number };
   /** Who the writer was at a position that has been computed: whoever opened the volume last. */
@@ -110,7 +110,7 @@ export interface RunPlayer extends Player {
    * Events up to the present position whose accounts are never let go of, oldest first: those by which
    * somebody became the writer, and those by which pages came to whom they belong to.
    */
-  landmarks(): readonly AuroraHappening[];
+  landmarks(): readonly AuroraEvent[];
   /** Reads of the present moment what its view does not tell. */
   see<Seen>(look: (world: World) => Seen): Seen;
   /**

@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import type { Aurora, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Aurora, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
@@ -11,7 +11,7 @@ export interface Fork {
   readonly position: Position;
   /** Time of the next event; null when nothing is due any more. */
   nextUs(): Micros | null;
-  step(): AuroraHappening | null;
+  step(): AuroraEvent | null;
   view(): ClusterView;
 }
 

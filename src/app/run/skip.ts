@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { afterAll, millis } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 
@@ -11,14 +11,14 @@ const STRIDES_US = [2, 8, 32, 128, 512, 2_000, 8_000, 50_000].map(millis);
  */
 export async function skipTo(
   player: RunPlayer,
-  comes: (happening: AuroraHappening) => boolean,
+  comes: (event: AuroraEvent) => boolean,
   isToCome: () => boolean,
 ): Promise<void> {
   for (const strideUs of STRIDES_US) {
     const toUs = player.position().timeUs + strideUs;
     let hasCome = false;
-    player.seekStop(toUs, (happening) => {
-      hasCome = comes(happening);
+    player.seekStop(toUs, (event) => {
+      hasCome = comes(event);
       return hasCome;
     });
     if (!(await player.settled())) return;

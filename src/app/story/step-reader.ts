@@ -1,7 +1,7 @@
 import { type Watch, watched } from '../../lessons/conditions/watch.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
 import { watchStep } from '../../lessons/steps/walk.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 
 /** Reads a run and keeps what a step has to know of the events since it began. */
@@ -18,7 +18,7 @@ export class StepReader {
     return this.#watch;
   }
 
-  read(happening: AuroraHappening): void {
-    if (comparePositions(happening, this.#since) > 0) this.#watch = watched(this.#watch, happening);
+  read(event: AuroraEvent): void {
+    if (comparePositions(event, this.#since) > 0) this.#watch = watched(this.#watch, event);
   }
 }

@@ -1,5 +1,5 @@
 import { readPlace, type StoryPlace } from '../../lessons/steps/place.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { StoryParts, Storyteller } from './storyteller.ts';
 
 /** Said where the story would be, and of whatever asked for it. */
@@ -62,7 +62,7 @@ export class StoryShelf {
   }
 
   /** A test of events for what the step waits for; null when nobody is at one that waits. */
-  pauseTest(): ((happening: AuroraHappening) => boolean) | null {
+  pauseTest(): ((event: AuroraEvent) => boolean) | null {
     return this.#teller?.pauseTest() ?? null;
   }
 

@@ -6,7 +6,7 @@ import { figuresOf } from '../../lessons/steps/figures.ts';
 import { isOnFirstStage } from '../../lessons/steps/on-first-stage.ts';
 import { printPlace, type StoryPlace } from '../../lessons/steps/place.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { Frames } from '../clock/frames.ts';
 import type { CheckerVerdict } from '../reading/verdict.ts';
@@ -182,15 +182,15 @@ export class Storyteller {
   }
 
   /** A test of events: playing stops at the one that makes the step come true. Null when nothing is waited for. */
-  pauseTest(): ((happening: AuroraHappening) => boolean) | null {
+  pauseTest(): ((event: AuroraEvent) => boolean) | null {
     const at = this.#at;
     if (!at || this.#state() !== 'waiting') return null;
     const { player } = this.#parts;
     let watch = at.reader.upToNow(player).watch;
     const around = this.#around(at);
-    return (happening) => {
-      if (happening.notes.length === 0) return false;
-      watch = watched(watch, happening);
+    return (event) => {
+      if (event.notes.length === 0) return false;
+      watch = watched(watch, event);
       return this.#isMet(at, watch, around);
     };
   }

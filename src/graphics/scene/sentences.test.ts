@@ -31,9 +31,9 @@ const UNTOUCHED = { selected: null, cursor: null } as const;
 
 describe('what a view says first is what the run did, in sixty seeds', () => {
   it('Log: so many copies have stored every record up to the line', () => {
-    for (const { happenings, view } of RUNS) {
+    for (const { happenings: events, view } of RUNS) {
       const log = new LogHistory();
-      for (const happening of happenings) log.read(happening);
+      for (const event of events) log.read(event);
       for (const { id, segments } of view.groups) {
         const look = { ...UNTOUCHED, group: id, hovered: null, columnPx: null, back: 0 };
         const { says } = logPicture(view, log.entries, look, roomOf());
@@ -109,9 +109,9 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
   });
 
   it('Metrics: no commit took longer than it says', () => {
-    const checked = RUNS.filter(({ happenings, history, view: { timeUs } }) => {
+    const checked = RUNS.filter(({ happenings: events, history, view: { timeUs } }) => {
       const metrics = new MetricsHistory(DEFAULT_RUN.scenario.config);
-      for (const happening of happenings) metrics.read(happening);
+      for (const event of events) metrics.read(event);
       const all = timeRange(metrics, { nowUs: timeUs, edgeUs: timeUs }, 'all');
       const { finding } = answersPlot(metrics, all, timeUs, []);
       const [, figure, unit] =

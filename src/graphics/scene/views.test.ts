@@ -28,10 +28,10 @@ const log = new LogHistory();
 const messages = new MessageHistory();
 const world = new Kernel(auroraModel(DEFAULT_RUN.scenario.config), 1, TROUBLE);
 while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(14)) {
-  const happening = world.step();
-  if (happening === null) break;
-  log.read(happening);
-  messages.read(happening);
+  const event = world.step();
+  if (event === null) break;
+  log.read(event);
+  messages.read(event);
 }
 const view = viewOf(world);
 const looked = {

@@ -3,7 +3,7 @@ import { PageOwners } from '../../analysis/history/fleet/page-owners.ts';
 import { placesPages } from '../../analysis/history/fleet/placements.ts';
 import { openMirrored } from '../../scenario/comparison/mirrored.ts';
 import { openTimeline } from '../../scenario/open.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -27,11 +27,11 @@ describe('whose pages are where, in the chapter on growing', () => {
     const { end, view } = stepOf(walked, id);
     const { config } = end.run.scenario;
     const timeline = openTimeline(end.run);
-    const placing: AuroraHappening[] = [];
+    const placing: AuroraEvent[] = [];
     while (timeline.position.timeUs < end.at.timeUs) {
-      const happening = timeline.stepForward();
-      if (happening === null) break;
-      if (placesPages(happening)) placing.push(happening);
+      const event = timeline.stepForward();
+      if (event === null) break;
+      if (placesPages(event)) placing.push(event);
     }
     const owners = new PageOwners(bootstrapVolume(config.volume, config), config, placing);
     return view.groups.map((group) =>

@@ -16,9 +16,9 @@ const before = viewOf(world);
 /** What is to be seen right after the first event that tells this. */
 function whenTold(type: string): ClusterView {
   for (;;) {
-    const happening = world.step();
-    if (happening === null) throw new Error(`Nothing told ${type}.`);
-    if (happening.notes.some((note) => note.type === type)) return viewOf(world);
+    const event = world.step();
+    if (event === null) throw new Error(`Nothing told ${type}.`);
+    if (event.notes.some((note) => note.type === type)) return viewOf(world);
   }
 }
 

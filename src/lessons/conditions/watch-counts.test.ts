@@ -33,8 +33,8 @@ it('counts how few of many are of a kind', () => {
   const around = { looked: [], violated: [] };
   const afterSlow = (slow: number): boolean => {
     const notes = Array.from({ length: 200 }, (_, i) => returned(i < slow ? 9_000 : 900));
-    const happening = { ...world.step(), notes };
-    const watch = watched(watchFor(allPatterns([few])), happening as Parameters<typeof watched>[1]);
+    const event = { ...world.step(), notes };
+    const watch = watched(watchFor(allPatterns([few])), event as Parameters<typeof watched>[1]);
     return holds(few, watch, viewOf(world), around);
   };
   expect(afterSlow(2)).toBe(true);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openWorld } from '../../scenario/open.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import { quiet } from '../setup/openings.ts';
 import { holds, valueAt, type Watch, watched, watchFor } from './watch.ts';
@@ -10,10 +10,10 @@ const nobody = { looked: [], violated: [] };
 const returned = { type: 'commit-returned' } as const;
 
 /** Only what is reported matters to a watch. */
-const reports = (waitedUs: number): AuroraHappening =>
+const reports = (waitedUs: number): AuroraEvent =>
   ({
     notes: [{ ...returned, txn: 1, lsn: 1, session: null, waitedUs }],
-  }) as unknown as AuroraHappening;
+  }) as unknown as AuroraEvent;
 
 const after = (waits: readonly number[]): Watch =>
   waits.reduce((watch, waitedUs) => watched(watch, reports(waitedUs)), watchFor([returned]));

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { AppendLog } from '../../sim/engine/containers/append-log.ts';
@@ -46,7 +46,7 @@ export const watchFor = (patterns: readonly Pattern[]): Watch =>
   }));
 
 /** The watch after one more event; the same one when the event meets none of its patterns. */
-export function watched(watch: Watch, { notes, timeUs }: AuroraHappening): Watch {
+export function watched(watch: Watch, { notes, timeUs }: AuroraEvent): Watch {
   let next: Watch | null = null;
   for (const note of notes) {
     if (!watch.some(({ pattern }) => meets(note, pattern))) continue;

@@ -64,12 +64,12 @@ function* outcome(puzzle: Puzzle, run: Run, upTo: Position): Judging<Judgement |
   for (let events = 1; !hasReached(world, opening.at) || !hasReached(world, upTo); events++) {
     if (events % CHUNK === 0) yield;
     const isBefore = !hasReached(world, opening.at);
-    const happening = world.step();
-    if (happening === null) break;
+    const event = world.step();
+    if (event === null) break;
     if (isBefore) continue;
-    watch = watched(watch, happening);
-    if (happening.timeUs < nextLookUs) continue;
-    nextLookUs = happening.timeUs + LOOK_EVERY_US;
+    watch = watched(watch, event);
+    if (event.timeUs < nextLookUs) continue;
+    nextLookUs = event.timeUs + LOOK_EVERY_US;
     const found = look();
     if (found) return found;
   }

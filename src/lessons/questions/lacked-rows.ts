@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { InstanceView } from '../../sim/aurora/view/view.ts';
@@ -30,7 +30,7 @@ const pageOf = (note: AuroraNote): number | null =>
 /** The newest first. `back`: what happened, the newest first. */
 export function* lackedRows(
   replica: InstanceView,
-  back: Iterable<AuroraHappening>,
+  back: Iterable<AuroraEvent>,
 ): Iterable<LackedRow> {
   const isLacked = (no: PageNo | null): boolean =>
     no !== null && !replica.cache.some((cached) => cached.page === no);

@@ -7,7 +7,7 @@ import type { QuestionRoom } from '../../graphics/scene/world/question-room.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { Opening as RunOpening } from '../../scenario/openings.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -16,7 +16,7 @@ import type { Micros } from '../../sim/engine/time.ts';
 /** How far time runs by itself. */
 export interface Until {
   /** Hears every event from now on, in order; true for the one at which time stands again. */
-  readonly comes: (happening: AuroraHappening) => boolean;
+  readonly comes: (event: AuroraEvent) => boolean;
   /** It stands again after so much simulated time in any case. */
   readonly withinUs: Micros;
   /** It goes on for so long after that: what was sent is on its way then. */
@@ -88,7 +88,7 @@ export interface Moment {
   /** Where each slider stands. */
   readonly chosen: readonly number[];
   /** What has happened, the newest first. */
-  back(): Iterable<AuroraHappening>;
+  back(): Iterable<AuroraEvent>;
   /** Reads of the present what the view does not tell. */
   see<Seen>(look: (world: World) => Seen): Seen;
 }

@@ -20,7 +20,7 @@ export function commits(count: number, withinUs: Micros): Until {
  * pace of its own makes that short.
  */
 export const CLAIMED: Until = {
-  comes: (happening) => writerFrom(happening) !== null,
+  comes: (event) => writerFrom(event) !== null,
   withinUs: seconds(30),
   rateUs: seconds(3.2),
 };
@@ -36,8 +36,8 @@ export function writePasses(
 ): Until {
   let tale = from;
   return {
-    comes: (happening) => {
-      tale = afterEvent(tale, happening);
+    comes: (event) => {
+      tale = afterEvent(tale, event);
       return tale !== null && tale.passed.length > WRITE_STATIONS.indexOf(station);
     },
     withinUs,

@@ -1,6 +1,6 @@
 import { openWorld } from '../../scenario/open.ts';
 import type { Opening } from '../../scenario/openings.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
@@ -33,7 +33,7 @@ export interface Walked extends StepWay {
 
 /** Looks on at a run, event by event: what finds broken rules, for the steps that wait for one. */
 export interface Onlooker {
-  see(happening: AuroraHappening, world: World): void;
+  see(event: AuroraEvent, world: World): void;
   readonly violated: readonly string[];
 }
 
@@ -63,10 +63,10 @@ function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked
   const run = withDeed(begin, step);
   const world = openWorld(run);
   const onlooker = onlooking(world);
-  const next = (): AuroraHappening | null => {
-    const happening = world.step();
-    if (happening) onlooker.see(happening, world);
-    return happening;
+  const next = (): AuroraEvent | null => {
+    const event = world.step();
+    if (event) onlooker.see(event, world);
+    return event;
   };
   while (!hasReached(world, begin.at)) next();
   let watch = watchStep(step);
@@ -79,9 +79,9 @@ function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked
   const most = deed.plays ? MOST_EVENTS : acts;
   let done = acts === 0 && isDone();
   for (let events = 1; !done && events <= most; events++) {
-    const happening = next();
-    if (happening === null) break;
-    watch = watched(watch, happening);
+    const event = next();
+    if (event === null) break;
+    watch = watched(watch, event);
     done = events >= acts && isDone();
   }
   const end: Opening = { run, at: world.position };

@@ -47,7 +47,7 @@ function eventsOf(
   const played = playedUntil(run, () => toUs);
   for (const event of machineEvents(played, run.scenario, fromUs)) {
     if (events.length === most)
-      return { events, cutAt: printPosition(afterAll(event.happening.timeUs)) };
+      return { events, cutAt: printPosition(afterAll(event.event.timeUs)) };
     events.push(event);
   }
   return { events, cutAt: null };

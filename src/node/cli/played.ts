@@ -1,20 +1,20 @@
 import { reportingStall } from '../../scenario/links/stall-link.ts';
 import { openWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { progressTo } from './long/progress.ts';
 
 /** The events of a run up to a time that may change on the way. */
-export function* playedUntil(run: Run, untilUs: () => Micros): Generator<AuroraHappening> {
+export function* playedUntil(run: Run, untilUs: () => Micros): Generator<AuroraEvent> {
   const world = openWorld(run);
   const passed = progressTo(untilUs);
   const step = () => world.step();
   for (;;) {
     const nextUs = world.nextUs();
-    const happening = nextUs === null || nextUs > untilUs() ? null : reportingStall(run, step);
-    if (happening === null) return;
-    passed(happening);
-    yield happening;
+    const event = nextUs === null || nextUs > untilUs() ? null : reportingStall(run, step);
+    if (event === null) return;
+    passed(event);
+    yield event;
   }
 }

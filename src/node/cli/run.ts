@@ -98,20 +98,20 @@ function carriedOut(
   for (;;) {
     const nextUs = timeline.nextUs();
     if (nextUs === null || nextUs > untilUs) break;
-    const happening = stepOrStall(timeline);
-    if (happening instanceof StallError) {
-      stall = happening;
+    const event = stepOrStall(timeline);
+    if (event instanceof StallError) {
+      stall = event;
       break;
     }
-    if (happening === null) break;
+    if (event === null) break;
     // What stays within one host takes no time, and is no message to anybody who watches a network.
-    messages += happening.sent.filter(({ atUs, sentUs }) => atUs > sentUs).length;
-    commits += commitsIn(happening.notes);
-    usage.read(happening);
-    trace?.add(happening);
-    checker?.see(happening, timeline.world);
-    faults.see(happening, timeline.world);
-    passed(happening);
+    messages += event.sent.filter(({ atUs, sentUs }) => atUs > sentUs).length;
+    commits += commitsIn(event.notes);
+    usage.read(event);
+    trace?.add(event);
+    checker?.see(event, timeline.world);
+    faults.see(event, timeline.world);
+    passed(event);
   }
   checker?.finish();
   const wallMs = performance.now() - begun;

@@ -1,7 +1,7 @@
 import { encodeLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type SequenceSubject, sequenceDiagram } from '../../scenario/sequence/sequence.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { good, type Result } from '../../sim/engine/result.ts';
 import { afterAll, millis, type Position, START } from '../../sim/engine/time.ts';
 import { inputFrom } from './input.ts';
@@ -25,35 +25,35 @@ export function sequenceCommand({ input, seed, subject }: SequenceCommand): Resu
   if (!opened.ok) return opened;
   const { run: given, remarks } = opened.value;
   const run: Run = { ...given, seed: seed ?? given.seed };
-  const { happenings, at } = played(run, subject);
+  const { events, at } = played(run, subject);
   const link = encodeLink({ run, at, play: false, title: '', ui: {} });
-  const diagram = sequenceDiagram(happenings, run, link, subject);
+  const diagram = sequenceDiagram(events, run, link, subject);
   return diagram.ok ? good({ diagram: diagram.value, remarks }) : diagram;
 }
 
 /** The events that a diagram may need, and the moment that its link opens at. */
 interface Played {
-  readonly happenings: readonly AuroraHappening[];
+  readonly events: readonly AuroraEvent[];
   readonly at: Position;
 }
 
 function played(run: Run, subject: SequenceSubject): Played {
-  const happenings: AuroraHappening[] = [];
+  const events: AuroraEvent[] = [];
   if (subject.kind === 'range') {
-    for (const happening of playedUntil(run, () => subject.toUs))
-      if (happening.timeUs >= subject.fromUs) happenings.push(happening);
-    return { happenings, at: afterAll(subject.fromUs) };
+    for (const event of playedUntil(run, () => subject.toUs))
+      if (event.timeUs >= subject.fromUs) events.push(event);
+    return { events, at: afterAll(subject.fromUs) };
   }
   let at = START;
   let untilUs = run.scenario.lengthUs;
-  for (const happening of playedUntil(run, () => untilUs)) {
-    happenings.push(happening);
-    if (!answers(happening, subject.txn)) continue;
-    at = { timeUs: happening.timeUs, n: happening.n };
-    untilUs = happening.timeUs + AFTER_US;
+  for (const event of playedUntil(run, () => untilUs)) {
+    events.push(event);
+    if (!answers(event, subject.txn)) continue;
+    at = { timeUs: event.timeUs, n: event.n };
+    untilUs = event.timeUs + AFTER_US;
   }
-  return { happenings, at };
+  return { events, at };
 }
 
-const answers = ({ notes }: AuroraHappening, txn: number): boolean =>
+const answers = ({ notes }: AuroraEvent, txn: number): boolean =>
   notes.some((note) => note.type === 'commit-returned' && note.txn === txn);

@@ -1,7 +1,7 @@
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { traceHeader, traceLine } from '../../scenario/files/trace.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { bad, good, type Result } from '../../sim/engine/result.ts';
 
 /** Lines gathered before they are written: one system call for each would take most of the time. */
@@ -9,7 +9,7 @@ const GATHERED = 1_000;
 
 /** A trace being written, one event after another. */
 export interface TraceFile {
-  add(happening: AuroraHappening): void;
+  add(event: AuroraEvent): void;
   close(): void;
 }
 
@@ -24,8 +24,8 @@ export function openTrace(path: string, run: Run): Result<TraceFile> {
     lines = [];
   };
   return good({
-    add(happening) {
-      lines.push(traceLine(happening));
+    add(event) {
+      lines.push(traceLine(event));
       if (lines.length >= GATHERED) flush();
     },
     close() {

@@ -9,9 +9,9 @@ export function checkedUpTo(run: Run, to: Position): readonly Violation[] {
   const world = openWorld(run);
   const checker = new Checker(world);
   while (world.reaches(to)) {
-    const happening = world.step();
-    if (happening === null) break;
-    checker.see(happening, world);
+    const event = world.step();
+    if (event === null) break;
+    checker.see(event, world);
   }
   checker.finish();
   return checker.violations;

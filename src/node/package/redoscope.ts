@@ -113,10 +113,10 @@ export function open(source: string | Uint8Array | object): Redoscope {
         throw new TypeError(
           `${quoted(event)} is not an event. Pass an event returned by events().`,
         );
-      const happening = player.happening(count);
-      if (happening === null) throw new TypeError(`There is no event ${count} in this run yet.`);
+      const simEvent = player.eventAt(count);
+      if (simEvent === null) throw new TypeError(`There is no event ${count} in this run yet.`);
       return teller
-        .rows(happening)
+        .rows(simEvent)
         .map(({ sentence, why, rule, source }) => ({ sentence, why, rule, source }));
     },
     violations: () => plain(checkedUpTo(player.run(), player.position())),

@@ -1,6 +1,6 @@
 import type { AuroraMessage } from '../../sim/aurora/aurora-happening.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
-import type { Happening } from '../../sim/engine/happening.ts';
+import type { SimEvent } from '../../sim/engine/happening.ts';
 import type { System } from '../../sim/engine/model.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
@@ -72,7 +72,7 @@ export const PUBLISHED = {
 } as const;
 
 /** Is shown every event: of Aurora, and then of MySQL from the beginning. */
-type Watch = (happening: { readonly count: number; readonly timeUs: Micros }) => void;
+type Watch = (event: { readonly count: number; readonly timeUs: Micros }) => void;
 
 /** Both systems under the same work and the matching faults, until the same time. */
 export const compare = (run: Run, untilUs: Micros, watch?: Watch): SystemComparison => ({
@@ -80,23 +80,23 @@ export const compare = (run: Run, untilUs: Micros, watch?: Watch): SystemCompari
   mysql: mysqlSide(run, untilUs, watch),
 });
 
-function* happeningsOf<S extends System>(
+function* stepUntil<S extends System>(
   timeline: Timeline<S>,
   untilUs: Micros,
   watch?: Watch,
-): Generator<Happening<S>> {
+): Generator<SimEvent<S>> {
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
-    const happening = timeline.stepForward();
-    if (happening === null) return;
-    watch?.(happening);
-    yield happening;
+    const event = timeline.stepForward();
+    if (event === null) return;
+    watch?.(event);
+    yield event;
   }
 }
 
 /** Every batch goes out once for each member of its group, and each of these is an I/O (SIGMOD'17 §3.2). */
 function auroraSide(run: Run, untilUs: Micros, watch?: Watch): Side {
   const tally = newTally();
-  for (const { notes, sent } of happeningsOf(openTimeline(run), untilUs, watch)) {
+  for (const { notes, sent } of stepUntil(openTimeline(run), untilUs, watch)) {
     for (const { message } of sent) countMessage(tally, message);
     for (const note of notes) {
       if (note.type === 'commit-returned') tally.commitsUs.push(note.waitedUs);
@@ -124,7 +124,7 @@ function countMessage(tally: Tally, message: AuroraMessage): void {
 /** Each of the four volumes takes every I/O; all but the first of them are not the instance's own. */
 function mysqlSide(run: Run, untilUs: Micros, watch?: Watch): Side {
   const tally = newTally();
-  for (const { notes, sent } of happeningsOf(openMirrored(run), untilUs, watch)) {
+  for (const { notes, sent } of stepUntil(openMirrored(run), untilUs, watch)) {
     for (const { message } of sent) if (message.type === 'PAGE_READ') tally.reads++;
     for (const note of notes) countNote(tally, note);
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Write } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
@@ -24,10 +24,10 @@ interface Sent {
 function event(records: readonly LogRecord[], { group = 0, copies = 6, notes = [] }: Sent = {}) {
   const write = { type: 'WRITE', group, records } as unknown as Write;
   const sent = Array.from({ length: copies }, () => ({ type: 'WRITE', message: write }));
-  return { count: 1, timeUs: 0, notes, sent } as unknown as AuroraHappening;
+  return { count: 1, timeUs: 0, notes, sent } as unknown as AuroraEvent;
 }
 
-function used(...events: readonly AuroraHappening[]): Usage {
+function used(...events: readonly AuroraEvent[]): Usage {
   const usage = new Usage();
   for (const each of events) usage.read(each);
   return usage;
@@ -58,7 +58,7 @@ describe('write I/Os', () => {
 });
 
 it('read I/Os are pages that came from storage, to whichever instance', () => {
-  const come = (instance: string): AuroraHappening =>
+  const come = (instance: string): AuroraEvent =>
     event([], { notes: [{ type: 'page-admitted', instance }, { type: 'page-requested' }] });
   expect(used(come('W'), come('R1'), come('R2')).readIos).toBe(3);
 });
@@ -69,10 +69,10 @@ it('what a run used is what its events say, each instance and copy included', ()
   let batches = 0;
   let bytes = 0;
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(100)) {
-    const happening = timeline.stepForward();
-    if (happening === null) break;
-    usage.read(happening);
-    for (const note of happening.notes) {
+    const event = timeline.stepForward();
+    if (event === null) break;
+    usage.read(event);
+    for (const note of event.notes) {
       if (note.type !== 'batch-sent') continue;
       batches++;
       bytes += note.bytes;

@@ -11,7 +11,7 @@ it.each(['DROP TABLE orders', 'TRUNCATE orders'])(
       [2_000, 'CREATE TABLE t (id INT PRIMARY KEY)'],
     ]);
     const usage = new Usage();
-    trial.watch((happening) => usage.read(happening));
+    trial.watch((event) => usage.read(event));
     const { groups, segmentBytes, pagesPerGroup } = config();
     const pagesAt = (ms: number): number => {
       trial.to(ms);

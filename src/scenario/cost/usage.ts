@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Write } from '../../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
@@ -44,7 +44,7 @@ export class Usage {
     return this.#freed.size;
   }
 
-  read({ count, timeUs, notes, sent }: AuroraHappening): void {
+  read({ count, timeUs, notes, sent }: AuroraEvent): void {
     this.#fromUs ??= count > 1 ? timeUs : 0;
     for (const { type, message } of sent) if (type === 'WRITE') this.#written(message);
     for (const { type } of notes) if (type === 'page-admitted') this.#readIos++;

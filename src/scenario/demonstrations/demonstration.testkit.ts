@@ -1,4 +1,4 @@
-import type { Aurora, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { Aurora, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -14,7 +14,7 @@ export type Told<T extends NoteType> = NoteOf<T> & { readonly atUs: Micros };
 export class Shown {
   readonly run: Run;
   readonly timeline: Timeline<Aurora>;
-  readonly happenings: AuroraHappening[] = [];
+  readonly events: AuroraEvent[] = [];
 
   constructor(id: string, instead: Partial<Run> = {}) {
     const opening = openingOf(id);
@@ -27,8 +27,8 @@ export class Shown {
   to(ms: number): this {
     const until = millis(ms);
     for (let next = this.timeline.nextUs(); next !== null && next <= until; ) {
-      const happening = this.timeline.stepForward();
-      if (happening !== null) this.happenings.push(happening);
+      const event = this.timeline.stepForward();
+      if (event !== null) this.events.push(event);
       next = this.timeline.nextUs();
     }
     this.timeline.seek(afterAll(until));
@@ -41,7 +41,7 @@ export class Shown {
 
   /** Everything told of one kind so far. */
   told<T extends NoteType>(type: T): readonly Told<T>[] {
-    return this.happenings.flatMap(({ timeUs, notes }) =>
+    return this.events.flatMap(({ timeUs, notes }) =>
       notes
         .filter((note): note is NoteOf<T> => note.type === type)
         .map((note) => ({ ...note, atUs: timeUs })),

@@ -51,7 +51,7 @@ describe('back to a point in time', () => {
   it('gives a volume of its own without what was committed later', () => {
     const [restored] = shown.told('volume-restored');
     expect(restored?.atUs).toBeGreaterThan(2_000_000);
-    const [answer] = shown.happenings.flatMap(({ flight }) =>
+    const [answer] = shown.events.flatMap(({ flight }) =>
       flight.type === 'REPLY' && flight.to === 'you2' ? [flight.message.result] : [],
     );
     expect(answer?.kind).toBe('rows');

@@ -4,7 +4,7 @@ import { Shown } from './demonstration.testkit.ts';
 
 /** Answers that a connection of a person got, in order. */
 const answersTo = (shown: Shown, client: string): readonly Reply[] =>
-  shown.happenings.flatMap(({ flight }) =>
+  shown.events.flatMap(({ flight }) =>
     flight.type === 'REPLY' && flight.to === client && flight.lost === null ? [flight.message] : [],
   );
 

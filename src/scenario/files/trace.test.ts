@@ -27,8 +27,8 @@ function demonstrated(id: string): Run {
 function linesOf(run: Run, untilMs: number): readonly string[] {
   const timeline = openTimeline(run);
   timeline.seek(wholeMicrosecond(millis(untilMs)));
-  const happenings = timeline.happenings(START, timeline.position);
-  return [traceHeader(run), ...happenings.map(traceLine)];
+  const events = timeline.eventsBetween(START, timeline.position);
+  return [traceHeader(run), ...events.map(traceLine)];
 }
 
 const eventsOf = (lines: readonly string[]): readonly TraceEvent[] =>

@@ -1,4 +1,4 @@
-import type { AuroraFlight, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
 import { isRecord } from '../plain.ts';
 import type { Run } from '../run.ts';
 
@@ -20,8 +20,8 @@ export function traceHeader({ scenario, seed, interventions }: Run): string {
 }
 
 /** One event as one line of JSON, complete enough to check every decision without our code. */
-export function traceLine(happening: AuroraHappening): string {
-  const { count, timeUs, n, flight, accepted, notes, sent } = happening;
+export function traceLine(event: AuroraEvent): string {
+  const { count, timeUs, n, flight, accepted, notes, sent } = event;
   const line = {
     i: count,
     t: timeUs,

@@ -49,7 +49,7 @@ export function hostileRun(): Shown {
 
 /** The diagram of a part of a run, which must have one. */
 export function diagramOf(shown: Shown, subject: SequenceSubject): string {
-  const diagram = sequenceDiagram(shown.happenings, shown.run, LINK, subject);
+  const diagram = sequenceDiagram(shown.events, shown.run, LINK, subject);
   if (!diagram.ok) throw new Error(diagram.problem);
   return diagram.value;
 }

@@ -1,4 +1,4 @@
-import type { AuroraFlight, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
 import type { Ack, GossipFill, Stream, Write } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
@@ -23,8 +23,8 @@ export interface Traces {
 type Told = { readonly count: number; readonly note: AuroraNote };
 
 /** The traces of a transaction; null when it wrote nothing in these events. */
-export function tracesOf(txn: TxnId, happenings: readonly AuroraHappening[]): Traces | null {
-  const told = happenings.flatMap(({ count, notes }): readonly Told[] =>
+export function tracesOf(txn: TxnId, events: readonly AuroraEvent[]): Traces | null {
+  const told = events.flatMap(({ count, notes }): readonly Told[] =>
     notes.filter((note) => 'txn' in note && note.txn === txn).map((note) => ({ count, note })),
   );
   const first = told.find(({ note }) => BEGINNINGS.includes(note.type));
@@ -49,12 +49,9 @@ export function tracesOf(txn: TxnId, happenings: readonly AuroraHappening[]): Tr
 const BEGINNINGS: readonly string[] = ['transaction-begun', 'mtr-closed'];
 
 /** The orders of the messages that a transaction's way consists of. */
-export function messagesOf(
-  traces: Traces,
-  happenings: readonly AuroraHappening[],
-): ReadonlySet<number> {
+export function messagesOf(traces: Traces, events: readonly AuroraEvent[]): ReadonlySet<number> {
   const owner = new Owner(traces);
-  for (const happening of happenings) owner.read(happening);
+  for (const event of events) owner.read(event);
   return owner.owned;
 }
 
@@ -71,7 +68,7 @@ class Owner {
     this.#traces = traces;
   }
 
-  read({ count, flight, sent }: AuroraHappening): void {
+  read({ count, flight, sent }: AuroraEvent): void {
     const { firstCount, answeredCount } = this.#traces;
     const isOpen = count >= firstCount && count <= (answeredCount ?? count);
     this.#ask(flight, isOpen);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { diagramOf, HOSTILE, hostileRun, LINK, played, RUN_IDS } from './diagrams.testkit.ts';
@@ -86,12 +86,8 @@ function expectEnoughAcks(items: readonly Item[], shown: Shown, own?: readonly R
 }
 
 /** Why messages were lost in a stretch of time: redo where it was sent, the rest where it ended. */
-function losses(
-  happenings: readonly AuroraHappening[],
-  fromUs: number,
-  toUs: number,
-): readonly string[] {
-  return happenings
+function losses(events: readonly AuroraEvent[], fromUs: number, toUs: number): readonly string[] {
+  return events
     .filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs)
     .flatMap(({ flight, sent }) => [
       ...(flight.type === 'WRITE' ? [] : [flight]),
@@ -143,7 +139,7 @@ const lookAtStretch = once((id) => {
   const shownLost = arrowsOf(items).filter(
     ({ head, text }) => head === '-x' && !text.endsWith('(not accepted by the receiver)'),
   );
-  const lost = losses(shown.happenings, fromUs, toUs);
+  const lost = losses(shown.events, fromUs, toUs);
   expect(
     shownLost.map((arrow) => arrow.text.slice(arrow.text.lastIndexOf('(') + 1, -1)).toSorted(),
   ).toEqual(lost.toSorted());
@@ -234,15 +230,15 @@ describe('a sequence diagram', () => {
 
   it('has a head that never grows beyond it, whatever the run is called and whoever takes part', () => {
     const { shown, toUs } = played('first-write');
-    const asked = shown.happenings.find(({ flight }) => flight.type === 'QUERY')!;
-    const happenings = Array.from({ length: 2_000 }, (_, i) => ({
+    const asked = shown.events.find(({ flight }) => flight.type === 'QUERY')!;
+    const events = Array.from({ length: 2_000 }, (_, i) => ({
       ...asked,
       flight: { ...asked.flight, order: i, from: `somebody${i}` },
     }));
     const scenario = { ...shown.run.scenario, title: 'long '.repeat(12_000) };
     const link = `#${'x'.repeat(60_000)}`;
     const subject = { kind: 'range', fromUs: 0, toUs } as const;
-    const made = sequenceDiagram(happenings, { ...shown.run, scenario }, link, subject);
+    const made = sequenceDiagram(events, { ...shown.run, scenario }, link, subject);
     const text = made.ok ? made.value : '';
     expect(text.length).toBeLessThan(MOST_CHARACTERS);
     const { comments, items } = parsed(text);
@@ -267,7 +263,7 @@ describe('a sequence diagram', () => {
   it('refuses in a sentence', () => {
     const { shown } = played('quiet');
     const refused = (subject: SequenceSubject) =>
-      sequenceDiagram(shown.happenings, shown.run, LINK, subject);
+      sequenceDiagram(shown.events, shown.run, LINK, subject);
     expect(refused({ kind: 'transaction', txn: 999_999 })).toMatchObject({
       problem: 'Transaction 999999 has no writes in the recorded events.',
     });

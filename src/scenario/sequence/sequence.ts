@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import { bad, good, type Result } from '../../sim/engine/result.ts';
@@ -37,21 +37,21 @@ const SHEDDING: readonly (readonly FlightKind[])[] = [
  * order; the link is told in a comment, so that whoever sees the diagram can open its run.
  */
 export function sequenceDiagram(
-  happenings: readonly AuroraHappening[],
+  events: readonly AuroraEvent[],
   run: Run,
   link: string,
   subject: SequenceSubject,
 ): Result<string> {
   if (subject.kind === 'transaction') {
-    const traces = tracesOf(subject.txn, happenings);
+    const traces = tracesOf(subject.txn, events);
     if (traces === null)
       return bad(`Transaction ${subject.txn} has no writes in the recorded events.`);
-    const owned = messagesOf(traces, happenings);
-    return good(new Diagram(run, link, titleOf(traces), traces, owned).of(happenings, []));
+    const owned = messagesOf(traces, events);
+    return good(new Diagram(run, link, titleOf(traces), traces, owned).of(events, []));
   }
   const { fromUs, toUs } = subject;
   if (toUs < fromUs) return bad('The time range ends before it begins.');
-  const within = happenings.filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs);
+  const within = events.filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs);
   const title = `From ${printPosition(afterAll(fromUs))} to ${printPosition(afterAll(toUs))}`;
   const diagram = new Diagram(run, link, title, null, null);
   let text = '';
@@ -88,10 +88,10 @@ class Diagram {
     this.#owned = owned;
   }
 
-  of(happenings: readonly AuroraHappening[], without: readonly FlightKind[]): string {
+  of(events: readonly AuroraEvent[], without: readonly FlightKind[]): string {
     const { hostsPerZone, pgclRule } = this.#run.scenario.config;
     const choice = { traces: this.#traces, owned: this.#owned, without: new Set(without) };
-    const chosen = stepsOf(happenings, choice, (id) => machineOfActor(hostsPerZone, id));
+    const chosen = stepsOf(events, choice, (id) => machineOfActor(hostsPerZone, id));
     const cast = castOf(chosen.steps.flatMap(placesIn));
     const printer = new Printer(cast, this.#traces?.tails ?? null, pgclRule);
     const printed = chosen.steps.flatMap((step) => printer.print(step) ?? []);

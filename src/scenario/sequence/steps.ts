@@ -1,4 +1,4 @@
-import type { AuroraFlight, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -37,10 +37,10 @@ class Chooser {
   readonly #unheard: ReadonlySet<number>;
   #shed = 0;
 
-  constructor(choice: DiagramPart, placeOf: PlaceOf, happenings: readonly AuroraHappening[]) {
+  constructor(choice: DiagramPart, placeOf: PlaceOf, events: readonly AuroraEvent[]) {
     this.#choice = choice;
     this.#placeOf = placeOf;
-    const refused = happenings.filter(({ accepted }) => !accepted);
+    const refused = events.filter(({ accepted }) => !accepted);
     this.#unheard = new Set(refused.map(({ flight }) => flight.order));
   }
 
@@ -79,15 +79,15 @@ export interface Steps {
  * everything else stands where it arrives, so that a quorum is complete when its last arrow is drawn.
  */
 export function stepsOf(
-  happenings: readonly AuroraHappening[],
+  events: readonly AuroraEvent[],
   choice: DiagramPart,
   placeOf: PlaceOf,
 ): Steps {
-  const chooser = new Chooser(choice, placeOf, happenings);
+  const chooser = new Chooser(choice, placeOf, events);
   const { traces } = choice;
   const steps: DiagramStep[] = [];
-  for (const happening of happenings) {
-    const { timeUs: atUs, flight, notes } = happening;
+  for (const event of events) {
+    const { timeUs: atUs, flight, notes } = event;
     const arrow = flight.type === 'WRITE' ? null : chooser.arrowOf(flight, notes);
     if (arrow !== null) steps.push({ kind: 'arrow', atUs, arrow });
     const over = placeOf(flight.to);
@@ -95,7 +95,7 @@ export function stepsOf(
       const step = noteStep(note, traces, atUs, over);
       if (step !== null) steps.push(step);
     }
-    steps.push(...fans(happening, chooser, atUs));
+    steps.push(...fans(event, chooser, atUs));
   }
   return { steps, shed: chooser.shed };
 }
@@ -115,7 +115,7 @@ const isCrossed = ({ from, to }: NoteOf<'vdl'>, traces: Traces | null): boolean 
   traces === null || (from < traces.commitLsn && traces.commitLsn <= to);
 
 /** Redo for one group goes to its members together. */
-function fans({ sent }: AuroraHappening, chooser: Chooser, atUs: Micros): readonly DiagramStep[] {
+function fans({ sent }: AuroraEvent, chooser: Chooser, atUs: Micros): readonly DiagramStep[] {
   const groups = new Map<GroupId, Arrow[]>();
   for (const flight of sent) {
     if (flight.type !== 'WRITE') continue;

@@ -1,4 +1,4 @@
-import type { AuroraFlight, AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
 import { writerFrom } from '../../sim/aurora/narration/handover.ts';
 import { narrate } from '../../sim/aurora/narration/narrate.ts';
 import type { Lookups, Told } from '../../sim/aurora/narration/told.ts';
@@ -23,7 +23,7 @@ export interface EventSentence {
 
 /** One event of the run, as the machine would log it that it happened on. */
 export interface MachineEvent {
-  readonly happening: AuroraHappening;
+  readonly event: AuroraEvent;
   readonly machine: string;
   readonly lines: readonly EventSentence[];
   /** The message from another machine that arrived with it; null when none did. */
@@ -37,7 +37,7 @@ export interface MachineEvent {
  * and every message between two of them. `writer` is who writes as the first of the events begins.
  */
 export function* machineEvents(
-  happenings: Iterable<AuroraHappening>,
+  events: Iterable<AuroraEvent>,
   { config }: Scenario,
   fromUs: Micros = 0,
   writer: ActorId = WRITER,
@@ -49,16 +49,16 @@ export function* machineEvents(
     groupOf: (page) => groupOf(config, page),
   };
   let writes = writer;
-  for (const happening of happenings) {
-    const { timeUs, flight, accepted, notes } = happening;
+  for (const event of events) {
+    const { timeUs, flight, accepted, notes } = event;
     const received = travels(flight) ? flight : null;
-    const sent = happening.sent.filter(travels);
+    const sent = event.sent.filter(travels);
     if (timeUs >= fromUs && (received !== null || sent.length > 0 || notes.length > 0)) {
       const machine = received !== null && !accepted ? DROPPED : at(flight.to);
-      const told = narrate(happening, { ...places, writer: writes });
-      yield { happening, machine, lines: linesOf(told, notes), received, sent };
+      const told = narrate(event, { ...places, writer: writes });
+      yield { event, machine, lines: linesOf(told, notes), received, sent };
     }
-    writes = writerFrom(happening) ?? writes;
+    writes = writerFrom(event) ?? writes;
   }
 }
 
@@ -66,7 +66,7 @@ export function* machineEvents(
 const OUTSIDE = 'outside';
 
 /** Each note has its sentence, in order; before them there may be one about the message. */
-function linesOf(told: readonly Told[], notes: AuroraHappening['notes']): readonly EventSentence[] {
+function linesOf(told: readonly Told[], notes: AuroraEvent['notes']): readonly EventSentence[] {
   const before = told.length - notes.length;
   return told.map(({ sentence, why }, i) => {
     const note = notes[i - before];

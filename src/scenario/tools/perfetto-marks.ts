@@ -29,7 +29,7 @@ const NS_PER_US = 1_000;
 export function marksOf(events: readonly MachineEvent[]): readonly TrackSlice[] {
   let us: Micros = -1;
   let ns = 0;
-  return events.flatMap(({ happening: { timeUs }, machine, lines, received, sent }) => {
+  return events.flatMap(({ event: { timeUs }, machine, lines, received, sent }) => {
     if (timeUs !== us) ns = 0;
     us = timeUs;
     const told = received === null ? lines : withInstant(lines);
@@ -60,7 +60,7 @@ function withInstant(lines: readonly EventSentence[]): readonly EventSentence[] 
 /** How far the durable point is behind the newest record, and each replica behind the writer. */
 export function levelsOf(events: readonly MachineEvent[]): readonly TrackFigure[] {
   const lags = new Map<string, DurableLag>();
-  return events.flatMap(({ happening: { timeUs, notes }, machine }) =>
+  return events.flatMap(({ event: { timeUs, notes }, machine }) =>
     notes.flatMap((note): readonly TrackFigure[] => {
       const at = { machine, atNs: timeUs * NS_PER_US };
       if (note.type === 'read-view')

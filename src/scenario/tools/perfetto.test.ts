@@ -72,7 +72,7 @@ describe('a trace for Perfetto', () => {
           return `${flow} at ${Math.floor(atNs / 1_000)} on ${nameOf.get(track)}`;
         }),
       );
-      const messages = shown.happenings.flatMap(({ flight, accepted, timeUs }) => {
+      const messages = shown.events.flatMap(({ flight, accepted, timeUs }) => {
         const machine = arrivesOn(shown, flight);
         const on = accepted ? machine : 'dropped';
         return machine === null ? [] : [`${flight.order} at ${timeUs} on ${on}`];

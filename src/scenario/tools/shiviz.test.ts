@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { hostileRun, LINK } from '../sequence/diagrams.testkit.ts';
@@ -11,21 +11,21 @@ interface Logged {
   readonly host: string;
   readonly clock: Readonly<Record<string, number>>;
   readonly event: string;
-  readonly happening: AuroraHappening;
+  readonly simEvent: AuroraEvent;
 }
 
 /** The events of a log, found with the pattern in its first line as ShiViz finds them. */
-function read(log: string, { happenings }: Shown): readonly Logged[] {
+function read(log: string, { events }: Shown): readonly Logged[] {
   const [pattern = '', delimiter, ...lines] = log.trimEnd().split('\n');
   expect(delimiter).toBe('');
-  const at = new Map(happenings.map((each) => [`${each.timeUs}.${each.n}`, each]));
+  const at = new Map(events.map((each) => [`${each.timeUs}.${each.n}`, each]));
   return lines.slice(2).map((line) => {
     const found = new RegExp(`^${pattern}$`).exec(line)?.groups ?? {};
     const { host = '', clock = '', time = '', event = '' } = found;
     const [, ms, us, n] = /^(\d+)\.(\d{3})ms\.(\d+)$/.exec(time) ?? [];
-    const happening = at.get(`${Number(`${ms}${us}`)}.${n}`);
-    if (happening === undefined) throw new Error(`No event of the run: ${line}`);
-    return { host, clock: JSON.parse(clock), event, happening };
+    const simEvent = at.get(`${Number(`${ms}${us}`)}.${n}`);
+    if (simEvent === undefined) throw new Error(`No event of the run: ${line}`);
+    return { host, clock: JSON.parse(clock), event, simEvent };
   });
 }
 
@@ -34,14 +34,14 @@ function pastsOf(logged: readonly Logged[]): readonly (readonly number[])[] {
   const pasts: (readonly number[])[] = [];
   const newest = new Map<string, number>();
   const sentIn = new Map<number, number>();
-  for (const [index, { host, happening }] of logged.entries()) {
-    const causes = [newest.get(host), sentIn.get(happening.flight.order)];
+  for (const [index, { host, simEvent }] of logged.entries()) {
+    const causes = [newest.get(host), sentIn.get(simEvent.flight.order)];
     const past = causes.flatMap((cause) =>
       cause === undefined ? [] : [...(pasts[cause] ?? []), cause],
     );
     pasts.push([...new Set(past)].toSorted((a, b) => a - b));
     newest.set(host, index);
-    for (const { order } of happening.sent) sentIn.set(order, index);
+    for (const { order } of simEvent.sent) sentIn.set(order, index);
   }
   return pasts;
 }
@@ -78,8 +78,8 @@ describe('a log for ShiViz', () => {
   it('has every message between machines where it arrived, and what nobody took elsewhere', () => {
     const property = fc.property(troubled, (shown) => {
       const logged = read(shivizLog(eventsOf(shown), shown.run, LINK), shown);
-      const hosts = new Map(logged.map(({ host, happening }) => [happening.count, host]));
-      for (const { count, flight, accepted } of shown.happenings) {
+      const hosts = new Map(logged.map(({ host, simEvent }) => [simEvent.count, host]));
+      for (const { count, flight, accepted } of shown.events) {
         const machine = arrivesOn(shown, flight);
         if (machine !== null) expect(hosts.get(count)).toBe(accepted ? machine : 'dropped');
       }

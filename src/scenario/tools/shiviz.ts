@@ -28,14 +28,14 @@ function linesOf(events: readonly MachineEvent[]): readonly string[] {
   const now = new Map<string, VectorClock>();
   /** What the sender knew, by the number of the message: it travels with it. */
   const carried = new Map<number, VectorClock>();
-  return events.map(({ happening, machine, lines, received, sent }) => {
+  return events.map(({ event, machine, lines, received, sent }) => {
     const own = now.get(machine) ?? new Map<string, number>();
     const clock = joined(own, received === null ? undefined : carried.get(received.order));
     clock.set(machine, (own.get(machine) ?? 0) + 1);
     now.set(machine, clock);
     for (const { order } of sent) carried.set(order, clock);
     const says = lines.map(({ sentence }) => oneLine(sentence)).join('; ');
-    return `${machine} ${JSON.stringify(Object.fromEntries(clock))} ${printPosition(happening)} ${says}`;
+    return `${machine} ${JSON.stringify(Object.fromEntries(clock))} ${printPosition(event)} ${says}`;
   });
 }
 

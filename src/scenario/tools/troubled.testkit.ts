@@ -31,10 +31,9 @@ export const troubled: fc.Arbitrary<Shown> = fc
     return new Shown('busy', { seed, interventions }).to(8);
   });
 
-export const eventsOf = (
-  { happenings, run }: Shown,
-  fromUs: Micros = 0,
-): readonly MachineEvent[] => [...machineEvents(happenings, run.scenario, fromUs)];
+export const eventsOf = ({ events, run }: Shown, fromUs: Micros = 0): readonly MachineEvent[] => [
+  ...machineEvents(events, run.scenario, fromUs),
+];
 
 /** The machine that a message arrives on, as the network sees it; null when it never left one. */
 export function arrivesOn({ timeline }: Shown, { from, to }: AuroraFlight): string | null {

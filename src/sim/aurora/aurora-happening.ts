@@ -1,5 +1,5 @@
 import type { EventFrom } from 'xstate';
-import type { Flight, Happening } from '../engine/happening.ts';
+import type { Flight, SimEvent } from '../engine/happening.ts';
 import type { Intervened, System } from '../engine/model.ts';
 import type { objectStoreMachine } from './backup/object-store-chart.ts';
 import type { restoredVolumeMachine } from './backup/restored-chart.ts';
@@ -35,5 +35,5 @@ export interface Aurora extends System {
   readonly message: AuroraMessage;
 }
 
-export type AuroraHappening = Happening<Aurora>;
+export type AuroraEvent = SimEvent<Aurora>;
 export type AuroraFlight = Flight<AuroraMessage>;

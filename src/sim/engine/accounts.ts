@@ -1,13 +1,13 @@
-import type { Happening } from './happening.ts';
+import type { SimEvent } from './happening.ts';
 import type { System } from './model.ts';
 
 /** Accounts of events by their count, in pages. Keeps the pages begun last and lets go of others. */
 export class Accounts<S extends System> {
-  readonly #pages = new Map<number, (Happening<S> | undefined)[]>();
+  readonly #pages = new Map<number, (SimEvent<S> | undefined)[]>();
   readonly #pageSize: number;
   readonly #maxPages: number;
   /** The page written to last: mostly it is written to again. */
-  #open: (Happening<S> | undefined)[] = [];
+  #open: (SimEvent<S> | undefined)[] = [];
   #openFirst = Number.NaN;
 
   constructor(pageSize: number, maxPages: number) {
@@ -21,18 +21,18 @@ export class Accounts<S extends System> {
     return [first, first + this.#pageSize - 1];
   }
 
-  get(count: number): Happening<S> | undefined {
+  get(count: number): SimEvent<S> | undefined {
     const [first] = this.pageOf(count);
     return this.#pages.get(first)?.[count - first];
   }
 
-  set(happening: Happening<S>): void {
-    let at = happening.count - this.#openFirst;
+  set(event: SimEvent<S>): void {
+    let at = event.count - this.#openFirst;
     if (!(at >= 0 && at < this.#pageSize)) {
-      this.#openPageOf(happening.count);
-      at = happening.count - this.#openFirst;
+      this.#openPageOf(event.count);
+      at = event.count - this.#openFirst;
     }
-    this.#open[at] = happening;
+    this.#open[at] = event;
   }
 
   #openPageOf(count: number): void {

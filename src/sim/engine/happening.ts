@@ -26,7 +26,7 @@ interface Carrying<M extends Message> {
 export type Flight<M extends Message> = M extends Message ? Carrying<M> : never;
 
 /** One event of a system, as it really happened: what arrived, what the rule reported, what it sent. */
-export interface Happening<S extends System> {
+export interface SimEvent<S extends System> {
   /** Number of this event in the run, from 1. */
   readonly count: number;
   readonly timeUs: Micros;

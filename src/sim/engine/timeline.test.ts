@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Happening } from './happening.ts';
+import type { SimEvent } from './happening.ts';
 import { Kernel } from './kernel/kernel.ts';
 import { comparePositions, afterAll as endOf, type Position } from './time.ts';
 import { type Memory, Timeline } from './timeline.ts';
@@ -32,7 +32,7 @@ const open = (acts: readonly Act[], memory?: Memory) =>
 class Straight {
   readonly #acts: readonly Act[];
   readonly #kernel: Kernel<Toy>;
-  readonly happenings: Happening<Toy>[] = [];
+  readonly events: SimEvent<Toy>[] = [];
 
   constructor(acts: readonly Act[]) {
     this.#acts = acts;
@@ -42,13 +42,13 @@ class Straight {
   /** How many events lie at or before a position. */
   countAt(to: Position): number {
     for (;;) {
-      const last = this.happenings.at(-1);
+      const last = this.events.at(-1);
       if (last !== undefined && comparePositions(placeOf(last), to) > 0) break;
       const next = this.#kernel.step();
       if (next === null) break;
-      this.happenings.push(next);
+      this.events.push(next);
     }
-    return this.happenings.findLastIndex((each) => comparePositions(placeOf(each), to) <= 0) + 1;
+    return this.events.findLastIndex((each) => comparePositions(placeOf(each), to) <= 0) + 1;
   }
 
   digestAt(to: Position): string {
@@ -59,8 +59,8 @@ class Straight {
     return digest(kernel);
   }
 
-  between(from: Position, to: Position): readonly Happening<Toy>[] {
-    return this.happenings.slice(this.countAt(from), this.countAt(to));
+  between(from: Position, to: Position): readonly SimEvent<Toy>[] {
+    return this.events.slice(this.countAt(from), this.countAt(to));
   }
 }
 
@@ -137,13 +137,13 @@ class Walker {
     const { position } = this.#line;
     const [next] = this.#straight.between(position, { timeUs: position.timeUs + 5_000, n: 0 });
     expect(this.#line.stepForward()).toEqual(next ?? null);
-    expect(this.#line.happening(this.#line.count)).toEqual(next);
+    expect(this.#line.eventAt(this.#line.count)).toEqual(next);
   }
 
   back(): void {
     const { count } = this.#line;
     this.#straight.countAt(this.#line.position);
-    expect(this.#line.stepBack()).toEqual(this.#straight.happenings[count - 1] ?? null);
+    expect(this.#line.stepBack()).toEqual(this.#straight.events[count - 1] ?? null);
     expect(this.#line.count).toBe(Math.max(0, count - 1));
   }
 
@@ -160,7 +160,7 @@ class Walker {
     expect(edgeCount).toBe(this.#straight.countAt(edge));
     const end = comparePositions(to, edge) < 0 ? to : edge;
     const start = comparePositions(from, end) < 0 ? from : end;
-    same(this.#line.happenings(start, to), this.#straight.between(start, end));
+    same(this.#line.eventsBetween(start, to), this.#straight.between(start, end));
     expect(this.#line.position).toEqual(position);
   }
 
@@ -217,14 +217,14 @@ describe('a timeline', () => {
     straight.countAt(endOf(900));
     const line = open(busy, SMALL);
     line.seek({ timeUs: 900, n: 0 });
-    for (const happening of straight.happenings.toReversed()) {
-      line.seek(placeOf(happening));
-      expect(line.count).toBe(happening.count);
-      expect(line.happening(line.count)).toEqual(happening);
+    for (const event of straight.events.toReversed()) {
+      line.seek(placeOf(event));
+      expect(line.count).toBe(event.count);
+      expect(line.eventAt(line.count)).toEqual(event);
     }
-    for (const happening of straight.happenings) {
-      line.seek({ timeUs: happening.timeUs, n: happening.n - 1 });
-      expect(line.count).toBe(happening.count - 1);
+    for (const event of straight.events) {
+      line.seek({ timeUs: event.timeUs, n: event.n - 1 });
+      expect(line.count).toBe(event.count - 1);
     }
   });
 
@@ -265,12 +265,12 @@ describe('a timeline', () => {
     line.seek(endOf(1_500));
     const { position } = line;
     expect(line.oldestKept).toBeGreaterThan(32);
-    expect(line.happening(7)).toEqual(straight.between({ timeUs: 0, n: 0 }, endOf(500))[6]);
+    expect(line.eventAt(7)).toEqual(straight.between({ timeUs: 0, n: 0 }, endOf(500))[6]);
     const early = [{ timeUs: 40, n: 1 }, endOf(120)] as const;
-    expect(line.happenings(...early)).toEqual(straight.between(...early));
+    expect(line.eventsBetween(...early)).toEqual(straight.between(...early));
     expect(line.position).toEqual(position);
-    expect(line.happening(line.edgeCount + 1)).toBeNull();
-    expect(line.happening(0)).toBeNull();
+    expect(line.eventAt(line.edgeCount + 1)).toBeNull();
+    expect(line.eventAt(0)).toBeNull();
   });
 
   it('knows the furthest moment it computed, and keeps it when going back', () => {
@@ -299,11 +299,11 @@ describe('a timeline', () => {
     line.seek(endOf(1_200));
     const straight = new Straight(acts);
     const all = [{ timeUs: 0, n: 0 }, endOf(1_200)] as const;
-    expect(line.happenings(...all)).toEqual(straight.between(...all));
+    expect(line.eventsBetween(...all)).toEqual(straight.between(...all));
   });
 
   it('keeps the account of a landmark as long as the run, and no longer', () => {
-    const isLandmark = ({ count }: Happening<Toy>): boolean => count % 50 === 7;
+    const isLandmark = ({ count }: SimEvent<Toy>): boolean => count % 50 === 7;
     const line = new Timeline(toyModel(), SEED, busy, frozen(), SMALL, isLandmark);
     const counts = () => line.landmarks.map(({ count }) => count);
     line.seek(endOf(3_000));

@@ -1,7 +1,7 @@
 import { Accounts } from './accounts.ts';
 import { assert } from './assert.ts';
 import { compiled, type Driver } from './charts/driver.ts';
-import type { Happening } from './happening.ts';
+import type { SimEvent } from './happening.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { Keyframe } from './kernel/keyframe.ts';
 import type { Model, Scheduled, System } from './model.ts';
@@ -20,7 +20,7 @@ export interface Memory {
 }
 
 /** Picks the few events whose accounts are kept as long as the run: later ones are told by them. */
-export type Landmark<S extends System> = (happening: Happening<S>) => boolean;
+export type Landmark<S extends System> = (event: SimEvent<S>) => boolean;
 
 /** A keyframe has some 90 kB that its neighbours have not, a lonely one near a megabyte; an account half a kilobyte. */
 const MEMORY: Memory = { spacing: 768, near: 300_000, density: 8, page: 1_024, pages: 32 };
@@ -50,10 +50,10 @@ const PASSED = 48;
 export class Timeline<S extends System> {
   readonly #kernel: Kernel<S>;
   readonly #memory: Memory;
-  readonly #latest: Happening<S>[] = [];
+  readonly #latest: SimEvent<S>[] = [];
   readonly #accounts: Accounts<S>;
   readonly #isLandmark: Landmark<S>;
-  #landmarks: Happening<S>[] = [];
+  #landmarks: SimEvent<S>[] = [];
   #keyframes: Keyframe<S['network']>[];
   /** Moments that were passed last on the way to the present one: a step back from there is short. */
   #passed: readonly Keyframe<S['network']>[] = [];
@@ -104,7 +104,7 @@ export class Timeline<S extends System> {
     return this.#edgeCount;
   }
   /** The landmarks among the events computed, oldest first. */
-  get landmarks(): readonly Happening<S>[] {
+  get landmarks(): readonly SimEvent<S>[] {
     return this.#landmarks;
   }
   hash(): string {
@@ -116,26 +116,26 @@ export class Timeline<S extends System> {
   }
 
   /** One event forward; null when nothing is left to happen. */
-  stepForward(): Happening<S> | null {
-    const happening = this.#kernel.step();
-    if (happening === null) return null;
-    const isNew = happening.count > this.#edgeCount;
-    this.#latest[happening.count % LATEST] = happening;
-    if (happening.count % this.#memory.spacing === 0) this.#keep(isNew);
-    else if (!isNew && happening.count % PASSED === 0)
+  stepForward(): SimEvent<S> | null {
+    const event = this.#kernel.step();
+    if (event === null) return null;
+    const isNew = event.count > this.#edgeCount;
+    this.#latest[event.count % LATEST] = event;
+    if (event.count % this.#memory.spacing === 0) this.#keep(isNew);
+    else if (!isNew && event.count % PASSED === 0)
       this.#passed = [...this.#passed.slice(-1), this.#kernel.save()];
     if (isNew) {
-      if (happening.count <= FIRST) this.#accounts.set(happening);
-      if (this.#isLandmark(happening)) this.#landmarks.push(happening);
-      this.#edgeIsHere(happening);
+      if (event.count <= FIRST) this.#accounts.set(event);
+      if (this.#isLandmark(event)) this.#landmarks.push(event);
+      this.#edgeIsHere(event);
     }
-    return happening;
+    return event;
   }
 
   /** Back to just before the last event. Returns the event undone; null at the start. */
-  stepBack(): Happening<S> | null {
+  stepBack(): SimEvent<S> | null {
     const { count } = this.#kernel;
-    const undone = this.happening(count);
+    const undone = this.eventAt(count);
     this.#toCount(Math.max(count - 1, 0));
     return undone;
   }
@@ -173,18 +173,18 @@ export class Timeline<S extends System> {
   }
 
   /** Accounts of the events in (`from`, `to`], oldest first; those let go of are recomputed. */
-  happenings(from: Position, to: Position): readonly Happening<S>[] {
-    const out: Happening<S>[] = [];
+  eventsBetween(from: Position, to: Position): readonly SimEvent<S>[] {
+    const out: SimEvent<S>[] = [];
     for (let count = this.#firstAfter(from); count <= this.#edgeCount; count++) {
-      const happening = this.happening(count);
-      if (happening === null || comparePositions(happening, to) > 0) break;
-      out.push(happening);
+      const event = this.eventAt(count);
+      if (event === null || comparePositions(event, to) > 0) break;
+      out.push(event);
     }
     return out;
   }
 
   /** The `count`-th event of the run; null when it has not been computed. */
-  happening(count: number): Happening<S> | null {
+  eventAt(count: number): SimEvent<S> | null {
     if (count < 1 || count > this.#edgeCount) return null;
     const latest = this.#latest[count % LATEST];
     if (latest?.count === count) return latest;
@@ -254,14 +254,14 @@ export class Timeline<S extends System> {
   }
 
   /** Recomputes the accounts around an event, and comes back. */
-  #recall(count: number): Happening<S> | null {
+  #recall(count: number): SimEvent<S> | null {
     const present = this.#kernel.save();
     const [first, last] = this.#accounts.pageOf(count);
     this.#toCount(first - 1);
     while (this.#kernel.count < Math.min(last, this.#edgeCount)) {
-      const happening = this.stepForward();
-      if (happening === null) break;
-      this.#accounts.set(happening);
+      const event = this.stepForward();
+      if (event === null) break;
+      this.#accounts.set(event);
     }
     this.#kernel.restore(present);
     return this.#accounts.get(count) ?? null;
@@ -274,8 +274,8 @@ export class Timeline<S extends System> {
     let high = this.#keyframes[next + 1]?.count ?? this.#edgeCount + 1;
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
-      const happening = this.happening(middle);
-      if (happening !== null && comparePositions(happening, position) > 0) high = middle;
+      const event = this.eventAt(middle);
+      if (event !== null && comparePositions(event, position) > 0) high = middle;
       else low = middle + 1;
     }
     return low;

@@ -14,7 +14,7 @@ import {
   type Outcome,
   send,
 } from './effect.ts';
-import type { Flight, Happening } from './happening.ts';
+import type { Flight, SimEvent } from './happening.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Birth, Model, Post, Scheduled, System } from './model.ts';
 import { below } from './random/chance.ts';
@@ -290,4 +290,4 @@ export const digest = (kernel: Kernel<Toy>): string =>
       }),
   });
 
-export const placeOf = ({ timeUs, n }: Happening<System>): Position => ({ timeUs, n });
+export const placeOf = ({ timeUs, n }: SimEvent<System>): Position => ({ timeUs, n });

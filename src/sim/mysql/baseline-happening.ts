@@ -1,5 +1,5 @@
 import type { EventFrom } from 'xstate';
-import type { Happening } from '../engine/happening.ts';
+import type { SimEvent } from '../engine/happening.ts';
 import type { Intervened, System } from '../engine/model.ts';
 import type { BaselineIntervention } from './act.ts';
 import type { blockVolumeMachine } from './block-volume.ts';
@@ -24,4 +24,4 @@ export interface Baseline extends System {
   readonly message: EventFrom<Chart>['message'] | Intervened<BaselineIntervention>;
 }
 
-export type BaselineHappening = Happening<Baseline>;
+export type BaselineEvent = SimEvent<Baseline>;

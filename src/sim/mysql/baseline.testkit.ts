@@ -52,9 +52,9 @@ export function* notesOf(
   untilUs: number,
 ): Generator<readonly [BaselineNote, number]> {
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
-    const happening = timeline.stepForward();
-    if (happening === null) return;
-    for (const note of happening.notes) yield [note, happening.timeUs];
+    const event = timeline.stepForward();
+    if (event === null) return;
+    for (const note of event.notes) yield [note, event.timeUs];
   }
 }
 

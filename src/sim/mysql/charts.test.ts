@@ -108,15 +108,15 @@ function takenIn(timeline: BaselineTimeline, untilUs: number): ReadonlySet<strin
   const values = new Map<string, StateValue>();
   const taken = new Set<string>();
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
-    const happening = timeline.stepForward();
-    if (happening === null) break;
-    const { to, type } = happening.flight;
+    const event = timeline.stepForward();
+    if (event === null) break;
+    const { to, type } = event.flight;
     const actor = timeline.world.actor(to);
     if (actor === undefined) continue;
     const { machine, snapshot } = actor;
     const before = values.get(to) ?? machine.getInitialSnapshot({} as never, {}).value;
     values.set(to, snapshot.value);
-    const found = happening.accepted ? rowTaken(machine, type, before, snapshot.value) : null;
+    const found = event.accepted ? rowTaken(machine, type, before, snapshot.value) : null;
     if (found !== null) taken.add(found);
   }
   return taken;

@@ -35,9 +35,9 @@ function answersOf(
 ): readonly (readonly [string, Reply])[] {
   const out: (readonly [string, Reply])[] = [];
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
-    const happening = timeline.stepForward();
-    if (happening === null) break;
-    const { flight } = happening;
+    const event = timeline.stepForward();
+    if (event === null) break;
+    const { flight } = event;
     if (flight.type === 'REPLY') out.push([flight.to, flight.message]);
   }
   return out;

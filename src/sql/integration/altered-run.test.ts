@@ -58,8 +58,8 @@ it('the ALTER is told, and each page that the workload brings forward', () => {
   const lookups = { hostOf: () => 'A1', groupOf: () => 0, writer: 'W' } as const;
   const told: string[] = [];
   new Trial(config(), [at(5, sql(101, [ALTER]))])
-    .watch((happening) => {
-      for (const { source, sentence } of narrate(happening, lookups))
+    .watch((event) => {
+      for (const { source, sentence } of narrate(event, lookups))
         if (source.endsWith('§7.3')) told.push(sentence);
     })
     .to(600);
@@ -74,7 +74,7 @@ it('mirrored MySQL adds it too, and writes the table’s metadata', () => {
     [millis(10), { op: 'sql', session: 101, statements: [ALTER, FIRST], text: '' }],
   ]);
   timeline.seek(afterAll(millis(120)));
-  const events = timeline.happenings(START, timeline.position);
+  const events = timeline.eventsBetween(START, timeline.position);
   const answers = events.flatMap(({ flight: { message } }) =>
     message.type === 'REPLY' && message.session === 101 ? [message.result] : [],
   );

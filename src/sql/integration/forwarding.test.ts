@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { messagesOf, tracesOf } from '../../scenario/sequence/ownership.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { at, type Changes, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { lazyReplicaForwarding } from '../../sim/aurora/replica/replica-forwarding.ts';
@@ -177,7 +177,7 @@ describe('a session that forwards', () => {
 
   it('has both ways through the replica in the diagram of its transaction', async () => {
     const { trial } = await played('session', [[20, ADD]], 19);
-    const events: AuroraHappening[] = [];
+    const events: AuroraEvent[] = [];
     trial.watch((each) => events.push(each)).to(30);
     const owned = messagesOf(tracesOf(trial.told('commit-returned')[0]!.txn, events)!, events);
     const types = events.flatMap(({ flight }) => (owned.has(flight.order) ? [flight.type] : []));

@@ -105,7 +105,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
     ]);
     timeline.seek(afterAll(millis(1_200)));
     const replies = timeline
-      .happenings(START, timeline.position)
+      .eventsBetween(START, timeline.position)
       .flatMap(({ flight: { message } }) => (message.type === 'REPLY' ? [message.problem] : []));
     expect(replies.at(-1)).toEqual(TIMED_OUT);
   });

@@ -204,8 +204,8 @@ describe('ALTER SYSTEM SIMULATE', () => {
       [1, `${simulate(all, 2)}; ${simulate(all)}; ${ADD}`],
     ]);
     let standing = firstStanding(config());
-    trial.watch((happening) => {
-      standing = standingAfter(standing, happening, config());
+    trial.watch((event) => {
+      standing = standingAfter(standing, event, config());
     });
     expect(situationOf(viewAt(trial, 1_500), config().detection)?.says).toMatch(
       /^Writes are blocked/,

@@ -18,7 +18,7 @@ async function violationsOf(steps: readonly Step[], untilMs: number, changes: Ch
   });
   const trial = new Trial(quiet(changes), await Promise.all(acts));
   const checker = new Checker(trial.kernel);
-  trial.watch((happening) => checker.see(happening, trial.kernel)).to(untilMs);
+  trial.watch((event) => checker.see(event, trial.kernel)).to(untilMs);
   return checker.violations;
 }
 

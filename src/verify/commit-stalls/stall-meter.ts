@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Reply } from '../../sim/aurora/messages/messages.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { isApplication } from '../../sim/database/statements/connections.ts';
@@ -31,7 +31,7 @@ export class StallMeter {
   #growthAskedUs = Number.NEGATIVE_INFINITY;
 
   /** Call after every event. */
-  see({ flight: { message, from, to }, timeUs, sent, notes }: AuroraHappening): void {
+  see({ flight: { message, from, to }, timeUs, sent, notes }: AuroraEvent): void {
     if (message.type === 'QUERY' && isApplication(from) && isWrite(message.statement))
       this.#arrivedUs.set(message.session, timeUs);
     const isSubmitted =

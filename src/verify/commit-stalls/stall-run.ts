@@ -28,11 +28,11 @@ export function longestStall(
   const stopsAtGrowth = fault.acts.some(({ op }) => op === 'control');
   const meter = new StallMeter();
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= lengthUs) {
-    const happening = world.step();
-    if (happening === null) break;
-    meter.see(happening);
-    if (stopsAtGrowth && happening.notes.some(({ type }) => type === 'growth-asked'))
-      return meter.longest(happening.timeUs);
+    const event = world.step();
+    if (event === null) break;
+    meter.see(event);
+    if (stopsAtGrowth && event.notes.some(({ type }) => type === 'growth-asked'))
+      return meter.longest(event.timeUs);
   }
   return meter.longest(lengthUs);
 }

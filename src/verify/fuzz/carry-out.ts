@@ -1,5 +1,5 @@
 import { auroraModel } from '../../sim/aurora/aurora.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { InvariantError } from '../../sim/engine/assert.ts';
 import { compiled } from '../../sim/engine/charts/driver.ts';
@@ -47,13 +47,13 @@ export function carryOutSchedule(
   const meter = schedule.boundsCommitStalls ? new StallMeter() : null;
   const rests = restOf(schedule, checker);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= schedule.endUs) {
-    const happening = stepped(world, checker);
-    if (happening === null) break;
-    checker.see(happening, world);
-    meter?.see(happening);
-    tally?.see(happening, world);
-    count(happening, counts);
-    if (charged(checker, schedule).length > 0 || rests(happening)) break;
+    const event = stepped(world, checker);
+    if (event === null) break;
+    checker.see(event, world);
+    meter?.see(event);
+    tally?.see(event, world);
+    count(event, counts);
+    if (charged(checker, schedule).length > 0 || rests(event)) break;
   }
   judgeEnd(schedule, checker);
   // A run that another violation has cut short ends at its last event.
@@ -69,7 +69,7 @@ export function carryOutSchedule(
 }
 
 /** The next event; a simulation that contradicts itself ends there, and that is a violation as well. */
-function stepped(world: World, checker: Checker): AuroraHappening | null {
+function stepped(world: World, checker: Checker): AuroraEvent | null {
   try {
     return world.step();
   } catch (error) {
@@ -81,7 +81,7 @@ function stepped(world: World, checker: Checker): AuroraHappening | null {
 }
 
 /** Whether a healed run has come to rest: a costly question, asked now and then. */
-function restOf(schedule: Schedule, checker: Checker): (happening: AuroraHappening) => boolean {
+function restOf(schedule: Schedule, checker: Checker): (event: AuroraEvent) => boolean {
   const { healedUs, interventions } = schedule;
   const promises = promisesOf(schedule);
   const lastUs = interventions.at(-1)?.at.timeUs ?? 0;
@@ -107,9 +107,9 @@ function charged(checker: Checker, { excused }: Schedule): readonly Violation[] 
 
 const FAULT_STATES = ['down', 'isolated', 'slow', 'cut'];
 
-function count(happening: AuroraHappening, counts: { commits: number; faults: number }): void {
-  for (const { lost } of happening.sent) if (lost !== null) counts.faults++;
-  for (const note of happening.notes) {
+function count(event: AuroraEvent, counts: { commits: number; faults: number }): void {
+  for (const { lost } of event.sent) if (lost !== null) counts.faults++;
+  for (const note of event.notes) {
     if (note.type === 'commit-returned') counts.commits++;
     else if ('state' in note && FAULT_STATES.includes(note.state)) counts.faults++;
   }

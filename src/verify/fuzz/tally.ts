@@ -1,6 +1,6 @@
 import type { AnyMachineSnapshot, AnyStateMachine, StateValue } from 'xstate';
 import { birthOf } from '../../sim/aurora/aurora.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { begin } from '../../sim/engine/charts/driver.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -47,18 +47,18 @@ export class ChartTally {
     return Object.fromEntries(this.#counts);
   }
 
-  see(happening: AuroraHappening, world: World): void {
+  see(event: AuroraEvent, world: World): void {
     if (world !== this.#world) {
       this.#world = world;
       this.#before = new Map();
     }
-    for (const { message, type } of happening.sent)
+    for (const { message, type } of event.sent)
       if (type.endsWith('REFUSED') && 'reason' in message)
         this.#add(`refused ${message.reason}`, 1);
-    this.#transition(happening, world);
+    this.#transition(event, world);
   }
 
-  #transition({ flight: { to, type, lost }, accepted }: AuroraHappening, world: World): void {
+  #transition({ flight: { to, type, lost }, accepted }: AuroraEvent, world: World): void {
     const actor = world.actor(to);
     if (actor === undefined || lost !== null) return;
     const { machine, snapshot } = actor;

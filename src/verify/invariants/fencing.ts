@@ -14,7 +14,7 @@ export function storedForOld({ to, message }: Flight<DiskDone>, books: Books): B
   if (job.kind !== 'write' || !isSegment(to)) return null;
   const promised = books.copy(to).epochs.volume;
   const { epochs, records } = job.write;
-  const acknowledges = books.happening?.sent.some(({ type }) => type === 'ACK');
+  const acknowledges = books.event?.sent.some(({ type }) => type === 'ACK');
   if (epochs.volume >= promised || !acknowledges) return null;
   return breach(
     `${to} had accepted epoch ${promised}, but stored a write from epoch ${epochs.volume}.`,
@@ -27,7 +27,7 @@ export function storedForOld({ to, message }: Flight<DiskDone>, books: Books): B
 
 /** A writer that was replaced gets something durable that its successor does not have. */
 export function durableForOld(books: Books): Breach | null {
-  const writing = books.writing(books.happening?.flight.to ?? '');
+  const writing = books.writing(books.event?.flight.to ?? '');
   if (writing === undefined || writing.line === books.line) return null;
   const { vdl, instance, epoch } = writing;
   if (vdl <= books.cluster.firstLsn || books.line.isPoint(vdl)) return null;

@@ -17,7 +17,7 @@ const replaced = [at(50, { op: 'replace', target: '0/f', reason: 'hot' })];
 /** A run with the checker looking on. */
 function checked(trial: Trial): Checker {
   const checker = new Checker(trial.kernel);
-  trial.watch((happening) => checker.see(happening, trial.kernel));
+  trial.watch((event) => checker.see(event, trial.kernel));
   return checker;
 }
 

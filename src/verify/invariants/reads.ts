@@ -18,7 +18,7 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     checks: {
       notes: {
         'page-answered'({ segment, instance, readPoint }, books) {
-          const answer = books.happening?.sent.find((each) => each.type === 'PAGE');
+          const answer = books.event?.sent.find((each) => each.type === 'PAGE');
           if (answer === undefined) return null;
           const { page } = answer.message;
           const wrong = books.wrongPage(books.lineOf(instance), page, readPoint);
@@ -136,7 +136,7 @@ function answersOld({ to, from, message }: Flight<ReadPage>, books: Books): Brea
   const { epochs } = message;
   const known = isSegment(to) ? books.copy(to).epochs.volume : 0;
   if (epochs.volume >= known) return null;
-  const isRefused = books.happening?.sent.some(({ type }) => type.endsWith('REFUSED'));
+  const isRefused = books.event?.sent.some(({ type }) => type.endsWith('REFUSED'));
   if (isRefused) return null;
   return breach(
     `${to} served a read for ${from} in epoch ${epochs.volume}, although it had accepted epoch ${known}.`,
@@ -179,7 +179,7 @@ function wrongIn(
 
 /** The replica's VDL at the end of the event: one that attaches may apply more redo in the same event. */
 function replicaCacheLsn(books: Books, instance: string): number {
-  const moved = books.happening?.notes.findLast((note) => note.type === 'read-view');
+  const moved = books.event?.notes.findLast((note) => note.type === 'read-view');
   return moved?.replica === instance ? moved.to : books.replica(instance).vdl;
 }
 

@@ -44,7 +44,7 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
     says: 'No page in a read replica’s buffer cache has a change above the replica’s VDL, so crash recovery never truncates a cached change.',
     checks: {
       replica({ id, cache, vdl }, books) {
-        if (books.happening?.notes.length === 0) return null;
+        if (books.event?.notes.length === 0) return null;
         const ahead = pagesOf(cache).find(({ lsn }) => lsn > vdl);
         if (ahead === undefined) return null;
         return breach(

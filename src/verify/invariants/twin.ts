@@ -46,8 +46,8 @@ function commitsOf(
   const world = new Kernel(auroraModel(config), seed, interventions);
   const commits = new Map<number, Micros>();
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
-    const happening = world.step();
-    for (const note of happening?.notes ?? [])
+    const event = world.step();
+    for (const note of event?.notes ?? [])
       if (note.type === 'commit-returned') commits.set(note.lsn, world.position.timeUs);
   }
   return commits;

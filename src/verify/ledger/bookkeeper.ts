@@ -1,6 +1,6 @@
 import type {
+  AuroraEvent,
   AuroraFlight,
-  AuroraHappening,
   AuroraMessage,
 } from '../../sim/aurora/aurora-happening.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
@@ -43,16 +43,16 @@ export class Bookkeeper {
   }
 
   /** What has to be known before the event is judged. */
-  before(happening: AuroraHappening): void {
-    const { flight, accepted } = happening;
-    this.#ranges(happening);
+  before(event: AuroraEvent): void {
+    const { flight, accepted } = event;
+    this.#ranges(event);
     this.#opened(flight.to);
-    for (const note of happening.notes)
+    for (const note of event.notes)
       if (note.type === 'mtr-closed') this.#issued(flight.to, note);
       else if (note.type === 'segment-state') this.#filled(note);
     if (!accepted) return;
     if (flight.type === 'DISK_DONE' && isSegment(flight.to))
-      this.#persisted(flight.to, flight, happening.notes);
+      this.#persisted(flight.to, flight, event.notes);
     else if (flight.type === 'ATTACHED') this.#attached(flight);
     this.#advance(flight.to);
     if (flight.type === 'QUERY') this.#asked(flight);
@@ -116,7 +116,7 @@ export class Bookkeeper {
   }
 
   /** After the event was judged. */
-  after({ flight, sent }: AuroraHappening): void {
+  after({ flight, sent }: AuroraEvent): void {
     const copy = this.#books.copyHere;
     if (copy !== null) this.#seen(copy);
     else this.#claimed(flight);
@@ -124,7 +124,7 @@ export class Bookkeeper {
   }
 
   /** What was annulled is learnt from whoever knows it first: the metadata service, as a rule. */
-  #ranges({ notes }: AuroraHappening): void {
+  #ranges({ notes }: AuroraEvent): void {
     for (const note of notes) if (note.type === 'range-recorded') this.#range(note);
     const copy = this.#books.copyHere;
     if (copy === null) return;

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { type Cluster, isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { Instance } from '../../sim/aurora/instance/instance.ts';
 import type { Replica } from '../../sim/aurora/replica/replica.ts';
@@ -88,7 +88,7 @@ export class Books {
   /** Null when the event happened to no segment. */
   copyHere: SegmentDisk | null = null;
   world: World;
-  happening: AuroraHappening | null = null;
+  event: AuroraEvent | null = null;
 
   constructor(world: World) {
     const { cluster } = world.network;
@@ -261,10 +261,10 @@ export class Books {
   }
 
   /** Turns to the next event, and to the actor it happened to. */
-  turnTo(happening: AuroraHappening, world: World): void {
-    this.happening = happening;
+  turnTo(event: AuroraEvent, world: World): void {
+    this.event = event;
     this.world = world;
-    const { to } = happening.flight;
+    const { to } = event.flight;
     this.#here = to;
     this.copyHere = isSegment(to) ? this.copy(to) : null;
     this.#instanceHere = this.copyHere === null ? this.#lookUp(to) : null;

@@ -41,7 +41,7 @@ function until(player: RunPlayer, timeUs: number): readonly string[] {
   const from = player.count();
   player.seek({ timeUs, n: 0 });
   const counts = Array.from({ length: player.count() - from }, (_, k) => from + k + 1);
-  return counts.flatMap((count) => player.happening(count)?.notes.map(({ type }) => type) ?? []);
+  return counts.flatMap((count) => player.eventAt(count)?.notes.map(({ type }) => type) ?? []);
 }
 
 describe.each(DEAD.map((dead) => [dead]))('with %j dead', (dead) => {

@@ -1,12 +1,12 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 
 /** Whether an act makes somebody fall silent: a machine or a zone crashed, or was cut off. */
 export const silences = (act: Act): boolean =>
   /^(crash|isolate)/.test(act.op) && (!('on' in act) || act.on);
 
-const isFault = ({ flight }: AuroraHappening): boolean =>
+const isFault = ({ flight }: AuroraEvent): boolean =>
   flight.type === 'INTERVENTION' && silences(flight.message.intervention.act);
 
 /** Which events of a run have a mark on the track, by their number. */
@@ -34,9 +34,9 @@ export class TrackMarks {
     const acts: number[] = [];
     const commits: number[] = [];
     for (let count = this.#upTo + 1; count <= to; count++) {
-      const happening = this.#player.happening(count);
-      if (happening && isFault(happening)) acts.push(count);
-      if (happening?.notes.some(({ type }) => type === 'commit-returned')) commits.push(count);
+      const event = this.#player.eventAt(count);
+      if (event && isFault(event)) acts.push(count);
+      if (event?.notes.some(({ type }) => type === 'commit-returned')) commits.push(count);
     }
     this.#upTo = to;
     if (acts.length > 0) this.acts = [...this.acts, ...acts];

@@ -4,7 +4,7 @@ import { standingOf } from '../../analysis/history/group-standing.ts';
 import { afterEvent, type WriteTale } from '../../analysis/history/write-tale.ts';
 import { firstRun } from '../../scenario/first-run.ts';
 import { openWorld } from '../../scenario/open.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
@@ -40,18 +40,18 @@ function opened(acts: readonly Done[], rule: Rule = {}) {
   }));
   const config = { ...scenario.config, ...rule };
   const world = openWorld({ scenario: { ...scenario, config }, seed, interventions });
-  const events: AuroraHappening[] = [];
+  const events: AuroraEvent[] = [];
   let write: WriteTale | null = null;
   return {
     /** Runs on for so long; how many writes are answered meanwhile. */
     runTo(atMs: number): number {
       let answered = 0;
       while (world.position.timeUs < atMs * 1_000) {
-        const happening = world.step();
-        if (happening === null) break;
-        events.push(happening);
-        write = afterEvent(write, happening);
-        answered += happening.notes.filter(({ type }) => type === 'commit-returned').length;
+        const event = world.step();
+        if (event === null) break;
+        events.push(event);
+        write = afterEvent(write, event);
+        answered += event.notes.filter(({ type }) => type === 'commit-returned').length;
       }
       return answered;
     },

@@ -84,8 +84,8 @@ export class TimeBar {
     // Whoever drags the slider has moved it: it may have to go back.
     this.#shownAt = '';
     const { to } = this.#player.kept();
-    const happening = this.#player.happening(Math.min(count, to));
-    if (happening) this.#player.seek({ timeUs: happening.timeUs, n: happening.n });
+    const event = this.#player.eventAt(Math.min(count, to));
+    if (event) this.#player.seek({ timeUs: event.timeUs, n: event.n });
     else if (count <= 0) this.#player.seek({ timeUs: 0, n: 0 });
   }
 

@@ -5,7 +5,7 @@ import type { Reads } from '../../app/reading/run-reader.ts';
 import { asksChecker } from '../../lessons/conditions/condition.ts';
 import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
 import { type Onlooker, type Walked, walk } from '../../lessons/steps/walk.ts';
-import type { AuroraHappening } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { withChecker } from './checked.ts';
 
@@ -25,9 +25,9 @@ class Recorder {
     this.#checker = asksForRules(step) ? withChecker(world) : null;
   }
 
-  see(happening: AuroraHappening, world: World): void {
-    this.#reader?.read(happening);
-    this.#checker?.see(happening, world);
+  see(event: AuroraEvent, world: World): void {
+    this.#reader?.read(event);
+    this.#checker?.see(event, world);
   }
 
   get violated(): readonly string[] {

@@ -1,6 +1,6 @@
 import { openWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { narrate } from '../../../sim/aurora/narration/narrate.ts';
 import type { Told } from '../../../sim/aurora/narration/told.ts';
 import {
@@ -43,26 +43,26 @@ export function tellingOf(run: Run, untilUs: Micros): ToldRun {
   const events: Print[] = [];
   const writers = [{ fromUs: 0, id: WRITER as ActorId }];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
-    const happening = world.step();
-    if (happening === null) break;
-    const { timeUs, n } = happening;
-    events.push({ atUs: timeUs, print: printOf(happening) });
-    const told = narrate(happening, { ...places, writer: writers.at(-1)?.id ?? WRITER });
+    const event = world.step();
+    if (event === null) break;
+    const { timeUs, n } = event;
+    events.push({ atUs: timeUs, print: printOf(event) });
+    const told = narrate(event, { ...places, writer: writers.at(-1)?.id ?? WRITER });
     const worthy = told.filter(({ beat, minor }) => beat !== null && !minor);
     beats.push(...worthy.map((each) => ({ ...each, at: { timeUs, n } })));
-    const opened = openedBy(happening);
+    const opened = openedBy(event);
     if (opened !== null) writers.push({ fromUs: timeUs, id: opened });
   }
   return { beats, events, writers };
 }
 
 /** Whoever has the volume open for writing from this event on. */
-function openedBy({ notes }: AuroraHappening): ActorId | null {
+function openedBy({ notes }: AuroraEvent): ActorId | null {
   const all = notes;
   return all.find((note) => note.type === 'volume-opened')?.instance ?? null;
 }
 
-const printOf = ({ flight, notes, sent }: AuroraHappening): string =>
+const printOf = ({ flight, notes, sent }: AuroraEvent): string =>
   JSON.stringify([flight.to, flight.type, notes, sent.map(({ to, type }) => [to, type])]);
 
 /** When two runs first differ; null when they do not, as far as they were played. */

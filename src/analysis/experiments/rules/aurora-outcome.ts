@@ -1,6 +1,6 @@
 import { openWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { viewOf, type World } from '../../../sim/aurora/view/cluster-view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
@@ -19,15 +19,15 @@ export function auroraOutcome(run: Run, untilUs: Micros): RuleOutcome {
   let standing = firstStanding(config);
   for (let nextUs = world.nextUs(); nextUs !== null; nextUs = world.nextUs()) {
     if (nextUs > untilUs && (clients.isContent || nextUs > patienceUs(untilUs))) break;
-    const happening = world.step();
-    if (happening === null) break;
-    clients.read(happening);
-    const after = standingAfter(standing, happening, config);
+    const event = world.step();
+    if (event === null) break;
+    clients.read(event);
+    const after = standingAfter(standing, event, config);
     if (after === standing) continue;
     standing = after;
     const { writes } = availabilityOf(standing, config);
-    writable.set(writes === 'yes', happening.timeUs);
-    readable.set(writes !== 'lost', happening.timeUs);
+    writable.set(writes === 'yes', event.timeUs);
+    readable.set(writes !== 'lost', event.timeUs);
   }
   return {
     commits: clients.commits(),
@@ -65,7 +65,7 @@ class Clients {
     return oldest === undefined || oldest.queuedUs > this.#untilUs;
   }
 
-  read({ timeUs, flight, notes }: AuroraHappening): void {
+  read({ timeUs, flight, notes }: AuroraEvent): void {
     for (const note of notes) {
       switch (note.type) {
         case 'mtr-closed': {

@@ -4,7 +4,7 @@ import type { Run } from '../../../scenario/run.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { baselineModel } from '../../../sim/mysql/baseline.ts';
-import type { BaselineHappening } from '../../../sim/mysql/baseline-happening.ts';
+import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
 import { INSTANCES, MIRRORS, VOLUMES, ZONES, type Zone } from '../../../sim/mysql/places.ts';
 import type { Mysql } from '../../../sim/mysql/server/mysql.ts';
 import type { BaselineWorld } from '../../../sim/mysql/view.ts';
@@ -18,12 +18,12 @@ export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
   const writable = new Stopwatch(untilUs);
   const readable = new Stopwatch(untilUs);
   while (goesOn(world, untilUs)) {
-    const happening = world.step();
-    if (happening === null) break;
+    const event = world.step();
+    if (event === null) break;
     const { writes, reads } = possibleIn(world);
-    writable.set(writes, happening.timeUs);
-    readable.set(reads, happening.timeUs);
-    commits.push(...answeredIn(happening).filter(({ queuedUs }) => queuedUs <= untilUs));
+    writable.set(writes, event.timeUs);
+    readable.set(reads, event.timeUs);
+    commits.push(...answeredIn(event).filter(({ queuedUs }) => queuedUs <= untilUs));
   }
   const open = waitingIn(world, untilUs).map((queuedUs) => ({ queuedUs, waitedUs: null }));
   return {
@@ -41,7 +41,7 @@ function goesOn(world: BaselineWorld, untilUs: Micros): boolean {
   return nextUs <= patienceUs(untilUs) && waitingIn(world, untilUs).length > 0;
 }
 
-const answeredIn = ({ timeUs, notes }: BaselineHappening): readonly CommitWait[] =>
+const answeredIn = ({ timeUs, notes }: BaselineEvent): readonly CommitWait[] =>
   notes.flatMap((note) =>
     note.type === 'commit-returned'
       ? [{ queuedUs: timeUs - note.waitedUs, waitedUs: note.waitedUs }]

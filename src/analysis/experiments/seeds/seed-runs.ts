@@ -1,7 +1,7 @@
 import { withStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { auroraModel } from '../../../sim/aurora/aurora.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { StallError } from '../../../sim/engine/stall.ts';
@@ -87,12 +87,12 @@ function runSeeds({ run, slices }: SeedSetup, from: number, to: number): SeedBat
 function playUntil(
   world: World,
   untilUs: Micros,
-  readers: readonly { read(happening: AuroraHappening): void }[],
+  readers: readonly { read(event: AuroraEvent): void }[],
 ): void {
   for (let next = world.nextUs(); next !== null && next <= untilUs; next = world.nextUs()) {
-    const happening = world.step();
-    if (happening === null) break;
-    for (const reader of readers) reader.read(happening);
+    const event = world.step();
+    if (event === null) break;
+    for (const reader of readers) reader.read(event);
   }
 }
 
@@ -102,7 +102,7 @@ class Replies {
   readonly #accepted = new Map<Micros, boolean>();
   #acted: Micros | null = null;
 
-  read({ timeUs, flight, accepted }: AuroraHappening): void {
+  read({ timeUs, flight, accepted }: AuroraEvent): void {
     if (flight.type === 'INTERVENTION') this.#acted = timeUs;
     else if (flight.from === 'outside' && flight.sentUs === this.#acted)
       this.#accepted.set(timeUs, accepted || (this.#accepted.get(timeUs) ?? false));

@@ -73,9 +73,9 @@ function play(kernel: Kernel<Aurora>, least: number): Throughput {
   let answers = 0;
   let ios = 0;
   while (answers < least) {
-    const happening = kernel.step();
-    assert(happening !== null, 'clients have more to ask');
-    for (const { type, message } of happening.sent) {
+    const event = kernel.step();
+    assert(event !== null, 'clients have more to ask');
+    for (const { type, message } of event.sent) {
       if (type === 'WRITE') ios++;
       if (type !== 'REPLY') continue;
       assert(message.problem === null, 'no statement of the benchmark fails');

@@ -1,4 +1,4 @@
-import type { AuroraFlight, AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../../../sim/aurora/aurora-happening.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
@@ -49,7 +49,7 @@ export class AnsweredCommits {
     return this.#sent;
   }
 
-  read({ count, timeUs, n, flight, notes, sent }: AuroraHappening): void {
+  read({ count, timeUs, n, flight, notes, sent }: AuroraEvent): void {
     const at: Position = { timeUs, n };
     if (sent.length > 0) this.#sent = withSent(this.#sent, sent);
     for (const note of notes) {

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { type LogEntry, LogHistory } from '../log-history.ts';
@@ -42,12 +42,12 @@ export class AuroraCommits {
     return this.#log.entries.findLast((entry) => entry.lsn === lsn) ?? null;
   }
 
-  read(happening: AuroraHappening): void {
-    const { count, timeUs, notes } = happening;
+  read(event: AuroraEvent): void {
+    const { count, timeUs, notes } = event;
     this.#beganLate ??= count > 1;
-    this.#submissions.read(happening);
-    this.#log.read(happening);
-    this.#commits.read(happening);
+    this.#submissions.read(event);
+    this.#log.read(event);
+    this.#commits.read(event);
     for (const note of notes) {
       if (note.type === 'commit-queued')
         this.#queued(note.txn, this.#submissions.keyOf(note.session));

@@ -4,14 +4,14 @@ import { openMirrored } from '../../../scenario/comparison/mirrored.ts';
 import { openTimeline } from '../../../scenario/open.ts';
 import { presetOf } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import type { Happening } from '../../../sim/engine/happening.ts';
+import type { SimEvent } from '../../../sim/engine/happening.ts';
 import type { System } from '../../../sim/engine/model.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
-import type { BaselineHappening } from '../../../sim/mysql/baseline-happening.ts';
+import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
 import { AuroraCommits } from './aurora-commits.ts';
 import { MirroredCommits } from './mirrored-commits.ts';
 
@@ -27,25 +27,25 @@ const runOf = (
   interventions: acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act })),
 });
 
-function* until<S extends System>(timeline: Timeline<S>, untilUs: number): Generator<Happening<S>> {
+function* until<S extends System>(timeline: Timeline<S>, untilUs: number): Generator<SimEvent<S>> {
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
-    const happening = timeline.stepForward();
-    if (happening === null) return;
-    yield happening;
+    const event = timeline.stepForward();
+    if (event === null) return;
+    yield event;
   }
 }
 
 function both(run: Run, untilUs: number) {
   const aurora = new AuroraCommits();
   const mysql = new MirroredCommits();
-  for (const happening of until(openTimeline(run), untilUs)) aurora.read(happening);
-  for (const happening of until(openMirrored(run), untilUs)) mysql.read(happening);
+  for (const event of until(openTimeline(run), untilUs)) aurora.read(event);
+  for (const event of until(openMirrored(run), untilUs)) mysql.read(event);
   return { aurora, mysql };
 }
 
 /** What clients were given, and when. */
-const givenIn = (happenings: Iterable<AuroraHappening | BaselineHappening>): readonly string[] =>
-  [...happenings].flatMap(({ flight, timeUs }) =>
+const givenIn = (events: Iterable<AuroraEvent | BaselineEvent>): readonly string[] =>
+  [...events].flatMap(({ flight, timeUs }) =>
     flight.type === 'SUBMIT'
       ? [`${timeUs} ${flight.to} ${JSON.stringify(flight.message.statements)}`]
       : [],
@@ -138,14 +138,14 @@ describe('the same work on both systems', () => {
 
 describe('what was not read', () => {
   /** Commits of the first 300 ms, and those of the same without its first events. */
-  function readBy<S extends System, R extends { read(happening: Happening<S>): void }>(
+  function readBy<S extends System, R extends { read(event: SimEvent<S>): void }>(
     timeline: Timeline<S>,
     make: () => R,
   ): readonly [whole: R, part: R] {
     const [whole, part] = [make(), make()];
-    for (const happening of until(timeline, millis(300))) {
-      whole.read(happening);
-      if (happening.count > 100) part.read(happening);
+    for (const event of until(timeline, millis(300))) {
+      whole.read(event);
+      if (event.count > 100) part.read(event);
     }
     return [whole, part];
   }

@@ -1,11 +1,11 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
 /**
  * Looks through events, the newest first, for a change that a client was told is committed and that the last
  * recovery did not find: its number, or null when nothing is lost or it is too long ago to be known.
  */
-export function lostCommit(events: Iterable<AuroraHappening>): Lsn | null {
+export function lostCommit(events: Iterable<AuroraEvent>): Lsn | null {
   let found: Lsn | null = null;
   for (const { notes } of events) {
     const newest = notes.toReversed();

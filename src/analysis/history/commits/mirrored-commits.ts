@@ -1,6 +1,6 @@
 import type { SessionId, TxnId } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { BaselineHappening } from '../../../sim/mysql/baseline-happening.ts';
+import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
 import type { BlockKind } from '../../../sim/mysql/blocks.ts';
 import type { BaselineNote, BaselineNoteOf, Hop } from '../../../sim/mysql/notes.ts';
 import type { Reopening } from './aurora-commits.ts';
@@ -74,10 +74,10 @@ export class MirroredCommits {
     return this.#byKey.get(key) ?? null;
   }
 
-  read(happening: BaselineHappening): void {
-    this.#beganLate ??= happening.count > 1;
-    this.#submissions.read(happening);
-    for (const note of happening.notes) this.#note(note, happening.timeUs);
+  read(event: BaselineEvent): void {
+    this.#beganLate ??= event.count > 1;
+    this.#submissions.read(event);
+    for (const note of event.notes) this.#note(note, event.timeUs);
   }
 
   #note(note: BaselineNote, atUs: Micros): void {

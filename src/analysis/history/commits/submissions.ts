@@ -1,11 +1,11 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Query } from '../../../sim/aurora/messages/messages.ts';
 import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { SessionId } from '../../../sim/database/ids.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { BaselineHappening } from '../../../sim/mysql/baseline-happening.ts';
+import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
 
 /** What a client was given to do at once. */
 interface Submission {
@@ -35,7 +35,7 @@ export class Submissions {
   #lastUs: Micros = -1;
   #inThisMicrosecond = 0;
 
-  read({ flight, accepted, timeUs, sent, notes }: AuroraHappening | BaselineHappening): void {
+  read({ flight, accepted, timeUs, sent, notes }: AuroraEvent | BaselineEvent): void {
     if (flight.type === 'SUBMIT' && accepted)
       this.#given(flight.to, flight.message.statements, timeUs);
     // What a patched writer hands to itself was asked before.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
 import { auroraModel } from '../../../sim/aurora/aurora.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
@@ -49,20 +49,20 @@ const secondDatabase = (): Promise<readonly Intervention[]> =>
 
 function played(untilMs: number, interventions: readonly Intervention[]) {
   const world = new Kernel(auroraModel(QUIET), 1, interventions);
-  const events: AuroraHappening[] = [];
+  const events: AuroraEvent[] = [];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
-    const happening = world.step();
-    if (happening === null) break;
-    events.push(happening);
+    const event = world.step();
+    if (event === null) break;
+    events.push(event);
   }
   return { events, view: viewOf(world) };
 }
 
-const notesOf = (events: readonly AuroraHappening[]): readonly AuroraNote[] =>
+const notesOf = (events: readonly AuroraEvent[]): readonly AuroraNote[] =>
   events.flatMap(({ notes }) => notes);
 
 /** Every page as all records that were not cancelled make it. */
-function pagesAfter(events: readonly AuroraHappening[]): ReadonlyMap<PageNo, Page> {
+function pagesAfter(events: readonly AuroraEvent[]): ReadonlyMap<PageNo, Page> {
   const notes = notesOf(events);
   const pages = new Map(START.pages.map((page) => [page.no, page]));
   const ranges = notes.filter((note) => note.type === 'range-recorded');
@@ -75,7 +75,7 @@ function pagesAfter(events: readonly AuroraHappening[]): ReadonlyMap<PageNo, Pag
 }
 
 /** Whose each page of a tree is, by walking all trees; and which pages the maps call taken. */
-function walked(events: readonly AuroraHappening[]) {
+function walked(events: readonly AuroraEvent[]) {
   const pages = pagesAfter(events);
   const owners = new Map<PageNo, string>();
   const walk = (no: PageNo, owner: string): void => {
@@ -94,7 +94,7 @@ function walked(events: readonly AuroraHappening[]) {
 
 const ALL_PAGES = Array.from({ length: GROUPS * QUIET.pagesPerGroup }, (_, no) => no);
 
-function expectAgreement(events: readonly AuroraHappening[]): PageOwners {
+function expectAgreement(events: readonly AuroraEvent[]): PageOwners {
   const found = new PageOwners(START, QUIET, events.filter(placesPages));
   const { owners, taken } = walked(events);
   const tables = ALL_PAGES.flatMap((no) => {

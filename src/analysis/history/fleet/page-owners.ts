@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { CATALOGUE, pagesIn, UNDO_PAGES } from '../../../sim/database/pages/layout.ts';
@@ -58,7 +58,7 @@ export class PageOwners {
   readonly #pagesPerGroup: number;
 
   /** `events`: those that `placesPages` picks, from the run's beginning up to the moment, in order. */
-  constructor(start: Bootstrap, { pagesPerGroup }: Shape, events: readonly AuroraHappening[]) {
+  constructor(start: Bootstrap, { pagesPerGroup }: Shape, events: readonly AuroraEvent[]) {
     this.#owners = ownersAfter(start, events);
     this.#names = [...new Set([...this.#owners.values()].map(({ database }) => database))];
     this.#pagesPerGroup = pagesPerGroup;
@@ -106,7 +106,7 @@ export class PageOwners {
 
 type Owners = Map<PageNo, TableOwner>;
 
-function ownersAfter({ pages }: Bootstrap, events: readonly AuroraHappening[]): Owners {
+function ownersAfter({ pages }: Bootstrap, events: readonly AuroraEvent[]): Owners {
   const owners = ownersAtStart(pages);
   const notes = events.flatMap((event) => event.notes);
   // Whoever opens a volume goes on above what it cancels: a record in such a range never came to be.

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Delta } from '../../../sim/database/pages/delta.ts';
 
 const PLACING = [
@@ -19,7 +19,7 @@ export const isPlacing = (delta: Delta): delta is PlacingDelta =>
   PLACING.some((kind) => kind === delta.kind);
 
 /** Whether an event gave pages to somebody, or took back what a lost writer had given. */
-export const placesPages = ({ notes }: AuroraHappening): boolean =>
+export const placesPages = ({ notes }: AuroraEvent): boolean =>
   notes.some(
     (note) =>
       note.type === 'range-recorded' ||

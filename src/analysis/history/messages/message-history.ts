@@ -1,4 +1,4 @@
-import type { AuroraFlight, AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../../../sim/aurora/aurora-happening.ts';
 import { LOST_REACH_PERMILLE } from '../../../sim/aurora/cluster/network.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { contentOf, flightKind } from '../../../sim/aurora/view/flight-content.ts';
@@ -93,7 +93,7 @@ export class MessageHistory {
     return cone;
   }
 
-  read({ count, timeUs, n, flight, accepted, notes, sent }: AuroraHappening): void {
+  read({ count, timeUs, n, flight, accepted, notes, sent }: AuroraEvent): void {
     this.#count = count;
     this.#ended(flight, accepted, count);
     let i = 0;

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 
 /** Patterns that are worth finding again. */
@@ -10,7 +10,7 @@ type Ending = NoteOf<
 >;
 
 /** The note that completes a pattern, if an event does. */
-export function endOf(motif: Motif, { notes }: AuroraHappening): Ending | null {
+export function endOf(motif: Motif, { notes }: AuroraEvent): Ending | null {
   for (const note of notes) {
     const ending = endingOf(motif, note);
     if (ending !== null) return ending;
@@ -36,7 +36,7 @@ function endingOf(motif: Motif, note: AuroraNote): Ending | null {
 /** Events of a run by number, as far as they are kept. */
 export interface Events {
   kept(): { readonly from: number; readonly to: number };
-  happening(count: number): AuroraHappening | null;
+  eventAt(count: number): AuroraEvent | null;
 }
 
 /** The nearest event after (1) or before (−1) the one of a number that completes a pattern. */
@@ -45,11 +45,11 @@ export function nextMotif(
   motif: Motif,
   count: number,
   direction: 1 | -1,
-): AuroraHappening | null {
+): AuroraEvent | null {
   const { from, to } = events.kept();
   for (let n = count + direction; n >= from && n <= to; n += direction) {
-    const happening = events.happening(n);
-    if (happening !== null && endOf(motif, happening) !== null) return happening;
+    const event = events.eventAt(n);
+    if (event !== null && endOf(motif, event) !== null) return event;
   }
   return null;
 }

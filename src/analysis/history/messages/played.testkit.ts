@@ -1,6 +1,6 @@
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { auroraModel } from '../../../sim/aurora/aurora.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
@@ -11,18 +11,18 @@ import { MessageHistory } from './message-history.ts';
 export function played(untilMs: number, interventions: readonly Intervention[] = [], seed = 1) {
   const world = new Kernel(auroraModel(DEFAULT_RUN.scenario.config), seed, interventions);
   const history = new MessageHistory();
-  const happenings: AuroraHappening[] = [];
+  const simEvents: AuroraEvent[] = [];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
-    const happening = world.step();
-    if (happening === null) break;
-    happenings.push(happening);
-    history.read(happening);
+    const event = world.step();
+    if (event === null) break;
+    simEvents.push(event);
+    history.read(event);
   }
   const events = {
-    kept: () => ({ from: 1, to: happenings.length }),
-    happening: (count: number) => happenings[count - 1] ?? null,
+    kept: () => ({ from: 1, to: simEvents.length }),
+    eventAt: (count: number) => simEvents[count - 1] ?? null,
   };
-  return { history, happenings, events, view: viewOf(world) };
+  return { history, happenings: simEvents, events, view: viewOf(world) };
 }
 
 export const act = (timeMs: number, what: Intervention['act']): Intervention => ({

@@ -18,10 +18,10 @@ function played(
   const world = new Kernel(auroraModel(config), 1, interventions);
   const history = new MetricsHistory(config);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
-    const happening = world.step();
-    if (happening === null) break;
-    history.read(happening);
-    if (world.nextUs() !== happening.timeUs) look?.(history, world);
+    const event = world.step();
+    if (event === null) break;
+    history.read(event);
+    if (world.nextUs() !== event.timeUs) look?.(history, world);
   }
   return { history, view: viewOf(world) };
 }
@@ -124,8 +124,8 @@ describe('healthy copies of the worst group', () => {
     const world = new Kernel(auroraModel(config), 1, [act(20, { op: 'crash', target: 'B2' })]);
     const history = new MetricsHistory(config);
     while ((world.nextUs() ?? 0) <= millis(100)) {
-      const happening = world.step()!;
-      if (happening.timeUs > millis(50)) history.read(happening);
+      const event = world.step()!;
+      if (event.timeUs > millis(50)) history.read(event);
     }
     expect(history.fromUs).toBeGreaterThan(millis(50));
     history.agree(viewOf(world), world.position);

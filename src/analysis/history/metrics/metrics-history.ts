@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
@@ -49,12 +49,12 @@ export class MetricsHistory implements Metrics {
     return this.#commits.sent;
   }
 
-  read(happening: AuroraHappening): void {
-    const { count, timeUs, n, notes } = happening;
+  read(event: AuroraEvent): void {
+    const { count, timeUs, n, notes } = event;
     this.#beganLate ||= this.#fromUs === null && count > 1;
     this.#fromUs ??= count > 1 ? timeUs : 0;
     const at: Position = { timeUs, n };
-    this.#commits.read(happening);
+    this.#commits.read(event);
     for (const note of notes) {
       this.#frontier.read(note, at);
       this.#copies.read(note, at);

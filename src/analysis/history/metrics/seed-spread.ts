@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { type CommitLife, Commits } from '../commits/commits.ts';
 import { addCounts, type Counts, countValue } from './histogram.ts';
@@ -72,7 +72,7 @@ export class SpreadReader {
     this.#spread = spread;
   }
 
-  read({ count: number, timeUs, n, flight, notes }: AuroraHappening): void {
+  read({ count: number, timeUs, n, flight, notes }: AuroraEvent): void {
     const at: Position = { timeUs, n };
     for (const note of notes) {
       const life = this.#lives.read(note, flight.to, at, number);

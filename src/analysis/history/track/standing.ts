@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
@@ -119,7 +119,7 @@ function membershipIn({ id, membershipEpoch, places }: GroupView, shape: Shape):
 /** The standing after an event; the same object when the event changes nothing of it. */
 export function standingAfter(
   before: VolumeStanding,
-  { flight, notes }: AuroraHappening,
+  { flight, notes }: AuroraEvent,
   shape: Shape,
 ) {
   let after = before;

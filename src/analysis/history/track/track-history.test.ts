@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
 import { TENFOLD } from '../../../scenario/demonstrations/demonstration.ts';
 import { auroraModel } from '../../../sim/aurora/aurora.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -21,18 +21,18 @@ const script = (...acts: readonly (readonly [ms: number, act: Act])[]): readonly
 function* run(
   interventions: readonly Intervention[],
   untilMs: number,
-): Generator<[AuroraHappening, () => ClusterView]> {
+): Generator<[AuroraEvent, () => ClusterView]> {
   const world = new Kernel(auroraModel(CONFIG), 1, interventions);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
-    const happening = world.step();
-    if (happening === null) return;
-    yield [happening, () => viewOf(world)];
+    const event = world.step();
+    if (event === null) return;
+    yield [event, () => viewOf(world)];
   }
 }
 
 function track(interventions: readonly Intervention[], untilMs: number): TrackHistory {
   const history = new TrackHistory(CONFIG);
-  for (const [happening] of run(interventions, untilMs)) history.read(happening);
+  for (const [event] of run(interventions, untilMs)) history.read(event);
   return history;
 }
 
@@ -57,9 +57,9 @@ describe('availability', () => {
   it('is what the view says of the quorums after each event', () => {
     let standing = firstStanding(CONFIG);
     let looks = 0;
-    for (const [happening, view] of run(ZONE_AND_ONE, 3_000)) {
+    for (const [event, view] of run(ZONE_AND_ONE, 3_000)) {
       const before = standing;
-      standing = standingAfter(standing, happening, CONFIG);
+      standing = standingAfter(standing, event, CONFIG);
       if (standing === before) continue;
       looks++;
       const { worst, writes } = availabilityOf({ ...standing, stuck: new Set() }, CONFIG);
@@ -92,9 +92,9 @@ describe('availability', () => {
     const lost = script([20, { op: 'lose', target: 'B2' }]);
     let standing = firstStanding(CONFIG);
     let end: ClusterView | null = null;
-    for (const [happening, view] of run(lost, 4_000)) {
-      standing = standingAfter(standing, happening, CONFIG);
-      if (happening.timeUs > millis(3_990)) end ??= view();
+    for (const [event, view] of run(lost, 4_000)) {
+      standing = standingAfter(standing, event, CONFIG);
+      if (event.timeUs > millis(3_990)) end ??= view();
     }
     const seen = availabilityOf(standingIn(end!, CONFIG), CONFIG);
     expect(seen.writes).toBe('yes');
@@ -120,7 +120,7 @@ describe('what is forgotten', () => {
     const history = new TrackHistory(CONFIG);
     const gap = { fromUs: millis(2), toUs: millis(12) };
     const events = [...run(ZONE_AND_ONE, 12)];
-    for (const [happening] of events) if (happening.timeUs < gap.fromUs) history.read(happening);
+    for (const [event] of events) if (event.timeUs < gap.fromUs) history.read(event);
     history.skip(gap, events.at(-1)![1]());
     expect(history.unread).toEqual([gap]);
     expect(history.availability.map(({ writes }) => writes)).toEqual(['yes', 'lost']);

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { beatOf } from '../../../sim/aurora/narration/beats.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -90,11 +90,11 @@ export class TrackHistory implements Track {
     return this.#unread;
   }
 
-  read(happening: AuroraHappening): void {
-    const { timeUs, notes } = happening;
-    if (beatOf(happening) !== null) this.beats.add(timeUs);
+  read(event: AuroraEvent): void {
+    const { timeUs, notes } = event;
+    if (beatOf(event) !== null) this.beats.add(timeUs);
     for (const note of notes) this.#note(note, timeUs);
-    this.#stand(happening);
+    this.#stand(event);
   }
 
   /** Events of a stretch are gone: what they did is not guessed, and what they led to is looked at. */
@@ -119,12 +119,12 @@ export class TrackHistory implements Track {
     this.#changes = kept.length > 0 ? kept : this.#changes.slice(0, 1);
   }
 
-  #stand(happening: AuroraHappening): void {
+  #stand(event: AuroraEvent): void {
     const last = this.#changes.at(-1);
     if (last === undefined) return;
-    const standing = standingAfter(last.standing, happening, this.#shape);
+    const standing = standingAfter(last.standing, event, this.#shape);
     if (standing === last.standing) return;
-    const fromUs = happening.timeUs;
+    const fromUs = event.timeUs;
     const change = { fromUs, standing, ...availabilityOf(standing, this.#shape) };
     // What comes about within one microsecond is one change.
     if (last.fromUs === fromUs && this.#changes.length > 1) this.#changes.pop();

@@ -7,7 +7,7 @@ import { presetOf } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
-import type { Happening } from '../../../sim/engine/happening.ts';
+import type { SimEvent } from '../../../sim/engine/happening.ts';
 import type { System } from '../../../sim/engine/model.ts';
 import { afterAll, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
@@ -29,10 +29,10 @@ function runOf(acts: readonly (readonly [ms: number, act: Act])[], preset = 'fir
 function readTo<S extends System>(
   timeline: Timeline<S>,
   ms: number,
-  history: { read(happening: Happening<S>): void },
+  history: { read(event: SimEvent<S>): void },
 ): void {
   timeline.seek(afterAll(millis(ms)));
-  for (let count = 1; count <= timeline.count; count++) history.read(timeline.happening(count)!);
+  for (let count = 1; count <= timeline.count; count++) history.read(timeline.eventAt(count)!);
 }
 
 // Both systems at a moment are the same however often they are asked for.

@@ -23,9 +23,9 @@ function logAt(
   interventions: readonly Intervention[] = [],
   size?: PictureSize,
 ) {
-  const { happenings, view } = played(untilMs, interventions);
+  const { happenings: events, view } = played(untilMs, interventions);
   const history = new LogHistory();
-  for (const happening of happenings) history.read(happening);
+  for (const event of events) history.read(event);
   return logPicture(view, history.entries, { ...LOOK, ...look }, roomOf(size));
 }
 

@@ -31,8 +31,8 @@ describe('the charts as a display list', () => {
     const world = new Kernel(auroraModel(config), 1, []);
     const history = new MetricsHistory(config);
     while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
-      const happening = world.step();
-      if (happening) history.read(happening);
+      const event = world.step();
+      if (event) history.read(event);
     }
     const range = timeRange(history, { nowUs: UNTIL_US, edgeUs: UNTIL_US }, 'all');
     const present = { nowUs: UNTIL_US, needs: { write: 4, read: 3 }, waiting: [] };

@@ -17,8 +17,8 @@ function measured(interventions: readonly Intervention[] = []): MetricsHistory {
   const world = new Kernel(auroraModel(config), 1, interventions);
   const history = new MetricsHistory(config);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
-    const happening = world.step();
-    if (happening) history.read(happening);
+    const event = world.step();
+    if (event) history.read(event);
   }
   return history;
 }

@@ -1,6 +1,6 @@
 import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { playsBy } from '../../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START, seconds } from '../../../sim/engine/time.ts';
@@ -63,7 +63,7 @@ function fill(
 }
 
 /** A group is founded when all of its machines are there. */
-const isFounded = ({ notes }: AuroraHappening): boolean =>
+const isFounded = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'group-founded');
 
 /** Rows are being written. */

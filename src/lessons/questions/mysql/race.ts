@@ -4,7 +4,7 @@ import { openMirrored } from '../../../scenario/comparison/mirrored.ts';
 import { openTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
-import type { Happening } from '../../../sim/engine/happening.ts';
+import type { SimEvent } from '../../../sim/engine/happening.ts';
 import type { System } from '../../../sim/engine/model.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
@@ -43,24 +43,24 @@ export interface BegunRace {
 }
 
 /** Everything that happens from the act on, until enough is known. */
-function* since<S extends System>(timeline: Timeline<S>, fromUs: Micros): Generator<Happening<S>> {
+function* since<S extends System>(timeline: Timeline<S>, fromUs: Micros): Generator<SimEvent<S>> {
   for (
     let at = timeline.nextUs();
     at !== null && at < fromUs + LONGEST_US;
     at = timeline.nextUs()
   ) {
-    const happening = timeline.stepForward();
-    if (happening === null) return;
-    yield happening;
+    const event = timeline.stepForward();
+    if (event === null) return;
+    yield event;
   }
 }
 
 function onAurora(run: Run, fromUs: Micros) {
   const commits = new AnsweredCommits();
-  for (const happening of since(openTimeline(run), fromUs)) {
-    commits.read(happening);
+  for (const event of since(openTimeline(run), fromUs)) {
+    commits.read(event);
     const last = commits.all.at(-1);
-    const isOver = last?.acks.length === 6 || happening.timeUs > fromUs + LATE_US;
+    const isOver = last?.acks.length === 6 || event.timeUs > fromUs + LATE_US;
     if (last && last.queuedUs >= fromUs && isOver) return last;
   }
   return null;
@@ -68,8 +68,8 @@ function onAurora(run: Run, fromUs: Micros) {
 
 function onMysql(run: Run, fromUs: Micros) {
   const commits = new MirroredCommits();
-  for (const happening of since(openMirrored(run), fromUs)) {
-    commits.read(happening);
+  for (const event of since(openMirrored(run), fromUs)) {
+    commits.read(event);
     const last = commits.all.at(-1);
     if (last && last.queuedUs >= fromUs) return last;
   }

@@ -2,7 +2,7 @@ import { PAGE_STATIONS, type PageTale } from '../../../analysis/history/page-tal
 import type { Measure } from '../../../graphics/scene/drawing/display.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { CopiedPage } from '../../../sim/aurora/view/view-copy.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
@@ -42,7 +42,7 @@ const opening = (): Opening => ({ run, at: { timeUs: 45_000, n: 0 }, rateUs: 300
 /** Something becomes of the page that somebody asked for; others ask for pages, too. */
 const comes =
   ({ page, replica }: LackedRow, type: `page-${'requested' | 'base' | 'answered' | 'admitted'}`) =>
-  ({ notes }: AuroraHappening): boolean =>
+  ({ notes }: AuroraEvent): boolean =>
     notes.some((note) => note.type === type && note.page === page && note.instance === replica);
 
 /** A second of the screen shows so much: messages take some tenths of a millisecond, a record some microseconds. */

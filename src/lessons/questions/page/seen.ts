@@ -1,5 +1,5 @@
 import { type PageTale, pageAfterEvent } from '../../../analysis/history/page-tale.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { type CopiedPage, copyView, nearestCopy } from '../../../sim/aurora/view/view-copy.ts';
 import { openReplicas } from '../../../status/components/machines.ts';
@@ -50,10 +50,10 @@ function readIn({ run, view, back }: Moment): PageTale | null {
   );
   if (asked?.act.op !== 'sql') return null;
   const { endpoint } = asked.act;
-  const since: AuroraHappening[] = [];
-  for (const happening of back()) {
-    if (happening.timeUs < asked.at.timeUs) break;
-    since.push(happening);
+  const since: AuroraEvent[] = [];
+  for (const event of back()) {
+    if (event.timeUs < asked.at.timeUs) break;
+    since.push(event);
   }
   return since.reduceRight<PageTale | null>((tale, { notes, ...at }) => {
     const own = notes.filter((note) => 'instance' in note && note.instance === endpoint);

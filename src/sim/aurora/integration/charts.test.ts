@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { AnyStateMachine, StateValue } from 'xstate';
 import { begin as born, compiled, interpreted } from '../../engine/charts/driver.ts';
 import { birthOf } from '../aurora.ts';
-import type { AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-happening.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
 import { clientMachine } from '../client/client.ts';
@@ -125,10 +125,10 @@ class Coverage {
   readonly #steps = new Set<string>();
 
   follow(trial: Trial): Trial {
-    return trial.watch((happening) => this.#see(happening, trial));
+    return trial.watch((event) => this.#see(event, trial));
   }
 
-  #see({ flight, accepted }: AuroraHappening, trial: Trial): void {
+  #see({ flight, accepted }: AuroraEvent, trial: Trial): void {
     const { to, type, lost } = flight;
     const { kernel } = trial;
     const actor = kernel.actor(to);

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Key, Lsn, TxnId, Value } from '../../database/ids.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { Statement } from '../../database/statements/statement.ts';
-import type { AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-happening.ts';
 import type { Query, Reply } from '../messages/messages.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { WRITER } from '../volume/topology.ts';
@@ -40,10 +40,10 @@ export class Snapshots {
       const [key] = values;
       if (key !== null && key !== undefined) this.#rows.set(key, [{ lsn: 0, values }]);
     }
-    trial.watch((happening) => this.#see(happening));
+    trial.watch((event) => this.#see(event));
   }
 
-  #see({ flight, accepted, notes, sent }: AuroraHappening): void {
+  #see({ flight, accepted, notes, sent }: AuroraEvent): void {
     for (const note of notes)
       if (note.type === 'mtr-closed') for (const record of note.records) this.#wrote(record);
     if (flight.type === 'QUERY' && accepted) this.#ask(flight.to, flight.message);

@@ -6,7 +6,7 @@ import type { ActorId } from '../../engine/effect.ts';
 import { Kernel } from '../../engine/kernel/kernel.ts';
 import { type Micros, millis, seconds } from '../../engine/time.ts';
 import { auroraModel } from '../aurora.ts';
-import type { Aurora, AuroraHappening } from '../aurora-happening.ts';
+import type { Aurora, AuroraEvent } from '../aurora-happening.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import type { AuroraNote, NoteOf, NoteType } from '../notes/notes.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -112,7 +112,7 @@ export function healing(ms: number, cluster: ClusterConfig): readonly Interventi
 /** A note with the moment it was told. */
 export type Told<T extends NoteType = NoteType> = NoteOf<T> & { readonly atUs: Micros };
 
-type See = (happening: AuroraHappening, trial: Trial) => void;
+type See = (event: AuroraEvent, trial: Trial) => void;
 
 /** A run of a cluster that remembers what was told, and may be watched. */
 export class Trial {
@@ -138,12 +138,12 @@ export class Trial {
   }
 
   /** Carries out the next event; null when nothing is under way. */
-  step(): AuroraHappening | null {
-    const happening = this.kernel.step();
-    if (happening === null) return null;
-    for (const note of happening.notes) this.#keep(note, happening.timeUs);
-    for (const see of this.#sees) see(happening, this);
-    return happening;
+  step(): AuroraEvent | null {
+    const event = this.kernel.step();
+    if (event === null) return null;
+    for (const note of event.notes) this.#keep(note, event.timeUs);
+    for (const see of this.#sees) see(event, this);
+    return event;
   }
 
   /** Carries out every event up to a moment, in milliseconds from the beginning. */

@@ -3,7 +3,7 @@ import type { Key, Row, TxnId, Value } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { freePage, type Page } from '../../database/pages/page.ts';
 import { millis } from '../../engine/time.ts';
-import type { AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-happening.ts';
 import { latest, upToOf } from '../backup/object-store.ts';
 import { pageIn, type RestoredVolume } from '../backup/restored-volume.ts';
 import type { PageAnswer, Reply } from '../messages/messages.ts';
@@ -24,10 +24,10 @@ class Book {
   readonly trial: Trial;
 
   constructor(trial: Trial) {
-    this.trial = trial.watch((happening) => this.#see(happening));
+    this.trial = trial.watch((event) => this.#see(event));
   }
 
-  #see({ notes, sent }: AuroraHappening): void {
+  #see({ notes, sent }: AuroraEvent): void {
     for (const note of notes) if (note.type === 'mtr-closed') this.issued.push(...note.records);
     for (const { type, message } of sent) {
       if (type === 'PAGE') this.answers.push(message);

@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-happening.ts';
 import type { NoteType } from '../notes/notes.ts';
 
 /** How much somebody wants to hear: beats only, every event of the protocol, or every message too. */
@@ -135,7 +135,7 @@ export function levelOfNote(type: NoteType): Level {
  * The beat an event makes, or null: what the step grain "beat" stops at. Where one event makes several,
  * it is the furthest in the chain: an acknowledgement that returns a commit is that commit.
  */
-export function beatOf({ flight, notes }: AuroraHappening): BeatKind | null {
+export function beatOf({ flight, notes }: AuroraEvent): BeatKind | null {
   let beat: BeatKind | null = flight.lost === null ? null : 'lost';
   for (const note of notes) beat = beatOfNote(note.type) ?? beat;
   return beat;
@@ -155,9 +155,9 @@ const STANDING: readonly (BeatKind | null)[] = [
   'restore',
 ];
 
-export const changesCluster = ({ notes }: AuroraHappening): boolean =>
+export const changesCluster = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => STANDING.includes(beatOfNote(type)));
 
 /** Whether a client had a commit answered in this event: what the step grain "commit" stops at. */
-export const isCommit = ({ notes }: AuroraHappening): boolean =>
+export const isCommit = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'commit-returned');

@@ -1,5 +1,5 @@
 import { messageName } from '../../../text/message-names.ts';
-import type { AuroraFlight, AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../aurora-happening.ts';
 import type { LsnRange } from '../volume/record.ts';
 import { CONTROL, RESTORED, type SegmentId } from '../volume/topology.ts';
 import type { Level } from './beats.ts';
@@ -34,8 +34,8 @@ const nameOf = (actor: string, { hostOf, writer }: Lookups): string =>
  * What became of the message itself: lost, refused, or arrived with nothing to report. Null when the
  * notes of the event say it all.
  */
-export function tellMessage(happening: AuroraHappening, lookups: Lookups): Told | null {
-  const { flight, accepted, notes } = happening;
+export function tellMessage(event: AuroraEvent, lookups: Lookups): Told | null {
+  const { flight, accepted, notes } = event;
   const what = clip(whatOf(flight), 38);
   const from = nameOf(flight.from, lookups);
   const to = nameOf(flight.to, lookups);

@@ -1,31 +1,31 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-happening.ts';
 import type { AuroraNote } from '../notes/notes.ts';
 import { beatOf, isCommit } from './beats.ts';
 import { narrate } from './narrate.ts';
-import { EXTREME, happeningOf, LOOKUPS, ORDINARY, record } from './notes.testkit.ts';
+import { EXTREME, eventWithNotes, LOOKUPS, ORDINARY, record } from './notes.testkit.ts';
 import { OWN_CHOICE, RULES } from './rules.ts';
 import { LONGEST, percent, span } from './words.ts';
 
-const sentences = (happening: AuroraHappening): readonly string[] =>
-  narrate(happening, LOOKUPS).map(({ sentence }) => sentence);
+const sentences = (event: AuroraEvent): readonly string[] =>
+  narrate(event, LOOKUPS).map(({ sentence }) => sentence);
 
 describe('narration', () => {
   it('does not tell an intervention as a message from outside to outside', () => {
     const flight = { type: 'INTERVENTION', from: 'outside', to: 'outside' } as const;
-    expect(sentences(happeningOf([], flight))).toEqual(['The user acts on the cluster']);
+    expect(sentences(eventWithNotes([], flight))).toEqual(['The user acts on the cluster']);
   });
 
   it('does not tell what an act posts as a message of somebody called outside', () => {
     const flight = { type: 'HOST_LOST', from: 'outside', to: 'control' } as const;
-    expect(sentences(happeningOf([], flight))).toEqual([
+    expect(sentences(eventWithNotes([], flight))).toEqual([
       'Control plane receives a command: storage node destroyed',
     ]);
   });
 
   it('tells an ordinary run in plain words', () => {
-    const lines = Object.values(ORDINARY).flatMap((note) => sentences(happeningOf([note])));
+    const lines = Object.values(ORDINARY).flatMap((note) => sentences(eventWithNotes([note])));
     expect(lines).toMatchInlineSnapshot(`
       [
         "app3 to Writer: INSERT INTO orders VALUES (1, 'tea')",
@@ -140,8 +140,8 @@ describe('narration', () => {
   it.each(Object.entries(EXTREME))('keeps %s within one line', (_, note) => {
     const longest = { ...LOOKUPS, writer: 'R15' };
     const told = [
-      ...narrate(happeningOf([note]), LOOKUPS),
-      ...narrate(happeningOf([note], { to: 'R15' }), longest),
+      ...narrate(eventWithNotes([note]), LOOKUPS),
+      ...narrate(eventWithNotes([note], { to: 'R15' }), longest),
     ];
     for (const { sentence } of told) expect(sentence.length).toBeLessThanOrEqual(LONGEST);
   });
@@ -150,15 +150,15 @@ describe('narration', () => {
     const after = { ...LOOKUPS, writer: 'R1' };
     const closed = ORDINARY['mtr-closed'];
     const crashed = { ...ORDINARY.instance, state: 'down' } as const;
-    const [now] = narrate(happeningOf([closed], { to: 'R1' }), after);
+    const [now] = narrate(eventWithNotes([closed], { to: 'R1' }), after);
     expect(now).toMatchObject({
       sentence: 'Writer R1 logs a mini-transaction: LSNs 1040–1042, page 7 in PG 0',
       refs: { instances: ['R1'] },
     });
-    const [old] = narrate(happeningOf([closed], { to: 'W' }), after);
+    const [old] = narrate(eventWithNotes([closed], { to: 'W' }), after);
     expect(old?.sentence).toMatch(/^W logs/);
     const said = (instance: string) =>
-      narrate(happeningOf([{ ...crashed, instance }]), after)[0]?.sentence;
+      narrate(eventWithNotes([{ ...crashed, instance }]), after)[0]?.sentence;
     expect([said('R1'), said('W')]).toEqual([
       'Writer R1 crashed: its buffer cache and sessions are lost',
       'W crashed: its buffer cache and sessions are lost',
@@ -168,7 +168,7 @@ describe('narration', () => {
   it('says of compensating records what they take back', () => {
     const closed = ORDINARY['mtr-closed'];
     const records = closed.records.map((each) => ({ ...each, kind: 'clr' as const }));
-    const [told] = narrate(happeningOf([{ ...closed, records }]), LOOKUPS);
+    const [told] = narrate(eventWithNotes([{ ...closed, records }]), LOOKUPS);
     expect(told).toMatchObject({
       sentence: 'Writer undoes txn 17: LSNs 1040–1042, page 7 in PG 0',
       glyph: 'undo',
@@ -178,12 +178,12 @@ describe('narration', () => {
       ...far,
       records: far.records.map((each) => ({ ...each, kind: 'clr' as const })),
     };
-    const [longest] = narrate(happeningOf([back], { to: 'R15' }), { ...LOOKUPS, writer: 'R15' });
+    const [longest] = narrate(eventWithNotes([back], { to: 'R15' }), { ...LOOKUPS, writer: 'R15' });
     expect(longest?.sentence.length).toBeLessThanOrEqual(LONGEST);
   });
 
   it('knows a copy that joined later by its node, and a new writer as an instance', () => {
-    const lost = happeningOf([], {
+    const lost = eventWithNotes([], {
       type: 'ACK',
       message: { type: 'ACK' },
       from: '0/g@B3',
@@ -198,7 +198,7 @@ describe('narration', () => {
   });
 
   it.each(Object.entries(ORDINARY))('says why of %s, by which rule, and who says so', (_, note) => {
-    for (const told of narrate(happeningOf([note]), LOOKUPS)) {
+    for (const told of narrate(eventWithNotes([note]), LOOKUPS)) {
       expect(told.why).toMatch(/^\S.*\.$/);
       expect(told.rule).toMatch(/^[A-Z].*\.$/);
       expect(sourcesListed()).toContain(told.source);
@@ -207,7 +207,7 @@ describe('narration', () => {
 
   it('cites a paper only for what the papers say', () => {
     const sourceOf = (type: string, notes: readonly AuroraNote[] = []) =>
-      narrate(happeningOf(notes, { type }), LOOKUPS)[0]?.source;
+      narrate(eventWithNotes(notes, { type }), LOOKUPS)[0]?.source;
     for (const own of ['TICK', 'SUBMIT', 'QUERY', 'REPLY', 'DISK', 'DISK_READY', 'PURGE', 'PROBE'])
       expect([own, sourceOf(own)]).toEqual([own, OWN_CHOICE]);
     expect(['READ_PAGE', 'GOSSIP', 'STREAM'].map((type) => sourceOf(type))).toEqual([
@@ -221,37 +221,41 @@ describe('narration', () => {
 
   it('never repeats a popular mistake', () => {
     const all = [...Object.values(ORDINARY), ...Object.values(EXTREME)];
-    const text = JSON.stringify([all.map((n) => narrate(happeningOf([n]), LOOKUPS)), RULES]);
+    const text = JSON.stringify([all.map((n) => narrate(eventWithNotes([n]), LOOKUPS)), RULES]);
     expect(text).not.toMatch(/no replication lag|broadcast|does not use WAL|all nodes/i);
   });
 
   it('tells the acknowledgement that completes the quorum from the others', () => {
     const ack = ORDINARY.acked;
     const pgcl = { type: 'pgcl', group: 0, from: 1041, to: 1042 } as const;
-    expect(sentences(happeningOf([{ ...ack, copies: 3 }]))).toEqual(['B2 acks LSN 1042: 3 of 6']);
-    expect(sentences(happeningOf([ack, pgcl]))[0]).toBe(
+    expect(sentences(eventWithNotes([{ ...ack, copies: 3 }]))).toEqual([
+      'B2 acks LSN 1042: 3 of 6',
+    ]);
+    expect(sentences(eventWithNotes([ack, pgcl]))[0]).toBe(
       'B2 acks LSN 1042: 4 of 6, write quorum reached',
     );
-    expect(sentences(happeningOf([{ ...ack, copies: 5 }]))).toEqual([
+    expect(sentences(eventWithNotes([{ ...ack, copies: 5 }]))).toEqual([
       'B2 acks LSN 1042: 5 of 6, quorum already reached',
     ]);
-    expect(sentences(happeningOf([{ ...ack, scl: 1039, copies: 3 }]))).toEqual([
+    expect(sentences(eventWithNotes([{ ...ack, scl: 1039, copies: 3 }]))).toEqual([
       'B2 acks LSN 1042, but its SCL is only 1039',
     ]);
   });
 
   it('does not call a record durable because another group moved', () => {
     const pgcl = { type: 'pgcl', group: 1, from: 1041, to: 1042 } as const;
-    expect(sentences(happeningOf([ORDINARY.acked, pgcl]))[0]).not.toMatch(/write quorum reached/);
+    expect(sentences(eventWithNotes([ORDINARY.acked, pgcl]))[0]).not.toMatch(
+      /write quorum reached/,
+    );
   });
 
   it('marks acknowledgements short of the quorum as minor beats', () => {
-    const [told] = narrate(happeningOf([{ ...ORDINARY.acked, copies: 2 }]), LOOKUPS);
+    const [told] = narrate(eventWithNotes([{ ...ORDINARY.acked, copies: 2 }]), LOOKUPS);
     expect(told).toMatchObject({ beat: 'ack', level: 'beat', minor: true });
   });
 
   it('says where records went, and which records a lost message carried', () => {
-    const lost = happeningOf([], {
+    const lost = eventWithNotes([], {
       type: 'WRITE',
       message: { type: 'WRITE', records: [record(1040), record(1042)] } as never,
       from: 'W',
@@ -269,20 +273,20 @@ describe('narration', () => {
 
   it('tells of a message that nobody would take', () => {
     const refused = {
-      ...happeningOf([], { type: 'WRITE', from: 'W', to: '0/c' }),
+      ...eventWithNotes([], { type: 'WRITE', from: 'W', to: '0/c' }),
       accepted: false,
     };
     expect(sentences(refused)).toEqual(['B2 ignores the redo batch from Writer']);
   });
 
   it('has a line for every event, if only for those who want everything', () => {
-    expect(narrate(happeningOf([]), LOOKUPS)).toMatchObject([{ level: 'trace', beat: null }]);
-    const timer = happeningOf([], { type: 'GOSSIP_NOW', timer: 'gossip', to: '0/c' });
+    expect(narrate(eventWithNotes([]), LOOKUPS)).toMatchObject([{ level: 'trace', beat: null }]);
+    const timer = eventWithNotes([], { type: 'GOSSIP_NOW', timer: 'gossip', to: '0/c' });
     expect(sentences(timer)).toEqual(['Timer fires on B2: gossip now']);
   });
 
   it('names what each account is about, without repeating itself', () => {
-    const [told] = narrate(happeningOf([ORDINARY['gossip-filled']]), LOOKUPS);
+    const [told] = narrate(eventWithNotes([ORDINARY['gossip-filled']]), LOOKUPS);
     expect(told?.refs).toEqual({
       hosts: ['C1', 'B2'],
       segments: ['0/e', '0/c'],
@@ -298,17 +302,17 @@ describe('narration', () => {
 describe('beats', () => {
   it('are named by the furthest thing an event led to', () => {
     const { acked, pgcl, vdl } = ORDINARY;
-    expect(beatOf(happeningOf([acked]))).toBe('ack');
-    expect(beatOf(happeningOf([acked, pgcl, vdl]))).toBe('volume-durable');
-    expect(beatOf(happeningOf([acked, pgcl, vdl, ORDINARY['commit-returned']]))).toBe(
+    expect(beatOf(eventWithNotes([acked]))).toBe('ack');
+    expect(beatOf(eventWithNotes([acked, pgcl, vdl]))).toBe('volume-durable');
+    expect(beatOf(eventWithNotes([acked, pgcl, vdl, ORDINARY['commit-returned']]))).toBe(
       'commit-returned',
     );
-    expect(beatOf(happeningOf([ORDINARY['gossip-asked']]))).toBeNull();
+    expect(beatOf(eventWithNotes([ORDINARY['gossip-asked']]))).toBeNull();
   });
 
   it('count as a commit only when a client is answered', () => {
-    expect(isCommit(happeningOf([ORDINARY['commit-queued']]))).toBe(false);
-    expect(isCommit(happeningOf([ORDINARY['commit-returned']]))).toBe(true);
+    expect(isCommit(eventWithNotes([ORDINARY['commit-queued']]))).toBe(false);
+    expect(isCommit(eventWithNotes([ORDINARY['commit-returned']]))).toBe(true);
   });
 });
 

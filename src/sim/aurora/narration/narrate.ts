@@ -1,4 +1,4 @@
-import type { AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-happening.ts';
 import type { AuroraNote, NoteType } from '../notes/notes.ts';
 import { beatOfNote, levelOfNote } from './beats.ts';
 import { FAULTS } from './faults.ts';
@@ -39,13 +39,13 @@ const taleOf = <T extends NoteType>(type: T, note: NoteMap[T], setting: Setting)
  * The story of one event, in order: what became of the message if that needs saying, then each fact
  * that the rules reported. Never empty: an event with nothing to report is told at level 'trace'.
  */
-export function narrate(happening: AuroraHappening, lookups: Lookups): readonly Told[] {
-  const message = tellMessage(happening, lookups);
-  const { notes } = happening;
+export function narrate(event: AuroraEvent, lookups: Lookups): readonly Told[] {
+  const message = tellMessage(event, lookups);
+  const { notes } = event;
   const setting: Setting = {
     ...lookups,
     notes,
-    at: happening.flight.to,
+    at: event.flight.to,
     nameOf: (actor) => nameIn(actor, lookups.writer),
   };
   const facts = notes.map((note) => tellNote(note, setting));

@@ -1,6 +1,6 @@
 import type { Message } from '../../engine/effect.ts';
 import type { Flight } from '../../engine/happening.ts';
-import type { AuroraFlight, AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../aurora-happening.ts';
 import type { AuroraNote, NoteOf, NoteType } from '../notes/notes.ts';
 import type { LogRecord } from '../volume/record.ts';
 import type { Lookups } from './told.ts';
@@ -30,10 +30,10 @@ export const record = (lsn: number, page = 7): LogRecord => ({
 });
 
 /** An event with the given notes. */
-export const happeningOf = (
+export const eventWithNotes = (
   notes: readonly AuroraNote[],
   flight: Partial<Flight<Message>> = {},
-): AuroraHappening => ({
+): AuroraEvent => ({
   count: 1,
   timeUs: 12_850,
   n: 1,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { chartOf, statesOf } from '../../engine/charts/chart.ts';
-import type { AuroraFlight, AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent, AuroraFlight } from '../aurora-happening.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
 import { clientMachine } from '../client/client.ts';
@@ -57,7 +57,7 @@ it('nobody else sends it in runs in which everything happens', () => {
   const strangers = new Set<string>();
   for (const [ms, script] of [...SCRIPTS, ...LIVES, ...MEMBERSHIP_SCRIPTS]) {
     const trial = script();
-    trial.watch(({ flight, accepted }: AuroraHappening) => {
+    trial.watch(({ flight, accepted }: AuroraEvent) => {
       const machine = trial.kernel.actor(flight.to)?.machine.id;
       if (machine === undefined || !accepted) return;
       const sender = senderOf(flight);

@@ -1,5 +1,5 @@
 import { get } from '../../database/sorted-map.ts';
-import type { AuroraHappening } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-happening.ts';
 import { isInstance } from '../volume/topology.ts';
 import { instanceIn, type World } from './view-actors.ts';
 
@@ -7,7 +7,7 @@ import { instanceIn, type World } from './view-actors.ts';
  * True if this event happened at a writer where a write now waits for undo space; `world` is the state after it.
  * Only engines 2 to 6 have this wait. They report it in no note, and a new note would change their hashes.
  */
-export function waitsForUndoSpace({ flight }: AuroraHappening, world: World): boolean {
+export function waitsForUndoSpace({ flight }: AuroraEvent, world: World): boolean {
   if (!isInstance(flight.to)) return false;
   const { context } = instanceIn(world, flight.to);
   if (context.role !== 'writer') return false;

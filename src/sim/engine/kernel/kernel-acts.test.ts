@@ -20,8 +20,8 @@ describe('an action from outside', () => {
 
   it('can share its microsecond with others, which keep their order', () => {
     const kernel = scripted(three, [kill(5, 1), kill(5, 1), kill(5, 1), kill(5, 2)]);
-    const happenings = played(kernel, 20);
-    expect(happenings.map(({ flight, n }) => `${n} ${flight.type}`)).toEqual([
+    const events = played(kernel, 20);
+    expect(events.map(({ flight, n }) => `${n} ${flight.type}`)).toEqual([
       '1 GO',
       '1 A',
       '2 INTERVENTION',
@@ -64,8 +64,8 @@ describe('an action from outside', () => {
   });
 
   it('is told with its own facts', () => {
-    const happenings = played(world(busy), 500);
-    const told = happenings.filter(({ flight }) => flight.type === 'INTERVENTION');
+    const events = played(world(busy), 500);
+    const told = events.filter(({ flight }) => flight.type === 'INTERVENTION');
     expect(told.slice(0, 2).map(({ notes, accepted }) => [notes, accepted])).toEqual([
       [[{ type: 'CHOKE' }], true],
       [[{ type: 'KILL' }], true],

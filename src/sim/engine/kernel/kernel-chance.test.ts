@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Happening } from '../happening.ts';
+import type { SimEvent } from '../happening.ts';
 import { draw, redraw } from '../random/chance.ts';
 import { Directory } from '../random/directory.ts';
 import { digest, type Toy, toyModel } from '../toy.testkit.ts';
@@ -8,10 +8,10 @@ import { Kernel } from './kernel.ts';
 
 describe('chance', () => {
   /** The delay and loss of every message, by kind and link and its number there. */
-  function fates(happenings: readonly Happening<Toy>[]): ReadonlyMap<string, string> {
+  function fates(events: readonly SimEvent<Toy>[]): ReadonlyMap<string, string> {
     const ordinals = new Map<string, number>();
     const out = new Map<string, string>();
-    for (const { sent } of happenings)
+    for (const { sent } of events)
       for (const { from, to, type, sentUs, atUs, lost, luck } of sent) {
         const link = `${from} → ${to} ${type}`;
         const ordinal = ordinals.get(link) ?? 0;
@@ -49,7 +49,7 @@ describe('chance', () => {
         return { network, delayUs: 1, lost: null, againUs: null };
       },
     };
-    const sent = played(new Kernel(model, 1, []), 100).flatMap((happening) => happening.sent);
+    const sent = played(new Kernel(model, 1, []), 100).flatMap((event) => event.sent);
     expect(drawn).toHaveLength(sent.length);
     const all = drawn.flatMap((pair, i) => [...pair, sent[i]?.luck]);
     expect(new Set(all).size).toBe(all.length);
@@ -64,7 +64,7 @@ describe('chance', () => {
   }
 
   it('loses about as many messages as the network says', () => {
-    const sent = played(world(), 5_000).flatMap((happening) => happening.sent);
+    const sent = played(world(), 5_000).flatMap((event) => event.sent);
     const lost = sent.filter((flight) => flight.lost !== null).length;
     expect(lost / sent.length).toBeGreaterThan(0.015);
     expect(lost / sent.length).toBeLessThan(0.05);

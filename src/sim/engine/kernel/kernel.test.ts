@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createMachine } from 'xstate';
 import { interpreted } from '../charts/driver.ts';
 import { arm, type Effect, type Message } from '../effect.ts';
-import type { Flight, Happening } from '../happening.ts';
+import type { Flight, SimEvent } from '../happening.ts';
 import type { Model, System } from '../model.ts';
 import { comparePositions } from '../time.ts';
 import { digest, frozen, placeOf, toyModel } from '../toy.testkit.ts';
@@ -43,18 +43,18 @@ describe('a run', () => {
   });
 
   it('orders its events by time and, in a tie, by scheduling', () => {
-    const happenings = played(world(busy), 3_000);
+    const events = played(world(busy), 3_000);
     let ties = 0;
-    happenings.forEach((happening, i) => {
-      expect(happening.count).toBe(i + 1);
-      const before = happenings[i - 1];
+    events.forEach((event, i) => {
+      expect(event.count).toBe(i + 1);
+      const before = events[i - 1];
       if (before === undefined) return;
-      expect(comparePositions(placeOf(before), placeOf(happening))).toBeLessThan(0);
-      if (before.timeUs !== happening.timeUs) return;
+      expect(comparePositions(placeOf(before), placeOf(event))).toBeLessThan(0);
+      if (before.timeUs !== event.timeUs) return;
       ties++;
-      expect(happening.n).toBe(before.n + 1);
-      if (happening.flight.to !== 'outside' && before.flight.to !== 'outside')
-        expect(happening.flight.order).toBeGreaterThan(before.flight.order);
+      expect(event.n).toBe(before.n + 1);
+      if (event.flight.to !== 'outside' && before.flight.to !== 'outside')
+        expect(event.flight.order).toBeGreaterThan(before.flight.order);
     });
     expect(ties).toBeGreaterThan(500);
   });
@@ -76,16 +76,16 @@ describe('a delivery', () => {
   it('is marked where the chart does not accept it, and changes nothing there', () => {
     const kernel = world(busy);
     const known = new Map<string, unknown>();
-    const contextOf = ({ flight }: Happening<System>) => kernel.actor(flight.to)?.context;
+    const contextOf = ({ flight }: SimEvent<System>) => kernel.actor(flight.to)?.context;
     let refused = 0;
-    for (const happening of steps(kernel, 2_000)) {
-      const { flight, accepted, sent, notes } = happening;
+    for (const event of steps(kernel, 2_000)) {
+      const { flight, accepted, sent, notes } = event;
       if (!accepted) {
         refused++;
-        if (known.has(flight.to)) expect(contextOf(happening)).toBe(known.get(flight.to));
+        if (known.has(flight.to)) expect(contextOf(event)).toBe(known.get(flight.to));
         expect([sent, notes]).toEqual([[], []]);
       }
-      known.set(flight.to, contextOf(happening));
+      known.set(flight.to, contextOf(event));
     }
     expect(refused).toBeGreaterThan(50);
     expect(refused).toBeLessThan(1_000);
@@ -136,14 +136,14 @@ describe('a delivery', () => {
 
   it('hands the network on as each message left it', () => {
     const kernel = world(busy);
-    const sent = played(kernel, 1_000).flatMap((happening) => happening.sent);
+    const sent = played(kernel, 1_000).flatMap((event) => event.sent);
     const repeats = sent.filter((flight, i) => isRepeat(sent[i - 1], flight));
     expect(kernel.network.carried).toBe(sent.length - repeats.length);
   });
 
   it('lets a message arrive twice where the network says so', () => {
     const happened = played(world(busy), 1_000);
-    const sent = happened.flatMap((happening) => happening.sent);
+    const sent = happened.flatMap((event) => event.sent);
     const repeats = sent.filter((flight, i) => isRepeat(sent[i - 1], flight));
     expect(repeats.length).toBeGreaterThan(3);
     const arrived = new Set(happened.map(({ flight }) => flight.order));

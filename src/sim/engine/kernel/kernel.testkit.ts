@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
 import { protocolActions, step } from '../charts/step.ts';
 import { arm, type Delivery, type Effect, type Outcome } from '../effect.ts';
-import type { Happening } from '../happening.ts';
+import type { SimEvent } from '../happening.ts';
 import type { Model, System } from '../model.ts';
 import { type Act, frozen, type Toy, toyModel } from '../toy.testkit.ts';
 import { Kernel } from './kernel.ts';
@@ -29,11 +29,11 @@ export const world = (acts: readonly Act[] = [], seed = 1): World =>
 export function* steps<S extends System>(
   kernel: Kernel<S>,
   events: number,
-): Generator<Happening<S>> {
+): Generator<SimEvent<S>> {
   for (let i = 0; i < events; i++) {
-    const happening = kernel.step();
-    if (happening === null) return;
-    yield happening;
+    const event = kernel.step();
+    if (event === null) return;
+    yield event;
   }
 }
 
@@ -41,7 +41,7 @@ export function* steps<S extends System>(
 export const played = <S extends System>(
   kernel: Kernel<S>,
   events: number,
-): readonly Happening<S>[] => [...steps(kernel, events)];
+): readonly SimEvent<S>[] => [...steps(kernel, events)];
 
 /** Acts that keep a toy world busy: slow, killed, choked and flooded actors. */
 export const busy: readonly Act[] = [

@@ -2,7 +2,7 @@ import { assert } from '../assert.ts';
 import { begin, compiled, type Driver } from '../charts/driver.ts';
 import { CowArray } from '../containers/cow-array.ts';
 import type { ActorId, Delay, Effect, Message, Note } from '../effect.ts';
-import type { Flight, Happening } from '../happening.ts';
+import type { Flight, SimEvent } from '../happening.ts';
 import type { Model, Reaction, System } from '../model.ts';
 import { below, draw, mix, redraw } from '../random/chance.ts';
 import { Directory, type Entry, type Link } from '../random/directory.ts';
@@ -127,7 +127,7 @@ export class Kernel<S extends System> {
   }
 
   /** Carries out the next event; null when nothing is under way. Throws a `StallError` if the run cannot go on. */
-  step(): Happening<S> | null {
+  step(): SimEvent<S> | null {
     const flight = this.#peek();
     const intervention = this.#interventions[this.#applied];
     if (intervention !== undefined && this.#isDue(intervention, flight))
@@ -170,7 +170,7 @@ export class Kernel<S extends System> {
     this.#notes.clear();
   }
 
-  #intervene(intervention: S['intervention']): Happening<S> {
+  #intervene(intervention: S['intervention']): SimEvent<S> {
     this.#applied++;
     this.#tick(Math.max(intervention.at.timeUs, this.#nowUs));
     const isThere = (id: ActorId): boolean => this.actor(id) !== undefined;
@@ -186,7 +186,7 @@ export class Kernel<S extends System> {
     for (const note of notes) this.#notes.add(note);
   }
 
-  #deliver({ flight, link }: Queued): Happening<S> {
+  #deliver({ flight, link }: Queued): SimEvent<S> {
     this.#tick(flight.atUs);
     const self = this.#directory.receiver(link, flight.to);
     this.#lastId = flight.to;
@@ -336,7 +336,7 @@ export class Kernel<S extends System> {
     return false;
   }
 
-  #happened(flight: Flight<Message>, what: number, accepted: boolean): Happening<S> {
+  #happened(flight: Flight<Message>, what: number, accepted: boolean): SimEvent<S> {
     const notes = this.#notes.take();
     const sent = this.#sent.take();
     let a = mix(mix(mix(this.#hashA, this.#nowUs), what), accepted ? 1 : 0);
@@ -352,7 +352,7 @@ export class Kernel<S extends System> {
       accepted,
       notes,
       sent,
-    } as Happening<S>;
+    } as SimEvent<S>;
   }
 
   save(): Keyframe<S['network']> {

@@ -52,8 +52,8 @@ export class QuestionBar {
     // Whoever drags the slider has moved it: it may have to go back.
     this.#shown = '';
     const { from, to } = this.#player.kept();
-    const happening = this.#player.happening(Math.max(from, Math.min(count, to)));
-    if (happening) this.#player.seek({ timeUs: happening.timeUs, n: happening.n });
+    const event = this.#player.eventAt(Math.max(from, Math.min(count, to)));
+    if (event) this.#player.seek({ timeUs: event.timeUs, n: event.n });
   }
 
   show(name: StopName, { answers = false, awaits, fields = [] }: Telling): void {

@@ -3,7 +3,7 @@ import { nextOfPage, nextOfWrite } from '../../../analysis/history/next-station.
 import { lackedRow } from '../../../app/reading/lacked-row.ts';
 import type { TaleReader } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { isStarting } from '../../../status/components/machines.ts';
@@ -19,7 +19,7 @@ export const isStuck = (standing: GroupStanding, { hosts }: ClusterView): boolea
 /** A replica learns that a commit may be read. */
 const hearsOf =
   (commit: Lsn) =>
-  ({ notes }: AuroraHappening): boolean =>
+  ({ notes }: AuroraEvent): boolean =>
     notes.some((note) => note.type === 'stream-received' && note.vdl >= commit);
 
 /** Goes through a write, then through a page that is made of it, by what matters in them; and back. */

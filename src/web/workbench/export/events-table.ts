@@ -21,7 +21,7 @@ const COLUMNS: ExportedTable['columns'] = [
   { key: 'transactions', head: 'Transactions (number)' },
 ];
 
-type Told = Pick<RunPlayer, 'run' | 'count' | 'kept' | 'happening' | 'writerAt'>;
+type Told = Pick<RunPlayer, 'run' | 'count' | 'kept' | 'eventAt' | 'writerAt'>;
 
 /** Everything told of the run up to the present moment: as far back as accounts of events are kept. */
 export function eventsTable(player: Told, link: string): ExportedTable {
@@ -31,15 +31,15 @@ export function eventsTable(player: Told, link: string): ExportedTable {
   const first = Math.max(1, player.kept().from);
   const rows: ExportedTable['rows'][number][] = [];
   for (let count = first; count <= last; count++) {
-    const happening = player.happening(count);
-    if (!happening) continue;
-    for (const told of teller.rows(happening)) {
+    const event = player.eventAt(count);
+    if (!event) continue;
+    for (const told of teller.rows(event)) {
       const { lsns, groups, segments, hosts, txns } = told.refs;
       rows.push([
         count,
-        happening.timeUs,
-        happening.n,
-        happening.flight.to,
+        event.timeUs,
+        event.n,
+        event.flight.to,
         told.beat,
         told.sentence,
         told.why,

@@ -5,10 +5,10 @@ import { firstFrom } from '../../../app/run/first-from.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import { type SequenceSubject, sequenceDiagram } from '../../../scenario/sequence/sequence.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
-import { happeningsBetween } from './happenings-between.ts';
+import { eventsBetween } from './happenings-between.ts';
 
 /** How far back a diagram goes when nothing says what is wanted. */
 const STRETCH_US = millis(5);
@@ -29,7 +29,7 @@ export interface SequenceNow {
 
 /** What a diagram is made from. */
 export interface SequenceSources {
-  readonly player: Pick<RunPlayer, 'run' | 'position' | 'count' | 'kept' | 'happening' | 'loop'>;
+  readonly player: Pick<RunPlayer, 'run' | 'position' | 'count' | 'kept' | 'eventAt' | 'loop'>;
   readonly store: Pick<AppStore, 'getState'>;
   readonly link: string;
 }
@@ -39,8 +39,8 @@ export interface SequenceSources {
  * or where nothing is kept of it, of the loop or of the last milliseconds.
  */
 export function sequenceNow({ player, store, link }: SequenceSources): SequenceNow {
-  const draw = (subject: SequenceSubject, { happenings }: Read) =>
-    sequenceDiagram(happenings, player.run(), link, subject);
+  const draw = (subject: SequenceSubject, { events }: Read) =>
+    sequenceDiagram(events, player.run(), link, subject);
   const txn = chosenTxn(store);
   const ofTxn = txn === null ? NOTHING : aroundTxn(player, txn);
   const own = txn === null ? null : draw({ kind: 'transaction', txn }, ofTxn);
@@ -66,16 +66,16 @@ export function sequenceNow({ player, store, link }: SequenceSources): SequenceN
 
 /** Events, and where they end if that is before the present moment. */
 interface Read {
-  readonly happenings: readonly AuroraHappening[];
+  readonly events: readonly AuroraEvent[];
   readonly cutUs: Micros | null;
 }
 
-const NOTHING: Read = { happenings: [], cutUs: null };
+const NOTHING: Read = { events: [], cutUs: null };
 
 function readFrom(player: SequenceSources['player'], first: number): Read {
   const last = Math.min(player.count(), first + MOST_EVENTS);
-  const happenings = happeningsBetween(player, first, last);
-  return { happenings, cutUs: last < player.count() ? (happenings.at(-1)?.timeUs ?? null) : null };
+  const events = eventsBetween(player, first, last);
+  return { events, cutUs: last < player.count() ? (events.at(-1)?.timeUs ?? null) : null };
 }
 
 function aroundTxn(player: SequenceSources['player'], txn: number): Read {

@@ -34,7 +34,7 @@ describe('events as a table', () => {
   it('say which are not kept any more', async () => {
     const player = await desk(5_000);
     const late = { ...player, kept: () => ({ from: 11, to: player.count() }) };
-    const table = eventsTable({ ...late, run: player.run, happening: player.happening }, LINK);
+    const table = eventsTable({ ...late, run: player.run, eventAt: player.eventAt }, LINK);
     expect(columnOf(table, 'event')[0]).toBe(11);
     expect(table.range).toMatch(
       /^Events 11 to \d+, up to this moment\. Earlier events are no longer/,

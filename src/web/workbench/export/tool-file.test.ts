@@ -34,7 +34,7 @@ describe('a file for another tool', () => {
     const player = await desk(2_000);
     player.setLoop({ fromUs: 0, toUs: millis(2_000) });
     vi.spyOn(player, 'kept').mockReturnValue({ from: player.count() - 100, to: player.count() });
-    const [all, one] = [vi.spyOn(player, 'happenings'), vi.spyOn(player, 'happening')];
+    const [all, one] = [vi.spyOn(player, 'events'), vi.spyOn(player, 'eventAt')];
     expect(toolFile(player, LINK, 'shiviz')?.says).toMatch(/to (1\.99\d|2\.000) s\.$/);
     const read = all.mock.results.flatMap(({ value }) => value).length + one.mock.calls.length;
     expect(read).toBeLessThan(player.count() / 2);

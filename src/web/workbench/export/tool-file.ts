@@ -2,13 +2,13 @@ import { firstFrom } from '../../../app/run/first-from.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { machineEvents } from '../../../scenario/tools/machine-events.ts';
 import { TOOLS, type ToolId } from '../../../scenario/tools/tools.ts';
-import type { AuroraHappening } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
-import { happeningsBetween } from './happenings-between.ts';
+import { eventsBetween } from './happenings-between.ts';
 
 type Shown = Pick<
   RunPlayer,
-  'run' | 'count' | 'kept' | 'happening' | 'loop' | 'position' | 'writerAt'
+  'run' | 'count' | 'kept' | 'eventAt' | 'loop' | 'position' | 'writerAt'
 >;
 
 /** A run as another tool reads it. */
@@ -26,22 +26,22 @@ interface ToolFile {
 export function toolFile(player: Shown, link: string, id: ToolId): ToolFile | null {
   const { name, ending, most, write } = TOOLS[id];
   const run = player.run();
-  const happenings = shown(player, most);
-  const [first] = happenings;
+  const simEvents = shown(player, most);
+  const [first] = simEvents;
   const writer = player.writerAt(first ? { ...first, n: first.n - 1 } : player.position());
-  const events = [...machineEvents(happenings, run.scenario, 0, writer)].slice(-most);
+  const events = [...machineEvents(simEvents, run.scenario, 0, writer)].slice(-most);
   const [from, to] = [events[0], events.at(-1)];
   if (from === undefined || to === undefined) return null;
-  const [begins, ends] = [from, to].map(({ happening }) => clockText(happening.timeUs));
+  const [begins, ends] = [from, to].map(({ event }) => clockText(event.timeUs));
   const says = `Saved for ${name}: all events from ${begins} to ${ends}.`;
   return { ending, content: write(events, run, link), says };
 }
 
-function shown(player: Shown, most: number): readonly AuroraHappening[] {
+function shown(player: Shown, most: number): readonly AuroraEvent[] {
   const loop = player.loop();
   const begins = loop ? firstFrom(player, { timeUs: loop.fromUs, n: 0 }) : 1;
   const last = loop ? firstFrom(player, { timeUs: loop.toUs + 1, n: 0 }) - 1 : player.count();
   // Of a long run what is at hand, or as much as the tool takes where somebody has gone back further.
   const first = Math.max(begins, Math.min(player.kept().from, last - most));
-  return happeningsBetween(player, first, last);
+  return eventsBetween(player, first, last);
 }

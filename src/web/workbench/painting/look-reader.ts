@@ -19,7 +19,7 @@ export type ChosenLook = Pick<
 >;
 
 /** What a look is read from: a run that is played, on the screen or for a video. */
-export type PlayedRun = Pick<RunPlayer, 'state' | 'rateUs' | 'count' | 'happening'>;
+export type PlayedRun = Pick<RunPlayer, 'state' | 'rateUs' | 'count' | 'eventAt'>;
 
 /** Share of a second of the screen for which what an event changed stays lit. */
 const BREATH = 0.25;
@@ -75,7 +75,7 @@ export class LookReader {
   #changed(): ReadonlySet<string> {
     const count = this.#player.count();
     if (count !== this.#lit.count) {
-      const notes = this.#player.happening(count)?.notes ?? [];
+      const notes = this.#player.eventAt(count)?.notes ?? [];
       this.#lit = { count, names: changedBy(notes) };
     }
     return this.#lit.names;

@@ -65,9 +65,9 @@ function beatsBefore({ player }: PageParts): readonly ToldEvent[] {
   const last = player.count();
   const least = Math.max(1, player.kept().from, last - SEARCHED_EVENTS);
   for (let count = last; count >= least && found.length < MOST_BEATS; count--) {
-    const happening = player.happening(count);
-    if (!happening) continue;
-    const beats = teller.rows(happening).filter(({ beat, minor }) => beat !== null && !minor);
+    const event = player.eventAt(count);
+    if (!event) continue;
+    const beats = teller.rows(event).filter(({ beat, minor }) => beat !== null && !minor);
     found.push(...beats.toReversed());
   }
   return found.slice(0, MOST_BEATS).reverse();

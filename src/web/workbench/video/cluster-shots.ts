@@ -27,12 +27,12 @@ export function clusterShots(
 ): Shoot {
   const { size, theme, rateUs, measure } = setting;
   const viewport = { widthPx: size.width, heightPx: size.height - WORDS_PX };
-  const { count, happening } = player;
+  const { count, eventAt } = player;
   const looks = new LookReader({
     state: () => 'playing',
     rateUs: () => rateUs,
     count,
-    happening,
+    eventAt,
   });
   const said = lastSaid(player);
   const { frame } = createSceneBuilder(measure);

@@ -21,8 +21,8 @@ export function lastSaid(player: RunPlayer): () => string {
     const count = player.count();
     const least = Math.max(1, read + 1, count - FARTHEST);
     for (let at = count; at >= least; at--) {
-      const happening = player.happening(at);
-      const row = happening && teller.rows(happening).findLast(({ beat }) => !ROUTINE.has(beat));
+      const event = player.eventAt(at);
+      const row = event && teller.rows(event).findLast(({ beat }) => !ROUTINE.has(beat));
       if (!row) continue;
       known = row.sentence;
       break;

@@ -40,7 +40,7 @@ export const writers = ({ view }: Moment) =>
 export const writes = (moment: Moment, id: string): boolean =>
   writers(moment).some((each) => each.id === id);
 
-export const notes = ({ back }: Moment) => [...back()].flatMap((happening) => happening.notes);
+export const notes = ({ back }: Moment) => [...back()].flatMap((event) => event.notes);
 export const last = <Type extends AuroraNote['type']>(moment: Moment, type: Type) =>
   notes(moment).find((note): note is NoteOf<Type> => note.type === type);
 export const sentFor = (moment: Moment) =>

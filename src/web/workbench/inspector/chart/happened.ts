@@ -1,6 +1,6 @@
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { TakenTransition } from '../../../../graphics/scene/chart/tree.ts';
-import type { AuroraHappening } from '../../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../../sim/aurora/aurora-happening.ts';
 import type { ChartView } from '../../../../sim/aurora/view/view-chart.ts';
 import { statesOf } from '../../../../sim/aurora/view/view-chart.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
@@ -10,7 +10,7 @@ const LOOK_BACK = 600;
 
 /** What came to an actor last, and the arrow it took in the chart; no arrow where it stayed. */
 export interface Last {
-  readonly happening: AuroraHappening;
+  readonly simEvent: AuroraEvent;
   readonly taken: TakenTransition | null;
 }
 
@@ -19,15 +19,15 @@ export function lastOf(player: RunPlayer, actor: ActorId, view: ChartView): Last
   const count = player.count();
   const oldest = Math.max(player.kept().from, count - LOOK_BACK);
   for (let at = count; at >= oldest; at--) {
-    const happening = player.happening(at);
-    if (happening?.flight.to === actor && happening.accepted) return told(happening, view);
+    const simEvent = player.eventAt(at);
+    if (simEvent?.flight.to === actor && simEvent.accepted) return told(simEvent, view);
   }
   return null;
 }
 
 /** It moved if an arrow of its name leads to a state that the actor is in, from one that it is not in. */
-function told(happening: AuroraHappening, { chart, active }: ChartView): Last {
-  const { type } = happening.flight;
+function told(simEvent: AuroraEvent, { chart, active }: ChartView): Last {
+  const { type } = simEvent.flight;
   const answers = statesOf(chart).some(
     ({ path, moves }) =>
       active.includes(path) && moves.some(({ event, to }) => event === type && to === null),
@@ -37,7 +37,7 @@ function told(happening: AuroraHappening, { chart, active }: ChartView): Last {
       ({ event, to }) => event === type && to !== null && active.includes(to),
     );
     if (move?.to != null && !active.includes(path))
-      return { happening, taken: { from: path, to: move.to } };
+      return { simEvent, taken: { from: path, to: move.to } };
   }
-  return { happening, taken: null };
+  return { simEvent, taken: null };
 }

@@ -56,8 +56,8 @@ function movesText({ moves, states }: ChartState): string {
 }
 
 /** What came last, from whom, and whether it moved anything. */
-export function lastSentence({ happening, taken }: Last, writer: string): string {
-  const { flight, timeUs } = happening;
+export function lastSentence({ simEvent, taken }: Last, writer: string): string {
+  const { flight, timeUs } = simEvent;
   const by =
     flight.timer !== null || flight.from === flight.to
       ? ''

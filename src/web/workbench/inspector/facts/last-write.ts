@@ -9,7 +9,7 @@ export function lastWriteUs(player: RunPlayer, host: string): Micros | null {
   const count = player.count();
   const oldest = Math.max(player.kept().from, count - LOOK_BACK);
   for (let at = count; at >= oldest; at--) {
-    for (const note of player.happening(at)?.notes ?? [])
+    for (const note of player.eventAt(at)?.notes ?? [])
       if (note.type === 'persisted' && note.host === host) return note.diskUs;
   }
   return null;

@@ -2,7 +2,7 @@ import { deedOf } from '../../../../analysis/history/messages/deeds.ts';
 import { endOf, type Motif, nextMotif } from '../../../../analysis/history/messages/motifs.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import { actorWords, momentText } from '../../../../graphics/scene/spacetime/message-words.ts';
-import type { AuroraHappening } from '../../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../../sim/aurora/aurora-happening.ts';
 import { usePage } from '../../hooks/page.ts';
 import type { LaneCursor } from './moves.ts';
 
@@ -30,7 +30,7 @@ export interface Reading {
 
 export function useFind(onFound: (reading: Reading) => void): Find {
   const { player } = usePage();
-  const show = (motif: Motif, found: AuroraHappening | null, none: string, more = ''): void => {
+  const show = (motif: Motif, found: AuroraEvent | null, none: string, more = ''): void => {
     const end = found && endedBy(motif, found);
     if (!found || !end) {
       const says = `${motif}: ${none} in the recorded history. To cause one, ${HOW[motif]}.`;
@@ -59,10 +59,10 @@ export function useFind(onFound: (reading: Reading) => void): Find {
 }
 
 /** Looks beyond what was computed: null when none is on its way, undefined when the search was cut short. */
-async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraHappening | null | undefined> {
-  let found: AuroraHappening | null = null;
-  player.stepTo((happening) => {
-    found = endOf(motif, happening) && happening;
+async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraEvent | null | undefined> {
+  let found: AuroraEvent | null = null;
+  player.stepTo((event) => {
+    found = endOf(motif, event) && event;
     return found !== null;
   });
   const gotThere = await player.settled();
@@ -70,16 +70,16 @@ async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraHappening |
 }
 
 /** Who completes a pattern, and how its mark in the diagram is called. */
-function endedBy(motif: Motif, happening: AuroraHappening) {
-  const note = endOf(motif, happening);
-  const told = note && deedOf(note, happening.flight.to);
+function endedBy(motif: Motif, event: AuroraEvent) {
+  const note = endOf(motif, event);
+  const told = note && deedOf(note, event.flight.to);
   if (!told) return null;
-  const { actor = happening.flight.to, says } = told;
-  return { actor, says, mark: `e${happening.count}.${happening.notes.indexOf(note)}` };
+  const { actor = event.flight.to, says } = told;
+  return { actor, says, mark: `e${event.count}.${event.notes.indexOf(note)}` };
 }
 
 /** The group whose copy completes a pattern, or has sent what does. */
-function groupOf({ flight }: AuroraHappening, actor: string): number | null {
+function groupOf({ flight }: AuroraEvent, actor: string): number | null {
   const copy = [actor, flight.from].find((id) => id.includes('/'));
   return copy === undefined ? null : Number.parseInt(copy, 10);
 }

@@ -87,7 +87,7 @@ export function useBroken(): UsedBroken {
       const leastUs = Math.max(SLOWEST_US, (at.timeUs - from.timeUs) / PLAYED_S);
       player.setRate(RATES.findLast((rateUs) => rateUs <= 2 * leastUs) ?? leastUs);
       player.playFor({
-        comes: (happening) => happening.count >= count,
+        comes: (event) => event.count >= count,
         untilUs: () => at.timeUs,
         missed: () => undefined,
       });

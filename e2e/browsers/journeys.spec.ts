@@ -41,13 +41,13 @@ test('the first minute: five write on, three wait, and one that comes back is en
   await visitor.open(site.address);
   await visitor.reads('#says', ALL_LIVE);
   expect(await colours(visitor)).toBeGreaterThan(50);
-  for (const [deed, says] of [
+  for (const [action, says] of [
     ['Kill A1', FIVE_LEFT],
     ['Kill B1', 'Four nodes left: just enough for a write quorum.'],
     ['Kill C1', 'Three nodes left: writes stop.'],
     ['Restart B1', 'B1 is back: writes continue.'],
   ] as const) {
-    await visitor.click(deed);
+    await visitor.click(action);
     await visitor.reads('#says', says);
   }
   await visitor.click('All tools');
@@ -64,14 +64,14 @@ test('on a narrow screen a tap kills', async ({ visitor, site }) => {
 test('a question is answered, and leads to the next', async ({ visitor, site }) => {
   await visitor.open(`${site.address}#q=write`);
   await visitor.reads('#stage [aria-haspopup=dialog]', 'What does a write send?');
-  const [deed, answered] = ['[data-is=deed]', '[data-answered=true]'];
-  for (let deeds = 0; ; deeds++) {
+  const [action, answered] = ['[data-is=deed]', '[data-answered=true]'];
+  for (let actions = 0; ; actions++) {
     await visitor.rest();
-    await visitor.reads(`${deed}, ${answered}`, /\w/);
+    await visitor.reads(`${action}, ${answered}`, /\w/);
     if ((await visitor.count(answered)) > 0) break;
-    expect(deeds).toBeLessThan(8);
+    expect(actions).toBeLessThan(8);
     const before = await visitor.textOf('#says');
-    await visitor.click(await visitor.textOf(deed));
+    await visitor.click(await visitor.textOf(action));
     await soon(() => visitor.textOf('#says')).not.toBe(before);
   }
   await visitor.click('Where do pages come from?');

@@ -127,10 +127,10 @@ test('on a phone held sideways, words stand beside the picture', async ({ page }
     await page.goto(`/#q=${name}`);
     const picture = await page.locator('#stage').getByRole('img').first().boundingBox();
     const words = await page.locator('#says').boundingBox();
-    const deed = await page.locator('#stage').getByRole('button').last().boundingBox();
-    if (!picture || !words || !deed) throw new Error('something is missing');
+    const action = await page.locator('#stage').getByRole('button').last().boundingBox();
+    if (!picture || !words || !action) throw new Error('something is missing');
     expect(picture.height).toBeGreaterThan(300);
     expect(words.x).toBeGreaterThanOrEqual(picture.x + picture.width);
-    expect(deed.y + deed.height).toBeLessThan(390);
+    expect(action.y + action.height).toBeLessThan(390);
   }
 });

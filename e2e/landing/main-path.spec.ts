@@ -2,7 +2,7 @@ import type { Locator } from '@playwright/test';
 import type { CaptionTerm } from '../../src/text/terms.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { rest } from '../in-page.ts';
-import { BUDGET, countControls, countWords, deed, onward, says } from './question-page.ts';
+import { actionButton, BUDGET, countControls, countWords, onward, says } from './question-page.ts';
 
 test.use(FIRST_VISIT);
 
@@ -95,7 +95,7 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
     await expect(title).toHaveText(String(number));
     await readQuestion();
     while ((await onward(page).getAttribute('data-answered')) !== 'true') {
-      await click(deed(page));
+      await click(actionButton(page));
       await readQuestion();
     }
   }

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 export const BUDGET = { controls: 14, words: 70 } as const;
 
 export const says = (page: Page) => page.locator('#says');
-export const deed = (page: Page) => page.locator('[data-is=deed]');
+export const actionButton = (page: Page) => page.locator('[data-is=deed]');
 export const onward = (page: Page) => page.locator('#playback button').last();
 
 export const countControls = (page: Page): Promise<number> =>

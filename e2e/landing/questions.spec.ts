@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';
 import { openPage, rest } from '../in-page.ts';
-import { BUDGET, countControls, countWords, deed, onward, says } from './question-page.ts';
+import { actionButton, BUDGET, countControls, countWords, onward, says } from './question-page.ts';
 
 test.use(FIRST_VISIT);
 
@@ -21,20 +21,20 @@ const QUESTIONS = {
 } as const;
 const ASKED = Object.entries(QUESTIONS);
 /** No question takes more deeds to be answered. */
-const MOST_DEEDS = 8;
+const MAX_ACTIONS = 8;
 
 const list = (page: Page) => page.locator('#stage button[aria-haspopup=dialog]');
 
 /** Does what is proposed, by whatever means, until the question is answered. */
 async function answer(page: Page, press: () => Promise<void>): Promise<readonly string[]> {
   const told: string[] = [];
-  for (let i = 0; i < MOST_DEEDS; i++) {
+  for (let i = 0; i < MAX_ACTIONS; i++) {
     await rest(page);
     told.push((await says(page).textContent()) ?? '');
     if ((await onward(page).getAttribute('data-answered')) === 'true') return told;
     await press();
   }
-  throw new Error(`not answered after ${MOST_DEEDS} deeds: ${told.join(' ')}`);
+  throw new Error(`not answered after ${MAX_ACTIONS} deeds: ${told.join(' ')}`);
 }
 
 for (const [name, asks] of ASKED) {
@@ -95,7 +95,7 @@ test('by mouse through all twelve questions, and back', async ({ page }) => {
     await expect(next).toHaveText(asks);
     await next.click();
     await expect(list(page)).toContainText(asks);
-    await answer(page, () => deed(page).click());
+    await answer(page, () => actionButton(page).click());
   }
   await expect(onward(page)).toHaveText('All 12 answers');
   for (const [, asks] of ASKED.toReversed()) {
@@ -113,7 +113,7 @@ test('by keyboard alone through all twelve questions, without motion', async ({ 
   for (const [, asks] of ASKED) {
     await expect(list(page)).toContainText(asks);
     await answer(page, async () => {
-      await deed(page).focus();
+      await actionButton(page).focus();
       await page.keyboard.press('Enter');
     });
     await onward(page).focus();
@@ -128,7 +128,7 @@ test.describe('on a phone', () => {
     await openPage(page, '#q=write');
     for (const [, asks] of ASKED) {
       await expect(list(page)).toContainText(asks);
-      await answer(page, () => deed(page).tap());
+      await answer(page, () => actionButton(page).tap());
       await onward(page).tap();
     }
   });

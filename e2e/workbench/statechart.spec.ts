@@ -17,17 +17,17 @@ test('a storage node’s chart is lit where it stands, and what it takes from a 
   await expect(state(/^up \(current state\): kill leads to down;/)).toBeVisible();
   await expect(state(/^normal \(current state\): slow down leads to slow/)).toBeVisible();
   await expectAccessible(page);
-  const deeds = page.getByRole('group', { name: 'Events you can send' });
-  await expect(deeds.getByRole('button')).toHaveText([
+  const actions = page.getByRole('group', { name: 'Events you can send' });
+  await expect(actions.getByRole('button')).toHaveText([
     /^kill/,
     /^slow down/,
     /^partition/,
     /^destroy/,
   ]);
-  await deeds.getByRole('button', { name: /^kill/ }).click();
+  await actions.getByRole('button', { name: /^kill/ }).click();
   await expect(state(/^down \(current state\): restart leads to restarting/)).toBeVisible();
   await expect(page.getByText(/^Last eventkill from the user at .*: up → down$/)).toBeVisible();
-  await expect(deeds.getByRole('button')).toHaveText([/^restart/, /^destroy/]);
+  await expect(actions.getByRole('button')).toHaveText([/^restart/, /^destroy/]);
   expect((await stateOf(page)).hosts.find(({ id }) => id === 'B2')?.state).toBe('down');
   // Before it was crashed it stood where it stood then.
   await page.evaluate(() => window.redoscope!.seek(100_000));

@@ -97,7 +97,7 @@ async function answering(served: Served): Promise<readonly Row[]> {
   await page.evaluate(() => window.redoscope?.seek(400_000));
   const track = await page.getByRole('slider', { name: 'Time' }).boundingBox();
   const node = page.getByLabel(/^(Kill|Restart) B2$/);
-  const deeds: readonly (readonly [
+  const cases: readonly (readonly [
     what: string,
     budgetMs: number,
     work: (i: number) => Promise<void>,
@@ -125,7 +125,7 @@ async function answering(served: Served): Promise<readonly Row[]> {
     ],
   ];
   const rows: Row[] = [];
-  for (const [what, budgetMs, work] of deeds) {
+  for (const [what, budgetMs, work] of cases) {
     const paints = await interactions(page, work);
     const p95 = quantileOf(paints, 0.95);
     rows.push({

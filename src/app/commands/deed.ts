@@ -12,18 +12,19 @@ export const offeredCommands = (
     const { id, keys, others, to } = offer;
     const target = to.includes('zone') ? zoneOfSelected : machineOf;
     // What it would do depends on the moment, so it is asked for each time.
-    const deed = () => offer.deed(player.view(), target(store.getState().selection, player.view()));
+    const action = () =>
+      offer.action(player.view(), target(store.getState().selection, player.view()));
     return {
       id,
       group,
       others,
       keys: [keys],
-      title: () => deed().title,
-      enabled: () => deed().reason ?? true,
-      pressed: () => deed().on,
-      act: () => deed().act,
+      title: () => action().title,
+      enabled: () => action().reason ?? true,
+      pressed: () => action().on,
+      act: () => action().act,
       run: () => {
-        const { act } = deed();
+        const { act } = action();
         if (act) perform(player, store, act);
       },
     };

@@ -48,9 +48,9 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
   keys: ['J'],
   others: ['fast forward', 'jump ahead', 'wait'],
   enabled: () => {
-    const { awaits, awaited, deed } = store.getState().summary.situation;
+    const { awaits, awaited, action } = store.getState().summary.situation;
     if (awaits || hasControlMessageInFlight(player)) return true;
-    if (awaited && deed) return `The cluster cannot recover on its own. ${deed.words} first.`;
+    if (awaited && action) return `The cluster cannot recover on its own. ${action.words} first.`;
     const comes = workloadOf(player).on || player.view().clients.some(isWaiting);
     return comes || 'No events are pending. Send a write or a read first.';
   },

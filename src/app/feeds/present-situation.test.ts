@@ -18,7 +18,7 @@ it('tells how the newest write fares, and names the copy that is looked at', asy
   expect(situation()).toEqual({
     says: 'Three acks received. The write quorum needs one more.',
     why: '',
-    deed: null,
+    action: null,
     awaits: false,
     awaited: null,
   });

@@ -41,16 +41,16 @@ function told(player: RunPlayer, selection: ThingRef | null, isFast: boolean): P
   const view = player.view();
   const situation = situationOf(view, player.run().scenario.config.detection);
   if (situation) {
-    const { says, deed, awaits, isHalted } = situation;
+    const { says, action, awaits, isHalted } = situation;
     const lacksCopies = view.groups.some(({ healthy, copies }) => healthy < copies);
     // Writes that go on without some copies are worth watching: nobody waits for the others.
     const why = isHalted || !lacksCopies ? situation.why : '';
-    return { says, why, deed, awaits, awaited: (isHalted && deed?.target) || null };
+    return { says, why, action, awaits, awaited: (isHalted && action?.target) || null };
   }
   const says = isFast
     ? `Writes continue. All ${spellCount(view.groups[0]?.copies ?? 0, 'segment')} are available.`
     : tellNewest(view, lookedAt(player, selection));
-  return { says, why: '', deed: null, awaits: false, awaited: null };
+  return { says, why: '', action: null, awaits: false, awaited: null };
 }
 
 /**

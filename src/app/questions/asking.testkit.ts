@@ -30,9 +30,9 @@ export async function asked(name: StopName, reduced = false, link = '') {
   };
   /** Does what is proposed, and waits until it has been seen. */
   const press = async (): Promise<number> => {
-    const { deed } = telling();
-    if (!deed) throw new Error('nothing is proposed');
-    await asking.press(deed);
+    const { action } = telling();
+    if (!action) throw new Error('nothing is proposed');
+    await asking.press(action);
     return rest();
   };
   /** The same page, reloaded now. */

@@ -218,8 +218,8 @@ export class Asking {
       this.#told = { moment, question, told: question?.tell(moment) ?? null };
     }
     const { told } = this.#told;
-    if (!told?.deed || !onlyWaits(told.deed) || !this.#parts.player.plays()) return told;
-    const { deed: _, ...rest } = told;
+    if (!told?.action || !onlyWaits(told.action) || !this.#parts.player.plays()) return told;
+    const { action: _, ...rest } = told;
     return rest;
   }
 
@@ -256,8 +256,8 @@ export class Asking {
 
   /** Does something in the picture: what is proposed, or something else. */
   async act(act: Act): Promise<void> {
-    const deed = this.telling()?.deed;
-    if (deed && saysSame(deed.acts?.at(-1), act)) return this.press(deed);
+    const action = this.telling()?.action;
+    if (action && saysSame(action.acts?.at(-1), act)) return this.press(action);
     await this.#see([act]);
   }
 

@@ -49,7 +49,7 @@ it('waits for six machines in engine 6, and goes on when they are there', async 
   await press();
   expect(telling()).toMatchObject({
     says: 'The new protection group cannot be created yet.',
-    deed: { label: 'Restart B1' },
+    action: { label: 'Restart B1' },
   });
   expect(await press()).toBeLessThan(5_000);
   expect(player.view().groups).toHaveLength(2);
@@ -74,5 +74,5 @@ it('can be looked into, group by group', async () => {
   const { press, asking, telling } = await asked('growth');
   await press();
   await asking.zoom(1, 'group:1');
-  expect(telling().deed?.label).toBe('Back to the question');
+  expect(telling().action?.label).toBe('Back to the question');
 });

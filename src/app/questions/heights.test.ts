@@ -14,9 +14,9 @@ it('looks from the volume down to a page of any run, and up again', async () => 
   expect(said()).toBe('This is page 3 on B1.');
   for (let i = 0; i < 4; i++) await asking.zoom(-1, null);
   expect(said()).toBe('This volume has one protection group.');
-  const deed = asking.telling()?.deed;
-  expect(deed?.label).toBe('Back to the question');
-  if (deed) await asking.press(deed);
+  const action = asking.telling()?.action;
+  expect(action?.label).toBe('Back to the question');
+  if (action) await asking.press(action);
   expect(asking.question).toBe(question);
   expect(player.canUndo()).toBe(false);
 });

@@ -6,7 +6,7 @@ it('adds three copies, and takes them back', async () => {
   expect(openedMs).toBe(0);
   expect(telling()).toMatchObject({
     says: 'With three copies, data is lost once in 81 years.',
-    deed: { label: 'Add three copies' },
+    action: { label: 'Add three copies' },
   });
   expect(await press()).toBe(0);
   expect(telling()).toMatchObject({
@@ -24,8 +24,8 @@ it('adds three copies, and takes them back', async () => {
 it('says what is true wherever the sliders stand, in words that have room', async () => {
   const { telling, press, asking } = await asked('odds');
   const said = new Set<string>();
-  for (const deed of [false, true]) {
-    if (deed) await press();
+  for (const action of [false, true]) {
+    if (action) await press();
     for (let machine = 0; machine < 8; machine++) {
       for (let zone = 0; zone < 8; zone++) {
         asking.choose(0, machine);

@@ -19,7 +19,7 @@ describe('a cluster of one’s own', () => {
     await act({ op: 'crash', target: 'B1' });
     expect(telling()).toMatchObject({
       says: 'Writes are blocked: the write quorum needs one more segment.',
-      deed: { label: 'Restart B1' },
+      action: { label: 'Restart B1' },
       awaits: false,
     });
     await act({ op: 'crash', target: 'W' });
@@ -29,7 +29,7 @@ describe('a cluster of one’s own', () => {
     }
     expect(telling()).toMatchObject({
       says: expect.stringMatching(/^R\d cannot recover yet: it needs a fourth segment\.$/),
-      deed: { label: 'Restart B1' },
+      action: { label: 'Restart B1' },
     });
     await press();
     for (let i = 0; i < 6 && telling().awaits; i++) {

@@ -12,7 +12,7 @@ it('builds a page from the log of one copy when somebody reads a row of it', asy
   const { telling, press, openedMs, asking } = await asked('page');
   expect(openedMs).toBeLessThan(5_000);
   expect(telling().says).toBe('B1 has an old page and three newer redo records.');
-  expect(telling().deed?.label).toBe('Read row 1970 on R1');
+  expect(telling().action?.label).toBe('Read row 1970 on R1');
   const ms = await press();
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
@@ -23,7 +23,7 @@ it('builds a page from the log of one copy when somebody reads a row of it', asy
     expect(await press()).toBeLessThan(5_000);
     expect(telling()).toMatchObject({ says: BUILT, answers: true });
   }
-  expect(telling().deed).toBeUndefined();
+  expect(telling().action).toBeUndefined();
 });
 
 it('goes on without the copy that is asked first, and without the reader', async () => {
@@ -41,7 +41,7 @@ it('goes on without the copy that is asked first, and without the reader', async
   rest();
   expect(telling().says).toBe('R1 is down. It held only cached pages.');
   expect(await press()).toBeLessThan(5_000);
-  expect(telling().deed?.label).toBe('Read another row');
+  expect(telling().action?.label).toBe('Read another row');
   expect(says).not.toBe(telling().says);
 });
 
@@ -50,7 +50,7 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
   await asking.adopt('page');
-  for (let pages = 0; telling().deed && pages < 6; pages++) {
+  for (let pages = 0; telling().action && pages < 6; pages++) {
     const before = player.count();
     expect(await press()).toBeLessThan(5_000);
     const notes = [...asking.moment().back()]

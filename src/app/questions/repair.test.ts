@@ -23,7 +23,7 @@ describe('the sixth copy', () => {
   it('is filled by one of the others', async () => {
     const { telling, press, openedMs, player } = await asked('repair');
     expect(openedMs).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({ deed: { label: 'Kill A2' } });
+    expect(telling()).toMatchObject({ action: { label: 'Kill A2' } });
     expect(telling().answers).toBeUndefined();
 
     expect(await press()).toBeLessThan(5_000);
@@ -38,7 +38,7 @@ describe('the sixth copy', () => {
       why: expect.stringContaining('from C1 by gossip'),
       answers: true,
     });
-    expect(telling().deed).toBeUndefined();
+    expect(telling().action).toBeUndefined();
   });
 
   it('is given up when the old one is brought back before it is full', async () => {
@@ -82,7 +82,7 @@ describe('the sixth copy', () => {
     player.open({ ...player.run(), seed }, player.position());
     await asking.act({ op: 'crash', target: dead });
     rest();
-    if (telling().deed?.label === 'Continue') await press();
+    if (telling().action?.label === 'Continue') await press();
     expect(telling().says).toBe(`${dead[0]}3 is copying the segment from ${source}.`);
     await press();
     expect(telling().says).toBe(

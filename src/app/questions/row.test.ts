@@ -11,7 +11,7 @@ async function typing() {
   const type = async (text: string): Promise<number> => {
     const field = telling().fields?.[0];
     if (field?.kind !== 'text') throw new Error('there is nothing to type into');
-    await asking.press(field.deed(text));
+    await asking.press(field.actionFor(text));
     return rest();
   };
   return { ...question, type, found: () => foundRow(asking.moment()) };

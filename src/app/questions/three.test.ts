@@ -77,7 +77,7 @@ describe('whoever does something else', () => {
     await press();
     expect(telling()).toMatchObject({
       says: 'R1 can reach three storage nodes.',
-      deed: { label: 'Reconnect the network' },
+      action: { label: 'Reconnect the network' },
     });
     await press();
     expect(telling().says).toBe('No commit was lost.');
@@ -90,7 +90,7 @@ describe('whoever does something else', () => {
     await press();
     expect(telling()).toMatchObject({
       says: 'R1 can reach two storage nodes.',
-      deed: { label: 'Reconnect the network' },
+      action: { label: 'Reconnect the network' },
     });
     await press();
     expect(telling().says).toBe('The committed row survived.');

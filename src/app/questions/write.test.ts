@@ -27,7 +27,7 @@ it.each(SEEDS)(
     const { telling, press, player, asking, openedMs } = question;
     expect(openedMs).toBe(0);
     const { timeUs } = player.position();
-    expect(telling()).toMatchObject({ deed: { label: 'Update a row' } });
+    expect(telling()).toMatchObject({ action: { label: 'Update a row' } });
     expect(telling().answers).toBeUndefined();
 
     expect(await press()).toBeLessThan(5_000);
@@ -57,7 +57,7 @@ it.each(SEEDS)(
       answers: true,
     });
     expect(telling().why).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
-    expect(telling().deed).toBeUndefined();
+    expect(telling().action).toBeUndefined();
   },
 );
 
@@ -82,6 +82,6 @@ it('writes at whoever has taken over', async () => {
   await asking.act({ op: 'crash', target: 'W' });
   rest();
   expect(writerOf(player.view())?.id).toBe('R1');
-  while (telling().deed) await press();
+  while (telling().action) await press();
   expect(telling().says).toBe('Committed. A write sends redo records, never pages.');
 });

@@ -23,9 +23,9 @@ it('loses nothing when the writer dies, and goes on writing at a replica', async
 
 it('lets somebody act before the last deed was seen', async () => {
   const { telling, press, player, asking, frames, rest } = await asked('writer');
-  const { deed } = telling();
-  if (!deed) throw new Error('nothing is proposed');
-  void asking.press(deed);
+  const { action } = telling();
+  if (!action) throw new Error('nothing is proposed');
+  void asking.press(action);
   frames.pass(100);
   const rateUs = player.rateUs();
   await asking.act({ op: 'restore', target: 'W' });

@@ -23,7 +23,7 @@ it.each(SEEDS)(
     expect(await press()).toBeLessThan(5_000);
     expect(telling()).toMatchObject({
       says: 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
-      deed: { label: 'Read all rows' },
+      action: { label: 'Read all rows' },
       answers: true,
     });
     const waits = asking.moment().write;
@@ -41,7 +41,7 @@ it.each(SEEDS)(
     expect(telling().says).toBe('B2 is back, and the write commits.');
     expect(asking.moment().write).toMatchObject({ sinceUs: waits?.sinceUs, commit: waits?.commit });
     expect(asking.moment().write?.passed).toHaveLength(5);
-    expect(telling().deed).toBeUndefined();
+    expect(telling().action).toBeUndefined();
   },
 );
 
@@ -62,7 +62,7 @@ it('goes on where another zone burns, with the writer in it', async () => {
   await asking.act({ op: 'crash-zone', az: 'A' });
   rest();
   expect(telling().says).toBe('Availability Zone A is down. Writes continue.');
-  expect(telling().deed?.label).toBe('Kill C2 too');
+  expect(telling().action?.label).toBe('Kill C2 too');
   await press();
   expect(asking.moment().group).toMatchObject({ healthy: 3, writesOk: false });
 });
@@ -70,7 +70,7 @@ it('goes on where another zone burns, with the writer in it', async () => {
 it('shows a page on its way where nothing moves', async () => {
   const { telling, press, player } = await asked('zone', true);
   for (const words of ['Kill AZ C', 'Kill B2 too', 'Read all rows']) {
-    expect(telling().deed?.label).toBe(words);
+    expect(telling().action?.label).toBe(words);
     await press();
   }
   expect(telling().says).toBe('Reads continue. Writes wait for one more node.');

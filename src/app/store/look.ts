@@ -17,7 +17,7 @@ export interface Zoomable {
 }
 
 /** What can be done next in a view. */
-export interface ViewDeed {
+export interface ViewAction {
   readonly words: string;
   run(): void;
 }
@@ -25,7 +25,7 @@ export interface ViewDeed {
 /** What the view in sight has to say first, below its picture. */
 interface ViewTelling {
   readonly says: string;
-  readonly deed: ViewDeed | null;
+  readonly action: ViewAction | null;
 }
 
 /** Dialogs that exist; one is open at a time. */

@@ -30,7 +30,7 @@ export interface PresentSituation {
   readonly says: string;
   /** One line more; empty where what happens is worth more. */
   readonly why: string;
-  readonly deed: Help | null;
+  readonly action: Help | null;
   /** Time alone changes how the cluster stands. */
   readonly awaits: boolean;
   /** The machine or zone that everybody waits for; null while nobody has to. */
@@ -40,7 +40,7 @@ export interface PresentSituation {
 const NO_SITUATION: PresentSituation = {
   says: '',
   why: '',
-  deed: null,
+  action: null,
   awaits: false,
   awaited: null,
 };

@@ -53,8 +53,8 @@ export function attemptAt(
 }
 
 /** What the step asks for and nobody has done since it began: all of it, or nothing. */
-export function deedLeft({ step, before }: Attempt, run: Run): readonly Act[] {
-  const { acts = [] } = step.deed;
+export function pendingStepActs({ step, before }: Attempt, run: Run): readonly Act[] {
+  const { acts = [] } = step.action;
   const done = run.interventions.slice(before).map(({ act }) => act);
   const countIn = (all: readonly unknown[], act: unknown): number =>
     all.filter((each) => saysSame(each, act)).length;

@@ -17,10 +17,10 @@ import type { StoryNow } from '../store/story.ts';
 import {
   type Attempt,
   attemptAt,
-  deedLeft,
   isBeforeAttempt,
   isStillPast,
   metIn,
+  pendingStepActs,
 } from './attempt.ts';
 import { groupOf, isSameWorld, lengthUs, rateFor } from './staging.ts';
 import { storyMachine } from './story-machine.ts';
@@ -140,12 +140,12 @@ export class Storyteller {
   #do(at: Attempt): void {
     const { player, store, reducedMotion } = this.#parts;
     if (this.#at !== at || this.#state() !== 'waiting') return;
-    const { deed, view } = at.step;
+    const { action, view } = at.step;
     store.getState().setTab(view);
-    for (const act of deedLeft(at, player.run())) player.intervene(act);
-    for (const place of deed.looks ?? []) store.getState().select(readSelection(place));
-    if (deed.plays && reducedMotion()) void this.#showAtOnce(at);
-    else if (deed.plays) player.play();
+    for (const act of pendingStepActs(at, player.run())) player.intervene(act);
+    for (const place of action.looks ?? []) store.getState().select(readSelection(place));
+    if (action.plays && reducedMotion()) void this.#showAtOnce(at);
+    else if (action.plays) player.play();
     this.refresh();
   }
 

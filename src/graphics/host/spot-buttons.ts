@@ -69,7 +69,7 @@ export class SpotButtons<S extends Spot> {
 
   /** Tells why something cannot be done, for as long as that is so. */
   #refuse(spot?: S): void {
-    const why = spot?.deed?.reason ?? '';
+    const why = spot?.action?.reason ?? '';
     this.#refused = why && (spot?.id ?? '');
     if (this.#refusal.textContent === why) return;
     this.#refusal.textContent = why;
@@ -110,14 +110,14 @@ export class SpotButtons<S extends Spot> {
   }
 }
 
-function label(made: HTMLButtonElement, { name, deed, x, y, w, h }: Spot): void {
+function label(made: HTMLButtonElement, { name, action, x, y, w, h }: Spot): void {
   const place = `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
-  const why = deed?.reason ?? '';
+  const why = action?.reason ?? '';
   const said = `${name}${why}${place}`;
   if (made.dataset['said'] === said) return;
   made.dataset['said'] = said;
   made.style.cssText = place;
-  made.dataset['tone'] = deed ? (deed.on ? 'mends' : 'kills') : 'tells';
+  made.dataset['tone'] = action ? (action.on ? 'mends' : 'kills') : 'tells';
   made.ariaLabel = name;
   made.ariaDescription = why;
   made.ariaDisabled = String(why !== '');

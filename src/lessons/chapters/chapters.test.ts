@@ -57,7 +57,7 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
       '%s claims what the run did',
       (_id, one) => {
         const { step, watch, view, violated } = one;
-        const around = { looked: step.deed.looks ?? [], violated };
+        const around = { looked: step.action.looks ?? [], violated };
         expect(step.claims.filter((claim) => !holds(claim, watch, view, around))).toEqual([]);
         const figures = figuresOf(step, watch);
         const text = plainText(step.out, figures);

@@ -15,7 +15,7 @@ export const KILL_A_NODE: Chapter = {
       say: 'An application is writing rows to an Aurora database. The database keeps its data on the 12 [[storage nodes|node]] below it, not on local disks. The nodes are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network, so an outage in one does not affect the others. Each change is sent as a [[redo record]] to six of the 12 nodes. Choose any storage node and kill it.',
       view: 'cluster',
       focus: ['node:B2'],
-      deed: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }], plays: true },
+      action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }], plays: true },
       // Of its segments the last to hear of it: what is counted of each group agrees with the picture.
       until: { noted: { type: 'segment-state', state: 'down' }, times: 2 },
       hint: 'Click a storage node (or select it with the arrow keys and Enter), then press X.',
@@ -30,7 +30,7 @@ export const KILL_A_NODE: Chapter = {
       say: 'Run the simulation and watch the application. Each of its connections writes a row, then waits for the reply “committed”. Will any of them have to wait for the node that is down?',
       view: 'cluster',
       focus: ['instance:W'],
-      deed: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', plays: true },
       until: { noted: { type: 'commit-returned' }, times: 5 },
       hint: 'Press Space and wait for five commits.',
       out: 'No: {commits} more commits returned, and the last one took {waited}. Every redo record still reaches at least five nodes, and four [[acknowledgments (acks)|acknowledgement]] make a [[write quorum]]. Why four? What does a node do with a record? What would make a commit wait? The next chapters answer these questions.',

@@ -37,7 +37,7 @@ export const WHO_GETS_THE_RECORD: Chapter = {
           },
         ],
       },
-      deed: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: { noted: { type: 'commit-returned' } },
       hint: 'Press W, then let the simulation run.',
       out: 'The writer sent the records directly to the six nodes of PG {group}. A common misconception is that the other nodes receive them too and ignore them. In fact, nothing is sent to those nodes (SIGMOD 2017, §3.2 and §5).',
@@ -57,7 +57,7 @@ export const WHO_GETS_THE_RECORD: Chapter = {
       say: 'Now write a row at the other end of the same table. It lands on a different page, which belongs to a different protection group.',
       view: 'cluster',
       focus: ['group:0'],
-      deed: {
+      action: {
         label: 'Write a row with a distant key',
         acts: [insertOrder(2195, 'pot')],
         plays: true,
@@ -85,7 +85,7 @@ export const WHO_GETS_THE_RECORD: Chapter = {
       say: 'The page number determines the [[protection group|PG]]. Each group holds a fixed range of pages, and a page never moves to another group. In the Fleet view, select two groups in turn, and compare their pages and their nodes.',
       view: 'fleet',
       focus: ['group:0', 'group:1'],
-      deed: { label: 'Select PG 0, then PG 1', looks: ['group:0', 'group:1'], plays: false },
+      action: { label: 'Select PG 0, then PG 1', looks: ['group:0', 'group:1'], plays: false },
       until: { looked: ['group'], different: 2 },
       hint: 'Press 4 to open the Fleet view, then click two hexagons in turn.',
       out: 'A common misconception is that the query engine chooses the protection group. That engine knows nothing about groups. Below the SQL layer, the writer’s storage driver sorts redo records by page and sends each group its share (SIGMOD 2017, §3.2; SIGMOD 2018, §2.2).',
@@ -99,7 +99,7 @@ export const WHO_GETS_THE_RECORD: Chapter = {
       say: 'What if one transaction changes pages in two protection groups? Write two rows in a single transaction. Each group receives only its own redo records, and the two groups never communicate.',
       view: 'cluster',
       focus: ['group:0', 'group:1'],
-      deed: {
+      action: {
         label: 'Write two rows in one transaction',
         acts: [
           insertTogether([

@@ -43,7 +43,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
           },
         ],
       },
-      deed: {
+      action: {
         label: 'Write one row',
         acts: [insertOrder(7, 'tea')],
         looks: ['segment:1/c'],
@@ -61,7 +61,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
       say: 'Step ②: the node writes the records to disk, then sends the writer an [[acknowledgment (ack)|acknowledgement]]. The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group. Run the simulation.',
       view: 'cluster',
       focus: ['segment:1/c'],
-      deed: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', plays: true },
       until: { noted: { type: 'commit-returned' } },
       hint: 'Press Space, or press the period key (.) until the commit returns.',
       out: 'The first disk write took {disk}, and the commit has already returned, with six steps still to go. A common misconception is that a node applies a record to pages in memory first and writes to disk later. It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
@@ -86,7 +86,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
       say: 'Networks lose messages. Step ③ sorts the records that arrived and looks for a [[gap]], where a record is missing. Step ④ fetches the missing records from a peer, one of the group’s other five segments. This exchange is called [[gossip]]. Drop the next message to node B3, then write two rows.',
       view: 'cluster',
       focus: ['segment:1/c'],
-      deed: {
+      action: {
         label: 'Drop one message and write two rows',
         acts: [
           { op: 'drop-next', target: '1/c' },
@@ -118,7 +118,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
       say: 'So far, the node has new redo records but old pages. To serve a read, it applies the newer records to its stored [[page version]]. When many records accumulate for one page, step ⑤ merges them into a new version. This is called [[coalescing]]. Write ten rows that land on the same page.',
       view: 'cluster',
       focus: ['segment:1/c'],
-      deed: { label: 'Write ten rows', acts: [insertOrders(TEN)], plays: true },
+      action: { label: 'Write ten rows', acts: [insertOrders(TEN)], plays: true },
       until: { noted: { type: 'coalesced' } },
       hint: 'Press B for a burst of 20 writes, and repeat if necessary.',
       out: 'The node coalesced {records} records into a new version of page {page}. A common misconception is that storage nodes flush modified pages in place. They never overwrite a page: the new version is stored next to the old one, and either can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
@@ -136,7 +136,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
       say: 'Step ⑥ continuously copies the log and pages to an object store. This [[backup]] allows a [[point-in-time restore|PITR]] of the volume. Step ⑦ is garbage collection. It discards records that have been coalesced, have been backed up, and are older than the [[oldest active read|PGMRPL]]. Run the simulation. Is the writer involved?',
       view: 'cluster',
       focus: ['segment:1/c'],
-      deed: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', plays: true },
       until: { all: [{ noted: { type: 'backed-up' } }, { noted: { type: 'collected' } }] },
       hint: 'Press Space. This takes about one simulated second, so a higher playback speed helps.',
       out: 'No, the storage nodes did this on their own. A node that is busy with writes postpones such work, unless its disk is nearly full (SIGMOD 2017, §3.3). The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
@@ -154,7 +154,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
       say: 'Disks can silently corrupt data. In step ⑧, called [[scrubbing|scrub]], the node rereads its stored pages and verifies their checksums. Corrupt a page on B3 and write one more row. What detects the corruption, and where does a good copy come from?',
       view: 'cluster',
       focus: ['segment:1/c'],
-      deed: {
+      action: {
         label: 'Corrupt a page and write one row',
         acts: [{ op: 'corrupt', target: '1/c', page: 21 }, insertOrder(40, 'lamp')],
         plays: true,

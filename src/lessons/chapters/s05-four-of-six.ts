@@ -41,7 +41,7 @@ export const FOUR_OF_SIX: Chapter = {
           },
         ],
       },
-      deed: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: { noted: RETURNED },
       hint: 'Press W, then let the simulation run.',
       out: 'The fourth ack advanced the [[volume durable LSN (VDL)|VDL]] to the [[commit record]], and the commit returned after {waited}. The writer did not wait for the other two. Four of six is the [[write quorum]] of a [[protection group (PG)|PG]]: the number of segments that must store a record before it is durable.',
@@ -56,7 +56,7 @@ export const FOUR_OF_SIX: Chapter = {
       say: 'One commit is a small sample. Have the application write 400 times per second, and look at two measures of commit latency. Half of all commits finish within the [[median|p50]], and 99% finish within the [[99th percentile (p99)|p99]].',
       view: 'metrics',
       focus: ['instance:W'],
-      deed: { label: 'Start the workload', acts: [steadyLoad(400)], plays: true },
+      action: { label: 'Start the workload', acts: [steadyLoad(400)], plays: true },
       until: { noted: RETURNED, times: 200 },
       hint: 'Press U to start the workload, then let the simulation run for 200 commits.',
       out: 'In this step, median commit latency was {median} and p99 was {most}. To chart both, click “Max latency” in the Inspect tab. A commit waits only for the fourth of six acks, so one or two slow segments should make no difference. Let’s test that.',
@@ -76,7 +76,7 @@ export const FOUR_OF_SIX: Chapter = {
       say: 'Now make node C1’s disk and network ten times slower. Two of the four protection groups have a segment on that node. Does the median change? Does p99?',
       view: 'metrics',
       focus: ['node:C1'],
-      deed: {
+      action: {
         label: 'Slow down node C1',
         acts: [{ op: 'slow', target: 'C1', on: true }],
         plays: true,
@@ -103,7 +103,7 @@ export const FOUR_OF_SIX: Chapter = {
       view: 'cluster',
       focus: ['group:1'],
       opening: quiet(BY_HAND),
-      deed: {
+      action: {
         label: 'Drop three messages and write a row',
         acts: [...loseNext('1/b', '1/d', '1/f'), insertOrder(7, 'tea')],
         plays: true,
@@ -128,7 +128,7 @@ export const FOUR_OF_SIX: Chapter = {
       say: 'While that commit is waiting, write a row to PG 0, where no messages are lost. Will this second commit return? Also read a row from the writer, to check whether the writer is blocked.',
       view: 'cluster',
       focus: ['group:0', 'group:1'],
-      deed: {
+      action: {
         label: 'Write to PG 0 and read a row',
         acts: [updateOrder(1500, 'pot'), readOneOrder(1500, 'W')],
         plays: true,
@@ -157,7 +157,7 @@ export const FOUR_OF_SIX: Chapter = {
       say: 'Run the simulation. The segments of PG 1 will use [[gossip]] to fetch the missing records. Watch the [[VDL]] and the two waiting clients.',
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
-      deed: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', plays: true },
       until: { noted: RETURNED, times: 2 },
       hint: 'Press Space.',
       out: 'A fourth segment caught up, the VDL jumped from {from} to {to}, and both commits returned. A common misconception is that replicating the log is what keeps the nodes consistent. Consistency comes from having one writer that assigns every LSN and counts the acks, so the storage nodes never need to run a consensus protocol (SIGMOD 2018, §2.3).',

@@ -21,7 +21,7 @@ export const LOST_AND_LATE: Chapter = {
       say: 'In chapter 4, a segment missed a message and caught up from a peer. Now follow the same process in the Log view, where each line is a [[segment]] and each column is a [[redo record]]. Drop the next message to node C3, insert a row, and watch C3’s log.',
       view: 'log',
       focus: ['node:C3', 'group:1'],
-      deed: {
+      action: {
         label: 'Drop the message to C3 and write a row',
         acts: [...loseNext('C3'), insertOrder(5, 'tea')],
         plays: true,
@@ -71,7 +71,7 @@ export const LOST_AND_LATE: Chapter = {
           },
         ],
       },
-      deed: { label: 'Write another row', acts: [insertOrder(6, 'pot')], plays: true },
+      action: { label: 'Write another row', acts: [insertOrder(6, 'pot')], plays: true },
       until: { noted: GAP },
       hint: 'Press W until another row lands in the same protection group.',
       out: 'C3’s segment, {segment} (named by its protection group and a letter), stored the new records and found a [[gap]] between LSNs {after} and {before}. Its SCL stays at {done}, the last record before the gap. Records beyond the gap do not count toward a write quorum yet.',
@@ -94,7 +94,7 @@ export const LOST_AND_LATE: Chapter = {
       say: 'Now run the simulation without writing anything. The segments of a protection group [[gossip]]: each tells a peer its [[SCL]], and the one that is ahead sends the missing records. Watch the gap in C3’s log.',
       view: 'log',
       focus: ['segment:1/e'],
-      deed: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', plays: true },
       until: { noted: FILLED },
       hint: 'Press Space.',
       out: 'Segment {peer} sent {count} records, and the SCL of {segment} jumped from {from} to {to}. The SCL now covers the records that were stored out of order. A common misconception is that all nodes have the same data at the same time. As you saw, they do not need to (SIGMOD 2018, §2.3).',
@@ -119,7 +119,7 @@ export const LOST_AND_LATE: Chapter = {
       say: 'One lost message is a small problem. Now kill node C3 and write two rows. It will miss both.',
       view: 'log',
       focus: ['node:C3'],
-      deed: {
+      action: {
         label: 'Kill C3 and write two rows',
         acts: [{ op: 'crash', target: 'C3' }, insertOrder(8, 'cup'), insertOrder(9, 'jar')],
         plays: true,
@@ -142,7 +142,7 @@ export const LOST_AND_LATE: Chapter = {
       say: 'Restart node C3. It cannot know what it missed, so it sends its [[SCL]] to a peer and asks for every later record.',
       view: 'log',
       focus: ['node:C3'],
-      deed: {
+      action: {
         label: 'Restart C3',
         acts: [{ op: 'restore', target: 'C3' }],
         plays: true,
@@ -174,7 +174,7 @@ export const LOST_AND_LATE: Chapter = {
       say: 'Now have the network drop 2% of the messages to and from storage while the application writes 400 times per second. Do commits still return, and how quickly?',
       view: 'log',
       focus: ['group:0', 'group:1'],
-      deed: {
+      action: {
         label: 'Drop 2% of messages and start the workload',
         acts: [{ op: 'loss', ppm: 20_000 }, steadyLoad(400)],
         plays: true,

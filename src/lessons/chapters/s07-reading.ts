@@ -61,7 +61,7 @@ export const READING: Chapter = {
           },
         ],
       },
-      deed: { label: 'Read order 2000', acts: [readOneOrder(2000, 'W')], plays: true },
+      action: { label: 'Read order 2000', acts: [readOneOrder(2000, 'W')], plays: true },
       until: { all: [{ noted: REQUESTED }, { noted: ADMITTED }] },
       hint: 'Press R until you read a row whose page is not cached.',
       out: 'The writer asked only one segment, {segment}, and the page arrived after {waited}. Reads are sometimes said to return immediately, but that is true only of cache hits. This read took a network round trip, plus some work on the storage node (SIGMOD 2017, §4.2.3).',
@@ -83,7 +83,7 @@ export const READING: Chapter = {
       say: 'The page is now in the writer’s buffer cache. Update the row twice. The writer changes the cached page and sends storage the [[redo records|redo record]] for both updates, but never the page itself.',
       view: 'cluster',
       focus: ['instance:W', 'segment:1/a'],
-      deed: {
+      action: {
         label: 'Update order 2000 twice',
         acts: [updateOrder(2000, 'tea'), updateOrder(2000, 'pot')],
         plays: true,
@@ -103,7 +103,7 @@ export const READING: Chapter = {
       say: 'The buffer cache is full. Read many other rows, so that the modified page is pushed out. A traditional database would write it to disk first. What does Aurora’s writer do?',
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
-      deed: {
+      action: {
         label: 'Read orders 1000 to 1900',
         acts: [readOrders(1000, 1900, 'W')],
         plays: true,
@@ -128,7 +128,7 @@ export const READING: Chapter = {
       say: 'The page that holds order 2000 is no longer cached. Read that order again. The request includes a [[read point]], which is the [[VDL]] at the time of the read. In the Space-time view, time runs to the right and each slanted line is a message. Watch the segment that receives the request.',
       view: 'spacetime',
       focus: ['segment:1/a'],
-      deed: {
+      action: {
         label: 'Read order 2000 again',
         acts: [readOneOrder(2000, 'W')],
         plays: true,
@@ -157,7 +157,7 @@ export const READING: Chapter = {
       view: 'spacetime',
       focus: ['segment:1/a', 'segment:1/b'],
       opening: OPENING,
-      deed: {
+      action: {
         label: 'Drop two messages, update, evict, and read',
         acts: [...loseNext('1/a', '1/b'), updateEvictRead(1000, 'jar', 1200, 1990)],
         plays: true,

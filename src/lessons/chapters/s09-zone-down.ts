@@ -21,7 +21,11 @@ export const ZONE_DOWN: Chapter = {
       say: 'Aurora stores each 10 GB [[protection group (PG)|PG]] as six copies, called [[segments|segment]], spread over three [[Availability Zones (AZs)|AZ]]. The Fleet view shows every group and where its segments are. Select two groups and compare them. Do the nodes of a single AZ hold all the data?',
       view: 'fleet',
       focus: ['group:0', 'group:1', 'group:2', 'group:3'],
-      deed: { label: 'Select two protection groups', looks: ['group:0', 'group:1'], plays: false },
+      action: {
+        label: 'Select two protection groups',
+        looks: ['group:0', 'group:1'],
+        plays: false,
+      },
       until: { looked: ['group', 'segment', 'node', 'zone'], different: 2 },
       hint: 'Press 4 to open the Fleet view, then select two protection groups or two segments.',
       out: 'Yes: every protection group has two of its six segments in each AZ. A common misconception is that no AZ has a full copy of the data. Each AZ has two copies. It is the individual [[storage node|node]] that holds only part of a large volume (SIGMOD 2017, §2.1; Aurora User Guide, June 2023).',
@@ -60,7 +64,7 @@ export const ZONE_DOWN: Chapter = {
           },
         ],
       },
-      deed: {
+      action: {
         label: 'Kill AZ C and write a row',
         acts: [{ op: 'crash-zone', az: 'C' }, insertOrder(7, 'tea')],
         plays: true,
@@ -84,7 +88,7 @@ export const ZONE_DOWN: Chapter = {
       say: 'Now node B2 crashes as well. Losing an AZ plus one more node is called [[AZ+1]], and it is the failure that Aurora is designed to survive. B2 holds segments of PG 0 and PG 2. Kill it, then write to PG 0.',
       view: 'cluster',
       focus: ['node:B2', 'group:0'],
-      deed: {
+      action: {
         label: 'Kill B2 and write a row',
         acts: [{ op: 'crash', target: 'B2' }, updateOrder(1400, 'pot')],
         plays: true,
@@ -116,7 +120,7 @@ export const ZONE_DOWN: Chapter = {
       say: 'Now read a row from the writer. Its page is not cached, so it must come from storage.',
       view: 'cluster',
       focus: ['instance:W', 'group:2'],
-      deed: { label: 'Read order 1600', acts: [readOneOrder(1600, 'W')], plays: true },
+      action: { label: 'Read order 1600', acts: [readOneOrder(1600, 'W')], plays: true },
       until: { noted: REPLIED },
       hint: 'Read order 1600 in the SQL panel. Use a separate session, because a session that is waiting for a commit cannot run another statement.',
       out: 'The read succeeded: the writer knows which segments are up to date, and one is enough. Even a restarted writer, with no such knowledge, needs only three. That is the [[read quorum]]: any three of six overlap the four that stored a write. So every committed write can still be found, and lost segments can be rebuilt.',
@@ -135,7 +139,7 @@ export const ZONE_DOWN: Chapter = {
       say: 'Restart node B2, leaving AZ C down. Watch the waiting commit.',
       view: 'cluster',
       focus: ['node:B2', 'instance:W'],
-      deed: { label: 'Restart B2', acts: [{ op: 'restore', target: 'B2' }], plays: true },
+      action: { label: 'Restart B2', acts: [{ op: 'restore', target: 'B2' }], plays: true },
       until: { all: [{ noted: { type: 'node', state: 'up' } }, { noted: RETURNED }] },
       hint: 'Select node B2, press X, and let the simulation run.',
       out: 'B2 fetched the missing record from its peers by [[gossip]], which completed the write quorum. The commit returned after {waited}: late, but intact. What if B2 had never come back? Aurora would build a new segment on another node, as the next chapter shows.',

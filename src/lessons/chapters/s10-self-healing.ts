@@ -20,7 +20,7 @@ export const SELF_HEALING: Chapter = {
       say: 'A crashed [[storage node|node]] usually comes back with its disk intact, but some never do. This volume has one [[protection group (PG)|PG]], stored as six copies called [[segments|segment]], and node B2 holds one of them. Destroy B2 and its disk. Does a repair start?',
       view: 'cluster',
       focus: ['node:B2', 'group:0'],
-      deed: { label: 'Destroy node B2', acts: [{ op: 'lose', target: 'B2' }], plays: true },
+      action: { label: 'Destroy node B2', acts: [{ op: 'lose', target: 'B2' }], plays: true },
       until: { ask: 'healthy', group: 0, copies: 5 },
       hint: 'Select node B2, press M for its actions, and choose “Destroy B2”.',
       out: 'Not yet. Five segments remain, one more than the [[write quorum]]. A node that stops responding may come back, so Aurora waits briefly before replacing its segments.',
@@ -39,7 +39,7 @@ export const SELF_HEALING: Chapter = {
       say: 'Write one row and let the simulation run. Five segments acknowledge it, but the sixth does not. A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1). The [[control plane]], which tracks the members of every protection group, then picks a replacement node in the same Availability Zone.',
       view: 'cluster',
       focus: ['group:0'],
-      deed: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: {
         all: [
           { noted: { type: 'membership', step: 'added' } },
@@ -88,7 +88,7 @@ export const SELF_HEALING: Chapter = {
           },
         ],
       },
-      deed: {
+      action: {
         label: 'Write another row',
         acts: [insertOrder(8, 'milk')],
         plays: true,
@@ -111,7 +111,7 @@ export const SELF_HEALING: Chapter = {
       say: 'The new segment copies its data from its peers, a process called [[hydration]]. It first copies up to 10 GB of pages, then the redo records that were written in the meantime. Run the simulation. When is the old member list dropped?',
       view: 'fleet',
       focus: ['node:B3', 'group:0'],
-      deed: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', plays: true },
       until: {
         all: [
           { ask: 'write sets', group: 0, count: 1 },
@@ -135,7 +135,7 @@ export const SELF_HEALING: Chapter = {
       say: 'This time the node crashes but keeps its disk. Kill node C2 and write a row. Will its segment be replaced anyway?',
       view: 'cluster',
       focus: ['node:C2', 'group:0'],
-      deed: {
+      action: {
         label: 'Kill node C2 and write one row',
         acts: [{ op: 'crash', target: 'C2' }, insertOrder(9, 'salt')],
         plays: true,
@@ -165,7 +165,7 @@ export const SELF_HEALING: Chapter = {
       say: 'Restart node C2 before [[hydration]] finishes. C2 lacks only the records written while it was down, and it gets those from its peers by [[gossip]]. Which segment is kept, the old one or the new one?',
       view: 'cluster',
       focus: ['node:C2', 'group:0'],
-      deed: {
+      action: {
         label: 'Restart node C2',
         acts: [{ op: 'restore', target: 'C2' }],
         plays: true,

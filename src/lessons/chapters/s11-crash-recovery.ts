@@ -26,7 +26,7 @@ export const CRASH_RECOVERY: Chapter = {
       say: 'Begin a transaction and update a row in [[protection group (PG)|PG]] 0, but do not commit. The writer does not hold back [[redo records|redo record]] until the commit. It sends them to storage immediately.',
       view: 'log',
       focus: ['instance:W', 'group:0'],
-      deed: {
+      action: {
         label: 'Update a row without committing',
         acts: [sql(you(3), 'cluster', BEGIN, update(2190, 'never'))],
         plays: true,
@@ -69,7 +69,7 @@ export const CRASH_RECOVERY: Chapter = {
           },
         ],
       },
-      deed: {
+      action: {
         label: 'Partition PG 0 and write twice',
         acts: [cutOff(true), sql(you(3), 'cluster', update(2180, 'lost')), insertOrder(6, 'tea')],
         plays: true,
@@ -94,7 +94,7 @@ export const CRASH_RECOVERY: Chapter = {
       say: 'Kill the writer. It loses everything in memory: its cache, its locks, its commit queue, and two LSNs that it had computed from acks. One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
       view: 'log',
       focus: ['instance:W'],
-      deed: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], plays: true },
+      action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], plays: true },
       until: { ask: 'instance', id: 'W', is: 'down' },
       hint: 'Select the writer and press X.',
       out: 'All that remains is what the segments have on disk. One client never got a reply to its commit. It cannot know whether its row will survive, and that has not been decided yet.',
@@ -111,7 +111,7 @@ export const CRASH_RECOVERY: Chapter = {
       say: 'The network is reconnected, and the writer restarts and begins [[crash recovery|recovery]]. First it raises the volume [[epoch]], a number that every request carries. Then it asks the segments of every protection group which records they have. Each segment that replies rejects older epochs from then on. This is called [[fencing]]: if an old writer is still running, it is locked out.',
       view: 'log',
       focus: ['instance:W', 'group:0', 'group:1'],
-      deed: {
+      action: {
         label: 'Reconnect the nodes and restart the writer',
         acts: [cutOff(false), { op: 'restore', target: 'W' }],
         plays: true,
@@ -141,7 +141,7 @@ export const CRASH_RECOVERY: Chapter = {
       say: 'Next, recovery has the segments store a [[truncation range|truncated]]. The range invalidates every LSN above the VDL, up to the old writer’s [[LSN allocation limit|LAL]], so that records that arrive late are ignored. Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point. Does Aurora?',
       view: 'log',
       focus: ['instance:W', 'group:1'],
-      deed: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', plays: true },
       until: {
         all: [
           { ask: 'instance', id: 'W', is: 'open' },
@@ -170,7 +170,7 @@ export const CRASH_RECOVERY: Chapter = {
       say: 'The open transaction’s first update survived the crash, but it can never commit now. The writer must roll it back, which it does by [[background undo|undo]]. Does a new client have to wait for that? Write one row.',
       view: 'log',
       focus: ['instance:W', 'group:0'],
-      deed: { label: 'Write one row', acts: [insertOrder(7, 'milk')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'milk')], plays: true },
       until: { all: [{ noted: { type: 'commit-returned' } }, { ask: 'undone', instance: 'W' }] },
       hint: 'Press W, then let the simulation run.',
       out: 'No. The database opened before anything was undone. The writer rolled back the old update with new redo records, like any other change, while it served the new client. Only the row being rolled back stayed locked until then.',

@@ -18,7 +18,7 @@ export const FAILOVER: Chapter = {
       say: 'Before anything fails, read all orders from [[read replica|replica]] R1. It fetches any [[pages|page]] that it lacks from the shared storage [[volume]], and keeps them in its own [[buffer cache]]. The [[writer]] and its cache are not involved.',
       view: 'cluster',
       focus: ['instance:R1'],
-      deed: {
+      action: {
         label: 'Read all orders from R1',
         acts: [sql(you(1), 'R1', selectAll())],
         plays: true,
@@ -62,7 +62,7 @@ export const FAILOVER: Chapter = {
           },
         ],
       },
-      deed: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], plays: true },
+      action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], plays: true },
       until: { noted: { type: 'failover', step: 'promoting' } },
       hint: 'Select the writer, press X, and let the simulation run. “Skip idle time” shortens the wait.',
       out: 'The control plane began promoting R1 {took} after the crash. Nearly all of that time is the failure detection timeout. You can change it, but a shorter timeout would trigger a failover on every brief glitch.',
@@ -87,7 +87,7 @@ export const FAILOVER: Chapter = {
       say: 'R1 now runs [[crash recovery|recovery]], as a restarted writer would. It raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume. Is any data copied?',
       view: 'cluster',
       focus: ['instance:R1'],
-      deed: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', plays: true },
       until: {
         all: [
           { ask: 'instance', id: 'R1', is: 'writer' },
@@ -115,7 +115,7 @@ export const FAILOVER: Chapter = {
       say: 'Clients reach the writer through the [[cluster endpoint|endpoint]], a DNS name. It now points to R1, but clients may cache the old address for several seconds. Write one row through the endpoint and let the simulation run.',
       view: 'cluster',
       focus: ['instance:R1'],
-      deed: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: {
         all: [{ noted: { type: 'commit-returned' } }, { ask: 'failover', underWay: false }],
       },
@@ -145,7 +145,7 @@ export const FAILOVER: Chapter = {
         ],
         7_100,
       ),
-      deed: {
+      action: {
         label: 'Write a row on the old writer',
         acts: [sql(you(1), 'W', insert(8, 'zombie'))],
         plays: true,

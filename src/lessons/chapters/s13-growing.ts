@@ -37,7 +37,11 @@ export const GROWING: Chapter = {
       say: 'A [[volume]] is made up of 10 GB [[protection groups (PGs)|PG]], each stored on six nodes. This one has two groups, and it holds the [[pages|page]] of two databases, shop and blog. In the Fleet view, select each group in turn. Which database’s pages are in which group?',
       view: 'fleet',
       focus: ['group:0', 'group:1'],
-      deed: { label: 'Select both protection groups', looks: ['group:0', 'group:1'], plays: false },
+      action: {
+        label: 'Select both protection groups',
+        looks: ['group:0', 'group:1'],
+        plays: false,
+      },
       until: { looked: ['group'], different: 2 },
       hint: 'Click each protection group, or move to it with the arrow keys and press Enter.',
       out: 'Both databases have pages in both groups. Storage sees only page numbers, and only the database instances know which database a page belongs to. The page number determines the protection group (see chapter 3), and each group is stored on six nodes, two per Availability Zone (AZ).',
@@ -72,7 +76,7 @@ export const GROWING: Chapter = {
           },
         ],
       },
-      deed: { label: 'Create the bank database and insert rows', acts: addBank(), plays: true },
+      action: { label: 'Create the bank database and insert rows', acts: addBank(), plays: true },
       until: {
         all: [
           { noted: { type: 'statement', text: 'CREATE DATABASE bank' } },
@@ -95,7 +99,7 @@ export const GROWING: Chapter = {
       say: 'A volume grows one [[protection group|PG]] at a time. Add one manually and watch. The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
       view: 'fleet',
       focus: ['group:1'],
-      deed: { label: 'Add a protection group', acts: [{ op: 'grow' }], plays: true },
+      action: { label: 'Add a protection group', acts: [{ op: 'grow' }], plays: true },
       until: { noted: { type: 'geometry-learnt' } },
       hint: 'Select a protection group, press M for its actions, and choose “Grow the volume by one PG”.',
       out: 'PG {group} now has six segments on six nodes. No data moved, because pages never change groups when the volume grows. An instance that sends a request with an older geometry epoch is rejected, and must fetch the new layout.',
@@ -115,7 +119,7 @@ export const GROWING: Chapter = {
       say: 'Normally the volume grows automatically. Insert rows into all three databases until the first two protection groups are full, and watch where the redo records go next.',
       view: 'fleet',
       focus: ['group:2'],
-      deed: {
+      action: {
         label: 'Fill the volume',
         acts: [0, 1, 2].flatMap((n) => [
           rowsFor(you(1), 'shop', 'orders', 5_000 + 100 * n),

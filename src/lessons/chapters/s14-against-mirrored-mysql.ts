@@ -21,7 +21,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
       say: 'MySQL now runs alongside Aurora, with a standby in another [[Availability Zone (AZ)|AZ]]. As in the paper, the MySQL primary and standby each store their data on a mirrored network disk (SIGMOD 2017, §3.1). Everything you do is applied to both systems. Write one row and follow it through each.',
       view: 'compare',
       focus: ['instance:W'],
-      deed: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: { since: { type: 'commit-returned' }, passedUs: BOTH_ANSWERED_US },
       hint: 'Press W, then let the simulation run until both systems have committed.',
       out: 'Aurora committed in {waited}, and MySQL took several times as long. MySQL writes in sequence: to its disk, that disk’s mirror, the standby, the standby’s disk, and its mirror. It does this for the redo log, and again for the [[binlog]], which is kept for restores. All four disks must respond, so in effect its [[write quorum]] is 4 of 4.',
@@ -36,7 +36,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
       say: 'Start a steady workload, and compare the bytes per commit in the Inspect tab. MySQL writes its redo log and its [[binlog]]. Later it also writes each changed 16 KB page twice: first to a separate area and then in place, so that a crash cannot tear both copies. This is the [[double-write]].',
       view: 'compare',
       focus: ['instance:W'],
-      deed: {
+      action: {
         label: 'Start the workload',
         acts: [{ op: 'workload', workload: load(100) }],
         plays: true,
@@ -75,7 +75,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
           },
         ],
       },
-      deed: {
+      action: {
         label: 'Slow down one disk in each system',
         acts: [{ op: 'slow', target: 'B1', on: true }],
         plays: true,
@@ -96,7 +96,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
       say: 'Now kill Availability Zone B in both systems. Aurora loses a replica and two of its six segments. MySQL loses its standby and both of the standby’s disks.',
       view: 'compare',
       focus: ['zone:B'],
-      deed: {
+      action: {
         label: 'Kill AZ B',
         acts: [{ op: 'crash-zone', az: 'B' }],
         plays: true,

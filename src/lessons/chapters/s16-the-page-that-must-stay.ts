@@ -52,7 +52,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       say: 'This chapter and the next three each break a rule on purpose, and a checker that examines every event reports the violation. Here, three of six [[segments|segment]] are down, so no write can become durable. Update two orders in one transaction anyway. The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits.',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
-      deed: {
+      action: {
         label: 'Update two orders',
         acts: [sql(you(1), 'cluster', ...changes)],
         plays: true,
@@ -95,7 +95,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
           },
         ],
       },
-      deed: {
+      action: {
         label: 'Read order 2100',
         acts: [sql(you(1), 'cluster', selectOrder(2100))],
         plays: true,
@@ -115,7 +115,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       say: 'The same transaction now reads the order that it updated. The page is no longer cached, so a [[segment]] reconstructs it as of the [[VDL]], from an old version plus the records up to that point. What will the transaction see?',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
-      deed: {
+      action: {
         label: 'Read order 1000',
         acts: [sql(you(1), 'cluster', selectOrder(1000))],
         plays: true,
@@ -134,7 +134,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       view: 'cluster',
       focus: ['instance:W'],
       opening: fullCache([]),
-      deed: {
+      action: {
         label: 'Repeat the updates and reads',
         acts: [sql(you(1), 'cluster', ...changes, selectOrder(2100), selectOrder(1000))],
         plays: true,

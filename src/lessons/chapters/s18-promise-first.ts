@@ -36,7 +36,7 @@ export const PROMISE_FIRST: Chapter = {
       say: 'A new writer locks out the old one by raising the [[epoch]], a number that every request carries. Chapter 11 did that first. The 2018 paper (§2.4) describes another order: ask the [[segments|segment]] how far the log is complete, truncate the rest, and only then raise the epoch. Promote [[replica]] R1 using that order, while writer W is still running. R1 is slowed down so that you can follow along.',
       view: 'cluster',
       focus: ['instance:R1', 'instance:W'],
-      deed: {
+      action: {
         label: 'Promote R1',
         acts: [{ op: 'promote', target: 'R1' }],
         plays: true,
@@ -78,7 +78,7 @@ export const PROMISE_FIRST: Chapter = {
           },
         ],
       },
-      deed: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: { noted: { type: 'commit-returned' } },
       hint: 'Press W before R1 sends the new epoch.',
       out: 'Four segments acknowledged the records, a [[write quorum]], so W replied “committed” after {waited}. W followed the protocol correctly.',
@@ -97,7 +97,7 @@ export const PROMISE_FIRST: Chapter = {
       say: 'R1 continues from the replies that it has. It records the [[truncation range|truncated]], the LSNs to be discarded, and only then sends the segments the new epoch. Run the simulation.',
       view: 'log',
       focus: ['instance:R1', 'group:0'],
-      deed: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', plays: true },
       until: { violated: 'I13' },
       hint: 'Press Space. If no violation appears, the row was written too late: go back one step.',
       out: 'The row’s records are inside the truncation range, so they are discarded. The checker reports a violation of [[invariant]] I13: an acknowledged commit was lost. This order is harmless if the old writer is dead, but it can lose data if the old writer is still running.',
@@ -112,7 +112,7 @@ export const PROMISE_FIRST: Chapter = {
       view: 'cluster',
       focus: ['instance:R1', 'group:0'],
       opening: slowReplica([]),
-      deed: {
+      action: {
         label: 'Promote R1',
         acts: [{ op: 'promote', target: 'R1' }],
         plays: true,
@@ -133,7 +133,7 @@ export const PROMISE_FIRST: Chapter = {
       say: 'Write the same row on W, at the same moment. It needs a [[write quorum]] of four, and any four segments overlap the [[read quorum]] of three that replied to R1. Will it get four acks?',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
-      deed: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: { noted: { type: 'fenced', instance: 'W' } },
       hint: 'Press W, then let the simulation run.',
       out: 'No. The segments rejected the records because of their old epoch, which is how W learned that it is [[fenced|fencing]]. Its client was never told “committed”, so no acknowledged commit is lost. The client can check with the new writer.',

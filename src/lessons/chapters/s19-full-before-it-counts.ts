@@ -51,7 +51,7 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
       say: 'The network is partitioned. The writer can reach nodes A1, A2, B1, and C2. Nodes B2 and C1 are on the other side, along with the spare node C3. Four of six [[segments|segment]] are still a [[write quorum]], so write a row.',
       view: 'cluster',
       focus: ['group:0', 'node:B2', 'node:C1'],
-      deed: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: { noted: { type: 'commit-returned' } },
       hint: 'Press W, then let the simulation run.',
       out: 'The commit returned after {waited}, with four acks. Nodes B2 and C1 did not receive the row, and cannot get it while the network is partitioned.',
@@ -91,7 +91,7 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
           },
         ],
       },
-      deed: { label: 'Replace the segment on C2', acts: [replace], plays: true },
+      action: { label: 'Replace the segment on C2', acts: [replace], plays: true },
       until: {
         all: [
           { violated: 'I29' },
@@ -113,7 +113,7 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
       say: 'Now the writer and all four nodes that have the row lose power. Then the network is reconnected and the writer restarts. Only B2, C1, and C3 can reply. That is two of the old six segments, but three of the new six.',
       view: 'cluster',
       focus: ['node:B2', 'node:C1', 'node:C3'],
-      deed: { label: 'Kill the writer’s side', acts: turn, plays: true },
+      action: { label: 'Kill the writer’s side', acts: turn, plays: true },
       until: { violated: 'I13' },
       hint: 'Click “Show me”. It kills the writer’s side, reconnects the network, and restarts W all at once.',
       out: 'B2, C1, and C3 replied, which is a [[read quorum]] by the paper’s definition. None of them has the row, so recovery truncated the log before it. An acknowledged commit is lost (invariant I13), even though the four nodes that have it are only down, not destroyed.',
@@ -135,7 +135,7 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
         [[2, insertOrder(7, 'tea')], [20, replace], ...turn.map((act) => [320, act] as const)],
         321,
       ),
-      deed: { label: 'Run recovery', plays: true },
+      action: { label: 'Run recovery', plays: true },
       until: { noted: { type: 'recovery-answered', answers: 3 } },
       hint: 'Press Space and wait until three segments have replied.',
       out: 'The same three segments replied, but the new one is not fully hydrated, so only two count. Recovery waits. The price is that the database cannot accept writes for now. In return, nothing is lost.',
@@ -154,7 +154,7 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
       say: 'Restart node A1, one of the four that have the row. Its reply completes a [[read quorum]]: three of the old six.',
       view: 'cluster',
       focus: ['node:A1', 'node:C3'],
-      deed: {
+      action: {
         label: 'Restart A1',
         acts: [{ op: 'restore', target: 'A1' }],
         plays: true,

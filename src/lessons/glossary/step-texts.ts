@@ -2,11 +2,11 @@ import type { StoryStep } from '../steps/step.ts';
 import { prosePieces } from './prose.ts';
 
 /** The texts of a step in reading order, without its title. */
-export const textsOf = ({ say, out, hint, predict, deed }: StoryStep): readonly string[] => [
+export const textsOf = ({ say, out, hint, predict, action }: StoryStep): readonly string[] => [
   say,
   ...(predict ? [predict.asks] : []),
   ...(predict?.choices.flatMap(({ says, feedback }) => [says, feedback]) ?? []),
-  deed.label,
+  action.label,
   hint,
   out,
 ];

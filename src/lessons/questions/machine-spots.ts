@@ -34,7 +34,7 @@ export const machineSpots = (
   Object.entries(places).flatMap(([id, rect]) => {
     const kind = kindOf(view, id);
     if (kind === null) return [];
-    const deed = press(view, id);
-    const name = `${deed.on ? 'Restart' : 'Kill'} ${nameOf(view, kind, id)}`;
-    return [{ id, name, stands: { kind, id }, deed, comesLater: true, ...large(rect) }];
+    const action = press(view, id);
+    const name = `${action.on ? 'Restart' : 'Kill'} ${nameOf(view, kind, id)}`;
+    return [{ id, name, stands: { kind, id }, action, comesLater: true, ...large(rect) }];
   });

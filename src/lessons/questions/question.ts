@@ -56,7 +56,7 @@ export type Field =
       /** What stands there before anybody types. */
       readonly example: string;
       /** What is done with what was typed. */
-      deed(typed: string): QuestionAction;
+      actionFor(typed: string): QuestionAction;
     };
 
 /** What is true of a moment, as the question sees it. */
@@ -65,7 +65,7 @@ export interface Telling {
   readonly says: string;
   /** One line of why. */
   readonly why: string;
-  readonly deed?: QuestionAction;
+  readonly action?: QuestionAction;
   readonly fields?: readonly Field[];
   /** What its figures rest on, and where they were published: one press away. */
   readonly assumes?: string;

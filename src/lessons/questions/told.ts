@@ -5,6 +5,11 @@ import type { Moment, Telling } from './question.ts';
 export function situationTold({ view, group, run }: Moment): Telling | null {
   const situation = situationOf(view, run.scenario.config.detection, group);
   if (!situation) return null;
-  const { says, why, deed, awaits } = situation;
-  return { says, why, awaits, ...(deed ? { deed: { label: deed.words, acts: [deed.act] } } : {}) };
+  const { says, why, action, awaits } = situation;
+  return {
+    says,
+    why,
+    awaits,
+    ...(action ? { action: { label: action.words, acts: [action.act] } } : {}),
+  };
 }

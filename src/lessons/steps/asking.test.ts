@@ -11,7 +11,7 @@ import type { Chapter, StoryStep } from './step.ts';
 import { type Walked, walk } from './walk.ts';
 
 /** A step that does something to a quiet cluster, as it goes. */
-function walked(changes: Pick<StoryStep, 'deed' | 'until'> & Partial<StoryStep>): Walked {
+function walked(changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep>): Walked {
   const step: StoryStep = {
     id: 'one',
     title: '',
@@ -42,7 +42,7 @@ const write = { label: '', acts: [insertOrder(7, 'tea')], plays: true };
 
 it('a step can wait until some time has passed since something happened, whenever that was', () => {
   const later: StoryCondition = { since: returned, passedUs: millis(5) };
-  const { done, end, watch, view } = walked({ deed: write, until: later });
+  const { done, end, watch, view } = walked({ action: write, until: later });
   expect(done).toBe(true);
   const [met] = watch;
   expect(end.at.timeUs - met!.firstUs).toBeGreaterThanOrEqual(millis(5));
@@ -52,21 +52,21 @@ it('a step can wait until some time has passed since something happened, wheneve
 
 it('a figure can tell how long something took, and nothing until it is over', () => {
   const figures = { took: { from: queued, to: returned } } as const;
-  const { watch, step } = walked({ deed: write, until: { noted: returned }, figures });
+  const { watch, step } = walked({ action: write, until: { noted: returned }, figures });
   const commit = watch.find(({ pattern }) => pattern === returned)!.last;
   const waited = commit?.type === 'commit-returned' ? commit.waitedUs : 0;
   expect(figuresOf(step, watch).get('took')).toBe(`${waited} µs`);
-  const early = walked({ deed: write, until: { noted: queued }, figures });
+  const early = walked({ action: write, until: { noted: queued }, figures });
   expect(figuresOf(early.step, early.watch).has('took')).toBe(false);
 });
 
 it('a write has two lists of members to satisfy while a copy is being replaced', () => {
-  const deed = {
+  const action = {
     label: '',
     plays: true,
     acts: [{ op: 'replace', target: '0/d', reason: 'hot' } as const],
   };
-  const { watch, view } = walked({ deed, until: { ask: 'write sets', group: 0, count: 2 } });
+  const { watch, view } = walked({ action, until: { ask: 'write sets', group: 0, count: 2 } });
   expect(view.groups[0]?.write).toHaveProperty('and.length', 2);
   const around = { looked: [], violated: [] };
   expect(holds({ ask: 'write sets', group: 1, count: 1 }, watch, view, around)).toBe(true);
@@ -76,15 +76,15 @@ it('a transaction is open that has written and was not told to commit', () => {
   const open: StoryCondition = { ask: 'open transactions', atLeast: 1 };
   const replied: StoryCondition = { noted: { type: 'replied' } };
   const left = { ...write, acts: [sql(you(1), 'cluster', BEGIN, insert(5, 'tea'))] };
-  expect(walked({ deed: left, until: { all: [replied, open] } }).done).toBe(true);
-  const committed = walked({ deed: write, until: { noted: returned } });
+  expect(walked({ action: left, until: { all: [replied, open] } }).done).toBe(true);
+  const committed = walked({ action: write, until: { noted: returned } });
   const around = { looked: [], violated: [] };
   expect(holds(open, committed.watch, committed.view, around)).toBe(false);
 });
 
 it('a failover is under way from the first heartbeat that is missed', () => {
-  const deed = { ...write, acts: [{ op: 'crash', target: 'W' } as const] };
-  const { done, view } = walked({ deed, until: { ask: 'failover', underWay: true } });
+  const action = { ...write, acts: [{ op: 'crash', target: 'W' } as const] };
+  const { done, view } = walked({ action, until: { ask: 'failover', underWay: true } });
   expect(done).toBe(true);
   expect(view.control.failover?.phase).toBe('detecting');
 });

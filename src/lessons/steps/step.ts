@@ -57,7 +57,7 @@ export interface StoryStep {
   /** Where it starts; otherwise where the step before ended. */
   readonly opening?: Opening;
   readonly predict?: Prediction;
-  readonly deed: StepAction;
+  readonly action: StepAction;
   readonly until: StoryCondition;
   /** Said when the reader has been at it for a while. */
   readonly hint: string;

@@ -15,7 +15,7 @@ import {
 } from '../conditions/watch.ts';
 import { figurePatterns } from './figures.ts';
 import type { Chapter, StoryStep } from './step.ts';
-import { type StepWay, withDeed } from './way.ts';
+import { runWithStepActs, type StepWay } from './way.ts';
 
 /** More events than any step needs. */
 const MOST_EVENTS = 200_000;
@@ -59,8 +59,8 @@ export const watchStep = (step: StoryStep): Watch =>
   watchFor([...allPatterns([step.until, ...step.claims]), ...figurePatterns(step)]);
 
 function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked {
-  const { deed, until } = step;
-  const run = withDeed(begin, step);
+  const { action, until } = step;
+  const run = runWithStepActs(begin, step);
   const world = openWorld(run);
   const onlooker = onlooking(world);
   const next = (): AuroraEvent | null => {
@@ -72,11 +72,11 @@ function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked
   let watch = watchStep(step);
   const isDone = (): boolean => {
     const { violated } = onlooker;
-    const around: Around = { looked: deed.looks ?? [], violated };
+    const around: Around = { looked: action.looks ?? [], violated };
     return holds(until, watch, () => viewOf(world), around);
   };
-  const acts = deed.acts?.length ?? 0;
-  const most = deed.plays ? MOST_EVENTS : acts;
+  const acts = action.acts?.length ?? 0;
+  const most = action.plays ? MOST_EVENTS : acts;
   let done = acts === 0 && isDone();
   for (let events = 1; !done && events <= most; events++) {
     const event = next();

@@ -23,14 +23,14 @@ export function wayOf(chapter: Chapter, number: number): StepWay | null {
     const begin: Opening = step.opening ?? way?.end ?? chapter.opening;
     const at = ENDS_AT[printPlace({ chapter: chapter.id, step: step.id })];
     if (!at) return null;
-    way = { begin, end: { run: withDeed(begin, step), at } };
+    way = { begin, end: { run: runWithStepActs(begin, step), at } };
   }
   return way;
 }
 
 /** The run with what a step does, done where it begins; what was to come after that is not done any more. */
-export function withDeed({ run, at }: Opening, { deed }: StoryStep): Run {
-  if (!deed.acts?.length) return run;
+export function runWithStepActs({ run, at }: Opening, { action }: StoryStep): Run {
+  if (!action.acts?.length) return run;
   const past = { ...run, interventions: interventionsUpTo(run, at) };
-  return withActs(past, at, deed.acts);
+  return withActs(past, at, action.acts);
 }

@@ -51,13 +51,13 @@ interface Keyed {
   readonly keys: string;
   /** What people call it who do not know its name. */
   readonly others: readonly string[];
-  deed(view: ClusterView, id: string | null): Deed;
+  action(view: ClusterView, id: string | null): Deed;
 }
 
 interface Unkeyed {
   readonly keys?: undefined;
   /** Null where there is nothing that it could be done to. */
-  deed(view: ClusterView, id: string): Deed | null;
+  action(view: ClusterView, id: string): Deed | null;
 }
 
 /** A kind of act, told once: links, checks, menus, keys, the palette, flags and sentences read this. */
@@ -97,8 +97,8 @@ export const cannot = (title: string, reason: string, on = false): Deed => ({
 });
 
 /** A deed that may have to wait for something: then it says so. */
-export const unless = (reason: string | null, deed: Deed): Deed =>
-  reason === null ? deed : { ...deed, reason, act: null };
+export const unless = (reason: string | null, action: Deed): Deed =>
+  reason === null ? action : { ...action, reason, act: null };
 
 /** Whatever the control plane decides waits for it. */
 export const controlAway = (view: ClusterView): string | null =>

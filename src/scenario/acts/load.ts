@@ -23,8 +23,8 @@ function readAt(view: ClusterView, selected: ActorId | null): Deed {
 function writes(view: ClusterView, count: number): Deed {
   const title = `Write ${spellCount(count, 'transaction')}`;
   const up = view.instances.some((each) => each.role === 'writer' && isUp(each));
-  const deed = up ? can(title, { op: 'write', count }) : cannot(title, 'The writer is down.');
-  return { ...deed, short: 'Write' };
+  const action = up ? can(title, { op: 'write', count }) : cannot(title, 'The writer is down.');
+  return { ...action, short: 'Write' };
 }
 
 /** The object of "sent to". */
@@ -48,7 +48,7 @@ export const LOAD_ACTS = {
         to: ['writer'],
         keys: 'W',
         others: ['insert', 'add a row', 'commit'],
-        deed: (view) => writes(view, 1),
+        action: (view) => writes(view, 1),
       },
       {
         id: 'burst',
@@ -56,7 +56,7 @@ export const LOAD_ACTS = {
         to: [],
         keys: 'B',
         others: [],
-        deed: (view) => writes(view, BURST),
+        action: (view) => writes(view, BURST),
       },
     ],
   },
@@ -71,7 +71,7 @@ export const LOAD_ACTS = {
         to: ['instance'],
         keys: 'R',
         others: ['select', 'query'],
-        deed: readAt,
+        action: readAt,
       },
     ],
   },

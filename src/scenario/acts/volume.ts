@@ -14,12 +14,12 @@ function corruption(view: ClusterView, at: string): Deed | null {
   const { id, group, host, pages } = copy;
   const title = 'Corrupt a page';
   const page = pages[0]?.page;
-  const deed =
+  const action =
     page === undefined
       ? cannot(title, 'This segment has no stored pages yet.')
       : can(`Corrupt page ${page} of PG ${group} on ${host}`, { op: 'corrupt', target: id, page });
   const says = 'The stored page stops matching its checksum. The next scrub or read detects this.';
-  return { ...deed, short: title, says };
+  return { ...action, short: title, says };
 }
 
 /** Whether there is anything to replace on a node. */
@@ -149,15 +149,15 @@ export const VOLUME_ACTS = {
     done: ({ target, page }) => `Page ${page} corrupted on segment ${target}`,
     flag: ({ page }) => `page ${page} corrupted`,
     breaks: () => true,
-    offers: [{ id: 'corrupt', group: 'Fault', to: ['node', 'segment'], deed: corruption }],
+    offers: [{ id: 'corrupt', group: 'Fault', to: ['node', 'segment'], action: corruption }],
   },
   replace: {
     takes: { target: ['host', 'segment'], reason: 'reason' },
     done: ({ target }) => `Replacement of ${target} started`,
     flag: ({ target }) => `replace ${target}`,
     offers: [
-      { id: 'replace', group: 'Change', to: ['node', 'segment'], deed: replacement },
-      { id: 'relieve', group: 'Change', to: ['node'], deed: relief },
+      { id: 'replace', group: 'Change', to: ['node', 'segment'], action: replacement },
+      { id: 'relieve', group: 'Change', to: ['node'], action: relief },
     ],
   },
   'extended-loss': {
@@ -165,16 +165,16 @@ export const VOLUME_ACTS = {
     done: ({ az, on }) =>
       `Availability Zone ${az} ${on ? 'excluded from the quorum' : 'included in the quorum'}`,
     flag: ({ az, on }) => `AZ ${az} ${on ? 'excluded' : 'included'}`,
-    offers: [{ id: 'extended-loss', group: 'Change', to: ['zone'], deed: zoneLoss }],
+    offers: [{ id: 'extended-loss', group: 'Change', to: ['zone'], action: zoneLoss }],
   },
   patch: {
     takes: { target: ['host', 'zone', 'instance'] },
     done: ({ target }, nameOf) => `Patching of ${nameOf(target)} started`,
     flag: ({ target }) => `patch ${target}`,
     offers: [
-      { id: 'patch', group: 'Change', to: ['node'], deed: patch },
-      { id: 'patch-zone', group: 'Change', to: ['zone'], deed: zonePatch },
-      { id: 'patch-writer', group: 'Change', to: ['writer'], deed: writerPatch },
+      { id: 'patch', group: 'Change', to: ['node'], action: patch },
+      { id: 'patch-zone', group: 'Change', to: ['zone'], action: zonePatch },
+      { id: 'patch-writer', group: 'Change', to: ['writer'], action: writerPatch },
     ],
   },
   lose: {
@@ -182,18 +182,18 @@ export const VOLUME_ACTS = {
     done: ({ target }, nameOf) => `${nameOf(target)} destroyed`,
     flag: ({ target }) => `${target} destroyed`,
     breaks: () => true,
-    offers: [{ id: 'lose', group: 'Fault', to: ['node'], deed: loss }],
+    offers: [{ id: 'lose', group: 'Fault', to: ['node'], action: loss }],
   },
   grow: {
     takes: {},
     done: () => 'New protection group requested',
     flag: () => 'grow volume',
-    offers: [{ id: 'grow', group: 'Change', to: ['group', 'control'], deed: growth }],
+    offers: [{ id: 'grow', group: 'Change', to: ['group', 'control'], action: growth }],
   },
   'restore-volume': {
     takes: { toUs: { from: 0, to: Number.MAX_SAFE_INTEGER } },
     done: ({ toUs }) => `Restore to ${clockText(toUs)} started`,
     flag: ({ toUs }) => `restore to ${clockText(toUs)}`,
-    offers: [{ id: 'restore-volume', group: 'Change', to: ['S3'], deed: restoring }],
+    offers: [{ id: 'restore-volume', group: 'Change', to: ['S3'], action: restoring }],
   },
 } satisfies Partial<ActKinds>;

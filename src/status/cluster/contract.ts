@@ -8,7 +8,7 @@ export interface Situation {
   /** One line more, for whoever has the room. */
   readonly why: string;
   /** What somebody can do about it; null where nothing is amiss, or nothing helps. */
-  readonly deed: Help | null;
+  readonly action: Help | null;
   /** Nobody is answered who writes, until something changes. */
   readonly isHalted: boolean;
   /** Time alone changes how the cluster stands. */

@@ -24,21 +24,21 @@ function isChanging(view: ClusterView): boolean {
   );
 }
 
-type Mending = Pick<Situation, 'deed' | 'awaits'>;
+type Mending = Pick<Situation, 'action' | 'awaits'>;
 
 /** What brings a group the copies that are away, and whether they come by themselves. */
 export function mending({ view, group, asker, detection }: Standing): Mending {
-  const [deed, awaits] = [copyToBringBack(view, asker), isChanging(view)];
+  const [action, awaits] = [copyToBringBack(view, asker), isChanging(view)];
   // Too few know what was promised: nobody else can be told.
-  if (deed || awaits || !group.readsOk) return { deed, awaits };
+  if (action || awaits || !group.readsOk) return { action, awaits };
   const [lost] = replaceable(view, group);
-  if (!lost && filledPercent(view, group) === null) return { deed: null, awaits: false };
-  if (!isControlUp(view)) return { deed: CONTROL_BACK, awaits: false };
-  return { deed: lost ? replace(lost) : null, awaits: detection.on };
+  if (!lost && filledPercent(view, group) === null) return { action: null, awaits: false };
+  if (!isControlUp(view)) return { action: CONTROL_BACK, awaits: false };
+  return { action: lost ? replace(lost) : null, awaits: detection.on };
 }
 
 /** The same where nobody is answered before that: what is lost for good is left in the backup. */
 export function rescue(standing: Standing): Mending {
-  const { deed, awaits } = mending(standing);
-  return { deed: deed ?? (awaits ? null : restoreBackup(standing.view)), awaits };
+  const { action, awaits } = mending(standing);
+  return { action: action ?? (awaits ? null : restoreBackup(standing.view)), awaits };
 }

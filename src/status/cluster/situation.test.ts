@@ -24,27 +24,27 @@ describe('what a cluster waits for', () => {
     expect(six.situation()).toMatchObject({
       says: 'Writes continue with four segments.',
       isHalted: false,
-      deed: { words: 'Restart AZ C' },
+      action: { words: 'Restart AZ C' },
     });
     six.act([{ op: 'crash', target: 'B1' }]);
     expect(six.situation()).toMatchObject({
       says: 'Writes are blocked: the write quorum needs one more segment.',
       isHalted: true,
       awaits: false,
-      deed: { words: 'Restart B1', target: 'B1' },
+      action: { words: 'Restart B1', target: 'B1' },
     });
     six.act([{ op: 'crash', target: 'W' }]);
     expect(six.situation()).toMatchObject({
       says: 'No writer: R1 will be promoted.',
       awaits: true,
-      deed: { words: 'Restart B1' },
+      action: { words: 'Restart B1' },
     });
     six.pass(millis(9_000));
     expect(six.situation()).toMatchObject({
       says: 'R1 cannot recover yet: it needs a fourth segment.',
       isHalted: true,
       awaits: false,
-      deed: { words: 'Restart B1', target: 'B1' },
+      action: { words: 'Restart B1', target: 'B1' },
     });
     six.act([{ op: 'restore', target: 'B1' }]);
     six.pass(millis(2_000));

@@ -13,7 +13,7 @@ export function tellClients(view: ClusterView): Situation | null {
   return {
     says: `${writer.id} is the writer, but clients have not reconnected.`,
     why: 'They keep using the old address until their DNS cache expires.',
-    deed: null,
+    action: null,
     isHalted: true,
     awaits: true,
   };

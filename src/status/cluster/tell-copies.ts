@@ -25,7 +25,7 @@ function tellStarting(names: readonly string[], isHalted: boolean): Situation {
   return {
     says: `${capitalize(startWords(names))}.`,
     why: 'Gossip will then fill in any missed redo records.',
-    deed: null,
+    action: null,
     isHalted,
     awaits: true,
   };
@@ -46,9 +46,9 @@ function tellLack(standing: Standing): Situation {
   const reads = healthy > 0 ? 'Reads continue.' : 'A node that is down keeps its data.';
   const risk = `${formatCount(only, 'redo record is', 'redo records are')} not backed up yet.`;
   const why = `${reachable(group)} ${isAtRisk ? risk : reads}`;
-  if (mends.deed === null && !mends.awaits)
+  if (mends.action === null && !mends.awaits)
     return { ...so, says: `Too many segments are destroyed${which}.`, why };
-  if (mends.deed?.target === 'S3') {
+  if (mends.action?.target === 'S3') {
     const left =
       only > 0
         ? `The backup is missing up to ${formatCount(only, 'redo record')}.`
@@ -62,7 +62,7 @@ function tellLack(standing: Standing): Situation {
   const percent = filledPercent(view, group);
   const comes = percent === null ? why : repairProgress(percent);
   const says =
-    percent === null || mends.deed
+    percent === null || mends.action
       ? `Writes are blocked: the write quorum needs ${more(lack)}${which}.`
       : 'Writes are blocked until a segment is repaired.';
   return { ...so, says, why: comes };
@@ -78,7 +78,7 @@ function tellLate(standing: Standing): Situation | null {
   return {
     says: `Writes are blocked: ${nodesAre(late)} catching up.`,
     why: 'A segment counts toward the write quorum only after it has filled its gaps.',
-    deed: mending(standing).deed,
+    action: mending(standing).action,
     isHalted: true,
     awaits: true,
   };

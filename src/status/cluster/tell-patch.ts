@@ -10,7 +10,7 @@ export function tellPatch(writer: InstanceView | undefined): Situation | null {
   const { phase, sessions, held } = patch;
   const who = capitalize(called(id));
   const isHalted = phase === 'restarting';
-  const rest = { deed: null, isHalted, awaits: isHalted || phase === 'waiting' };
+  const rest = { action: null, isHalted, awaits: isHalted || phase === 'waiting' };
   switch (phase) {
     case 'waiting':
       return {
@@ -23,7 +23,7 @@ export function tellPatch(writer: InstanceView | undefined): Situation | null {
         ...rest,
         says: 'The patch timed out waiting for open transactions.',
         why: 'End the open transactions, or reduce the load.',
-        deed: { words: 'Patch again', act: { op: 'patch', target: id }, target: id },
+        action: { words: 'Patch again', act: { op: 'patch', target: id }, target: id },
       };
     case 'restarting':
       return {

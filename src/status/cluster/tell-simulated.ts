@@ -18,7 +18,7 @@ export function tellSimulated({ view, asker, group, lack }: Standing): Situation
   return {
     says: `Writes ${lack > 0 ? 'are blocked' : 'continue'}. A query injected ${CALLED[fault.is]}.`,
     why: `${copies}The fault ends within ${seconds} s.`,
-    deed: copyToBringBack(view, asker),
+    action: copyToBringBack(view, asker),
     isHalted: lack > 0,
     awaits: true,
   };

@@ -14,7 +14,7 @@ export function tellSpares(view: ClusterView): Situation | null {
       ...flows,
       says: 'Writes continue, but failover is unavailable.',
       why,
-      deed: CONTROL_BACK,
+      action: CONTROL_BACK,
     };
   }
   const starts = instances.find(isStarting);
@@ -24,7 +24,7 @@ export function tellSpares(view: ClusterView): Situation | null {
       ...flows,
       says: `Writes continue. ${starts.id} is ${conditionOf(starts).expert}.`,
       why,
-      deed: null,
+      action: null,
       awaits: true,
     };
   }
@@ -32,6 +32,6 @@ export function tellSpares(view: ClusterView): Situation | null {
   if (!dead || openReplicas(view).length > 0) return null;
   const why = 'A failover would have to create a new instance, which takes longer.';
   // Whoever wrote once is one among others.
-  const deed = { ...bringBack(dead.id), words: `Restart ${dead.id}` };
-  return { ...flows, says: 'Writes continue. No read replica is left.', why, deed };
+  const action = { ...bringBack(dead.id), words: `Restart ${dead.id}` };
+  return { ...flows, says: 'Writes continue. No read replica is left.', why, action };
 }

@@ -4,7 +4,7 @@ import type { Situation, Standing } from './contract.ts';
 const AT_LIMIT: Situation = {
   says: 'Writes fail: undo has reached its size limit.',
   why: 'An open transaction holds back purge. End it with COMMIT or ROLLBACK.',
-  deed: null,
+  action: null,
   isHalted: true,
   awaits: false,
 };
@@ -19,7 +19,7 @@ export function tellUndo({ view, asker, lack }: Standing): Situation | null {
   return {
     says: 'Writes are waiting for undo space.',
     why: `${silent} is not responding and may still need old row versions. The writer will detach it shortly.`,
-    deed: null,
+    action: null,
     isHalted: true,
     awaits: true,
   };

@@ -26,8 +26,8 @@ const halted = (
   says: string,
   why: string,
   awaits: boolean,
-  deed: Help | null = null,
-): Situation => ({ says, why, awaits, deed, isHalted: true });
+  action: Help | null = null,
+): Situation => ({ says, why, awaits, action, isHalted: true });
 
 const FAIL_OVER: Help = {
   words: 'Fail over',
@@ -74,7 +74,7 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
       true,
     );
   const which = inGroup(view, group);
-  const { deed, awaits } = rescue(standing);
+  const { action, awaits } = rescue(standing);
   const comes = awaits || goesOn(standing, opens);
   if (!canRead(view, group, opens)) {
     const says = `${who} cannot recover yet: it needs ${more(lack)}${which}.`;
@@ -82,7 +82,7 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
       says,
       'Without a read quorum, it cannot find where the redo log ends.',
       comes,
-      deed,
+      action,
     );
   }
   const percent = filledPercent(view, group);
@@ -95,7 +95,7 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
     percent === null
       ? 'A read quorum shows where the log ends, but truncating the log needs a write quorum.'
       : repairProgress(percent);
-  return halted(says, why, comes, deed);
+  return halted(says, why, comes, action);
 }
 
 /** What makes an instance serve that is to write, or whoever else is dead; null where another has to be asked. */
@@ -130,7 +130,7 @@ function tellSilence(standing: Standing): Situation {
   const { view, detection, lack } = standing;
   const { control, endpoint } = view;
   const next = instanceIn(view, control.failover?.target ?? endpoint.writer);
-  const missing = lack > 0 ? rescue(standing).deed : null;
+  const missing = lack > 0 ? rescue(standing).action : null;
   if (next && isStarting(next)) {
     const why = next.isNew
       ? 'Creating an instance takes much longer than promoting a replica.'

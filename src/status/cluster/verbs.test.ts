@@ -44,11 +44,13 @@ const viewAfter = (...acts: readonly Act[]): ClusterView =>
 
 /** Every action that the menus or the caption offer, with its labels. */
 function offeredIn(view: ClusterView): readonly { act: Act; labels: readonly string[] }[] {
-  const deeds = OFFERS.flatMap((offer) => ['A1', 'W', 'A'].map((id) => offer.deed(view, id)));
-  const help = situationOf(view, CONFIG.detection)?.deed;
+  const actions = OFFERS.flatMap((offer) => ['A1', 'W', 'A'].map((id) => offer.action(view, id)));
+  const help = situationOf(view, CONFIG.detection)?.action;
   return [
-    ...deeds.flatMap((deed) =>
-      deed?.act ? [{ act: deed.act, labels: [deed.title, deed.short ?? deed.title] }] : [],
+    ...actions.flatMap((action) =>
+      action?.act
+        ? [{ act: action.act, labels: [action.title, action.short ?? action.title] }]
+        : [],
     ),
     ...(help ? [{ act: help.act, labels: [help.words] }] : []),
   ];

@@ -39,7 +39,7 @@ const commitsIn = (world: World): number => viewOf(world).counters.commits;
 
 const spoken = (situation: Situation | null): string =>
   situation
-    ? `${situation.says} [${situation.deed?.words ?? '-'}]${situation.awaits ? ' …' : ''}${situation.isHalted ? ' !' : ''}`
+    ? `${situation.says} [${situation.action?.words ?? '-'}]${situation.awaits ? ' …' : ''}${situation.isHalted ? ' !' : ''}`
     : 'all is well';
 
 /** How a cluster stands, as far as somebody sees it who waits. */
@@ -135,7 +135,7 @@ function wrongNow(walk: Walk, situation: Situation | null): string | null {
   if (situation?.awaits && !walk.changes()) return 'time does not help';
   if (!situation?.isHalted) return walk.answers() ? null : 'writes do not go on';
   const isRescued = viewOf(walk.world).restored?.state === 'open';
-  return situation.awaits || situation.deed || isRescued ? null : 'nothing is proposed';
+  return situation.awaits || situation.action || isRescued ? null : 'nothing is proposed';
 }
 
 /** Does what the sentence says until writes go on again; what was wrong with it, or null. */
@@ -145,9 +145,9 @@ export function misled(walk: Walk): string | null {
     walk.say(spoken(situation));
     const why = wrongNow(walk, situation);
     if (why !== null) return why;
-    if (!situation?.isHalted || (!situation.deed && !situation.awaits)) return null;
-    if (situation.deed) walk.act([situation.deed.act]);
-    walk.pass(situation.deed ? LOOK_US : 4 * LOOK_US);
+    if (!situation?.isHalted || (!situation.action && !situation.awaits)) return null;
+    if (situation.action) walk.act([situation.action.act]);
+    walk.pass(situation.action ? LOOK_US : 4 * LOOK_US);
   }
   return 'it never ends';
 }

@@ -5,7 +5,7 @@ import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { machines } from '../landing/machines.ts';
 import { actionsFor } from '../workbench/actions/actions.ts';
 import { type Action, powerAction } from '../workbench/actions/power-action.ts';
-import { deedsIn } from '../workbench/dialogs/palette/palette-deeds.ts';
+import { findPaletteActions } from '../workbench/dialogs/palette/palette-deeds.ts';
 import { groupWithout, SIMPLE, type Subject, simpleMoment } from './faces.testkit.ts';
 
 /** What a press does, or why it does nothing. */
@@ -29,7 +29,7 @@ function simpleSwitch({ id, view }: Subject, group: GroupView): readonly Pressed
     SIMPLE,
     measure,
   );
-  return spots.flatMap(({ id: name, deed }) => (name === id && deed ? [deed] : []));
+  return spots.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
 }
 
 export const SWITCHES: readonly Switch[] = [
@@ -50,7 +50,7 @@ export const SWITCHES: readonly Switch[] = [
   {
     name: 'palette',
     offers: ({ kind, id, view }) =>
-      deedsIn(view, '', { selection: { kind, id }, commands: [] }).map(({ action }) =>
+      findPaletteActions(view, '', { selection: { kind, id }, commands: [] }).map(({ action }) =>
         pressed(action),
       ),
   },

@@ -69,12 +69,12 @@ export function machines(
   // The last one at a place is pressed.
   const all = [...named, ...others(view, hosts, layout), ...nodes(hosts, layout)];
   return all.map(({ id, kind, name, rect }) => {
-    const deed = press(view, id);
+    const action = press(view, id);
     return {
       id,
-      name: `${verbOf(deed)} ${name}`,
+      name: `${verbOf(action)} ${name}`,
       stands: { kind, id },
-      deed,
+      action,
       comesLater: kind === 'zone',
       ...rect,
     };

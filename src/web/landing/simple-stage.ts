@@ -279,10 +279,10 @@ export class SimpleStage {
 
   #press(spot: SimpleSpot): void {
     const { player } = this.#playing;
-    if (spot.deed?.act) {
+    if (spot.action?.act) {
       // The last step's caption would not change, whatever is killed.
       const isFinished = this.#stepping()?.stepCaption(this.#now())?.isLast;
-      player.carryOut(spot.deed.act);
+      player.carryOut(spot.action.act);
       if (isFinished) this.stopStepping();
     } else if ('lsn' in spot && this.#steps) {
       const asked = this.#steps.askedOf(spot, this.#now().moment, this.#reader);

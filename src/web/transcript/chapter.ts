@@ -47,7 +47,7 @@ function stepHtml({ id }: Chapter, one: RecordedStep, paint: Paint): string {
 <h3 id="${anchor}-title">${escaped(step.title)}</h3>
 <p>${prose(step.say)}</p>
 ${step.predict ? guess(step.predict) : ''}
-<p class="deed"><span>Action</span> ${prose(step.deed.label)}.</p>
+<p class="deed"><span>Action</span> ${prose(step.action.label)}.</p>
 <p class="out">${prose(step.out, figuresOf(step, watch))}</p>
 ${figure(id, one, paint)}
 ${corrections(shown)}

@@ -7,7 +7,7 @@ import { isUp } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { LocalEvent } from './message.ts';
 
-type Told = Pick<LocalEvent, 'deed' | 'says'> &
+type Told = Pick<LocalEvent, 'action' | 'says'> &
   Partial<Pick<LocalEvent, 'actor' | 'lsn' | 'page' | 'waitedUs' | 'step'>>;
 
 const RECOVERY_STEPS: Readonly<Record<NoteOf<'recovery'>['phase'], string>> = {
@@ -42,7 +42,7 @@ const NODE_STATES: Readonly<Record<NoteOf<'node'>['state'], string>> = {
 };
 
 /** What a note tells that happened at one actor; null for what only messages show, or nobody needs to see. */
-export function deedOf(note: AuroraNote, at: ActorId): Told | null {
+export function describeLocalEvent(note: AuroraNote, at: ActorId): Told | null {
   return (
     ofStorage(note) ?? ofWriting(note) ?? ofReading(note) ?? ofRecovery(note) ?? ofFault(note, at)
   );
@@ -53,7 +53,7 @@ function ofStorage(note: AuroraNote): Told | null {
     case 'persisted': {
       const { segment, first, last } = note;
       return {
-        deed: 'persist',
+        action: 'persist',
         actor: segment,
         lsn: last,
         says: `persists ${lsnRange(first, last)}`,
@@ -62,23 +62,23 @@ function ofStorage(note: AuroraNote): Told | null {
     case 'gap-found': {
       const { segment, after, before } = note;
       const says = `finds a gap between LSNs ${after} and ${before}`;
-      return { deed: 'gap', actor: segment, lsn: before, says };
+      return { action: 'gap', actor: segment, lsn: before, says };
     }
     case 'gossip-filled': {
       const { segment, peer, first, last, byBlocks } = note;
       const what = byBlocks ? `pages as of LSN ${last}` : lsnRange(first, last);
       const says = `receives ${what} from segment ${partsOf(peer).member.toUpperCase()} by gossip`;
-      return { deed: 'fill', actor: segment, lsn: last, says };
+      return { action: 'fill', actor: segment, lsn: last, says };
     }
     case 'coalesced': {
       const { segment, page, to, records } = note;
       const says = `coalesces ${formatCount(records, 'redo record')} into page ${page}, up to LSN ${to}`;
-      return { deed: 'coalesce', actor: segment, lsn: to, page, says };
+      return { action: 'coalesce', actor: segment, lsn: to, page, says };
     }
     case 'collected': {
       const { segment, floor } = note;
       return {
-        deed: 'collect',
+        action: 'collect',
         actor: segment,
         lsn: floor,
         says: `garbage-collects its log up to LSN ${floor}`,
@@ -87,13 +87,19 @@ function ofStorage(note: AuroraNote): Told | null {
     case 'truncated': {
       const { segment, above, dropped } = note;
       const says = `truncates its log after LSN ${above}, discarding ${formatCount(dropped, 'record')}`;
-      return { deed: 'truncate', actor: segment, lsn: above, says };
+      return { action: 'truncate', actor: segment, lsn: above, says };
     }
     case 'epoch-adopted':
-      return { deed: 'new epoch', actor: note.segment, says: `adopts volume epoch ${note.to}` };
+      return { action: 'new epoch', actor: note.segment, says: `adopts volume epoch ${note.to}` };
     case 'block-bad': {
       const { segment, page, lsn } = note;
-      return { deed: 'bad block', actor: segment, page, lsn, says: `finds page ${page} corrupted` };
+      return {
+        action: 'bad block',
+        actor: segment,
+        page,
+        lsn,
+        says: `finds page ${page} corrupted`,
+      };
     }
     default:
       return null;
@@ -105,17 +111,21 @@ function ofWriting(note: AuroraNote): Told | null {
     case 'mtr-closed': {
       const first = note.records[0]?.lsn ?? 0;
       const lsn = note.records.at(-1)?.lsn ?? 0;
-      return { deed: 'close', lsn, says: `logs a mini-transaction, ${lsnRange(first, lsn)}` };
+      return { action: 'close', lsn, says: `logs a mini-transaction, ${lsnRange(first, lsn)}` };
     }
     case 'commit-queued':
-      return { deed: 'queue', lsn: note.lsn, says: `queues the commit at LSN ${note.lsn}` };
+      return { action: 'queue', lsn: note.lsn, says: `queues the commit at LSN ${note.lsn}` };
     case 'vdl':
-      return { deed: 'durable', lsn: note.to, says: `advances the VDL to ${note.to}` };
+      return { action: 'durable', lsn: note.to, says: `advances the VDL to ${note.to}` };
     case 'commit-returned':
-      return { deed: 'return', lsn: note.lsn, says: `acknowledges the commit at LSN ${note.lsn}` };
+      return {
+        action: 'return',
+        lsn: note.lsn,
+        says: `acknowledges the commit at LSN ${note.lsn}`,
+      };
     case 'allocation-stalled':
       return {
-        deed: 'stall',
+        action: 'stall',
         lsn: note.limit,
         says: `stalls at the LSN allocation limit, ${note.limit}`,
       };
@@ -129,7 +139,7 @@ function ofReading(note: AuroraNote): Told | null {
     case 'record-applied': {
       const { segment, page, lsn } = note;
       return {
-        deed: 'replay',
+        action: 'replay',
         actor: segment,
         lsn,
         page,
@@ -139,12 +149,12 @@ function ofReading(note: AuroraNote): Told | null {
     case 'replica-applied': {
       const { replica, page, lsn } = note;
       const says = `applies LSN ${lsn} to its cached page ${page}`;
-      return { deed: 'apply', actor: replica, lsn, page, says };
+      return { action: 'apply', actor: replica, lsn, page, says };
     }
     case 'replica-skipped': {
       const { replica, page, lsn } = note;
       return {
-        deed: 'skip',
+        action: 'skip',
         actor: replica,
         lsn,
         page,
@@ -153,7 +163,7 @@ function ofReading(note: AuroraNote): Told | null {
     }
     case 'read-view':
       return {
-        deed: 'read view',
+        action: 'read view',
         actor: note.replica,
         lsn: note.to,
         says: `reads as of LSN ${note.to}`,
@@ -161,12 +171,12 @@ function ofReading(note: AuroraNote): Told | null {
     case 'read-admitted': {
       const { waitedUs, vdl: lsn } = note;
       const says = `delayed a read by ${span(waitedUs)}`;
-      return waitedUs > 0 ? { deed: 'read held', lsn, waitedUs, says } : null;
+      return waitedUs > 0 ? { action: 'read held', lsn, waitedUs, says } : null;
     }
     case 'page-admitted': {
       const { instance, page, lsn } = note;
       return {
-        deed: 'page in',
+        action: 'page in',
         actor: instance,
         lsn,
         page,
@@ -182,35 +192,35 @@ function ofRecovery(note: AuroraNote): Told | null {
   switch (note.type) {
     case 'recovery': {
       const step = RECOVERY_STEPS[note.phase];
-      return { deed: 'recover', actor: note.instance, step, says: `is recovering: ${step}` };
+      return { action: 'recover', actor: note.instance, step, says: `is recovering: ${step}` };
     }
     case 'recovery-points': {
       const { instance, vdl, annulled } = note;
       const says = `finds the VDL at ${vdl} and truncates ${formatCount(annulled, 'record')}`;
-      return { deed: 'recover', actor: instance, lsn: vdl, step: `VDL ${vdl}`, says };
+      return { action: 'recover', actor: instance, lsn: vdl, step: `VDL ${vdl}`, says };
     }
     case 'volume-opened':
       return {
-        deed: 'open',
+        action: 'open',
         actor: note.instance,
         says: `opens the volume in epoch ${note.epoch}`,
       };
     case 'fenced':
-      return { deed: 'fenced', actor: note.instance, says: `is fenced by epoch ${note.known}` };
+      return { action: 'fenced', actor: note.instance, says: `is fenced by epoch ${note.known}` };
     case 'failover': {
       const to = note.to === null ? '' : ` to ${note.to}`;
       const step = FAILOVER_STEPS[note.step];
-      return { deed: 'failover', step, says: `fails over from ${note.from}${to}: ${step}` };
+      return { action: 'failover', step, says: `fails over from ${note.from}${to}: ${step}` };
     }
     case 'endpoint':
       return {
-        deed: 'failover',
+        action: 'failover',
         step: 'endpoint',
         says: `points the cluster endpoint at ${note.writer}`,
       };
     case 'membership':
       return {
-        deed: 'member',
+        action: 'member',
         says: `changes the write quorum of PG ${note.group} to ${note.write}`,
       };
     default:
@@ -224,29 +234,29 @@ function ofFault(note: AuroraNote, at: ActorId): Told | null {
   switch (note.type) {
     case 'node':
       return {
-        deed: GOOD.includes(note.state) ? 'up' : 'down',
+        action: GOOD.includes(note.state) ? 'up' : 'down',
         actor: note.host,
         says: `is ${NODE_STATES[note.state]}`,
       };
     case 'instance':
       return {
-        deed: isUp(note) ? 'up' : 'down',
+        action: isUp(note) ? 'up' : 'down',
         actor: note.instance,
         says: `is ${note.state}`,
       };
     case 'segment-state':
       return note.state === 'hydrating' || note.state === 'retired'
-        ? { deed: 'member', actor: note.segment, says: `is ${SEGMENT_STATES[note.state]}` }
+        ? { action: 'member', actor: note.segment, says: `is ${SEGMENT_STATES[note.state]}` }
         : null;
     case 'hydrated':
       return {
-        deed: 'member',
+        action: 'member',
         actor: note.segment,
         lsn: note.scl,
         says: 'is repaired, and counts toward the read quorum',
       };
     case 'control':
-      return { deed: note.state, actor: at, says: `is ${note.state}` };
+      return { action: note.state, actor: at, says: `is ${note.state}` };
     default:
       return null;
   }

@@ -73,7 +73,7 @@ describe('the history of messages', () => {
     const [outage] = history.outages.filter(({ id }) => id === 'W');
     expect(outage!.fromUs).toBe(millis(20));
     expect(outage!.toUs).toBeGreaterThan(millis(400));
-    expect(history.events.map(({ deed }) => deed)).toContain('open');
+    expect(history.events.map(({ action }) => action)).toContain('open');
   });
 
   it('keeps no more than it promises', () => {
@@ -86,7 +86,7 @@ describe('the history of messages', () => {
 describe('the causal cone', () => {
   it('of a commit returned is the statement, four copies written and their acknowledgements', () => {
     const { history } = played(60);
-    const [returned] = history.events.filter(({ deed }) => deed === 'return');
+    const [returned] = history.events.filter(({ action }) => action === 'return');
     const commit = history.commits.find(({ lsn }) => lsn === returned!.lsn);
     const { messages, until } = coneOf(history.messages, returned!);
     const kinds = history.messages

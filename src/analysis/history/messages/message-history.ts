@@ -8,7 +8,7 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { isOff, isUp, type SeenMachine } from '../../../status/components/machines.ts';
 import { type CommitLife, Commits } from '../commits/commits.ts';
 import { type Cone, coneOf, coneOfMessage } from './causal-cone.ts';
-import { deedOf } from './deeds.ts';
+import { describeLocalEvent } from './deeds.ts';
 import { distanceOf } from './distance.ts';
 import type { LocalEvent, Outage, SentMessage } from './message.ts';
 import { UsualDelay } from './usual-delay.ts';
@@ -88,7 +88,7 @@ export class MessageHistory {
   coneOf(mark: LocalEvent | SentMessage): Cone {
     const cone =
       this.#cones.get(mark) ??
-      ('deed' in mark ? coneOf(this.#messages, mark) : coneOfMessage(this.#messages, mark));
+      ('action' in mark ? coneOf(this.#messages, mark) : coneOfMessage(this.#messages, mark));
     this.#cones.set(mark, cone);
     return cone;
   }
@@ -174,7 +174,7 @@ export class MessageHistory {
     if (note.type === 'node') this.#fault(note.host, note, atUs);
     if (note.type === 'instance') this.#fault(note.instance, note, atUs);
     if (note.type === 'volume-opened') this.#fault(note.instance, { state: 'up' }, atUs);
-    const told = deedOf(note, at);
+    const told = describeLocalEvent(note, at);
     if (told === null) return;
     this.#stir(atUs, atUs);
     this.#events.push({ id, n, atUs, actor: at, lsn: null, page: null, ...told });

@@ -19,7 +19,7 @@ export interface SentMessage extends Omit<FlightView, 'id' | 'fromHost' | 'toHos
 }
 
 /** What an actor does by itself, as far as it is worth a mark on its lane. */
-export type LocalDeed =
+export type LocalEventKind =
   | 'persist'
   | 'gap'
   | 'fill'
@@ -54,7 +54,7 @@ export interface LocalEvent {
   readonly atUs: Micros;
   /** The actor, or a host. */
   readonly actor: ActorId;
-  readonly deed: LocalDeed;
+  readonly action: LocalEventKind;
   readonly lsn: Lsn | null;
   readonly page: PageNo | null;
   /** Of what ends a wait: how long that was. */

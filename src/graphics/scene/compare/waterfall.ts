@@ -148,7 +148,7 @@ const STEPS: readonly Hop['step'][] = [
   'standby mirror',
   'ack',
 ];
-const DEEDS: Readonly<Record<Hop['step'], string>> = {
+const STEP_DESCRIPTIONS: Readonly<Record<Hop['step'], string>> = {
   volume: 'sent to the EBS volume',
   mirror: 'copied to the EBS mirror',
   'to standby': 'sent to the standby in the other AZ',
@@ -188,6 +188,6 @@ function barOf({ block }: PathWrite, { step, fromUs, toUs }: Hop, queuedUs: Micr
     toUs: to,
     kind: step === 'ack' ? 'back' : block === 'binlog' || block === 'metadata' ? block : 'redo',
     critical: true,
-    says: `MySQL, ${block === 'redo' ? 'redo log' : block} ${DEEDS[step]}: ${between(from, to)}`,
+    says: `MySQL, ${block === 'redo' ? 'redo log' : block} ${STEP_DESCRIPTIONS[step]}: ${between(from, to)}`,
   };
 }

@@ -30,7 +30,7 @@ export interface Spot extends Rect {
   /** What is selected by it; null when it only tells something. */
   readonly stands: ThingRef | null;
   /** What pressing it does to the run, or why that cannot be done now; without it, it selects or tells. */
-  readonly deed?: Pick<Deed, 'act' | 'reason' | 'on'>;
+  readonly action?: Pick<Deed, 'act' | 'reason' | 'on'>;
   /** Its button comes once somebody turns to the picture. */
   readonly comesLater?: boolean;
 }

@@ -99,8 +99,8 @@ describe('the log as rulers', () => {
 
   it('brings a dead node back by its sign of power', () => {
     const { spots } = logAt(20, { group: 0 }, [act(5, { op: 'crash', target: 'B1' })]);
-    const { deed } = spots.find(({ name }) => name === 'Restart B1')!;
-    expect(deed?.act).toEqual({ op: 'restore', target: 'B1' });
+    const { action } = spots.find(({ name }) => name === 'Restart B1')!;
+    expect(action?.act).toEqual({ op: 'restore', target: 'B1' });
   });
 
   it('tells what lies under the pointer and under the cursor', () => {

@@ -147,7 +147,7 @@ const rulerSpots = (plan: LogPlan): readonly Spot[] =>
       id: `power ${id}`,
       name: `Restart ${host}`,
       stands: { kind: 'node', id: host },
-      deed: { act: { op: 'restore', target: host }, reason: null, on: true },
+      action: { act: { op: 'restore', target: host }, reason: null, on: true },
       ...rect(x - FINGER_PX / 2, y - h / 2, FINGER_PX, h),
     };
     return [ruler, power];

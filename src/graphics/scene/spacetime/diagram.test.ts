@@ -173,7 +173,7 @@ describe('runs of the same deed', () => {
   const lane = { id: 'x' } as Diagram['plan']['lanes']['all'][number];
   const other = { id: 'y' } as typeof lane;
   const event = (n: number) => ({
-    event: { id: `${n}`, n, atUs: n, deed: 'persist' } as LocalEvent,
+    event: { id: `${n}`, n, atUs: n, action: 'persist' } as LocalEvent,
     lane,
   });
 

@@ -1,6 +1,6 @@
 import type {
-  LocalDeed,
   LocalEvent,
+  LocalEventKind,
   SentMessage,
 } from '../../../analysis/history/messages/message.ts';
 import type { FlightKind } from '../../../sim/aurora/view/view.ts';
@@ -10,7 +10,7 @@ import type { SeenMessage, SpacetimePlan } from './seen.ts';
 /** What could not have affected what the picture is about. */
 const OUTSIDE = 0.4;
 
-const ROUTINE_DEEDS: ReadonlySet<LocalDeed> = new Set<LocalDeed>([
+const ROUTINE_EVENT_KINDS: ReadonlySet<LocalEventKind> = new Set<LocalEventKind>([
   ...(['persist', 'close', 'queue', 'durable', 'return', 'apply', 'skip', 'read view'] as const),
   ...(['coalesce', 'collect'] as const),
 ]);
@@ -25,8 +25,8 @@ const ROUTINE_KINDS: readonly FlightKind[] = [
 
 /** Every write brings it about: it has no colour, unless it belongs to the write that is followed. */
 export const isRoutine = (mark: LocalEvent | SentMessage): boolean =>
-  'deed' in mark
-    ? ROUTINE_DEEDS.has(mark.deed)
+  'action' in mark
+    ? ROUTINE_EVENT_KINDS.has(mark.action)
     : ROUTINE_KINDS.includes(mark.kind) && mark.lost === null;
 
 /** How strongly a message is drawn. */
@@ -58,7 +58,7 @@ export function lastAbout(
   const { kind, id } = thing;
   const isThing = (actors: readonly string[]): boolean =>
     ['node', 'instance', 'segment'].includes(kind) && actors.includes(id);
-  const deed = events.findLast(({ event: { lsn, page }, lane }) =>
+  const lastEvent = events.findLast(({ event: { lsn, page }, lane }) =>
     kind === 'record' || kind === 'page'
       ? String(kind === 'page' ? page : lsn) === id
       : isThing(lane.actors),
@@ -66,7 +66,7 @@ export function lastAbout(
   const message = messages.findLast(
     (seen) => isThing(seen.to.actors) || carries(seen.message, thing),
   );
-  return deed?.event ?? message?.message ?? null;
+  return lastEvent?.event ?? message?.message ?? null;
 }
 
 function carries({ first, last, page, txns }: SentMessage, { kind, id }: ThingRef): boolean {

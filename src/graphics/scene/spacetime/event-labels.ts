@@ -1,6 +1,6 @@
-import type { LocalDeed } from '../../../analysis/history/messages/message.ts';
+import type { LocalEventKind } from '../../../analysis/history/messages/message.ts';
 
-const LABELS: Readonly<Record<LocalDeed, string>> = {
+const LABELS: Readonly<Record<LocalEventKind, string>> = {
   persist: 'disk write',
   gap: 'gap',
   fill: 'gap filled',
@@ -30,4 +30,4 @@ const LABELS: Readonly<Record<LocalDeed, string>> = {
 };
 
 /** The name of a kind of event in the diagram. */
-export const eventLabel = (kind: LocalDeed): string => LABELS[kind];
+export const eventLabel = (kind: LocalEventKind): string => LABELS[kind];

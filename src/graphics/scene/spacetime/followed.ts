@@ -24,7 +24,7 @@ export function commitToFollow(
   const isWhole = ({ closedUs, durableUs }: CommitLife): boolean =>
     closedUs >= fromUs && durableUs !== null && durableUs <= toUs;
   if (chosen === null) return seen.findLast(isWhole) ?? seen.at(-1) ?? null;
-  const atCursor = cursor && 'deed' in chosen && chosen.deed === 'return' ? chosen.lsn : null;
+  const atCursor = cursor && 'action' in chosen && chosen.action === 'return' ? chosen.lsn : null;
   const id = Number(selected?.id);
   const isMeant = ({ lsn, txn }: CommitLife): boolean =>
     lsn === atCursor ||

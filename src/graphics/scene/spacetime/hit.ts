@@ -15,9 +15,11 @@ export function messageSubject({ page, last, kind, from }: SentMessage): Stands 
   return last !== null && tellsRecords ? { kind: 'record', id: String(last) } : actorStands(from);
 }
 
-export function eventSubject({ page, lsn, actor, deed }: LocalEvent): Stands {
+export function eventSubject({ page, lsn, actor, action }: LocalEvent): Stands {
   if (page !== null) return { kind: 'page', id: String(page) };
-  return lsn !== null && deed !== 'gap' ? { kind: 'record', id: String(lsn) } : actorStands(actor);
+  return lsn !== null && action !== 'gap'
+    ? { kind: 'record', id: String(lsn) }
+    : actorStands(actor);
 }
 
 function actorStands(actor: string): Stands {

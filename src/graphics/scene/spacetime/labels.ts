@@ -1,4 +1,4 @@
-import type { LocalDeed, LocalEvent } from '../../../analysis/history/messages/message.ts';
+import type { LocalEvent, LocalEventKind } from '../../../analysis/history/messages/message.ts';
 import { durationText } from '../drawing/amount-words.ts';
 import type { Rect } from '../drawing/display.ts';
 import { rect } from '../drawing/geometry.ts';
@@ -43,7 +43,7 @@ const heads = (plan: SpacetimePlan): readonly Rect[] =>
   });
 
 /** Deeds that have a word, and how much it matters. */
-const SAID: Partial<Readonly<Record<LocalDeed, number>>> = {
+const SAID: Partial<Readonly<Record<LocalEventKind, number>>> = {
   down: 10,
   open: 10,
   fenced: 10,
@@ -62,7 +62,7 @@ const SAID: Partial<Readonly<Record<LocalDeed, number>>> = {
 
 function* eventWishes({ ink }: Pen, plan: SpacetimePlan): Generator<LabelWish> {
   for (const { event, lane } of plan.events) {
-    const priority = SAID[event.deed];
+    const priority = SAID[event.action];
     if (priority === undefined) continue;
     const anchors = [{ x: plan.xOf(event.atUs), y: lane.y }];
     const text = wordOf(event);
@@ -73,8 +73,8 @@ function* eventWishes({ ink }: Pen, plan: SpacetimePlan): Generator<LabelWish> {
 }
 
 /** One word or two: of what has steps, which one. */
-function wordOf({ deed, step, page, says }: LocalEvent): string {
-  switch (deed) {
+function wordOf({ action, step, page, says }: LocalEvent): string {
+  switch (action) {
     case 'read held':
       return says;
     case 'page in':
@@ -83,7 +83,7 @@ function wordOf({ deed, step, page, says }: LocalEvent): string {
     case 'failover':
       return step ?? says;
     default:
-      return eventLabel(deed);
+      return eventLabel(action);
   }
 }
 

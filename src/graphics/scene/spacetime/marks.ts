@@ -1,5 +1,5 @@
 import { bisectRight } from 'd3-array';
-import type { LocalDeed, LocalEvent } from '../../../analysis/history/messages/message.ts';
+import type { LocalEvent, LocalEventKind } from '../../../analysis/history/messages/message.ts';
 import type { Rect } from '../drawing/display.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -11,8 +11,8 @@ import type { Lane } from './lanes.ts';
 import type { SeenEvent, SpacetimePlan } from './seen.ts';
 
 /** Deeds of one kind in a row at one place. */
-export interface DeedRun {
-  readonly deed: LocalDeed;
+export interface EventStreak {
+  readonly kind: LocalEventKind;
   readonly lane: Lane;
   /** At least one, in order. */
   readonly events: readonly LocalEvent[];
@@ -25,17 +25,17 @@ export const LEAST_RUN = 3;
 export function runsOf({
   events,
   messages,
-}: Pick<SpacetimePlan, 'events' | 'messages'>): readonly DeedRun[] {
+}: Pick<SpacetimePlan, 'events' | 'messages'>): readonly EventStreak[] {
   const touched = touches(messages);
-  const last = new Map<string, { deed: LocalDeed; lane: Lane; events: LocalEvent[] }>();
-  const runs: DeedRun[] = [];
+  const last = new Map<string, { kind: LocalEventKind; lane: Lane; events: LocalEvent[] }>();
+  const runs: EventStreak[] = [];
   for (const { event, lane } of events) {
     const before = last.get(lane.id);
     const prior = before?.events.at(-1);
     const between = prior ? isBetween(touched.get(lane.id) ?? [], prior.n, event.n) : true;
-    if (before?.deed === event.deed && !between) before.events.push(event);
+    if (before?.kind === event.action && !between) before.events.push(event);
     else {
-      const run = { deed: event.deed, lane, events: [event] };
+      const run = { kind: event.action, lane, events: [event] };
       last.set(lane.id, run);
       runs.push(run);
     }
@@ -68,7 +68,7 @@ type Shape = 'dot' | 'ring' | 'tick' | 'bar' | 'cross' | 'notch' | 'diamond' | '
 
 /** A shape for every deed: what is rare and weighty is large. */
 const SHAPES: Readonly<
-  Record<LocalDeed, readonly [Shape, 'redo' | 'ack' | 'page' | 'gossip' | 'fail' | 'plain']>
+  Record<LocalEventKind, readonly [Shape, 'redo' | 'ack' | 'page' | 'gossip' | 'fail' | 'plain']>
 > = {
   persist: ['square', 'redo'],
   gap: ['notch', 'fail'],
@@ -98,8 +98,8 @@ const SHAPES: Readonly<
   up: ['ring', 'ack'],
 };
 
-function inkOf(ink: Shades, deed: LocalDeed): string {
-  switch (SHAPES[deed][1]) {
+function inkOf(ink: Shades, kind: LocalEventKind): string {
+  switch (SHAPES[kind][1]) {
     case 'redo':
       return ink.redoStroke;
     case 'ack':
@@ -117,7 +117,7 @@ function inkOf(ink: Shades, deed: LocalDeed): string {
 
 /** A run that stands as one pill, and the room that it takes. */
 export interface Pill {
-  readonly run: DeedRun;
+  readonly run: EventStreak;
   readonly box: Rect;
 }
 
@@ -149,16 +149,16 @@ const PILL_PX = 20;
 function drawPill(
   pen: Pen,
   { xOf }: SpacetimePlan,
-  { deed, lane: { y }, events }: DeedRun,
+  { kind, lane: { y }, events }: EventStreak,
   others: readonly Pill[],
 ): Rect | null {
   const { ink } = pen;
   const [x0, x1] = [xOf(events[0]?.atUs ?? 0), xOf(events.at(-1)?.atUs ?? 0)];
-  const text = `${eventLabel(deed)} ×${events.length}`;
+  const text = `${eventLabel(kind)} ×${events.length}`;
   const w = pen.measure(text, faces.dense.font) + 14;
   const box = rect((x0 + x1 - w) / 2, y - 7 - PILL_PX, w, PILL_PX);
   if (others.some((other) => overlaps(other.box, box))) return null;
-  const stroke = inkOf(ink, deed);
+  const stroke = inkOf(ink, kind);
   pen.lines('run', 'mark', [x0, y, Math.max(x1, x0 + 2), y], { stroke, width: 4 });
   pen.rect('pill', 'chip', box, PILL_PX / 2, { fill: ink.surface, stroke, width: 1 });
   const how = { face: 'dense', fill: ink.text, align: 'center' } as const;
@@ -167,13 +167,13 @@ function drawPill(
 }
 
 const drawMark = (pen: Pen, { xOf }: SpacetimePlan, { event, lane }: SeenEvent): void =>
-  drawDeed(pen, `mark ${event.id}`, event.deed, xOf(event.atUs), lane.y);
+  drawEventShape(pen, `mark ${event.id}`, event.action, xOf(event.atUs), lane.y);
 
 /** The mark of a deed, centred on a point. */
-function drawDeed(pen: Pen, name: string, deed: LocalDeed, x: number, y: number): void {
-  const stroke = inkOf(pen.ink, deed);
+function drawEventShape(pen: Pen, name: string, kind: LocalEventKind, x: number, y: number): void {
+  const stroke = inkOf(pen.ink, kind);
   const line = { stroke, width: 1.5 };
-  switch (SHAPES[deed][0]) {
+  switch (SHAPES[kind][0]) {
     case 'dot':
       pen.circle(name, 'mark', x, y, 2.25, { fill: stroke });
       break;

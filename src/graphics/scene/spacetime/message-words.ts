@@ -108,5 +108,5 @@ export function runWords(view: Actors, events: readonly LocalEvent[]): string {
   if (first === undefined || last === undefined) return '';
   if (events.length === 1) return eventWords(view, first);
   const span = last.atUs > first.atUs ? ` within ${durationText(last.atUs - first.atUs)}` : '';
-  return `${events.length} “${eventLabel(first.deed)}” events in a row${span}. ${eventWords(view, last)}`;
+  return `${events.length} “${eventLabel(first.action)}” events in a row${span}. ${eventWords(view, last)}`;
 }

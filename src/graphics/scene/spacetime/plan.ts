@@ -54,7 +54,8 @@ export function spacetimePlan(
   const chosen = markNamed(seen, look.cursor?.mark ?? null) ?? lastAbout(seen, look.selected);
   const commit = commitToFollow(telling.commits, look, chosen, { fromUs, toUs });
   const end =
-    commit && telling.events.findLast(({ deed, lsn }) => deed === 'return' && lsn === commit.lsn);
+    commit &&
+    telling.events.findLast(({ action, lsn }) => action === 'return' && lsn === commit.lsn);
   const tip = markNamed(seen, look.pointed) ?? (commit && !look.cursor ? end : chosen);
   return {
     ...{ view, telling, look, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
@@ -110,7 +111,7 @@ function eventsIn(
     if (event === undefined || event.atUs > toUs) break;
     const lane = lanes.of(event.actor);
     // What others do by themselves would only crowd their one lane, but for what concerns everybody.
-    if (lane && (lane.kind !== 'others' || event.deed === 'failover')) seen.push({ event, lane });
+    if (lane && (lane.kind !== 'others' || event.action === 'failover')) seen.push({ event, lane });
   }
   return seen;
 }

@@ -24,7 +24,7 @@ function markWords({ view, lanes }: SpacetimePlan, mark: LocalEvent | SentMessag
     if (actor === 'W') return 'the writer';
     return lane?.kind === 'member' ? lane.name : actorWords(view, actor);
   };
-  if ('deed' in mark) return capitalize(`${who(mark.actor)} ${mark.says}.`);
+  if ('action' in mark) return capitalize(`${who(mark.actor)} ${mark.says}.`);
   return `${kindWords(mark.kind)} from ${who(mark.from)} to ${who(mark.to)}.`;
 }
 

@@ -80,7 +80,7 @@ function underWay({ view, run }: Moment): Telling {
     return {
       says: 'The new protection group cannot be created yet.',
       why: `It needs six storage nodes, and ${dead.id} is down. The write waits too.`,
-      deed: {
+      action: {
         label: `Restart ${dead.id}`,
         acts: [{ op: 'restore', target: dead.id }],
         until: { comes: isFounded, withinUs: seconds(10), rateUs: seconds(1), lingersUs: 1_000 },
@@ -109,7 +109,7 @@ function tell(moment: Moment): Telling | null {
     return {
       says: `This volume’s only protection group is full: ${GROUP_GB} GB.`,
       why: `In this simulation, ${PAGES} pages stand for ${GROUP_GB} GB. Where do new rows go?`,
-      deed: { label: 'Insert more rows', ...fill(moment, writer.id, FEW) },
+      action: { label: 'Insert more rows', ...fill(moment, writer.id, FEW) },
     };
   }
   return {
@@ -118,7 +118,7 @@ function tell(moment: Moment): Telling | null {
         ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
         : `${formatCount(length, 'protection group')} hold up to ${formatNumber(length * GROUP_GB)} GB.`,
     why: `Each has its own six segments. Existing data does not move. The gray grid shows the ${VOLUME_LIMIT.size} limit: ${formatNumber(VOLUME_LIMIT.groups)} groups.`,
-    deed: { label: 'Keep inserting', ...fill(moment, writer.id, MANY, 12_000) },
+    action: { label: 'Keep inserting', ...fill(moment, writer.id, MANY, 12_000) },
     answers: true,
   };
 }

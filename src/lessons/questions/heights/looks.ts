@@ -70,7 +70,7 @@ export const lookFrom = (height: Height): Question => ({
   opening: () => null,
   tell: (moment) => {
     const { says, why } = told(height, moment);
-    return { says, why, deed: BACK };
+    return { says, why, action: BACK };
   },
   picture: (measure) => drawn(height, measure),
 });

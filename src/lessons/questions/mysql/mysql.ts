@@ -75,7 +75,7 @@ function decided({ aurora, mysql }: Race, moment: Moment, isSlow: boolean): Tell
   return {
     says: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
     why: 'MySQL writes its redo log through a chain of mirrors, then its binlog through the same chain.',
-    deed: write(moment, 'Slow down one disk', SLOW_RATE_US, {
+    action: write(moment, 'Slow down one disk', SLOW_RATE_US, {
       op: 'slow',
       target: SLOWED,
       on: true,
@@ -92,7 +92,7 @@ function tell(moment: Moment): Telling | null {
     return {
       says: 'Two databases commit the same update.',
       why: 'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. Which commits first?',
-      deed: write(moment, 'Update a row', RATE_US),
+      action: write(moment, 'Update a row', RATE_US),
     };
   }
   const { race } = begun;

@@ -51,7 +51,7 @@ function tell(moment: Moment): Telling {
       ...common,
       says: `With three copies, data is lost ${oftenText(risksFor(chosen).three)}.`,
       why: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
-      deed: { label: 'Add three copies', opens: under('4/6') },
+      action: { label: 'Add three copies', opens: under('4/6') },
     };
   }
   return {

@@ -69,14 +69,14 @@ const isBuilt = ({ row, changes }: Next, isSilent: boolean): Until => ({
 });
 
 /** What is left to read; nothing where a replica has every page that was changed lately. */
-function reading({ next, read }: Seen, isSilent: boolean): Pick<Telling, 'deed'> {
+function reading({ next, read }: Seen, isSilent: boolean): Pick<Telling, 'action'> {
   if (!next) return {};
   const [row] = next.row.where;
   const label =
     !read && row && 'value' in row
       ? `Read row ${row.value} on ${next.row.replica}`
       : 'Read another row';
-  return { deed: { label, acts: [next.row.read], until: isBuilt(next, isSilent) } };
+  return { action: { label, acts: [next.row.read], until: isBuilt(next, isSilent) } };
 }
 
 /** Whoever reads is gone, or not back yet; null while it serves. */
@@ -90,7 +90,7 @@ function aboutReader(reader: InstanceView): Telling | null {
   return {
     says: `${id} is down. It held only cached pages.`,
     why,
-    deed: {
+    action: {
       label: `Restart ${id}`,
       acts: [{ op: 'restore', target: id }],
       until: { comes: isBack, withinUs: seconds(1), rateUs: 40_000 },
@@ -179,8 +179,8 @@ function aboutCopy(moment: Moment, seen: Seen, machine: HostView): Telling {
   const answers = read !== null && !isUnderWay;
   if (isOff(machine)) {
     const others = othersIn(moment, seen);
-    const deed = isUnderWay || others === 0 ? {} : reading(seen, true);
-    return { ...aboutDead(machine, others, isUnderWay), answers, ...deed };
+    const action = isUnderWay || others === 0 ? {} : reading(seen, true);
+    return { ...aboutDead(machine, others, isUnderWay), answers, ...action };
   }
   if (isUnderWay) return underWay(read, machine.id);
   const told = read ? after(read, seen, machine.id) : before(seen, machine.id);

@@ -99,7 +99,7 @@ function slow({ reader, changes }: Pursuit, sinceUs: number): Telling {
   return {
     says: 'Replica lag grows, and the writer does not wait.',
     why: isKnown ? `Commits still take ${half(since)}. ${stale}` : stale,
-    deed: speedUp(reader.id),
+    action: speedUp(reader.id),
     answers: true,
   };
 }
@@ -111,7 +111,7 @@ function follows(moment: Moment, pursuit: Pursuit): Telling {
     return {
       says: `Read replica ${id} shares the writer’s storage.`,
       why: 'It applies the writer’s stream of redo records to its own cache. What if it slows down?',
-      deed: slowDown(id),
+      action: slowDown(id),
     };
   }
   if (speed.act.op === 'slow' && speed.act.on) return slow(pursuit, speed.at.timeUs);
@@ -120,7 +120,7 @@ function follows(moment: Moment, pursuit: Pursuit): Telling {
     return {
       says: `${id} is catching up.`,
       why: 'The redo records sent while it was slow have yet to arrive.',
-      deed: { label: 'Let it catch up', until: caughtUp(id) },
+      action: { label: 'Let it catch up', until: caughtUp(id) },
       answers: true,
     };
   }
@@ -144,7 +144,7 @@ function tell(moment: Moment): Telling | null {
     return {
       says: `${reader.id} is down. Writes continue.`,
       why: 'A read replica holds only a cache, so no data is lost.',
-      deed: {
+      action: {
         label: `Restart ${reader.id}`,
         acts: [{ op: 'restore', target: reader.id }],
         until: { ...shows(reader.id, () => true, 3), withinUs: millis(300), rateUs: millis(40) },
@@ -155,7 +155,7 @@ function tell(moment: Moment): Telling | null {
   return {
     says: `${reader.id} is restarting.`,
     why: 'No data has to be copied, because it shares the writer’s storage.',
-    deed: {
+    action: {
       label: 'Continue',
       until: { ...shows(reader.id, () => true, 3), withinUs: millis(300), rateUs: millis(40) },
     },

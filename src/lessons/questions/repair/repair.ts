@@ -69,7 +69,7 @@ function missed(dead: readonly HostView[], { view, group }: Moment): Telling | n
   return {
     says: `${id} is not responding, but is not replaced yet.`,
     why: 'It may only be slow. After a timeout, a spare node takes its place.',
-    deed: { label: 'Continue', until: partly },
+    action: { label: 'Continue', until: partly },
   };
 }
 
@@ -83,20 +83,20 @@ function repaired({ old, next, source }: Repair, { view }: Moment): Telling {
   };
   const goOn = { label: 'Continue', until: settled('forward') };
   if (isDead(next.host)) {
-    return { says: `${next.host} is down too, so the repair is stalled.`, why, deed: goOn };
+    return { says: `${next.host} is down too, so the repair is stalled.`, why, action: goOn };
   }
   if (isDead(source)) {
     return {
       says: `${source} is down too. Another peer will continue the copy.`,
       why: 'A segment is copied in parts. Parts that have arrived are not sent again.',
-      deed: goOn,
+      action: goOn,
     };
   }
   if (!isDead(old)) {
     return {
       says: `${old} came back before ${next.host} finished copying.`,
       why: 'The old set of six is still valid, so the membership change can be reversed.',
-      deed: { label: 'Continue', until: settled('back') },
+      action: { label: 'Continue', until: settled('back') },
     };
   }
   return {
@@ -104,7 +104,7 @@ function repaired({ old, next, source }: Repair, { view }: Moment): Telling {
       ? `${next.host} is copying the segment from ${source}.`
       : `${next.host} is replacing ${old}.`,
     why,
-    deed: { label: 'Finish the repair', until: settled('forward') },
+    action: { label: 'Finish the repair', until: settled('forward') },
   };
 }
 
@@ -139,7 +139,7 @@ function whole(moment: Moment): Telling {
     return {
       says: `${starts.id} is restarting.`,
       why: 'Its data is still on its disk.',
-      deed: { label: 'Continue', until: { comes: () => false, withinUs: seconds(0.5) } },
+      action: { label: 'Continue', until: { comes: () => false, withinUs: seconds(0.5) } },
     };
   }
   const back = run.interventions.findLast(
@@ -153,14 +153,14 @@ function whole(moment: Moment): Telling {
     return {
       says: `${target} is back and keeps its segment.`,
       why: 'It catches up by gossip. Any unfinished replacement is canceled.',
-      deed: { label: `Kill ${target} again`, acts: [kill(target)], until: settled('forward') },
+      action: { label: `Kill ${target} again`, acts: [kill(target)], until: settled('forward') },
       answers: true,
     };
   }
   return {
     says: 'Six segments with the same 10 GB form a protection group.',
     why: 'Each segment is on a different storage node. What if a node never comes back?',
-    deed: { label: 'Kill A2', acts: [kill('A2')], until: partly },
+    action: { label: 'Kill A2', acts: [kill('A2')], until: partly },
   };
 }
 

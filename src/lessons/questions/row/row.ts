@@ -52,16 +52,20 @@ const opening = (): Opening => {
 const EXAMPLES = ['tea', 'moon', 'bicycle', 'giraffe', 'yogurt'] as const;
 
 /** Puts what was typed into the table, as it is. */
-function typing({ run }: Moment, writer: string, label: string): Pick<Telling, 'deed' | 'fields'> {
+function typing(
+  { run }: Moment,
+  writer: string,
+  label: string,
+): Pick<Telling, 'action' | 'fields'> {
   const nth = run.interventions.length + 1;
-  const deed = (typed: string): QuestionAction => ({
+  const actionFor = (typed: string): QuestionAction => ({
     label,
     acts: [insertAt(writer, keyOf(typed, nth), [typed])],
     until: { ...commits(1, millis(20)), lingersUs: 600 },
   });
   const example = EXAMPLES[(nth - 1) % EXAMPLES.length] ?? '';
-  const field: Field = { kind: 'text', label: 'Word to insert', example, deed };
-  return { deed: deed(example), fields: [field] };
+  const field: Field = { kind: 'text', label: 'Word to insert', example, actionFor };
+  return { action: actionFor(example), fields: [field] };
 }
 
 /** Where the row is, once it is safe there. */

@@ -87,19 +87,19 @@ const mend = (until: Until): QuestionAction => ({
 
 /** Its client heard that the row is safe, and nobody has taken over yet. */
 function committed(moment: Moment): Telling {
-  const deed = { ...killWriter, until: takenOver };
+  const action = { ...killWriter, until: takenOver };
   const needed = neededIn(moment.group);
   if (isTorn(moment)) {
     return {
       says: `With a write quorum of ${spellNumber(needed)}, this row is committed.`,
       why: `The network is partitioned, so the row is on only ${spellCount(holdersOf(moment).length, 'storage node')}. What if the writer crashes now?`,
-      deed,
+      action,
     };
   }
   return {
     says: `This commit had to wait for ${spellCount(needed, 'ack')}.`,
     why: 'The row was committed only after the partition ended. What if the writer crashes now?',
-    deed,
+    action,
   };
 }
 
@@ -118,7 +118,7 @@ function reaching(name: string, id: string, moment: Moment, until: Until): Telli
       reached < needed
         ? `It needs a write quorum of ${spellNumber(needed)}, so it waits. Nothing commits until then.`
         : `In this run, the write quorum is ${spellNumber(needed)}.`,
-    deed: isStuck
+    action: isStuck
       ? mend({ ...until, withinUs: seconds(2), rateUs: seconds(0.5) })
       : { label: 'Continue', until },
   };
@@ -130,7 +130,7 @@ function handedOver(heir: string, { lost, write, group }: Moment): Telling {
     return {
       says: 'A committed row was lost.',
       why: `Two sets of three nodes need not overlap: ${heir} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,
-      deed: { label: 'Try a quorum of four', opens: written(4) },
+      action: { label: 'Try a quorum of four', opens: written(4) },
       answers: true,
     };
   }
@@ -162,7 +162,7 @@ function tell(moment: Moment): Telling | null {
     return {
       says: 'The writer is down. Will the row survive?',
       why: AWAITS_HEIR,
-      deed: { label: 'Continue', until: takenOver },
+      action: { label: 'Continue', until: takenOver },
     };
   }
   if (writer.id !== 'W') return handedOver(writer.id, moment);

@@ -50,7 +50,7 @@ const isSent = (write: WriteTale | null): Until => ({
 /** Nothing has been written yet. */
 function before({ run, view, group }: Moment, writer: string): Telling {
   const { left, copies, needed } = standingOf(view, group, null);
-  const deed = {
+  const action = {
     label: 'Update a row',
     ...writeAt(writer, run),
     until: isSent(null),
@@ -59,13 +59,13 @@ function before({ run, view, group }: Moment, writer: string): Telling {
     return {
       says: `${left} of ${copies} storage nodes are up.`,
       why: `The write quorum is ${needed}, so you can still update a row. What does the writer send?`,
-      deed,
+      action,
     };
   }
   return {
     says: 'You update one row on a 16 KB page.',
     why: 'Six storage nodes each keep a copy of that page. What does the writer send them?',
-    deed,
+    action,
   };
 }
 
@@ -86,25 +86,25 @@ function underWay(write: WriteTale, moment: Moment): Telling {
       return {
         says: 'The writer changes the page in its buffer cache.',
         why: 'It logs the change as redo records. Nothing has been sent yet.',
-        deed: { label: 'Next step', until: isSent(write) },
+        action: { label: 'Next step', until: isSent(write) },
       };
     case 2:
       return {
         says: `The writer sends redo records to all ${spellNumber(copies)} storage nodes.`,
         why: 'Each record has a log sequence number (LSN). The page stays in the writer’s memory.',
-        deed: nextStep(write, 'stored', 40),
+        action: nextStep(write, 'stored', 40),
       };
     case 3:
       return {
         says: `${write.storedBy} writes the records to disk, then acknowledges.`,
         why: 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
-        deed: nextStep(write, 'durable'),
+        action: nextStep(write, 'durable'),
       };
     case 4:
       return {
         says: `${capitalize(spellCount(needed, 'ack'))} make a write quorum: the write is durable.`,
         why: `The volume durable LSN (VDL) advances to ${write.commit}. The writer does not wait for more acks.`,
-        deed: nextStep(write, 'answered'),
+        action: nextStep(write, 'answered'),
       };
     default:
       return {

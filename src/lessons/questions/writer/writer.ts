@@ -48,7 +48,7 @@ function whole({ view }: Moment): Telling {
       replicas.length === 0
         ? 'No read replica is available for a failover.'
         : `${formatList(replicas)} ${plural(replicas.length, 'is a read replica', 'are read replicas')}. If the writer crashes, a failover promotes a replica. What is lost?`,
-    deed: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], until: findsVcl },
+    action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], until: findsVcl },
   };
 }
 
@@ -61,7 +61,7 @@ function recovering({ id, recovery }: InstanceView): Telling {
         ? `${name} asks the storage nodes where the log ends.`
         : `${name} finds the end of the log: the volume complete LSN (VCL).`,
     why: 'It needs replies from a read quorum, 3 of 6 nodes. At least one of any three has the last commit.',
-    deed: {
+    action: {
       label: 'Finish recovery',
       until: { comes: isOpened, withinUs: seconds(1), rateUs: 2 * RATE_US },
     },
@@ -92,7 +92,7 @@ function handedOver({ id, epoch }: InstanceView, moment: Moment): Telling {
   return {
     says: `Failover: ${id} is promoted, and no commit is lost.`,
     why: `${pause}${id} raised the epoch to ${epoch}, which fences off the old writer. It replays no log.`,
-    deed: { label: `Update a row on ${id}`, ...writeAt(id, run) },
+    action: { label: `Update a row on ${id}`, ...writeAt(id, run) },
     answers: true,
   };
 }

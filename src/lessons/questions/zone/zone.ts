@@ -85,11 +85,11 @@ const doneIn = ({ run, view }: Moment) =>
 const breaks = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
 
 /** Brings back the one that everybody waits for. */
-function bringBack({ view, write }: Moment): Pick<Telling, 'deed'> {
+function bringBack({ view, write }: Moment): Pick<Telling, 'action'> {
   const help = copyToBringBack(view);
   if (!help) return {};
   const until = { ...writePasses('answered', write, COMES_BACK.withinUs), ...COMES_BACK };
-  return { deed: { label: help.words, acts: [help.act], until } };
+  return { action: { label: help.words, acts: [help.act], until } };
 }
 
 /** Too few are left to write, by one. */
@@ -105,7 +105,7 @@ function lacking(moment: Moment, { left, needed }: GroupStanding, writer: string
           ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
           : `${capitalize(spellCount(left, 'node'))} left: writes stop, but the data survives.`,
       why: `${capitalize(spellCount(left, 'copy', 'copies'))} are a read quorum, the minimum needed for recovery. A fourth can be rebuilt from them.`,
-      deed: readAll(writer),
+      action: readAll(writer),
       answers: true,
     };
   }
@@ -148,7 +148,11 @@ function surviving(moment: Moment, { left, needed }: GroupStanding, zone: string
     why: `${capitalize(spellCount(left, 'storage node'))} are left, and the write quorum is ${spellNumber(needed)}. What if one more fails?`,
     ...(target
       ? {
-          deed: { label: `Kill ${target} too`, acts: [{ op: 'crash', target }], until: lacksOne() },
+          action: {
+            label: `Kill ${target} too`,
+            acts: [{ op: 'crash', target }],
+            until: lacksOne(),
+          },
         }
       : {}),
   };
@@ -171,7 +175,7 @@ function tell(moment: Moment): Telling | null {
         ? 'Each Availability Zone (AZ) holds two of the six copies.'
         : `${left} of ${copies} storage nodes are up.`,
     why: 'An AZ is one or more data centers with their own power and network. What if one fails?',
-    deed: burn(),
+    action: burn(),
   };
 }
 

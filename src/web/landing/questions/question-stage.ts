@@ -83,7 +83,7 @@ export class QuestionStage {
     this.#container = container;
     this.#parts = parts;
     this.#words = new TellingBox({
-      press: (deed) => this.#press(deed),
+      press: (action) => this.#press(action),
       choose: (slider, step) => {
         // Where a slider leads is shown at once.
         this.#sight = null;
@@ -120,7 +120,7 @@ export class QuestionStage {
     this.#host = new PictureHost(stage, {
       changed: () => this.#arrange(),
       // What has no power can be looked into.
-      press: ({ deed, id }) => void (deed?.act ? asking.act(deed.act) : asking.zoom(1, id)),
+      press: ({ action, id }) => void (action?.act ? asking.act(action.act) : asking.zoom(1, id)),
       openMenu,
     });
     this.#camera = new Camera(this.#host.drawing, (on) => this.#host.cover(on));
@@ -149,8 +149,8 @@ export class QuestionStage {
 
   /** Does what is proposed; where nothing is, or it was done, the next question comes. */
   #onward(): void {
-    const { deed, answers } = this.#telling();
-    if (deed && !answers) this.#press(deed);
+    const { action, answers } = this.#telling();
+    if (action && !answers) this.#press(action);
     else this.#go(1);
   }
 
@@ -250,8 +250,8 @@ export class QuestionStage {
     return picture;
   }
 
-  #press(deed: QuestionAction): void {
-    void this.#parts.asking.press(deed);
+  #press(action: QuestionAction): void {
+    void this.#parts.asking.press(action);
   }
 
   #go(by: 1 | -1): void {

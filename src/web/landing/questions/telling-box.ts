@@ -9,7 +9,7 @@ import styles from './questions.module.css';
 import { type FieldOf, Sliders } from './sliders.ts';
 
 interface TellingActs {
-  press(deed: QuestionAction): void;
+  press(action: QuestionAction): void;
   choose(slider: number, step: number): void;
   undo(): void;
   /** Opens all questions. */
@@ -74,11 +74,11 @@ export class TellingBox {
   }
 
   show(name: StopName, telling: Telling, canUndo: boolean): void {
-    const { says, why, deed, fields = [], assumes, answers } = telling;
+    const { says, why, action, fields = [], assumes, answers } = telling;
     this.#telling = telling;
     this.#sliders.show(fields.filter((field) => field.kind === 'slider'));
     const typed = fields.find((field) => field.kind === 'text');
-    const key = JSON.stringify([name, says, why, deed?.label, typed, assumes, canUndo, answers]);
+    const key = JSON.stringify([name, says, why, action?.label, typed, assumes, canUndo, answers]);
     if (key === this.#shown) return;
     this.#shown = key;
     this.#number.textContent = String(numberOf(name) ?? '');
@@ -103,13 +103,17 @@ export class TellingBox {
   }
 
   /** Keys go on from the button that takes the place of the one that was pressed. */
-  #offer({ deed, fields, assumes, answers }: Telling, canUndo: boolean, more: string | null): void {
+  #offer(
+    { action, fields, assumes, answers }: Telling,
+    canUndo: boolean,
+    more: string | null,
+  ): void {
     const had = this.#does.contains(document.activeElement);
     const typed = fields?.find((field) => field.kind === 'text');
     this.#keepInput(typed);
     // One button at a time is filled: once the answer is there, the way on.
     const look = `${simple['button']} ${simple[answers ? 'line' : 'filled']} ${styles['deed']}`;
-    const does = deed && button(look, () => this.#press(), deed.label);
+    const does = action && button(look, () => this.#press(), action.label);
     if (does) does.dataset['is'] = 'deed';
     this.#does.replaceChildren(
       ...(this.#input ? [this.#input] : []),
@@ -128,9 +132,9 @@ export class TellingBox {
   }
 
   #press(): void {
-    const { deed, fields } = this.#telling ?? {};
+    const { action, fields } = this.#telling ?? {};
     const typed = fields?.find((field) => field.kind === 'text');
-    const does = typed && this.#input ? typed.deed(this.#input.value) : deed;
+    const does = typed && this.#input ? typed.actionFor(this.#input.value) : action;
     if (does) this.#acts.press(does);
   }
 }

@@ -84,11 +84,11 @@ it.each(CASES)(
     const question = await askedWithSeed(name, seed);
     const done: string[] = [];
     for (let step = 0; step < SUGGESTED_STEPS; step++) {
-      const { deed, answers } = question.asking.telling() ?? {};
+      const { action, answers } = question.asking.telling() ?? {};
       // Repeating an action after the answer shows no new caption, and is slow.
-      if (!deed || (answers && done.includes(deed.label))) break;
-      done.push(deed.label);
-      await question.asking.press(deed);
+      if (!action || (answers && done.includes(action.label))) break;
+      done.push(action.label);
+      await question.asking.press(action);
       playAndCheck(question, done);
     }
   },
@@ -111,10 +111,10 @@ it.each(CASES)('says only what is so, whatever somebody does: %s, seed %i', asyn
   const roll = dice(seed);
   const done: string[] = [];
   for (let step = 0; step < STEPS; step++) {
-    const deed = roll(2) === 0 ? asking.telling()?.deed : undefined;
+    const action = roll(2) === 0 ? asking.telling()?.action : undefined;
     const act = anyAct(player.view(), roll);
-    done.push(deed?.label ?? JSON.stringify(act));
-    await (deed ? asking.press(deed) : asking.act(act));
+    done.push(action?.label ?? JSON.stringify(act));
+    await (action ? asking.press(action) : asking.act(act));
     playAndCheck(question, done);
   }
 });

@@ -25,8 +25,8 @@ const goes = (label: string, goTo: Milestone): Action => ({
 /** Acts that can be done to a thing of these kinds. */
 const acts = (view: ClusterView, id: string, ...kinds: readonly Kind[]): readonly Action[] =>
   OFFERS.filter(({ to }) => kinds.some((kind) => to.includes(kind))).flatMap((offer) => {
-    const deed = offer.deed(view, id);
-    return deed ? [actionOf(offer, deed)] : [];
+    const action = offer.action(view, id);
+    return action ? [actionOf(offer, action)] : [];
   });
 
 /** What goes before all else, by the names of acts; everything else is offered in the order of its kind. */

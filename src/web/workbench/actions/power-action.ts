@@ -52,14 +52,14 @@ const NAMED = { isolate: isolation, 'isolate-zone': zoneIsolation } as const;
 /** What is offered under a name, done to one thing; null where there is nothing to do it to. */
 export function offered(view: ClusterView, name: string, id: string): Action | null {
   const offer = OFFERS.find((each) => each.id === name);
-  const deed = offer?.deed(view, id);
-  return offer && deed ? actionOf(offer, deed) : null;
+  const action = offer?.action(view, id);
+  return offer && action ? actionOf(offer, action) : null;
 }
 
 /** The power button of a machine or a zone: it does what a press does in every picture. */
 export function powerAction(view: ClusterView, id: string): Action {
   const op = press(view, id).act?.op;
   const usual = zoneIn(view, id) ? zonePower : power;
-  const deed = op === 'isolate' || op === 'isolate-zone' ? NAMED[op] : usual;
-  return actionOf({ id: 'power', group: 'Fault' }, deed(view, id));
+  const createAction = op === 'isolate' || op === 'isolate-zone' ? NAMED[op] : usual;
+  return actionOf({ id: 'power', group: 'Fault' }, createAction(view, id));
 }

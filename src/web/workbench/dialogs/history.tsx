@@ -12,7 +12,7 @@ export function HistoryDialog() {
   return (
     <Dialog title="Run history">
       <Branches />
-      <Deeds />
+      <UndoHistory />
       <Moments />
     </Dialog>
   );
@@ -84,18 +84,18 @@ function Branches() {
   );
 }
 
-interface Deed {
+interface UndoEntry {
   readonly key: string;
   readonly what: string;
   readonly times: number;
 }
 
-const deedsOf = (word: 'Undo' | 'Redo', list: readonly string[]): readonly Deed[] =>
+const toUndoEntries = (word: 'Undo' | 'Redo', list: readonly string[]): readonly UndoEntry[] =>
   list.map((words, i) => ({ key: `${word} ${i}`, what: `${word}: ${words}`, times: i + 1 }));
 
-function Deeds() {
+function UndoHistory() {
   const { player, store } = usePage();
-  const undone = deedsOf('Undo', player.undoList()).map(({ key, what, times }) => (
+  const undone = toUndoEntries('Undo', player.undoList()).map(({ key, what, times }) => (
     <Entry
       key={key}
       what={what}
@@ -106,7 +106,7 @@ function Deeds() {
       }}
     />
   ));
-  const redone = deedsOf('Redo', player.redoList()).map(({ key, what, times }) => (
+  const redone = toUndoEntries('Redo', player.redoList()).map(({ key, what, times }) => (
     <Entry
       key={key}
       what={what}

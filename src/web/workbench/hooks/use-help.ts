@@ -1,16 +1,16 @@
-import type { ViewDeed } from '../../../app/store/look.ts';
+import type { ViewAction } from '../../../app/store/look.ts';
 import { useSummary } from './page.ts';
 import { useIntervene } from './use-perform.ts';
 
 /** The deed that ends what the cluster waits for; null while nothing is amiss, or nothing helps. */
-export function useHelp(): ViewDeed | null {
-  const deed = useSummary((summary) => summary.situation.deed);
+export function useHelp(): ViewAction | null {
+  const action = useSummary((summary) => summary.situation.action);
   const intervene = useIntervene();
-  if (!deed) return null;
+  if (!action) return null;
   const run = (): void => {
-    intervene(deed.act);
+    intervene(action.act);
     // The button goes with the wait that it ends.
     document.getElementById('telling')?.focus();
   };
-  return { words: deed.words, run };
+  return { words: action.words, run };
 }

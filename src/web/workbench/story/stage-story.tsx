@@ -59,7 +59,7 @@ function Step({ reading, teller }: StepProps) {
       <div className={styles['turn']}>
         <IconButton label="Leave the story" icon={X} onClick={() => story.close()} />
         <IconButton label="Back" icon={ArrowLeft} onClick={() => teller.back()} />
-        <Deed reading={reading} teller={teller} />
+        <StepActionPrompt reading={reading} teller={teller} />
         <Button
           kind={now.done ? 'primary' : 'plain'}
           icon={ArrowRight}
@@ -86,7 +86,7 @@ function Text({ reading: { now, step }, teller }: StepProps) {
 }
 
 /** What to do, or what to do instead where somebody has gone elsewhere. */
-function Deed({ reading: { now, step }, teller }: StepProps) {
+function StepActionPrompt({ reading: { now, step }, teller }: StepProps) {
   if (now.away) {
     return (
       <Button icon={RotateCcw} onClick={() => teller.comeBack()}>
@@ -97,7 +97,7 @@ function Deed({ reading: { now, step }, teller }: StepProps) {
   if (now.done) return null;
   return (
     <>
-      <p>{step.deed.label}</p>
+      <p>{step.action.label}</p>
       <Button kind="primary" icon={Play} onClick={() => teller.show()}>
         Show me
       </Button>

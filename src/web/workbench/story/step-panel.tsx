@@ -70,7 +70,7 @@ export function StepPanel({ reading, teller }: StepPanelProps) {
         {step.predict ? (
           <PredictionForm asked={step.predict} teller={teller} after={step.say} />
         ) : null}
-        <Deed reading={reading} teller={teller} />
+        <StepActionPrompt reading={reading} teller={teller} />
         {now.done ? <Outcome reading={reading} /> : null}
         {now.done && stepNumber === last ? <Cards chapter={chapter} /> : null}
         {presenting ? <p className={styles['notes']}>{step.notes}</p> : null}
@@ -112,7 +112,7 @@ function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last
 }
 
 /** What to do, and whoever rather watches has it done. */
-function Deed({ reading, teller }: StepPanelProps) {
+function StepActionPrompt({ reading, teller }: StepPanelProps) {
   const { now, step } = reading;
   if (now.away) {
     return (
@@ -129,7 +129,7 @@ function Deed({ reading, teller }: StepPanelProps) {
   return (
     <div key="deed" className={styles['deed']}>
       <p className={styles['todo']}>
-        <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.deed.label}
+        <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.action.label}
       </p>
       <Button kind="primary" icon={Play} onClick={() => teller.show()}>
         Show me

@@ -43,28 +43,28 @@ const PHONE_MAX_LENGTH = 52;
 function useTold() {
   const tab = useApp((state) => state.tab);
   const own = useApp((state) => state.viewTelling);
-  const { says, deed, awaits } = useSummary((summary) => summary.situation);
+  const { says, action, awaits } = useSummary((summary) => summary.situation);
   const help = useHelp();
   // The laboratory is about other runs.
-  const isAmiss = tab !== 'lab' && (deed !== null || awaits);
+  const isAmiss = tab !== 'lab' && (action !== null || awaits);
   if (own) return { ...own, isSmall: own.says.length > LONG, more: isAmiss ? says : '' };
   if (tab === 'cluster' || isAmiss)
-    return { says, deed: help, isSmall: says.length > LONG, more: null };
+    return { says, action: help, isSmall: says.length > LONG, more: null };
   const howToRead = VIEWS.find(({ id }) => id === tab)?.says ?? '';
-  return { says: howToRead, deed: null, isSmall: true, more: null };
+  return { says: howToRead, action: null, isSmall: true, more: null };
 }
 
 /** The sentence and its deed; beneath it what was just done, else one line more. */
 function Situation() {
-  const { says, deed, isSmall, more } = useTold();
+  const { says, action, isSmall, more } = useTold();
   const killMode = useKillMode();
   const done = useDoneBelow();
   const headline = killMode ? 'Click a node, instance, or AZ to kill it.' : says;
   const below =
     more === null ? <Last headline={headline} /> : <SecondLine text={more} headline={headline} />;
-  const next = deed && (
-    <Button kind="primary" onClick={deed.run}>
-      {deed.words}
+  const next = action && (
+    <Button kind="primary" onClick={action.run}>
+      {action.words}
     </Button>
   );
   return (

@@ -11,17 +11,17 @@ import { useApp, usePage, useSummary } from '../../hooks/page.ts';
 export const commandItem = ({ id }: Pick<Command, 'id'>): string => `do ${id}`;
 
 /** Something that can be done to one thing, and the palette's name for it. */
-export interface PaletteDeed {
+export interface PaletteAction {
   readonly item: string;
   readonly action: Action;
 }
 
 /** What can be done to whatever is named in what was typed, or else is selected, and is no command already. */
-export function useDeeds(text: string): readonly PaletteDeed[] {
+export function usePaletteActions(text: string): readonly PaletteAction[] {
   const { commands } = usePage();
   const view = useSummary((summary) => summary.view);
   const selection = useApp((state) => state.selection);
-  return view ? deedsIn(view, text, { selection, commands }) : [];
+  return view ? findPaletteActions(view, text, { selection, commands }) : [];
 }
 
 interface Present {
@@ -29,24 +29,24 @@ interface Present {
   readonly commands: readonly Command[];
 }
 
-export function deedsIn(
+export function findPaletteActions(
   view: ClusterView,
   text: string,
   { selection, commands }: Present,
-): readonly PaletteDeed[] {
+): readonly PaletteAction[] {
   const meant = subjectIn(view, text) ?? selection;
   const titles = new Set(commands.map(({ title }) => title()));
-  const deeds = (meant ? [meant] : examplesIn(view, text)).flatMap((subject) =>
+  const actions = (meant ? [meant] : examplesIn(view, text)).flatMap((subject) =>
     actionsFor(view, subject).map((action) => ({
       item: `${subject.id} ${action.id}`.toLowerCase(),
       action,
     })),
   );
-  return deeds.filter(
+  return actions.filter(
     ({ action: { does, label } }, i) =>
       'act' in does &&
       !titles.has(label) &&
-      deeds.findIndex(({ action }) => action.label === label) === i,
+      actions.findIndex(({ action }) => action.label === label) === i,
   );
 }
 

@@ -6,21 +6,21 @@ import { Foretold } from '../../foresight/foretold.tsx';
 import { FORESEEN_ID } from '../../foresight/use-foresight.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import styles from './palette.module.css';
-import { commandItem, type PaletteDeed } from './palette-deeds.ts';
+import { commandItem, type PaletteAction } from './palette-deeds.ts';
 import type { PaletteLine } from './palette-lines.ts';
 
 const ASKER = 'palette item';
 
 interface PaletteForesightProps {
   readonly lines: readonly PaletteLine[];
-  readonly deeds: readonly PaletteDeed[];
+  readonly actions: readonly PaletteAction[];
 }
 
 /** The foot of the palette: what the highlighted line would do to the run, why that cannot be, or what it is about. */
-export function PaletteForesight({ lines, deeds }: PaletteForesightProps) {
+export function PaletteForesight({ lines, actions }: PaletteForesightProps) {
   const item = useCommandState(({ value }) => value);
   const { foresight } = usePage();
-  const act = usePromised(item, deeds);
+  const act = usePromised(item, actions);
   const line = lines.find((each) => each.item === item);
   const says = line?.why ?? line?.says;
   const foreseen = useApp((state) => state.foreseen);
@@ -50,13 +50,13 @@ export function PaletteForesight({ lines, deeds }: PaletteForesightProps) {
 }
 
 /** What the highlighted line would do to the run; null where it does nothing. */
-function usePromised(item: string, deeds: readonly PaletteDeed[]): Act | null {
+function usePromised(item: string, actions: readonly PaletteAction[]): Act | null {
   const { commands } = usePage();
   const command = commands.find((each) => commandItem(each) === item);
   if (command) {
     const isFault = command.group === 'Fault' && command.enabled() === true;
     return isFault ? (command.act?.() ?? null) : null;
   }
-  const deed = deeds.find((each) => each.item === item);
-  return deed ? foreseeable(deed.action) : null;
+  const paletteAction = actions.find((each) => each.item === item);
+  return paletteAction ? foreseeable(paletteAction.action) : null;
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { testApp } from '../../../../app/app.testkit.ts';
 import { NOTHING_CHECKED } from '../../../../app/reading/verdict.ts';
-import { deedsIn } from './palette-deeds.ts';
+import { findPaletteActions } from './palette-deeds.ts';
 import { answersTo, type PaletteLine } from './palette-lines.ts';
 import { offerOf } from './palette-offer.ts';
 import { CHAPTER_WORDS, COMMAND_WORDS } from './palette-words.ts';
@@ -17,9 +17,9 @@ afterAll(() => {
 
 function offer(text: string): readonly PaletteLine[] {
   const view = app.player.view();
-  const deeds = deedsIn(view, text, { selection: null, commands: app.commands });
+  const actions = findPaletteActions(view, text, { selection: null, commands: app.commands });
   const summary = { view, branches: [], checker: { ...NOTHING_CHECKED, rules: 17 } };
-  return offerOf(app, { deeds, summary, perform: () => {} });
+  return offerOf(app, { actions, summary, perform: () => {} });
 }
 
 /** What somebody gets who types and presses Enter. */

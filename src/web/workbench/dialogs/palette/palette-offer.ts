@@ -9,7 +9,7 @@ import type { Action } from '../../actions/power-action.ts';
 import { type PageParts, usePage, useSummary } from '../../hooks/page.ts';
 import { usePerform } from '../../hooks/use-perform.ts';
 import { commandLines, wordsFor } from './palette-commands.ts';
-import type { PaletteDeed } from './palette-deeds.ts';
+import type { PaletteAction } from './palette-deeds.ts';
 import { answersTo, type PaletteLine } from './palette-lines.ts';
 import { pageLines } from './palette-page.ts';
 import { PAPER_LINES } from './palette-papers.ts';
@@ -52,26 +52,29 @@ const USEFUL = [
   ...['page open', 'page save', 'do about'],
 ];
 
-/** What answers what was typed; `deeds` is what can be done to what is selected, or was typed. */
-export function useFound(text: string, deeds: readonly PaletteDeed[]): readonly PaletteLine[] {
+/** What answers what was typed; `actions` is what can be done to what is selected, or was typed. */
+export function useFound(text: string, actions: readonly PaletteAction[]): readonly PaletteLine[] {
   const page = usePage();
   const perform = usePerform();
   const summary = useSummary((each) => each);
   const destinations = useDestinations(text);
-  const lines = offerOf(page, { deeds, perform, summary });
+  const lines = offerOf(page, { actions, perform, summary });
   return text.trim() === ''
     ? USEFUL.flatMap((item) => lines.find((line) => line.item === item) ?? [])
     : [...destinations, ...answersTo(text, [...lines, ...eventLines(page, summary.told, text)])];
 }
 
 interface Asked {
-  readonly deeds: readonly PaletteDeed[];
+  readonly actions: readonly PaletteAction[];
   readonly summary: Pick<Summary, 'view' | 'branches' | 'checker'>;
   perform(action: Action): void;
 }
 
 /** Everything that can be found. */
-export function offerOf(page: Around, { deeds, perform, summary }: Asked): readonly PaletteLine[] {
+export function offerOf(
+  page: Around,
+  { actions, perform, summary }: Asked,
+): readonly PaletteLine[] {
   const { commands, player, store } = page;
   const { view, branches, checker } = summary;
   // Two commands may come to the same while nothing is selected.
@@ -87,7 +90,7 @@ export function offerOf(page: Around, { deeds, perform, summary }: Asked): reado
       inTools: true,
       choose: () => store.getState().select(selection),
     })),
-    ...deeds.map(({ item, action }) => ({
+    ...actions.map(({ item, action }) => ({
       item,
       name: action.label,
       is: 'command',

@@ -3,7 +3,7 @@ import { Search } from 'lucide-react';
 import { useState } from 'react';
 import { DialogClose, DialogFrame, DialogTitle } from '../../kit/dialog.tsx';
 import styles from './palette.module.css';
-import { useDeeds } from './palette-deeds.ts';
+import { usePaletteActions } from './palette-deeds.ts';
 import { PaletteForesight } from './palette-foresight.tsx';
 import { PaletteItem } from './palette-item.tsx';
 import { useFound } from './palette-offer.ts';
@@ -17,8 +17,8 @@ const takeFocus = (input: HTMLInputElement | null): void => input?.focus();
  */
 export function PaletteDialog() {
   const [text, setText] = useState('');
-  const deeds = useDeeds(text);
-  const lines = useFound(text, deeds);
+  const actions = usePaletteActions(text);
+  const lines = useFound(text, actions);
   return (
     <DialogFrame className={styles['palette']} veil={styles['veil']}>
       <DialogTitle className="visually-hidden">Search</DialogTitle>
@@ -42,7 +42,7 @@ export function PaletteDialog() {
             <PaletteItem key={line.item} line={line} />
           ))}
         </Menu.List>
-        <PaletteForesight lines={lines} deeds={deeds} />
+        <PaletteForesight lines={lines} actions={actions} />
       </Menu>
     </DialogFrame>
   );

@@ -8,7 +8,7 @@ import { actionsFor } from '../../actions/actions.ts';
 import { usePage } from '../../hooks/page.ts';
 import { ActionButton } from '../action-button.tsx';
 import styles from './chart-tab.module.css';
-import { deedsFor, type OwnDeed } from './deeds.ts';
+import { findSendableEvents, type SendableEvent } from './deeds.ts';
 import { SENDERS } from './state-words.ts';
 
 interface AcceptsProps {
@@ -21,10 +21,10 @@ interface AcceptsProps {
 
 /** Every event that the machine would take where it stands: what a person can cause to press, the rest by who sends it. */
 export function Accepts({ view, selection, chart, lastEvent }: AcceptsProps) {
-  const deeds = useDeeds(view, selection, chart);
+  const sendable = useSendableEvents(view, selection, chart);
   const events = acceptedIn(chart);
-  const own = deeds.filter(({ event }) => events.includes(event));
-  const others = events.filter((event) => own.every((deed) => deed.event !== event));
+  const own = sendable.filter(({ event }) => events.includes(event));
+  const others = events.filter((event) => own.every((entry) => entry.event !== event));
   return (
     <>
       {own.length > 0 ? (
@@ -60,14 +60,18 @@ export function Accepts({ view, selection, chart, lastEvent }: AcceptsProps) {
 }
 
 /** Trying them takes a while: done again only when something else can be done, or from elsewhere in the chart. */
-function useDeeds(view: ClusterView, selection: ThingRef, chart: ChartView): readonly OwnDeed[] {
+function useSendableEvents(
+  view: ClusterView,
+  selection: ThingRef,
+  chart: ChartView,
+): readonly SendableEvent[] {
   const { player } = usePage();
   const actions = actionsFor(view, selection);
   const stands = chart.active.join(' ');
   const can = JSON.stringify(actions.map(({ does, blocked }) => [does, blocked]));
   // biome-ignore lint/correctness/useExhaustiveDependencies: what can be done is the same when it says the same.
   return useMemo(
-    () => deedsFor(player, selection.id, actions),
+    () => findSendableEvents(player, selection.id, actions),
     [player, selection.id, stands, can],
   );
 }

@@ -7,17 +7,17 @@ import { foreseeable } from '../../foresight/foreseeable.ts';
 const MOST_EVENTS = 64;
 
 /** A thing a person can do that reaches an actor as this event. */
-export interface OwnDeed {
+export interface SendableEvent {
   readonly event: string;
   readonly action: Action;
 }
 
 /** Of what can be done here, what the actor itself would be told of: tried on a copy of the run. */
-export const deedsFor = (
+export const findSendableEvents = (
   player: RunPlayer,
   actor: ActorId,
   actions: readonly Action[],
-): readonly OwnDeed[] =>
+): readonly SendableEvent[] =>
   actions.flatMap((action) => {
     const event = eventOf(player, actor, action);
     return event === null ? [] : [{ event, action }];

@@ -33,7 +33,7 @@ export function CompareTelling(props: WriteChoiceProps & { readonly comparison: 
   const hops = { aurora: shown?.aurora.hops ?? null, mysql: shown?.mysql?.hops ?? null };
   return (
     <>
-      <Says says={comparison.says} deed={help ?? slow} />
+      <Says says={comparison.says} action={help ?? slow} />
       <ViewPanel>
         <Board both={both} hops={hops}>
           <WriteChoice {...props} />

@@ -27,13 +27,13 @@ export function Faults() {
     if (act) perform(player, store, act);
     else if (reason) store.getState().toast(reason, { tone: 'problem' });
   };
-  const fault = (title: string, to: string, deed: Deed) => (
+  const fault = (title: string, to: string, action: Deed) => (
     <Button
       key={title}
       title={to}
-      aria-pressed={deed.on}
-      aria-disabled={deed.reason !== null}
-      onClick={() => press(deed)}
+      aria-pressed={action.on}
+      aria-disabled={action.reason !== null}
+      onClick={() => press(action)}
     >
       {title}
     </Button>

@@ -43,7 +43,7 @@ export function FleetTelling({ sketch: { says, plan }, target, ...fields }: Flee
   const scale = fleet.extrapolated ? SCALES.find(({ groups }) => groups === fleet.size) : undefined;
   return (
     <>
-      <Says says={says} deed={help ?? zone} />
+      <Says says={says} action={help ?? zone} />
       <ViewPanel>
         <Title more={scale?.size ?? `${formatNumber(fleet.size * 10)} GB`}>
           <ScaleSelect {...fields} />

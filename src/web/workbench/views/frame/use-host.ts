@@ -61,7 +61,7 @@ export function useHost<P extends Picture>(
       changed: () => setSize(host.room),
       openMenu: (subject) => store.getState().openMenu(subject),
       press: (spot) => {
-        if (spot.deed?.act) intervene(spot.deed.act);
+        if (spot.action?.act) intervene(spot.action.act);
         else if (!latest.current.onPress?.(spot) && spot.stands)
           store.getState().select(spot.stands);
       },
@@ -115,7 +115,7 @@ function paint<P extends Picture>(hosted: Hosted<P>, { draw, label }: Drawing<P>
     const dirty = hosted.picture && differences(hosted.picture.scene, picture.scene);
     hosted.picture = picture;
     // Marks are too many for a button each: arrow keys read them. What acts on the run has one.
-    const spots = picture.spots.filter(({ deed }) => deed);
+    const spots = picture.spots.filter(({ action }) => action);
     const at = (px: number, py: number) => spotAt(picture, px, py);
     return {
       scene: picture.scene,

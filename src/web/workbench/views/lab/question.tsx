@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { CrossCheck } from '../../../../analysis/experiments/checks/cross-check.ts';
 import type { StudyState } from '../../../../analysis/experiments/study.ts';
-import type { ViewDeed } from '../../../../app/store/look.ts';
+import type { ViewAction } from '../../../../app/store/look.ts';
 import type { StallReport } from '../../../../scenario/links/stall-link.ts';
 import { StudyProgress } from '../../kit/progress.tsx';
 import { TermText } from '../../kit/term-text.tsx';
@@ -19,7 +19,7 @@ interface QuestionSheetProps {
   /** There is no answer yet, and one will come by itself. */
   readonly isAwaited?: boolean;
   /** What begins or ends the search for it. */
-  readonly deed: ViewDeed | null;
+  readonly action: ViewAction | null;
   /** How far that search is, or what kept it from going on. */
   readonly progress?: ReactNode;
   readonly problem: string | null;
@@ -46,7 +46,7 @@ export function QuestionSheet(props: QuestionSheetProps) {
     asks,
     answer,
     isAwaited = false,
-    deed,
+    action,
     progress,
     problem,
     tried,
@@ -68,7 +68,7 @@ export function QuestionSheet(props: QuestionSheetProps) {
         )}
       </header>
       {props.children}
-      <Says says={answer} deed={deed} />
+      <Says says={answer} action={action} />
       <ViewPanel>
         <div>{props.settings}</div>
         {check || assumes ? (
@@ -93,11 +93,11 @@ interface Studied {
 /** What begins and stops a study, and how far it is. */
 export function studied({ state, words, begin, stop }: Studied) {
   const { isRunning, problem, stall } = state;
-  if (!isRunning) return { deed: words === null ? null : { words, run: begin }, problem, stall };
+  if (!isRunning) return { action: words === null ? null : { words, run: begin }, problem, stall };
   const progress = (
     <p>
       <StudyProgress part="run" state={state} />
     </p>
   );
-  return { deed: { words: 'Stop', run: stop }, problem, progress };
+  return { action: { words: 'Stop', run: stop }, problem, progress };
 }

@@ -36,7 +36,7 @@ export function LogTelling({ picture: { says, plan } }: { readonly picture: LogP
   };
   return (
     <>
-      <Says says={says} deed={help ?? lose ?? null} />
+      <Says says={says} action={help ?? lose ?? null} />
       <ViewPanel>
         <Title>Redo log</Title>
         <Figures

@@ -1,6 +1,6 @@
 import { MOST_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
 import type { KnownBill } from '../../../../app/reading/known-bill.ts';
-import type { ViewDeed } from '../../../../app/store/look.ts';
+import type { ViewAction } from '../../../../app/store/look.ts';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
 import { dollarsText } from '../../../../graphics/scene/metrics/bill-words.ts';
 import type { Charted, MetricsLook } from '../../../../graphics/scene/metrics/metrics-picture.ts';
@@ -36,14 +36,14 @@ export function MetricsTelling(props: MetricsTellingProps) {
   const { says, plots, range, known, keptFromUs, open, setOpen } = props;
   const help = useHelp();
   const isHalted = useSummary(({ situation }) => situation.awaited !== null);
-  const seeds = useSeedsDeed(range);
+  const seeds = useSeedRunsAction(range);
   const isBillOpen = useApp((state) => state.bill);
   const setBill = useApp((state) => state.setBill);
   const found = (plots.find(({ id }) => id === open) ?? plots[0])?.seeds;
   const { standard, optimized } = known.bill.total;
   return (
     <>
-      <Says says={says} deed={isHalted ? help : seeds} />
+      <Says says={says} action={isHalted ? help : seeds} />
       <ViewPanel>
         <Title>
           <SpanChoice {...props} />
@@ -81,7 +81,7 @@ export function MetricsTelling(props: MetricsTellingProps) {
 }
 
 /** Begins, stops and takes away what other seeds did. */
-function useSeedsDeed(range: TimeRange): ViewDeed {
+function useSeedRunsAction(range: TimeRange): ViewAction {
   const { state, begin, stop, forget } = useSeeds();
   if (state.isRunning) return { words: 'Stop running seeds', run: stop };
   if (state.result) return { words: 'Clear other seeds', run: forget };

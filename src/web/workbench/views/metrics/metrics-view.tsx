@@ -76,8 +76,8 @@ export function MetricsView() {
 
 function Nothing() {
   const intervene = useIntervene();
-  const deed = { words: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
-  return <Says says="No commits yet." deed={deed} />;
+  const action = { words: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
+  return <Says says="No commits yet." action={action} />;
 }
 
 /** All charts of a stretch of time, with what other seeds did. */

@@ -38,7 +38,7 @@ export function SpacetimeTelling({
     <>
       <Says
         says={says}
-        deed={isHalted ? help : { words: 'Next write', run: () => next('Quorum write') }}
+        action={isHalted ? help : { words: 'Next write', run: () => next('Quorum write') }}
       />
       <ViewPanel>
         {write ? (

@@ -1,4 +1,4 @@
-import { deedOf } from '../../../../analysis/history/messages/deeds.ts';
+import { describeLocalEvent } from '../../../../analysis/history/messages/deeds.ts';
 import { endOf, type Motif, nextMotif } from '../../../../analysis/history/messages/motifs.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import { actorWords, momentText } from '../../../../graphics/scene/spacetime/message-words.ts';
@@ -72,7 +72,7 @@ async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraEvent | nul
 /** Who completes a pattern, and how its mark in the diagram is called. */
 function endedBy(motif: Motif, event: AuroraEvent) {
   const note = endOf(motif, event);
-  const told = note && deedOf(note, event.flight.to);
+  const told = note && describeLocalEvent(note, event.flight.to);
   if (!told) return null;
   const { actor = event.flight.to, says } = told;
   return { actor, says, mark: `e${event.count}.${event.notes.indexOf(note)}` };

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { BROKEN_CHECK } from '../../../../../analysis/experiments/broken/broken-report.ts';
-import type { ViewDeed } from '../../../../../app/store/look.ts';
+import type { ViewAction } from '../../../../../app/store/look.ts';
 import {
   type BrokenPicture,
   brokenPicture,
@@ -68,7 +68,7 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
     <QuestionSheet
       asks={`${rule.title}. ${rule.says}`}
       answer={story ? answerText(story) : awaitedText(used)}
-      deed={deedOf(used)}
+      action={primaryAction(used)}
       progress={
         isOfThis && shortening.isRunning ? (
           <progress aria-label="Minimizing the failing run" value={done} max={size} />
@@ -116,7 +116,7 @@ function awaitedText({ rule, search, shortening }: Used): string {
 }
 
 /** Begins the search, stops it, or plays what it found. */
-function deedOf({ rule, search, shortening, story, begin, stop, play }: Used): ViewDeed {
+function primaryAction({ rule, search, shortening, story, begin, stop, play }: Used): ViewAction {
   const isOfThis = search.setup?.rule === rule.id;
   if (isOfThis && (search.isRunning || shortening.isRunning)) return { words: 'Stop', run: stop };
   if (isOfThis && story !== null) return { words: 'Play the failure', run: play };

@@ -63,7 +63,7 @@ export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumF
     <QuestionSheet
       asks="How often is a quorum lost?"
       answer={riskAnswer(used.rows, loss)}
-      deed={
+      action={
         isMonthly
           ? { words: 'Fail nodes yearly', run: () => used.change({ node: null }) }
           : { words: 'Fail nodes monthly', run: () => used.change({ node: MONTHLY }) }

@@ -2,7 +2,7 @@ import type { ClusterView, GroupView, MeterView } from '../../sim/aurora/view/vi
 import { leastMembers } from '../../sim/aurora/volume/quorum.ts';
 import { servesReads } from '../../status/components/behind.ts';
 import { machineAnswers } from '../../status/components/machines.ts';
-import type { WriteTale } from './write-tale.ts';
+import type { WriteLifecycle } from './write-tale.ts';
 
 /** How a protection group stands, as far as a write to it is concerned. */
 export interface GroupStanding {
@@ -30,7 +30,7 @@ const willAnswer = ({ hosts }: ClusterView, { slots }: MeterView): number =>
 export function standingOf(
   view: ClusterView,
   group: GroupView,
-  write: WriteTale | null,
+  write: WriteLifecycle | null,
 ): GroupStanding {
   const { healthy: left, copies, writesOk, meter } = group;
   const needed = meter?.needed ?? leastMembers(group.write);

@@ -6,10 +6,10 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Position } from '../../sim/engine/time.ts';
 
 /** What a page passes that is asked for, in order. */
-export const PAGE_STATIONS = ['asked', 'base', 'built', 'returned'] as const;
+export const PAGE_READ_STAGES = ['asked', 'base', 'built', 'returned'] as const;
 
 /** A page that an instance did not have, from the question to the page in its memory. */
-export interface PageTale {
+export interface PageReadLifecycle {
   readonly page: PageNo;
   readonly instance: ActorId;
   readonly segment: SegmentId;
@@ -32,43 +32,51 @@ type About = Extract<
   { readonly type: 'page-base' | 'record-applied' | 'page-admitted' }
 >;
 
-const isAbout = ({ page, instance }: PageTale, note: AuroraNote): note is About =>
+const isAbout = ({ page, instance }: PageReadLifecycle, note: AuroraNote): note is About =>
   (note.type === 'page-base' || note.type === 'record-applied' || note.type === 'page-admitted') &&
   note.page === page &&
   note.instance === instance;
 
 /** A question for a page begins a tale of its own; a second copy that is asked for speed tells nothing new. */
-function begun(note: AuroraNote, at: Position): PageTale | null {
+function begun(note: AuroraNote, at: Position): PageReadLifecycle | null {
   if (note.type !== 'page-requested' || note.hedged) return null;
   const { page, instance, segment } = note;
   const nothing = { rows: [], changes: null, wroteBy: new Map() };
   return { page, instance, segment, ...nothing, passed: [placeOf(at)] };
 }
 
-function noted(tale: PageTale, note: About, at: Position): PageTale {
-  const passed = [...tale.passed, placeOf(at)];
+function noted(lifecycle: PageReadLifecycle, note: About, at: Position): PageReadLifecycle {
+  const passed = [...lifecycle.passed, placeOf(at)];
   switch (note.type) {
     case 'page-base': {
       const { segment, rows, records } = note;
       const changes = records.length;
       // Without later records the old page is the page.
       const built = changes > 0 ? passed : [...passed, placeOf(at)];
-      return { ...tale, segment, rows, changes, passed: built };
+      return { ...lifecycle, segment, rows, changes, passed: built };
     }
     case 'record-applied': {
-      const wroteBy = new Map(tale.wroteBy);
+      const wroteBy = new Map(lifecycle.wroteBy);
       for (const { key } of changed(note.before, note.after)) wroteBy.set(key, note.lsn);
-      return { ...tale, rows: note.after, wroteBy, passed: note.left === 0 ? passed : tale.passed };
+      return {
+        ...lifecycle,
+        rows: note.after,
+        wroteBy,
+        passed: note.left === 0 ? passed : lifecycle.passed,
+      };
     }
     case 'page-admitted':
-      return { ...tale, passed };
+      return { ...lifecycle, passed };
   }
 }
 
 /** The newest page asked for, after one more event; null before the first. */
-export const pageAfterEvent = (tale: PageTale | null, event: AuroraEvent): PageTale | null =>
-  event.notes.reduce<PageTale | null>(
+export const pageAfterEvent = (
+  lifecycle: PageReadLifecycle | null,
+  event: AuroraEvent,
+): PageReadLifecycle | null =>
+  event.notes.reduce<PageReadLifecycle | null>(
     (told, note) =>
       begun(note, event) ?? (told && isAbout(told, note) ? noted(told, note, event) : told),
-    tale,
+    lifecycle,
   );

@@ -6,10 +6,10 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 
 /** What one write passes, in order. */
-export const WRITE_STATIONS = ['asked', 'sent', 'stored', 'durable', 'answered'] as const;
+export const WRITE_STAGES = ['asked', 'sent', 'stored', 'durable', 'answered'] as const;
 
 /** One write, from the statement that asks for it to the answer that its client hears. */
-export interface WriteTale {
+export interface WriteLifecycle {
   readonly session: SessionId;
   readonly text: string;
   /** When its client sent the statement. */
@@ -30,7 +30,7 @@ const WRITES: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
 const isWrite = ({ statement }: Query): boolean => WRITES.includes(statement.kind);
 
-function begun({ flight, ...at }: AuroraEvent): WriteTale | null {
+function begun({ flight, ...at }: AuroraEvent): WriteLifecycle | null {
   if (flight.type !== 'QUERY') return null;
   const query = flight.message;
   if (!isWrite(query)) return null;
@@ -49,9 +49,9 @@ function begun({ flight, ...at }: AuroraEvent): WriteTale | null {
 const placeOf = ({ timeUs, n }: Position): Position => ({ timeUs, n });
 
 /** Whether a note takes a write past the station that comes next. */
-function passes({ commit, sent, passed }: WriteTale, note: AuroraNote): boolean {
+function passes({ commit, sent, passed }: WriteLifecycle, note: AuroraNote): boolean {
   if (commit === null) return false;
-  switch (WRITE_STATIONS[passed.length]) {
+  switch (WRITE_STAGES[passed.length]) {
     case 'sent':
       return sent >= commit;
     case 'stored':
@@ -64,31 +64,34 @@ function passes({ commit, sent, passed }: WriteTale, note: AuroraNote): boolean 
 }
 
 /** What is known of its records after one more note. */
-function recorded(tale: WriteTale, note: AuroraNote): WriteTale {
-  if (note.type === 'batch-sent') return { ...tale, sent: note.last };
-  if (!('session' in note) || note.session !== tale.session) return tale;
+function recorded(lifecycle: WriteLifecycle, note: AuroraNote): WriteLifecycle {
+  if (note.type === 'batch-sent') return { ...lifecycle, sent: note.last };
+  if (!('session' in note) || note.session !== lifecycle.session) return lifecycle;
   if (note.type === 'mtr-closed') {
-    return { ...tale, records: [...tale.records, ...note.records.map(({ lsn }) => lsn)] };
+    return { ...lifecycle, records: [...lifecycle.records, ...note.records.map(({ lsn }) => lsn)] };
   }
-  return note.type === 'commit-queued' ? { ...tale, commit: note.lsn } : tale;
+  return note.type === 'commit-queued' ? { ...lifecycle, commit: note.lsn } : lifecycle;
 }
 
-function noted(before: WriteTale, note: AuroraNote, at: Position): WriteTale {
-  const tale = recorded(before, note);
-  if (!passes(tale, note)) return tale;
-  const storedBy = note.type === 'persisted' ? note.host : tale.storedBy;
-  return { ...tale, storedBy, passed: [...tale.passed, placeOf(at)] };
+function noted(before: WriteLifecycle, note: AuroraNote, at: Position): WriteLifecycle {
+  const lifecycle = recorded(before, note);
+  if (!passes(lifecycle, note)) return lifecycle;
+  const storedBy = note.type === 'persisted' ? note.host : lifecycle.storedBy;
+  return { ...lifecycle, storedBy, passed: [...lifecycle.passed, placeOf(at)] };
 }
 
-const isAnswer = ({ session, passed }: WriteTale, { flight }: AuroraEvent): boolean =>
-  passed.length === WRITE_STATIONS.length - 1 &&
+const isAnswer = ({ session, passed }: WriteLifecycle, { flight }: AuroraEvent): boolean =>
+  passed.length === WRITE_STAGES.length - 1 &&
   flight.type === 'REPLY' &&
   flight.message.session === session;
 
 /** The newest write after one more event; null before the first. */
-export function afterEvent(tale: WriteTale | null, event: AuroraEvent): WriteTale | null {
+export function afterEvent(
+  lifecycle: WriteLifecycle | null,
+  event: AuroraEvent,
+): WriteLifecycle | null {
   const fresh = begun(event);
-  const now = fresh ?? tale;
+  const now = fresh ?? lifecycle;
   if (now === null) return null;
   if (isAnswer(now, event)) return { ...now, passed: [...now.passed, placeOf(event)] };
   return event.notes.reduce((told, note) => noted(told, note, event), now);

@@ -13,7 +13,7 @@ import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { newestGroup } from '../../status/components/groups.ts';
-import { TaleReader } from '../reading/tales.ts';
+import { LifecycleTracker } from '../reading/tales.ts';
 import { happensByItself } from '../run/happens-by-itself.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { skipTo } from '../run/skip.ts';
@@ -56,7 +56,7 @@ const FIRST: Opening = { run: firstRun(), at: FIRST_MOMENT, rateUs: FIRST_RATE_U
 /** Asks the twelve questions of the run that the page plays. Knows no page. */
 export class Asking {
   readonly #parts: AskingParts;
-  readonly #tales: TaleReader;
+  readonly #lifecycles: LifecycleTracker;
   readonly #waiting: Waiting;
   readonly #left = new Map<StopName, Left>();
   readonly #listeners = new Set<() => void>();
@@ -81,7 +81,7 @@ export class Asking {
 
   constructor(parts: AskingParts) {
     this.#parts = parts;
-    this.#tales = new TaleReader(parts.player);
+    this.#lifecycles = new LifecycleTracker(parts.player);
     this.#waiting = new Waiting(parts, () => this.#paceUs);
   }
 
@@ -190,7 +190,7 @@ export class Asking {
   moment(): Moment {
     const { player } = this.#parts;
     const view = player.view();
-    const { write, page } = this.#tales.now();
+    const { write, page } = this.#lifecycles.now();
     const known = this.#moment;
     if (known?.view === view && known.write === write && known.page === page) return known;
     const group = view.groups[newestGroup(view) ?? 0] ?? view.groups[0];
@@ -201,9 +201,9 @@ export class Asking {
       group,
       write,
       page,
-      lost: this.#tales.lost(),
+      lost: this.#lifecycles.lost(),
       chosen: this.#parts.store.getState().chosen,
-      back: () => this.#tales.back(),
+      back: () => this.#lifecycles.back(),
       see: player.see,
     };
     return this.#moment;

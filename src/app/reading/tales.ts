@@ -1,6 +1,6 @@
 import { lostCommit } from '../../analysis/history/commits/lost-commit.ts';
-import { type PageTale, pageAfterEvent } from '../../analysis/history/page-tale.ts';
-import { afterEvent, type WriteTale } from '../../analysis/history/write-tale.ts';
+import { type PageReadLifecycle, pageAfterEvent } from '../../analysis/history/page-tale.ts';
+import { afterEvent, type WriteLifecycle } from '../../analysis/history/write-tale.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { writerFrom } from '../../sim/aurora/narration/handover.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -8,22 +8,22 @@ import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** The newest write, and the newest page that was asked for. */
-export interface Tales {
-  readonly write: WriteTale | null;
-  readonly page: PageTale | null;
+export interface LatestLifecycles {
+  readonly write: WriteLifecycle | null;
+  readonly page: PageReadLifecycle | null;
 }
 
 /** So many events back a write is looked for; one that waits may have begun long ago. */
 const FARTHEST = 3_000;
 
 /** Follows a run's writes and pages, event by event where time runs on. */
-export class TaleReader {
+export class LifecycleTracker {
   readonly #player: RunPlayer;
   #run: unknown = null;
   #count = 0;
-  #tales: Tales = { write: null, page: null };
+  #lifecycles: LatestLifecycles = { write: null, page: null };
   /** Where the writes of late passed their stations, in order. */
-  #stations: readonly Position[] = [];
+  #stagePositions: readonly Position[] = [];
 
   /** Who became the writer last, in which run, and how far it was looked for what it found. */
   #opened: AuroraEvent | undefined;
@@ -36,24 +36,28 @@ export class TaleReader {
   }
 
   /** As of the present position; the same object until an event changes something. */
-  now(): Tales {
+  now(): LatestLifecycles {
     const run = this.#player.run();
     const count = this.#player.count();
-    if (run === this.#run && count === this.#count) return this.#tales;
+    if (run === this.#run && count === this.#count) return this.#lifecycles;
     const goesOn = run === this.#run && count > this.#count && count - this.#count < FARTHEST;
     const from = goesOn ? this.#count : Math.max(0, count - FARTHEST);
-    if (!goesOn) this.#stations = [];
-    this.#tales = this.#told(goesOn ? this.#tales : { write: null, page: null }, from, count);
+    if (!goesOn) this.#stagePositions = [];
+    this.#lifecycles = this.#told(
+      goesOn ? this.#lifecycles : { write: null, page: null },
+      from,
+      count,
+    );
     this.#run = run;
     this.#count = count;
-    return this.#tales;
+    return this.#lifecycles;
   }
 
   /** The last station that any write passed before the present position; null when none is known. */
-  stationBefore(): Position | null {
+  previousStagePosition(): Position | null {
     this.now();
     const now = this.#player.position();
-    return this.#stations.findLast((at) => comparePositions(at, now) < 0) ?? null;
+    return this.#stagePositions.findLast((at) => comparePositions(at, now) < 0) ?? null;
   }
 
   /** A committed change that whoever writes now did not find; null when nothing is lost. */
@@ -86,21 +90,22 @@ export class TaleReader {
     }
   }
 
-  #told({ write, page }: Tales, after: number, upTo: number): Tales {
-    let tales = { write, page };
-    const stations: Position[] = [];
+  #told({ write, page }: LatestLifecycles, after: number, upTo: number): LatestLifecycles {
+    let lifecycles = { write, page };
+    const stagePositions: Position[] = [];
     for (let count = after + 1; count <= upTo; count++) {
       const event = this.#player.eventAt(count);
       if (event === null) continue;
-      const passed = tales.write?.passed;
-      tales = {
-        write: afterEvent(tales.write, event),
-        page: pageAfterEvent(tales.page, event),
+      const passed = lifecycles.write?.passed;
+      lifecycles = {
+        write: afterEvent(lifecycles.write, event),
+        page: pageAfterEvent(lifecycles.page, event),
       };
-      const last = tales.write?.passed.at(-1);
-      if (last && tales.write?.passed !== passed) stations.push(last);
+      const last = lifecycles.write?.passed.at(-1);
+      if (last && lifecycles.write?.passed !== passed) stagePositions.push(last);
     }
-    if (stations.length > 0) this.#stations = [...this.#stations, ...stations].slice(-FARTHEST);
-    return tales;
+    if (stagePositions.length > 0)
+      this.#stagePositions = [...this.#stagePositions, ...stagePositions].slice(-FARTHEST);
+    return lifecycles;
   }
 }

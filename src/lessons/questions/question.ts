@@ -1,5 +1,5 @@
-import type { PageTale } from '../../analysis/history/page-tale.ts';
-import type { WriteTale } from '../../analysis/history/write-tale.ts';
+import type { PageReadLifecycle } from '../../analysis/history/page-tale.ts';
+import type { WriteLifecycle } from '../../analysis/history/write-tale.ts';
 import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { Picture } from '../../graphics/scene/drawing/picture.ts';
 import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
@@ -81,8 +81,8 @@ export interface Moment {
   readonly view: ClusterView;
   /** The protection group written to last. */
   readonly group: GroupView;
-  readonly write: WriteTale | null;
-  readonly page: PageTale | null;
+  readonly write: WriteLifecycle | null;
+  readonly page: PageReadLifecycle | null;
   /** A committed change that whoever writes now did not find. */
   readonly lost: Lsn | null;
   /** Where each slider stands. */

@@ -1,4 +1,8 @@
-import { afterEvent, WRITE_STATIONS, type WriteTale } from '../../analysis/history/write-tale.ts';
+import {
+  afterEvent,
+  WRITE_STAGES,
+  type WriteLifecycle,
+} from '../../analysis/history/write-tale.ts';
 import { writerFrom } from '../../sim/aurora/narration/handover.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import type { Until } from './question.ts';
@@ -30,15 +34,15 @@ export const isOpened: Until['comes'] = ({ notes }) =>
 
 /** A write passes a station: the one at hand, or the next that is asked for. */
 export function writePasses(
-  station: (typeof WRITE_STATIONS)[number],
-  from: WriteTale | null,
+  stage: (typeof WRITE_STAGES)[number],
+  from: WriteLifecycle | null,
   withinUs: Micros,
 ): Until {
-  let tale = from;
+  let lifecycle = from;
   return {
     comes: (event) => {
-      tale = afterEvent(tale, event);
-      return tale !== null && tale.passed.length > WRITE_STATIONS.indexOf(station);
+      lifecycle = afterEvent(lifecycle, event);
+      return lifecycle !== null && lifecycle.passed.length > WRITE_STAGES.indexOf(stage);
     },
     withinUs,
   };

@@ -1,7 +1,7 @@
-import { PAGE_STATIONS } from '../../analysis/history/page-tale.ts';
-import { WRITE_STATIONS } from '../../analysis/history/write-tale.ts';
+import { PAGE_READ_STAGES } from '../../analysis/history/page-tale.ts';
+import { WRITE_STAGES } from '../../analysis/history/write-tale.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
-import { TaleReader } from '../../app/reading/tales.ts';
+import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { actDone } from '../../scenario/acts/acts.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
@@ -18,7 +18,7 @@ export class EmbedTeller {
   /** The sentence about the moment. */
   readonly says: () => string;
   readonly #player: RunPlayer;
-  readonly #tales: TaleReader;
+  readonly #lifecycles: LifecycleTracker;
   readonly #problems: readonly string[];
   #acts: readonly Intervention[];
   #told = { at: '', step: '' };
@@ -29,7 +29,7 @@ export class EmbedTeller {
 
   constructor(player: RunPlayer, says: () => string, problems: readonly string[]) {
     this.#player = player;
-    this.#tales = new TaleReader(player);
+    this.#lifecycles = new LifecycleTracker(player);
     this.says = says;
     this.#problems = problems;
     this.#acts = player.run().interventions;
@@ -61,11 +61,11 @@ export class EmbedTeller {
     this.#tellAt();
     // What a long way passes is no step of anybody's.
     if (this.#player.state() === 'seeking') return;
-    const { write, page } = this.#tales.now();
+    const { write, page } = this.#lifecycles.now();
     this.#tellNew('step', {
       says: this.says(),
-      write: WRITE_STATIONS[(write?.passed.length ?? 0) - 1] ?? null,
-      page: PAGE_STATIONS[(page?.passed.length ?? 0) - 1] ?? null,
+      write: WRITE_STAGES[(write?.passed.length ?? 0) - 1] ?? null,
+      page: PAGE_READ_STAGES[(page?.passed.length ?? 0) - 1] ?? null,
     });
   }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
 import { HandFrames } from '../../app/player/player.testkit.ts';
-import { TaleReader } from '../../app/reading/tales.ts';
+import { LifecycleTracker } from '../../app/reading/tales.ts';
 import { layoutSimple } from '../../graphics/scene/landing/layout.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
 import { shades } from '../../graphics/scene/theme/shades.ts';
@@ -126,7 +126,7 @@ function open(seed: number, config: Partial<ClusterConfig> = {}) {
   };
   const { player } = beginPlaying(new HandFrames(), run, { ...ALONE, reducedMotion: () => true });
   player.seek(afterAll(millis(3)));
-  return { player, reader: new TaleReader(player) };
+  return { player, reader: new LifecycleTracker(player) };
 }
 
 /** An action, or how many milliseconds to wait and how often to look meanwhile. */
@@ -247,9 +247,12 @@ it('draws what the caption says, at every step of a write and of the read that f
     for (const host of ['A2', 'C1'].slice(0, seed % 3)) player.carryOut(kill(host));
     const steps = createStepping(player, reader, () => {});
     const now = (): Read => {
-      const [tales, { mode }] = [reader.now(), steps.walk];
-      const details = { page: mode === 'page' ? tales.page : null, stepping: mode === 'write' };
-      return readMoment(player.view(), tales, null, { ...details, asked: null });
+      const [lifecycles, { mode }] = [reader.now(), steps.walk];
+      const details = {
+        page: mode === 'page' ? lifecycles.page : null,
+        stepping: mode === 'write',
+      };
+      return readMoment(player.view(), lifecycles, null, { ...details, asked: null });
     };
     for (let k = 0; k < 9; k++) {
       steps.forward(now());

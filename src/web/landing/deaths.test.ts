@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
 import { HandFrames } from '../../app/player/player.testkit.ts';
 import { lackedRow } from '../../app/reading/lacked-row.ts';
-import { TaleReader } from '../../app/reading/tales.ts';
+import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { firstRun } from '../../scenario/first-run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
@@ -29,7 +29,7 @@ function without(dead: readonly string[]): RunPlayer {
 }
 
 function told(player: RunPlayer): string {
-  const reader = new TaleReader(player);
+  const reader = new LifecycleTracker(player);
   const read = readMoment(player.view(), reader.now(), null, { page: null, asked: null });
   const done = player.run().interventions;
   const { says, detail } = sentenceOf({ ...read, done, lost: reader.lost() });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
 import { HandFrames } from '../../app/player/player.testkit.ts';
 import { lackedRow } from '../../app/reading/lacked-row.ts';
-import { TaleReader } from '../../app/reading/tales.ts';
+import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { DisplayItem, Rect } from '../../graphics/scene/drawing/display.ts';
 import { bottom, right } from '../../graphics/scene/drawing/geometry.ts';
@@ -36,9 +36,9 @@ function pictureOf(
   [widthPx, heightPx]: readonly [number, number],
   showsPage = false,
 ) {
-  const tales = new TaleReader(player).now();
-  const read = readMoment(player.view(), tales, null, {
-    page: showsPage ? tales.page : null,
+  const lifecycles = new LifecycleTracker(player).now();
+  const read = readMoment(player.view(), lifecycles, null, {
+    page: showsPage ? lifecycles.page : null,
     asked: null,
   });
   const look = { theme: 'light', shownUs: 0, rateUs: 500, reducedMotion: true } as const;

@@ -1,5 +1,5 @@
 import { type GroupStanding, standingOf } from '../../analysis/history/group-standing.ts';
-import type { Tales } from '../../app/reading/tales.ts';
+import type { LatestLifecycles } from '../../app/reading/tales.ts';
 import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -9,7 +9,7 @@ import { newestGroup } from '../../status/components/groups.ts';
 export interface Read {
   readonly view: ClusterView;
   readonly group: GroupView;
-  readonly tales: Tales;
+  readonly lifecycles: LatestLifecycles;
   readonly standing: GroupStanding;
   readonly moment: SimpleMoment;
 }
@@ -17,15 +17,15 @@ export interface Read {
 /** The protection group to show is the one written to last where none is asked for. */
 export function readMoment(
   view: ClusterView,
-  tales: Tales,
+  lifecycles: LatestLifecycles,
   asked: GroupId | null,
   details: Pick<SimpleMoment, 'page' | 'asked' | 'stepping'>,
 ): Read {
   const group = view.groups[asked ?? newestGroup(view) ?? 0] ?? view.groups[0];
   if (!group) throw new Error('every volume has a group');
-  const { write } = tales;
+  const { write } = lifecycles;
   const standing = standingOf(view, group, write);
   const { needed, waits } = standing;
   const moment = { view, group, write, needed, waits, ...details };
-  return { view, group, tales, standing, moment };
+  return { view, group, lifecycles, standing, moment };
 }

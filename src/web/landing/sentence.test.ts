@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lostCommit } from '../../analysis/history/commits/lost-commit.ts';
 import { standingOf } from '../../analysis/history/group-standing.ts';
-import { afterEvent, type WriteTale } from '../../analysis/history/write-tale.ts';
+import { afterEvent, type WriteLifecycle } from '../../analysis/history/write-tale.ts';
 import { firstRun } from '../../scenario/first-run.ts';
 import { openWorld } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
@@ -41,7 +41,7 @@ function opened(acts: readonly Done[], rule: Rule = {}) {
   const config = { ...scenario.config, ...rule };
   const world = openWorld({ scenario: { ...scenario, config }, seed, interventions });
   const events: AuroraEvent[] = [];
-  let write: WriteTale | null = null;
+  let write: WriteLifecycle | null = null;
   return {
     /** Runs on for so long; how many writes are answered meanwhile. */
     runTo(atMs: number): number {

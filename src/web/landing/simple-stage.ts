@@ -1,6 +1,6 @@
 import type { Playing } from '../../app/player/begin-playing.ts';
 import { faultSentence } from '../../app/player/fault-sentence.ts';
-import { TaleReader } from '../../app/reading/tales.ts';
+import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { ThingRef } from '../../app/store/app-store.ts';
 import { element } from '../../graphics/host/dom.ts';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
@@ -66,7 +66,7 @@ export class SimpleStage {
   /** Where whoever has the story puts it. */
   readonly #story = element('section', styles['story']);
   readonly #fade = element('div', styles['fade']);
-  readonly #reader: TaleReader;
+  readonly #reader: LifecycleTracker;
   readonly #marks: TrackMarks;
   readonly #hurry: Hurry;
   /** Loaded by the first step. */
@@ -92,7 +92,7 @@ export class SimpleStage {
     this.#container = container;
     this.#playing = playing;
     this.#openQuestions = openQuestions;
-    this.#reader = new TaleReader(player);
+    this.#reader = new LifecycleTracker(player);
     this.#marks = new TrackMarks(player);
     this.#hurry = new Hurry(player);
     this.#dial = new Dial(player);
@@ -176,16 +176,16 @@ export class SimpleStage {
   #now(): Read {
     const { player } = this.#playing;
     const view = player.view();
-    const tales = this.#reader.now();
+    const lifecycles = this.#reader.now();
     const known = this.#read;
-    if (known?.view === view && known.tales === tales && this.#fault === player.fault())
+    if (known?.view === view && known.lifecycles === lifecycles && this.#fault === player.fault())
       return known;
     this.#fault = player.fault();
     // What was asked about one moment is no answer in the next.
     if (this.#asked?.count !== player.count()) this.#asked = null;
     const mode = this.#steps?.walk.mode;
-    this.#read = readMoment(view, tales, this.#group, {
-      page: mode === 'page' ? tales.page : null,
+    this.#read = readMoment(view, lifecycles, this.#group, {
+      page: mode === 'page' ? lifecycles.page : null,
       stepping: mode === 'write',
       asked: this.#asked?.lsn ?? null,
     });

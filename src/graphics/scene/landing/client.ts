@@ -1,4 +1,4 @@
-import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { SimpleLayout } from './layout.ts';
 import type { SimpleMoment } from './simple-moment.ts';
@@ -14,14 +14,15 @@ function shortened(statement: string): string {
   return `${verb} ${table} …`;
 }
 
-const tookUs = ({ sinceUs, passed }: WriteTale): number => (passed[4]?.timeUs ?? sinceUs) - sinceUs;
+const tookUs = ({ sinceUs, passed }: WriteLifecycle): number =>
+  (passed[4]?.timeUs ?? sinceUs) - sinceUs;
 
 const milliseconds = (us: number): string => `${(us / 1_000).toFixed(2)} ms`;
 
 /** What the client knows of its write: that it was asked for, that it waits, that it is there for good. */
 function drawNews(
   pen: Pen,
-  write: WriteTale,
+  write: WriteLifecycle,
   waits: boolean,
   x: number,
   y: number,

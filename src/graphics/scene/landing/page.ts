@@ -1,4 +1,4 @@
-import type { PageTale } from '../../../analysis/history/page-tale.ts';
+import type { PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import { bottom, clamp, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -73,7 +73,7 @@ export function rowRects(layout: SimpleLayout, { x, y, w }: Rect, rows: number):
 const textOf = ({ key, values }: RebuildRow): string =>
   [key, ...values.filter((value) => value !== key)].map((value) => value ?? '·').join(' ');
 
-function drawSheet(pen: Pen, { page, passed }: PageTale, { x, y, w, h }: Rect): void {
+function drawSheet(pen: Pen, { page, passed }: PageReadLifecycle, { x, y, w, h }: Rect): void {
   const { ink } = pen;
   const fold = x + w - FOLD_PX;
   const outline = [x, y, fold, y, x + w, y + FOLD_PX, x + w, y + h, x, y + h];
@@ -87,15 +87,15 @@ function drawSheet(pen: Pen, { page, passed }: PageTale, { x, y, w, h }: Rect): 
 /** A page with its rows: in colour those that records wrote which the page has taken in. */
 export function drawPage(
   pen: Pen,
-  tale: PageTale,
+  lifecycle: PageReadLifecycle,
   layout: SimpleLayout,
   plate: Rect,
   asked: Lsn | null,
 ): void {
   const { ink } = pen;
-  const { rows, wroteBy } = tale;
+  const { rows, wroteBy } = lifecycle;
   const box = pageRect(layout, plate, rows.length);
-  drawSheet(pen, tale, box);
+  drawSheet(pen, lifecycle, box);
   const places = rowRects(layout, box, rows.length);
   rows.forEach((row, k) => {
     const place = places[k];

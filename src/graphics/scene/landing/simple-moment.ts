@@ -1,5 +1,5 @@
-import type { PageTale } from '../../../analysis/history/page-tale.ts';
-import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import type { PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn, Micros } from '../drawing/view-types.ts';
 import type { Theme } from '../theme/palettes.ts';
@@ -8,8 +8,8 @@ import type { Theme } from '../theme/palettes.ts';
 export interface SimpleMoment {
   readonly view: ClusterView;
   readonly group: GroupView;
-  readonly write: WriteTale | null;
-  readonly page: PageTale | null;
+  readonly write: WriteLifecycle | null;
+  readonly page: PageReadLifecycle | null;
   /** How many copies have to answer for a change. */
   readonly needed: number;
   /** The newest write stands still: too few copies are left to answer for it. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ALONE, beginPlaying } from '../../../app/player/begin-playing.ts';
 import { HandFrames } from '../../../app/player/player.testkit.ts';
-import { TaleReader } from '../../../app/reading/tales.ts';
+import { LifecycleTracker } from '../../../app/reading/tales.ts';
 import { firstRun } from '../../../scenario/first-run.ts';
 import { presetOf } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -31,9 +31,9 @@ function momentAt(
   const interventions = acts.map((act, i) => ({ at: { timeUs: millis(3) + i, n: 0 }, act }));
   const { player } = beginPlaying(new HandFrames(), { ...run, interventions }, ALONE);
   player.seek({ timeUs: millis(ms), n: 0 });
-  const tales = new TaleReader(player).now();
-  return readMoment(player.view(), tales, null, {
-    page: showsPage ? tales.page : null,
+  const lifecycles = new LifecycleTracker(player).now();
+  return readMoment(player.view(), lifecycles, null, {
+    page: showsPage ? lifecycles.page : null,
     asked: null,
   }).moment;
 }

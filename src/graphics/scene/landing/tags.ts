@@ -1,5 +1,5 @@
 import { pointRadial } from 'd3-shape';
-import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import { bottom, clamp, overlaps, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -13,7 +13,7 @@ const GAP_PX = 15;
 const DIRECTIONS = 24;
 
 /** `1007–1009`, or `1007` for a single record. */
-export const lsnRange = ({ records, commit }: WriteTale): string =>
+export const lsnRange = ({ records, commit }: WriteLifecycle): string =>
   [...new Set([records[0] ?? commit, commit])].join('–');
 
 function isFree(box: Rect, layout: SimpleLayout, taken: readonly Rect[]): boolean {

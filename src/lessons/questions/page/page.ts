@@ -1,4 +1,4 @@
-import { PAGE_STATIONS, type PageTale } from '../../../analysis/history/page-tale.ts';
+import { PAGE_READ_STAGES, type PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
 import type { Measure } from '../../../graphics/scene/drawing/display.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
@@ -22,7 +22,7 @@ import type { Moment, Opening, Question, Telling, Until } from '../question.ts';
 import { type Next, type Seen, seenIn } from './seen.ts';
 
 /** So many stations a page has passed that is built. */
-const BUILT = PAGE_STATIONS.indexOf('built') + 1;
+const BUILT = PAGE_READ_STAGES.indexOf('built') + 1;
 
 /** A page that no replica has was changed three times of late, and the next write is some milliseconds away. */
 const run: Run = {
@@ -112,7 +112,7 @@ const othersText = (count: number): string =>
     : `${capitalize(spellCount(count, 'other storage node'))} can reconstruct the same page from the same redo records.`;
 
 /** A page is asked for, and not there yet. */
-function underWay({ instance, changes }: PageTale, host: string): Telling {
+function underWay({ instance, changes }: PageReadLifecycle, host: string): Telling {
   return changes === null
     ? {
         says: `${instance} asks ${host} for this page.`,
@@ -161,7 +161,7 @@ function appliedText(records: number, page: CopiedPage | null): string {
 
 const ONE_NODE = 'Normal reads use one node, not a quorum.';
 
-const after = ({ changes }: PageTale, { page }: Seen, host: string): Telling =>
+const after = ({ changes }: PageReadLifecycle, { page }: Seen, host: string): Telling =>
   changes
     ? {
         says: `${host} reconstructed this page from its redo log.`,

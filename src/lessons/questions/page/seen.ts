@@ -1,4 +1,4 @@
-import { type PageTale, pageAfterEvent } from '../../../analysis/history/page-tale.ts';
+import { type PageReadLifecycle, pageAfterEvent } from '../../../analysis/history/page-tale.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { type CopiedPage, copyView, nearestCopy } from '../../../sim/aurora/view/view-copy.ts';
@@ -16,7 +16,7 @@ export interface Next {
 /** What the question is about at a moment. */
 export interface Seen {
   /** The page that was read last; null before the reader has read any. */
-  readonly read: PageTale | null;
+  readonly read: PageReadLifecycle | null;
   /** What to read next: of all rows on pages that the replica lacks, one whose page has changed most. */
   readonly next: Next | null;
   readonly sight: Sight;
@@ -44,7 +44,7 @@ const pageOf = ({ see }: Moment, { segment, page }: Sight): CopiedPage | null =>
   page === null ? null : see((world) => copyView(world, segment).page(page));
 
 /** What came of the reader's own last read: the writer fetches pages, too. */
-function readIn({ run, view, back }: Moment): PageTale | null {
+function readIn({ run, view, back }: Moment): PageReadLifecycle | null {
   const asked = run.interventions.findLast(
     ({ act, at }) => act.op === 'sql' && at.timeUs <= view.timeUs,
   );
@@ -55,9 +55,9 @@ function readIn({ run, view, back }: Moment): PageTale | null {
     if (event.timeUs < asked.at.timeUs) break;
     since.push(event);
   }
-  return since.reduceRight<PageTale | null>((tale, { notes, ...at }) => {
+  return since.reduceRight<PageReadLifecycle | null>((lifecycle, { notes, ...at }) => {
     const own = notes.filter((note) => 'instance' in note && note.instance === endpoint);
-    return pageAfterEvent(tale, { ...at, notes: own });
+    return pageAfterEvent(lifecycle, { ...at, notes: own });
   }, null);
 }
 
@@ -91,7 +91,7 @@ function nextIn(moment: Moment): Next | null {
   return best;
 }
 
-function sightOf({ group, see }: Moment, read: PageTale | null, next: Next | null): Sight {
+function sightOf({ group, see }: Moment, read: PageReadLifecycle | null, next: Next | null): Sight {
   if (read) return { segment: read.segment, page: read.page, reader: read.instance };
   const nearest = next && see((world) => nearestCopy(world, next.row.replica, group.id));
   if (next && nearest) return { segment: nearest, page: next.row.page, reader: next.row.replica };

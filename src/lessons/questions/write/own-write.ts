@@ -1,7 +1,7 @@
-import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import type { Moment } from '../question.ts';
 
 /** What the reader has written last; null while somebody else has. */
-export const ownWrite = ({ write }: Moment): WriteTale | null =>
+export const ownWrite = ({ write }: Moment): WriteLifecycle | null =>
   write?.session === FIRST_CONSOLE_SESSION ? write : null;

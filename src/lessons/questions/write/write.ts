@@ -1,5 +1,5 @@
 import { standingOf } from '../../../analysis/history/group-standing.ts';
-import type { WRITE_STATIONS, WriteTale } from '../../../analysis/history/write-tale.ts';
+import type { WRITE_STAGES, WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { machineAnswers, writerOf } from '../../../status/components/machines.ts';
@@ -30,7 +30,7 @@ const opening = (): Opening => ({
 });
 
 /** What the writer sent for a write, to each copy. */
-function bytesOf({ records: [first = 0] }: WriteTale, { back }: Moment): number {
+function bytesOf({ records: [first = 0] }: WriteLifecycle, { back }: Moment): number {
   let bytes = 0;
   for (const { notes, flight } of back()) {
     for (const note of notes) {
@@ -42,7 +42,7 @@ function bytesOf({ records: [first = 0] }: WriteTale, { back }: Moment): number 
 }
 
 /** The change is sent, and on its way to every copy. */
-const isSent = (write: WriteTale | null): Until => ({
+const isSent = (write: WriteLifecycle | null): Until => ({
   ...writePasses('sent', write, millis(1)),
   lingersUs: 55,
 });
@@ -70,16 +70,16 @@ function before({ run, view, group }: Moment, writer: string): Telling {
 }
 
 const nextStep = (
-  write: WriteTale,
-  station: (typeof WRITE_STATIONS)[number],
+  write: WriteLifecycle,
+  stage: (typeof WRITE_STAGES)[number],
   lingersUs = 0,
 ): QuestionAction => ({
   label: 'Next step',
-  until: { ...writePasses(station, write, millis(2)), lingersUs },
+  until: { ...writePasses(stage, write, millis(2)), lingersUs },
 });
 
 /** Where the reader's write is. */
-function underWay(write: WriteTale, moment: Moment): Telling {
+function underWay(write: WriteLifecycle, moment: Moment): Telling {
   const { needed, copies } = standingOf(moment.view, moment.group, write);
   switch (write.passed.length) {
     case 1:

@@ -2,7 +2,7 @@ import { formatCount, formatList } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { FaultNote } from '../notes/notes-faults.ts';
 import { type PublishedRule, RULES } from './rules.ts';
-import type { Glyph, Setting, Tale, Tellers } from './told.ts';
+import type { Glyph, NoteDescription, Setting, Tellers } from './told.ts';
 import { percent, span } from './words.ts';
 import { writerPatch } from './writer-patch.ts';
 
@@ -115,7 +115,7 @@ const SIMULATED = {
   'disk-congestion': ['congestion', 'A fault injection query delays requests to these segments.'],
 } as const;
 
-const INSTANCE: Readonly<Record<NoteOf<'instance'>['state'], Omit<NodeTale, 'rule'>>> = {
+const INSTANCE: Readonly<Record<NoteOf<'instance'>['state'], Omit<StateText, 'rule'>>> = {
   down: {
     glyph: 'fail',
     says: 'crashed: its buffer cache and sessions are lost',
@@ -149,7 +149,7 @@ const withSurvivingCache = (pages: string) => ({
   },
 });
 
-function instance(note: NoteOf<'instance'>, { nameOf }: Setting): Tale {
+function instance(note: NoteOf<'instance'>, { nameOf }: Setting): NoteDescription {
   const { instance: id, state, cachedPages } = note;
   const survives = cachedPages !== undefined;
   const { glyph } = INSTANCE[state];
@@ -162,14 +162,14 @@ function instance(note: NoteOf<'instance'>, { nameOf }: Setting): Tale {
 
 type NodeState = NoteOf<'node'>['state'];
 
-interface NodeTale {
+interface StateText {
   readonly glyph: Glyph;
   readonly says: string;
   readonly why: string;
   readonly rule: PublishedRule;
 }
 
-const NODE: Readonly<Record<NodeState, NodeTale>> = {
+const NODE: Readonly<Record<NodeState, StateText>> = {
   down: {
     glyph: 'fail',
     says: 'is down',
@@ -226,7 +226,7 @@ const NODE: Readonly<Record<NodeState, NodeTale>> = {
   },
 };
 
-function node({ host, state }: NoteOf<'node'>): Tale {
+function node({ host, state }: NoteOf<'node'>): NoteDescription {
   const { glyph, says, why, rule } = NODE[state];
   return { glyph, sentence: `${host} ${says}`, why, rule, refs: { hosts: [host] } };
 }

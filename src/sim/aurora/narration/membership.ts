@@ -3,7 +3,7 @@ import type { NoteOf } from '../notes/notes.ts';
 import type { MembershipNote, MembershipStep } from '../notes/notes-membership.ts';
 import { CONTROL, partsOf, type SegmentId } from '../volume/topology.ts';
 import { RULES } from './rules.ts';
-import { only, type Setting, type Tale, type Tellers } from './told.ts';
+import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
 import { groupOf, pg, span } from './words.ts';
 
 /** A member by its letter, as the papers speak of F and G. */
@@ -105,7 +105,7 @@ const STEPS: Readonly<Record<MembershipStep, (subject: string, other: string) =>
   'keeping the zone': () => 'the write quorum stays 4 of 6',
 };
 
-function membership(note: NoteOf<'membership'>, _: Setting): Tale {
+function membership(note: NoteOf<'membership'>, _: Setting): NoteDescription {
   const { group, epoch, step, subject, instead, write, read } = note;
   const name = (id: SegmentId | null): string => (id === null ? '' : letter(id));
   const segments = [subject, instead].filter((id) => id !== null);

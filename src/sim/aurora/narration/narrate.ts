@@ -13,7 +13,7 @@ import { completeRefs } from './refs.ts';
 import { REPLICAS } from './replicas.ts';
 import { SQL } from './sql.ts';
 import { STORAGE } from './storage.ts';
-import type { Lookups, NoteMap, Setting, Tale, Tellers, Told } from './told.ts';
+import type { Lookups, NoteDescription, NoteMap, Setting, Tellers, Told } from './told.ts';
 import { UPKEEP } from './upkeep.ts';
 import { WRITE_PATH } from './write-path.ts';
 
@@ -32,8 +32,11 @@ const TELLERS: Tellers<NoteType> = {
   ...MEMBERSHIP,
 };
 
-const taleOf = <T extends NoteType>(type: T, note: NoteMap[T], setting: Setting): Tale =>
-  TELLERS[type](note, setting);
+const describeNote = <T extends NoteType>(
+  type: T,
+  note: NoteMap[T],
+  setting: Setting,
+): NoteDescription => TELLERS[type](note, setting);
 
 /**
  * The story of one event, in order: what became of the message if that needs saying, then each fact
@@ -53,7 +56,14 @@ export function narrate(event: AuroraEvent, lookups: Lookups): readonly Told[] {
 }
 
 function tellNote(note: AuroraNote, setting: Setting): Told {
-  const { rule, refs, minor = false, glyph, sentence, why } = taleOf(note.type, note, setting);
+  const {
+    rule,
+    refs,
+    minor = false,
+    glyph,
+    sentence,
+    why,
+  } = describeNote(note.type, note, setting);
   return {
     beat: beatOfNote(note.type),
     level: levelOfNote(note.type),

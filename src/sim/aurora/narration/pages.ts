@@ -2,7 +2,7 @@ import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { PageNote } from '../notes/notes-pages.ts';
 import { type PublishedRule, RULES } from './rules.ts';
-import { only, type Setting, type Tale, type Tellers } from './told.ts';
+import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
 import { pg, span, withText } from './words.ts';
 
 /** A page on its way back from storage. */
@@ -43,7 +43,7 @@ export const PAGES: Tellers<PageNote['type']> = {
   }),
 };
 
-function requested(note: NoteOf<'page-requested'>, setting: Setting): Tale {
+function requested(note: NoteOf<'page-requested'>, setting: Setting): NoteDescription {
   const { instance, page, group, readPoint, segment, hedged } = note;
   const { hostOf, nameOf, writer } = setting;
   const who = nameOf(instance);
@@ -63,7 +63,7 @@ function reasonToAsk(
   { instance, readPoint, hedged }: NoteOf<'page-requested'>,
   copy: string,
   writer: string,
-): Pick<Tale, 'why' | 'rule'> {
+): Pick<NoteDescription, 'why' | 'rule'> {
   if (hedged) {
     return { why: 'The first segment is taking longer than expected to reply.', rule: RULES.hedge };
   }
@@ -75,7 +75,7 @@ function reasonToAsk(
   return { why, rule: RULES.oneSegment };
 }
 
-function base(note: NoteOf<'page-base'>, { hostOf }: Setting): Tale {
+function base(note: NoteOf<'page-base'>, { hostOf }: Setting): NoteDescription {
   const { segment, instance, page, lsn, readPoint, records } = note;
   const host = hostOf(segment);
   const last = records[records.length - 1];
@@ -144,7 +144,7 @@ const REFUSALS: Readonly<
   ],
 };
 
-function refused(note: NoteOf<'page-refused'>, { hostOf, nameOf }: Setting): Tale {
+function refused(note: NoteOf<'page-refused'>, { hostOf, nameOf }: Setting): NoteDescription {
   const { segment, instance, page, reason } = note;
   const [says, why, rule] = REFUSALS[reason];
   return {

@@ -5,7 +5,7 @@ import type { NoteOf } from '../notes/notes.ts';
 import type { FailoverStep, RecoveryNote } from '../notes/notes-recovery.ts';
 import type { RecoveryPhase } from '../volume/view-change.ts';
 import { type PublishedRule, RULES } from './rules.ts';
-import { type Glyph, only, type Setting, type Tale, type Tellers } from './told.ts';
+import { type Glyph, type NoteDescription, only, type Setting, type Tellers } from './told.ts';
 import { lsnRange, pg, span } from './words.ts';
 
 /** How the volume is opened anew, by whom, and what becomes of those who do not know yet. */
@@ -116,7 +116,7 @@ const kept = (surviving: number, annulled: number): string =>
 function refused(
   { segment, sender, what, reason, presented, known }: NoteOf<'refused'>,
   setting: Setting,
-): Tale {
+): NoteDescription {
   const { hostOf, nameOf } = setting;
   const name = sender.includes('/') ? hostOf(sender as typeof segment) : nameOf(sender);
   const stale = reason.replaceAll('-', ' ');
@@ -131,13 +131,13 @@ function refused(
   };
 }
 
-interface PhaseTale {
+interface PhaseText {
   readonly says: string;
   readonly why: string;
   readonly rule: PublishedRule;
 }
 
-const PHASES: Readonly<Record<RecoveryPhase, PhaseTale>> = {
+const PHASES: Readonly<Record<RecoveryPhase, PhaseText>> = {
   claiming: {
     says: 'requests a new volume epoch',
     why: 'An instance can open the volume for writing only in an epoch of its own.',
@@ -165,20 +165,20 @@ const PHASES: Readonly<Record<RecoveryPhase, PhaseTale>> = {
   },
 };
 
-function recovery({ instance, phase }: NoteOf<'recovery'>, { nameOf }: Setting): Tale {
+function recovery({ instance, phase }: NoteOf<'recovery'>, { nameOf }: Setting): NoteDescription {
   const { says, why, rule } = PHASES[phase];
   const sentence = `${nameOf(instance)} ${says}`;
   return { glyph: 'setting', sentence, why, rule, refs: { instances: [instance] } };
 }
 
-interface StepTale {
+interface StepText {
   readonly glyph: Glyph;
   readonly says: (from: string, to: string) => string;
   readonly why: string;
   readonly rule: PublishedRule;
 }
 
-const STEPS: Readonly<Record<FailoverStep, StepTale>> = {
+const STEPS: Readonly<Record<FailoverStep, StepText>> = {
   detecting: {
     glyph: 'wait',
     says: (from) => `Control plane misses a heartbeat from ${from}`,
@@ -229,7 +229,7 @@ const STEPS: Readonly<Record<FailoverStep, StepTale>> = {
   },
 };
 
-function failover({ step, from, to }: NoteOf<'failover'>, { nameOf }: Setting): Tale {
+function failover({ step, from, to }: NoteOf<'failover'>, { nameOf }: Setting): NoteDescription {
   const { glyph, says, why, rule } = STEPS[step];
   const sentence = says(nameOf(from), to === null ? 'another instance' : nameOf(to));
   return { glyph, sentence, why, rule, refs: { instances: to === null ? [from] : [from, to] } };

@@ -3,7 +3,7 @@ import type { NoteOf } from '../notes/notes.ts';
 import type { ReplicaNote } from '../notes/notes-replicas.ts';
 import { RULES } from './rules.ts';
 import { sessionName, txnName } from './sql.ts';
-import { only, type Setting, type Tale, type Tellers } from './told.ts';
+import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
 import { lsnRange, span } from './words.ts';
 
 /** The log stream from the writer to its replicas. */
@@ -83,7 +83,7 @@ export const REPLICAS: Tellers<ReplicaNote['type']> = {
 function streamSent(
   { replicas, records, first, last, vdl }: NoteOf<'stream-sent'>,
   { at, nameOf }: Setting,
-): Tale {
+): NoteDescription {
   const lsns = first === null || last === null ? [] : [{ first, last }];
   const whom = formatCount(replicas, 'replica');
   return {

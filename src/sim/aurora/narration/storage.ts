@@ -2,7 +2,7 @@ import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { StorageNote } from '../notes/notes-storage.ts';
 import { RULES } from './rules.ts';
-import { only, type Setting, type Tale, type Tellers } from './told.ts';
+import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
 import { groupOf, lsnRange, pg, span } from './words.ts';
 
 export const SEGMENT_STATES: Readonly<Record<NoteOf<'segment-state'>['state'], string>> = {
@@ -71,7 +71,7 @@ export const STORAGE: Tellers<StorageNote['type']> = {
   }),
 };
 
-function persisted(note: NoteOf<'persisted'>): Tale {
+function persisted(note: NoteOf<'persisted'>): NoteDescription {
   const { segment, host, first, last, sclFrom, sclTo, diskUs } = note;
   return {
     glyph: 'store',
@@ -85,7 +85,7 @@ function persisted(note: NoteOf<'persisted'>): Tale {
   };
 }
 
-function gossipFilled(note: NoteOf<'gossip-filled'>, { hostOf }: Setting): Tale {
+function gossipFilled(note: NoteOf<'gossip-filled'>, { hostOf }: Setting): NoteDescription {
   const { segment, peer, first, last, count: records, sclFrom, sclTo, byBlocks } = note;
   const what = byBlocks ? `pages as of LSN ${last}` : lsnRange(first, last);
   return {

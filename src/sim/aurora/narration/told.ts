@@ -65,7 +65,7 @@ export interface Lookups {
 }
 
 /** What a teller says of one note; the rest of `Told` follows from the note's type. */
-export interface Tale {
+export interface NoteDescription {
   readonly glyph: Glyph;
   readonly sentence: string;
   readonly why: string;
@@ -86,7 +86,7 @@ export interface Setting extends Lookups {
 type NoteMap = { readonly [T in NoteType]: NoteOf<T> };
 /** One teller for each of the given types of note: a missing one is a compile error. */
 export type Tellers<T extends NoteType> = {
-  readonly [K in T]: (note: NoteMap[K], setting: Setting) => Tale;
+  readonly [K in T]: (note: NoteMap[K], setting: Setting) => NoteDescription;
 };
 export type { NoteMap };
 

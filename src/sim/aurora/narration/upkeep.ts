@@ -2,7 +2,7 @@ import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { UpkeepNote } from '../notes/notes-upkeep.ts';
 import { RULES } from './rules.ts';
-import { only, type Setting, type Tale, type Tellers } from './told.ts';
+import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
 import { groupOf, lsnRange, pg, span } from './words.ts';
 
 const FOUND_BY: Readonly<Record<NoteOf<'block-bad'>['found'], string>> = {
@@ -119,7 +119,7 @@ export const UPKEEP: Tellers<UpkeepNote['type']> = {
   }),
 };
 
-function blockBad(note: NoteOf<'block-bad'>, { hostOf }: Setting): Tale {
+function blockBad(note: NoteOf<'block-bad'>, { hostOf }: Setting): NoteDescription {
   const { segment, page, lsn, sum, expected, found } = note;
   const hex = (word: number): string => word.toString(16).padStart(8, '0');
   return {
@@ -131,7 +131,7 @@ function blockBad(note: NoteOf<'block-bad'>, { hostOf }: Setting): Tale {
   };
 }
 
-function restoreBegun(note: NoteOf<'restore-begun'>): Tale {
+function restoreBegun(note: NoteOf<'restore-begun'>): NoteDescription {
   const { volume, lsn, atUs, wantedUs, isLatest, groups } = note;
   return {
     glyph: 'page',

@@ -5,7 +5,7 @@ import type { WritePathNote } from '../notes/notes-write-path.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { RULES } from './rules.ts';
 import { sessionName, txnName } from './sql.ts';
-import { only, type Setting, type Tale, type Tellers } from './told.ts';
+import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
 import { groupOf, lsnRange, pg, span, withText } from './words.ts';
 
 /** The write path at the writer, from records to the answered commit. */
@@ -87,7 +87,7 @@ export const WRITE_PATH: Tellers<WritePathNote['type']> = {
 function miniTransaction(
   { txn, records }: NoteOf<'mtr-closed'>,
   { groupOf: of, at, nameOf }: Setting,
-): Tale {
+): NoteDescription {
   const pages = [...new Set(records.map(({ page }) => page))];
   const groups = [...new Set(pages.map(of))];
   const { first, last } = ends(records);
@@ -114,7 +114,7 @@ function miniTransaction(
 function schemaChange(
   { lsn, page, delta }: LogRecord,
   writer: string,
-): Pick<Tale, 'sentence' | 'why'> | null {
+): Pick<NoteDescription, 'sentence' | 'why'> | null {
   if (delta.kind === 'add-columns')
     return {
       sentence: withText(
@@ -144,7 +144,7 @@ const ends = (records: readonly LogRecord[]): { readonly first: Lsn; readonly la
  * The acknowledgement that completes the quorum is told apart from those before and after it. It is
  * the one in whose event the group's durable point passes the record.
  */
-function acked(note: NoteOf<'acked'>, { notes, at }: Setting): Tale {
+function acked(note: NoteOf<'acked'>, { notes, at }: Setting): NoteDescription {
   const { segment, host, lsn, scl, copies, members, needed } = note;
   const group = groupOf(segment);
   const decides = notes.some((each) => isPgcl(each) && each.group === group && each.to >= lsn);

@@ -1,7 +1,7 @@
 import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import { RULES } from './rules.ts';
-import type { Glyph, Setting, Tale } from './told.ts';
+import type { Glyph, NoteDescription, Setting } from './told.ts';
 import { span } from './words.ts';
 
 type Patch = NoteOf<'writer-patch'>;
@@ -41,7 +41,7 @@ function wordsOf({ state, sessions, held, tookUs }: Patch): [Glyph, says: string
   }
 }
 
-export function writerPatch(patch: Patch, { nameOf }: Setting): Tale {
+export function writerPatch(patch: Patch, { nameOf }: Setting): NoteDescription {
   const [glyph, says, why] = wordsOf(patch);
   const sentence = `${nameOf(patch.instance)} ${says}`;
   return { glyph, sentence, why, rule: RULES.zeroDowntime, refs: { instances: [patch.instance] } };

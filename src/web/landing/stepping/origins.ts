@@ -1,5 +1,5 @@
 import { copyOriginOf, originOf } from '../../../analysis/history/record-origin.ts';
-import type { TaleReader } from '../../../app/reading/tales.ts';
+import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { Spot } from '../../../graphics/scene/drawing/picture.ts';
 import type { SimpleLayout } from '../../../graphics/scene/landing/layout.ts';
 import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
@@ -65,7 +65,7 @@ export interface OriginQuestion {
 export function askedOf(
   { lsn, holder }: Origin,
   { group }: SimpleMoment,
-  reader: TaleReader,
+  reader: LifecycleTracker,
 ): OriginQuestion {
   const statement =
     originOf(reader.back(), lsn) ?? 'The statement that wrote it is no longer in the history.';

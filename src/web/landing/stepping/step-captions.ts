@@ -1,5 +1,5 @@
-import type { PageTale } from '../../../analysis/history/page-tale.ts';
-import type { WriteTale } from '../../../analysis/history/write-tale.ts';
+import type { PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import { tallyOf } from '../../../graphics/scene/landing/tally.ts';
 import { instanceIn, isWriting, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
@@ -7,7 +7,7 @@ import type { Read } from '../read-moment.ts';
 import type { Caption } from '../sentence.ts';
 import { isOver } from '../steps.ts';
 
-function statementName({ text }: WriteTale): string {
+function statementName({ text }: WriteLifecycle): string {
   const verb = /^\s*(INSERT|UPDATE|DELETE)\b/i.exec(text)?.[1]?.toUpperCase() ?? 'write';
   return `${/^[IU]/.test(verb) ? 'an' : 'a'} ${verb}`;
 }
@@ -23,7 +23,7 @@ function quorumCaption({ view, moment, standing }: Read): Caption {
   };
 }
 
-function writeCaption(write: WriteTale, read: Read): Caption {
+function writeCaption(write: WriteLifecycle, read: Read): Caption {
   switch (write.passed.length) {
     case 1:
       return {
@@ -52,7 +52,7 @@ function writeCaption(write: WriteTale, read: Read): Caption {
 }
 
 /** Several records may change one row, so the caption counts both. */
-function appliedRecords({ changes, rows, wroteBy }: PageTale): string {
+function appliedRecords({ changes, rows, wroteBy }: PageReadLifecycle): string {
   const count = changes ?? 0;
   const changed = rows.filter(({ key }) => wroteBy.has(key)).length;
   const applied = `It applied ${spellCount(count, 'redo record')}${count > 1 ? ' in LSN order' : ''}`;
@@ -64,7 +64,7 @@ function appliedRecords({ changes, rows, wroteBy }: PageTale): string {
   return changed > 0 ? `${applied}, which changed the ${highlighted}.` : `${applied}.`;
 }
 
-function pageCaption(page: PageTale, { view, group }: Read): Caption {
+function pageCaption(page: PageReadLifecycle, { view, group }: Read): Caption {
   const { passed, instance, changes } = page;
   const host = group.segments.find(({ id }) => id === page.segment)?.host ?? page.segment;
   const isReplica = instanceIn(view, instance)?.role === 'replica';

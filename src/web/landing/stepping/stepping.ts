@@ -1,6 +1,6 @@
 /** Everything that only stepping through a write needs. Loaded on demand, to keep it out of the first script. */
 
-import type { TaleReader } from '../../../app/reading/tales.ts';
+import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { drawPage } from '../../../graphics/scene/landing/page.ts';
 import type { Read } from '../read-moment.ts';
@@ -26,7 +26,11 @@ function statusOf(read: Read): StepState['status'] {
 }
 
 /** `modeChanged` is called when the user starts or stops stepping, or moves between the write and the read. */
-export function createStepping(player: RunPlayer, reader: TaleReader, modeChanged: () => void) {
+export function createStepping(
+  player: RunPlayer,
+  reader: LifecycleTracker,
+  modeChanged: () => void,
+) {
   const walk = new Walk(player, reader, modeChanged);
   return {
     walk,

@@ -1,13 +1,13 @@
 import type { GroupStanding } from '../../../analysis/history/group-standing.ts';
 import { nextOfPage, nextOfWrite } from '../../../analysis/history/next-station.ts';
 import { lackedRow } from '../../../app/reading/lacked-row.ts';
-import type { TaleReader } from '../../../app/reading/tales.ts';
+import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { isStarting } from '../../../status/components/machines.ts';
-import { isOver, stationBefore } from '../steps.ts';
+import { isOver, previousStagePosition } from '../steps.ts';
 
 /** Whether time runs, or somebody goes through a write or a page station by station. */
 type Mode = 'play' | 'write' | 'page';
@@ -25,12 +25,12 @@ const hearsOf =
 /** Goes through a write, then through a page that is made of it, by what matters in them; and back. */
 export class Walk {
   readonly #player: RunPlayer;
-  readonly #reader: TaleReader;
+  readonly #reader: LifecycleTracker;
   /** Called whenever it is about something else. */
   readonly #turned: () => void;
   mode: Mode = 'play';
 
-  constructor(player: RunPlayer, reader: TaleReader, turned: () => void) {
+  constructor(player: RunPlayer, reader: LifecycleTracker, turned: () => void) {
     this.#player = player;
     this.#reader = reader;
     this.#turned = turned;
@@ -104,8 +104,9 @@ export class Walk {
 
   back(): void {
     const { page } = this.#reader.now();
-    const inPage = this.mode === 'page' ? stationBefore(page, this.#player.position()) : null;
-    const to = inPage ?? this.#reader.stationBefore();
+    const inPage =
+      this.mode === 'page' ? previousStagePosition(page, this.#player.position()) : null;
+    const to = inPage ?? this.#reader.previousStagePosition();
     this.#turn(inPage ? 'page' : 'write');
     if (to) this.#player.seek(to);
   }

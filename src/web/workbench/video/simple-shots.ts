@@ -1,4 +1,4 @@
-import { TaleReader } from '../../../app/reading/tales.ts';
+import { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { layoutSimple } from '../../../graphics/scene/landing/layout.ts';
 import { createSimpleScene } from '../../../graphics/scene/landing/simple-scene.ts';
@@ -12,14 +12,14 @@ import type { Shoot, ShotSetting } from './shots.ts';
 export function simpleShots(player: RunPlayer, group: GroupId | null, setting: ShotSetting): Shoot {
   const { size, theme, rateUs, measure } = setting;
   const layout = layoutSimple(size.width, size.height);
-  const reader = new TaleReader(player);
+  const reader = new LifecycleTracker(player);
   const { frame } = createSimpleScene(measure);
   let read: Read | null = null;
   return (shownUs) => {
     const view = player.view();
-    const tales = reader.now();
-    if (read?.view !== view || read.tales !== tales)
-      read = readMoment(view, tales, group, { page: null, asked: null });
+    const lifecycles = reader.now();
+    if (read?.view !== view || read.lifecycles !== lifecycles)
+      read = readMoment(view, lifecycles, group, { page: null, asked: null });
     const look = { theme, shownUs, rateUs, reducedMotion: false };
     const now = player.position();
     const done = interventionsUpTo(player.run(), now);

@@ -1,5 +1,5 @@
-import type { WriteTale } from '../../../analysis/history/write-tale.ts';
-import { TaleReader } from '../../../app/reading/tales.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
+import { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { Loop } from '../../../app/run/course.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { comparePositions, type Micros } from '../../../sim/engine/time.ts';
@@ -27,7 +27,7 @@ export async function worthWatching(player: RunPlayer, second: RunPlayer): Promi
   const isFast = rateUs > FASTEST_US;
   const leastUs = now.timeUs - MEMORY_S * rateUs;
   const act = player.run().interventions.findLast(({ at }) => comparePositions(at, now) <= 0);
-  const write = isFast ? null : new TaleReader(player).now().write;
+  const write = isFast ? null : new LifecycleTracker(player).now().write;
   const isRecent = write !== null && !isPast(write, now.timeUs - rateUs);
   const begunUs = isFast ? leastUs : isRecent ? write.sinceUs : now.timeUs;
   const actUs = act && act.at.timeUs > leastUs ? act.at.timeUs : begunUs;
@@ -39,7 +39,7 @@ export async function worthWatching(player: RunPlayer, second: RunPlayer): Promi
   };
 }
 
-const isPast = (write: WriteTale, beforeUs: Micros): boolean =>
+const isPast = (write: WriteLifecycle, beforeUs: Micros): boolean =>
   isOver(write) && (write.passed.at(-1)?.timeUs ?? 0) < beforeUs;
 
 /** When the next commit is answered; the end of all patience where none is on its way. */

@@ -9,7 +9,7 @@ const VERSION = 1;
 /** Parameters of the frame's address that the element has as attributes. */
 const PARAMETERS = ['show', 'theme', 't', 'until', 'autoplay'] as const;
 /** A frame that is forbidden or out of reach says nothing, ever. */
-const PATIENCE_MS = 60_000;
+const READY_TIMEOUT_MS = 60_000;
 /** A frame is made when it is so near to the screen. */
 const NEAR = '400px';
 
@@ -129,7 +129,7 @@ class RedoScope extends HTMLElement {
       if (document.hidden) return this.#wait(frame);
       this.#silence = `${home?.href} is not responding.`;
       this.#giveUp(this.#silence);
-    }, PATIENCE_MS);
+    }, READY_TIMEOUT_MS);
   }
 
   #giveUp(why: string): void {

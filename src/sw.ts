@@ -44,7 +44,7 @@ const { scope } = worker.registration;
 const prefix = `redoscope ${scope} `;
 const cacheName = prefix + __VERSION__;
 /** A network that does not begin to answer within this time is as good as none. */
-const PATIENCE_MS = 4_000;
+const NETWORK_TIMEOUT_MS = 4_000;
 
 worker.addEventListener('install', (event) => event.waitUntil(keep()));
 worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
@@ -98,11 +98,11 @@ async function takeOver(): Promise<void> {
 }
 
 async function newest(request: Request, page: string): Promise<Response> {
-  const patience = new AbortController();
-  const timer = setTimeout(() => patience.abort(), PATIENCE_MS);
+  const controller = new AbortController();
+  const timer = setTimeout(() => controller.abort(), NETWORK_TIMEOUT_MS);
   try {
     // What the browser itself keeps may name pieces that are nowhere any more.
-    const { signal } = patience;
+    const { signal } = controller;
     const answer = await fetch(request, { cache: 'no-cache', redirect: 'follow', signal });
     if (answer.ok) return answer.redirected ? Response.redirect(answer.url) : answer;
     return (await keptPage(page)) ?? answer;

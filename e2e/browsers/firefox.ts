@@ -1,6 +1,6 @@
 import { type ElementHandle, type Frame, launch } from 'puppeteer-core';
 import { onPath } from '../../scripts/setup/programs.mjs';
-import { type InPage, PATIENCE_MS, type Tab } from './tab.ts';
+import { BROWSER_TIMEOUT_MS, type InPage, type Tab } from './tab.ts';
 
 /** Firefox as people have it, over WebDriver BiDi. It writes into `home`, and so do downloads. */
 export async function openFirefox(home: string): Promise<Tab> {
@@ -8,16 +8,16 @@ export async function openFirefox(home: string): Promise<Tab> {
     browser: 'firefox',
     executablePath: onPath(['firefox-esr']) ?? 'firefox-esr',
     env: { ...process.env, HOME: home },
-    timeout: PATIENCE_MS,
+    timeout: BROWSER_TIMEOUT_MS,
     extraPrefsFirefox: {
       'browser.download.folderList': 2,
       'browser.download.dir': home,
       // Firefox turns only a short touch into a click, and on a busy machine the driver's touches last seconds.
-      'apz.max_tap_time': PATIENCE_MS,
+      'apz.max_tap_time': BROWSER_TIMEOUT_MS,
     },
   });
   const page = await browser.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
+  page.setDefaultTimeout(BROWSER_TIMEOUT_MS);
   let frame: Frame = page.mainFrame();
   const call = <Given>(ask: InPage<Given, unknown>, given: Given): string =>
     `(${ask})(${JSON.stringify(given)})`;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test as base } from '@playwright/test';
 import { preview } from 'vite';
-import { PATIENCE_MS } from './tab.ts';
+import { BROWSER_TIMEOUT_MS } from './tab.ts';
 import { Visitor } from './visitor.ts';
 
 /** The built page at an origin where the browser has never been: a first visit, with nothing kept. */
@@ -44,7 +44,7 @@ export const test = base.extend<{ site: Site; visitor: Visitor }, { regular: Vis
       await tab.close();
       rmSync(home, { recursive: true, maxRetries: 10 });
     },
-    { scope: 'worker', timeout: 2 * PATIENCE_MS },
+    { scope: 'worker', timeout: 2 * BROWSER_TIMEOUT_MS },
   ],
   // biome-ignore lint/correctness/noEmptyPattern: as above
   site: async ({}, use) => {

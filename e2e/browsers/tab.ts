@@ -21,4 +21,4 @@ export interface Tab {
 export const ENTER = '\uE006';
 
 /** How long a browser may take for one thing: a busy machine is no failure. */
-export const PATIENCE_MS = 120_000;
+export const BROWSER_TIMEOUT_MS = 120_000;

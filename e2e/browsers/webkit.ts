@@ -3,14 +3,16 @@ import { once } from 'node:events';
 import { Builder, type WebElement } from 'selenium-webdriver';
 import { DriverService } from 'selenium-webdriver/remote/index.js';
 import { onPath } from '../../scripts/setup/programs.mjs';
-import { PATIENCE_MS, type Tab } from './tab.ts';
+import { BROWSER_TIMEOUT_MS, type Tab } from './tab.ts';
 
 /** A screen that nobody sees, on whichever display is free. */
 async function openScreen() {
   const words = ['-displayfd', '1', '-screen', '0', '1600x1200x24', '-nolisten', 'tcp'];
   const screen = spawn('Xvfb', words, { stdio: ['ignore', 'pipe', 'ignore'] });
   process.once('exit', () => screen.kill());
-  const [number] = await once(screen.stdout, 'data', { signal: AbortSignal.timeout(PATIENCE_MS) });
+  const [number] = await once(screen.stdout, 'data', {
+    signal: AbortSignal.timeout(BROWSER_TIMEOUT_MS),
+  });
   return { display: `:${Number(String(number))}`, close: () => screen.kill() };
 }
 
@@ -29,8 +31,8 @@ export async function openWebKit(home: string): Promise<Tab> {
     })
     .build();
   const driver = await new Builder()
-    .usingServer(await service.start(PATIENCE_MS))
-    .withCapabilities({ browserName: 'MiniBrowser', timeouts: { script: PATIENCE_MS } })
+    .usingServer(await service.start(BROWSER_TIMEOUT_MS))
+    .withCapabilities({ browserName: 'MiniBrowser', timeouts: { script: BROWSER_TIMEOUT_MS } })
     .build();
   return {
     goto: (address) => driver.get(address),

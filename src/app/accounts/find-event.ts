@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import type { Errand } from '../clock/errand.ts';
+import type { SlicedTask } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** Below 0 for what comes before the event wanted, above 0 for what comes after it; null when it does not say. */
@@ -21,7 +21,7 @@ function* firstPlaced(
   order: EventOrder,
   from: number,
   to: number,
-): Errand<Placed | null> {
+): SlicedTask<Placed | null> {
   for (let at = from; at <= to; at++) {
     const event = player.eventAt(at);
     const place = event && order(event);
@@ -39,7 +39,7 @@ function* firstPlaced(
 export function* findEvent(
   player: Events,
   order: EventOrder,
-): Errand<AuroraEvent | 'never' | 'not yet'> {
+): SlicedTask<AuroraEvent | 'never' | 'not yet'> {
   const { from, to } = player.kept();
   let [low, high] = [1, to];
   let isPassed = false;

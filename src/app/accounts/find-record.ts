@@ -3,7 +3,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
-import type { Errand } from '../clock/errand.ts';
+import type { SlicedTask } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type EventOrder, findEvent } from './find-event.ts';
 
@@ -53,7 +53,7 @@ export class RecordReader {
   }
 
   /** Null for one that came with the volume, or has yet to come. */
-  *now(): Errand<LogRecord | null> {
+  *now(): SlicedTask<LogRecord | null> {
     const run = this.#player.run();
     const isIt = ({ lsn }: LogRecord): boolean => lsn === this.#lsn;
     if (run !== this.#run || this.#found === 'not yet')

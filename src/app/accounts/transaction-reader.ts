@@ -4,7 +4,7 @@ import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
 import type { Position } from '../../sim/engine/time.ts';
-import type { Errand } from '../clock/errand.ts';
+import type { SlicedTask } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findEvent } from './find-event.ts';
 import { beginningOf } from './find-record.ts';
@@ -45,7 +45,7 @@ export class TransactionReader {
   }
 
   /** Only what has happened since it was asked last is read. */
-  *now(): Errand<Account> {
+  *now(): SlicedTask<Account> {
     const run = this.#player.run();
     const { config } = run.scenario;
     if (this.#txn < bootstrapVolume(config.volume, config).nextTxn) return { kind: 'older' };
@@ -58,7 +58,7 @@ export class TransactionReader {
     return { kind: 'told', following: yield* this.#follow() };
   }
 
-  *#find(): Errand {
+  *#find(): SlicedTask {
     this.#follower = null;
     this.#begun = yield* findEvent(this.#player, beginningOf(this.#txn));
     if (typeof this.#begun === 'string') return;
@@ -75,7 +75,7 @@ export class TransactionReader {
     }
   }
 
-  *#follow(): Errand<Following> {
+  *#follow(): SlicedTask<Following> {
     const now = this.#player.count();
     if (this.#follower === null || now < this.#count) {
       this.#follower = new Follower(followSubject(this.#player, this.#txn));

@@ -8,7 +8,7 @@ import { hindranceOf, isWaiting } from './hindrance.ts';
 import type { SqlRunner } from './sql-runner.ts';
 
 /** An ordinary answer takes a millisecond or two where messages take their usual time. */
-const PATIENCE_US = 20_000;
+const REPLY_TIMEOUT_US = 20_000;
 /** How long one looks at a question that will not be answered by itself. */
 const HOPELESS_US = 3_000;
 const LATE = 'The statement is taking longer than usual. Resume playback to keep waiting.';
@@ -69,7 +69,7 @@ function listen(player: RunPlayer, store: AppStore, act: Act): void {
       return event.flight.type === 'REPLY' && watch.isOver && !othersWait(player);
     },
     untilUs: () =>
-      Math.max(fromUs, watch.heardUs) + slowness * (isHopeless() ? HOPELESS_US : PATIENCE_US),
+      Math.max(fromUs, watch.heardUs) + slowness * (isHopeless() ? HOPELESS_US : REPLY_TIMEOUT_US),
     missed: () => {
       if (watch.isOver) return;
       const why = hindrances().find((each) => each !== null) ?? LATE;

@@ -27,11 +27,11 @@ export class TimeSlice {
  * Work that may be too long for one frame: it yields whenever the slice is used up, and leaves
  * everything in order at each yield, because it may never be gone on with.
  */
-export type Errand<T = void> = Generator<void, T, void>;
+export type SlicedTask<T = void> = Generator<void, T, void>;
 
 /** Does all of it at once. */
-export function finishedAtOnce<T>(errand: Errand<T>): T {
-  let step = errand.next();
-  while (!step.done) step = errand.next();
+export function finishedAtOnce<T>(task: SlicedTask<T>): T {
+  let step = task.next();
+  while (!step.done) step = task.next();
   return step.value;
 }

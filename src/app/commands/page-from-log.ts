@@ -21,7 +21,7 @@ const WAY: readonly (readonly [until: PageNote['type'], rateUs: Micros])[] = [
   ['page-admitted', 100],
 ];
 /** A page that nobody brings is not waited for longer. */
-const PATIENCE_US = 5_000;
+const STAGE_TIMEOUT_US = 5_000;
 
 const askedIn = ({ notes }: AuroraEvent): Asked | undefined =>
   notes.find((note) => note.type === 'page-requested');
@@ -36,7 +36,7 @@ function isMissing(player: RunPlayer): true | string {
 
 /** Plays until something has come. False when it has not, or somebody did something else meanwhile. */
 function playUntil(player: RunPlayer, comes: (event: AuroraEvent) => boolean): Promise<boolean> {
-  const untilUs = player.position().timeUs + PATIENCE_US;
+  const untilUs = player.position().timeUs + STAGE_TIMEOUT_US;
   let come = false;
   const see = (event: AuroraEvent): boolean => {
     come ||= comes(event);

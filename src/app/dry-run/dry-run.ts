@@ -1,7 +1,7 @@
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { Errand } from '../clock/errand.ts';
+import type { SlicedTask } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { DryRun, type DryRunReading } from './dry-run-reading.ts';
 import { sentencesOf } from './dry-run-words.ts';
@@ -38,7 +38,7 @@ export function* dryRun(
   player: Pick<RunPlayer, 'fork' | 'run'>,
   act: Act,
   { late, tell }: { late(): boolean; tell(foreseen: Foreseen): void },
-): Errand {
+): SlicedTask {
   const without = new DryRun(player.fork(null));
   const done = new DryRun(player.fork(act));
   let comparedUs = COMPARED_US;
@@ -126,7 +126,7 @@ function isBeyond(watched: DryRun, afterUs: Micros): boolean {
   return next === null || next > Math.min(afterUs, MOST_US) || watched.events >= MOST_EVENTS;
 }
 
-function* playUntil(watched: DryRun, late: () => boolean, isEnough: () => boolean): Errand {
+function* playUntil(watched: DryRun, late: () => boolean, isEnough: () => boolean): SlicedTask {
   for (let done = 1; !isEnough(); done++) {
     watched.step();
     if (done % CHUNK === 0 && late()) yield;

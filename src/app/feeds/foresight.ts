@@ -2,7 +2,7 @@ import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
-import { type Errand, SLICE_MS, TimeSlice } from '../clock/errand.ts';
+import { SLICE_MS, type SlicedTask, TimeSlice } from '../clock/errand.ts';
 import type { Frames } from '../clock/frames.ts';
 import type { dryRun, Foreseen } from '../dry-run/dry-run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -130,10 +130,10 @@ export class Foresight {
     const key = JSON.stringify(question.act);
     const known = this.#answers.get(key);
     if (known) this.#answered(known);
-    else this.#goOn(this.#errand(this.#dryRun, question.act, key));
+    else this.#goOn(this.#createTask(this.#dryRun, question.act, key));
   }
 
-  #errand(run: typeof dryRun, act: Act, key: string): Errand {
+  #createTask(run: typeof dryRun, act: Act, key: string): SlicedTask {
     // What was answered for the moment before stays until there is something better.
     const before = this.#parts.store.getState().foreseen?.answer ?? null;
     const tell = (foreseen: Foreseen): void => {
@@ -153,11 +153,11 @@ export class Foresight {
   }
 
   /** One piece, and the next in a task of its own. */
-  #goOn(errand: Errand): void {
+  #goOn(task: SlicedTask): void {
     const { player } = this.#parts;
     this.#slice.begin(player.state() === 'playing' ? PLAYING_MS : SLICE_MS);
-    if (errand.next().done) return;
-    this.#later = this.#parts.frames.after(0, () => this.#goOn(errand));
+    if (task.next().done) return;
+    this.#later = this.#parts.frames.after(0, () => this.#goOn(task));
   }
 
   #answered(foreseen: Foreseen): void {

@@ -7,7 +7,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { afterAll, type Micros, type Position, START } from '../../sim/engine/time.ts';
-import { type Errand, TimeSlice } from '../clock/errand.ts';
+import { type SlicedTask, TimeSlice } from '../clock/errand.ts';
 import type { Frames } from '../clock/frames.ts';
 import type { Direction, Grain, PlayerState } from '../run/contract.ts';
 import type { Loop } from '../run/course.ts';
@@ -345,7 +345,7 @@ export class TimelinePlayer implements RunPlayer {
     if (this.awaits()) this.pause();
   }
 
-  #jump(way: () => Errand<unknown>): void {
+  #jump(way: () => SlicedTask<unknown>): void {
     this.#do(() => {
       this.#chart.send({ type: 'JUMP' });
       this.#fault = null;
@@ -354,13 +354,13 @@ export class TimelinePlayer implements RunPlayer {
     });
   }
 
-  *#stepBack(grain: Grain): Errand {
+  *#stepBack(grain: Grain): SlicedTask {
     const undone = this.count();
     yield* this.#head.back(grain);
     this.#undid = undone > 0 ? undone : null;
   }
 
-  *#stepForward(goal: Goal): Errand {
+  *#stepForward(goal: Goal): SlicedTask {
     const found = yield* this.#head.beginStep(goal, this.rateUs());
     if (!found) this.#parts.nothingAhead(typeof goal === 'string' ? goal : 'beat');
     else if (this.#parts.reducedMotion()) this.#head.finishStep();
@@ -394,8 +394,8 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   /** Does the first slice of something in place of what is under way; `plays`: time runs on afterwards. */
-  #begin(errand: Errand<unknown>, { plays = false, isStep = false } = {}): void {
-    this.#underWay.begin(errand, { plays, isStep });
+  #begin(task: SlicedTask<unknown>, { plays = false, isStep = false } = {}): void {
+    this.#underWay.begin(task, { plays, isStep });
     this.#goOn();
   }
 

@@ -11,7 +11,7 @@ import {
   type Position,
   START,
 } from '../../sim/engine/time.ts';
-import { CHUNK, type Errand, type TimeSlice } from '../clock/errand.ts';
+import { CHUNK, type SlicedTask, type TimeSlice } from '../clock/errand.ts';
 import type { Grain } from '../run/contract.ts';
 import type { OpenTimeline, RunTimeline } from '../run/run-timeline.ts';
 import { Pace, stepMs } from './playback.ts';
@@ -146,14 +146,14 @@ export class Playhead {
     this.#arrived();
   }
 
-  *seek(to: Position): Errand {
+  *seek(to: Position): SlicedTask {
     this.#leaveStep();
     this.#timeline.leap(to);
     yield* this.#goOn(to);
   }
 
   /** The same moment under other interventions. */
-  *rerun(run: Run, at: Position): Errand {
+  *rerun(run: Run, at: Position): SlicedTask {
     this.#leaveStep();
     const shownUs = this.#shownUs;
     this.#timeline.replan(run.interventions);
@@ -166,7 +166,7 @@ export class Playhead {
   }
 
   /** On to a place ahead, showing how far it has come whenever a slice is used up. */
-  *#goOn(to: Position): Errand {
+  *#goOn(to: Position): SlicedTask {
     this.#origins = [];
     const fromUs = this.#timeline.position.timeUs;
     while (!this.#timeline.onward(to, CHUNK)) {
@@ -195,7 +195,7 @@ export class Playhead {
    * Goes on at once to shortly before the next beat, as long as that saves `leastUs`. Gives the stretch that
    * is not shown; null when there is none.
    */
-  *skipIdle({ leadUs, leastUs, limitUs }: SkipLimits, stops: Stops): Errand<Skip | null> {
+  *skipIdle({ leadUs, leastUs, limitUs }: SkipLimits, stops: Stops): SlicedTask<Skip | null> {
     const beat = yield* findForward(this.#timeline, this.#grains, 'beat', this.#slice);
     const fromUs = this.#shownUs;
     const toUs = Math.min((beat?.timeUs ?? fromUs) - leadUs, limitUs);
@@ -206,7 +206,7 @@ export class Playhead {
   }
 
   /** Goes straight to the event that asks to stop, or to a time before it. True when that event has come. */
-  *seekStop(toUs: number, stops: Stops): Errand<boolean> {
+  *seekStop(toUs: number, stops: Stops): SlicedTask<boolean> {
     this.#leaveStep();
     this.#origins = [];
     const fromUs = this.#shownUs;
@@ -223,7 +223,7 @@ export class Playhead {
   }
 
   /** Prepares a step forward. False when nothing of the kind is on its way. */
-  *beginStep(goal: Goal, rateUs: number): Errand<boolean> {
+  *beginStep(goal: Goal, rateUs: number): SlicedTask<boolean> {
     this.#leaveStep();
     const target = yield* findForward(this.#timeline, this.#grains, goal, this.#slice);
     if (target === null) return false;
@@ -268,7 +268,7 @@ export class Playhead {
   }
 
   /** The same, event by event. False when one on its way asked to stop there. */
-  *finishWatched(stops: Stops): Errand<boolean> {
+  *finishWatched(stops: Stops): SlicedTask<boolean> {
     const stepping = this.#stepping;
     if (stepping === null || stops === null) {
       this.finishStep();
@@ -296,7 +296,7 @@ export class Playhead {
   }
 
   /** Undoes the last event, or all of them back to one of a coarser grain. */
-  *back(grain: Grain): Errand {
+  *back(grain: Grain): SlicedTask {
     this.#leaveStep();
     if (grain === 'event') {
       yield* this.#backOne();
@@ -317,7 +317,7 @@ export class Playhead {
     return true;
   }
 
-  *#backOne(): Errand {
+  *#backOne(): SlicedTask {
     const { count, position } = this.#timeline;
     if (this.#comeBack((origin) => origin.count === count - 1)) return;
     const origins = this.#origins;

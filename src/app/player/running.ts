@@ -1,6 +1,6 @@
 import type { Run } from '../../scenario/run.ts';
 import { afterAll, type Micros, type Position } from '../../sim/engine/time.ts';
-import type { Errand } from '../clock/errand.ts';
+import type { SlicedTask } from '../clock/errand.ts';
 import type { Grain } from '../run/contract.ts';
 import { Course, type Loop } from '../run/course.ts';
 import type { Awaited, Skipped } from '../run/run-player.ts';
@@ -97,7 +97,7 @@ export class Running {
   }
 
   /** Lets the time of a frame pass. What leads on from there when that is no frame; null when it is. */
-  pass(wallMs: number): Errand | null {
+  pass(wallMs: number): SlicedTask | null {
     const { head, guided, pause } = this.#parts;
     this.#idleness.pass(wallMs);
     const roomUs = this.#limitUs() - head.shownUs;
@@ -114,7 +114,7 @@ export class Running {
   }
 
   /** One still picture of reduced motion: what is waited for, else the next beat. */
-  still(): Errand {
+  still(): SlicedTask {
     if (this.awaits) return this.#fetch();
     const from = this.#turn();
     if (from !== null) return this.#parts.head.seek(from);
@@ -122,13 +122,13 @@ export class Running {
   }
 
   /** Nobody has to sit through every beat on the way to what they wait for. */
-  *#fetch(): Errand {
+  *#fetch(): SlicedTask {
     const { head, pause } = this.#parts;
     if (yield* head.seekStop(this.#limitUs(), this.#pauseAt())) pause();
     else this.#isInVain();
   }
 
-  *#stillMoment(): Errand {
+  *#stillMoment(): SlicedTask {
     const { head, pause } = this.#parts;
     const toUs = Math.min(this.#limitUs(), head.shownUs + (this.#rateUs * STILL_MS) / 1_000);
     const stopped = yield* head.seekStop(toUs, this.#pauseAt());
@@ -136,7 +136,7 @@ export class Running {
     if (stopped || this.beginning() !== null) pause();
   }
 
-  *#stillBeat(): Errand {
+  *#stillBeat(): SlicedTask {
     const { head, nothingAhead, pause } = this.#parts;
     const limitUs = this.#limitUs();
     const found = yield* head.beginStep('beat', this.#rateUs);
@@ -191,7 +191,7 @@ export class Running {
   }
 
   /** Nothing has happened for a while: on to what comes next. */
-  *#skipIdle(): Errand {
+  *#skipIdle(): SlicedTask {
     const { head, pause } = this.#parts;
     const limits = { ...skipSpans(this.#rateUs), limitUs: this.#limitUs() };
     const skip = yield* head.skipIdle(limits, this.#pauseAt());

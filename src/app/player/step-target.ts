@@ -1,6 +1,6 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { type Position, START } from '../../sim/engine/time.ts';
-import { CHUNK, type Errand, type TimeSlice } from '../clock/errand.ts';
+import { CHUNK, type SlicedTask, type TimeSlice } from '../clock/errand.ts';
 import type { Grain } from '../run/contract.ts';
 import type { RunTimeline } from '../run/run-timeline.ts';
 
@@ -39,7 +39,7 @@ export function* findForward(
   grains: Grains,
   goal: Goal,
   slice: TimeSlice,
-): Errand<Position | null> {
+): SlicedTask<Position | null> {
   if (goal === 'event') return nextPlace(timeline);
   const comeBack = timeline.mark();
   const target = yield* lookAhead(timeline, endOf(grains, goal), slice, comeBack);
@@ -59,7 +59,7 @@ function* lookAhead(
   ends: (event: AuroraEvent) => boolean,
   slice: TimeSlice,
   comeBack: () => void,
-): Errand<Position | null> {
+): SlicedTask<Position | null> {
   for (let looked = 1; looked <= FARTHEST; looked++) {
     const event = timeline.stepForward();
     if (event === null) return null;
@@ -79,7 +79,7 @@ export function* findBack(
   grains: Grains,
   grain: Grain,
   slice: TimeSlice,
-): Errand<Position> {
+): SlicedTask<Position> {
   const ends = endOf(grains, grain);
   let oldest: Position = START;
   for (let count = timeline.count - 1; count > 0; count--) {

@@ -1,4 +1,4 @@
-import type { Errand } from '../clock/errand.ts';
+import type { SlicedTask } from '../clock/errand.ts';
 
 interface Kind {
   /** Time runs on when it is done. */
@@ -10,12 +10,12 @@ const NOTHING: Kind = { plays: false, isStep: false };
 
 /** The one errand that is under way, if any, and whoever waits for its end. */
 export class UnderWay {
-  #errand: Errand<unknown> | null = null;
+  #task: SlicedTask<unknown> | null = null;
   #kind = NOTHING;
   #waiting: ((done: boolean) => void)[] = [];
 
   get busy(): boolean {
-    return this.#errand !== null;
+    return this.#task !== null;
   }
   get plays(): boolean {
     return this.#kind.plays;
@@ -25,9 +25,9 @@ export class UnderWay {
   }
 
   /** Puts an errand in place of the one under way, which is thereby ended. */
-  begin(errand: Errand<unknown>, kind: Kind): void {
+  begin(task: SlicedTask<unknown>, kind: Kind): void {
     this.end();
-    this.#errand = errand;
+    this.#task = task;
     this.#kind = kind;
   }
 
@@ -38,7 +38,7 @@ export class UnderWay {
 
   /** Does one slice. True when that was the last. */
   goOn(): boolean {
-    if (this.#errand !== null && !this.#errand.next().done) return false;
+    if (this.#task !== null && !this.#task.next().done) return false;
     this.#settle(true);
     return true;
   }
@@ -54,7 +54,7 @@ export class UnderWay {
   }
 
   #settle(done: boolean): void {
-    this.#errand = null;
+    this.#task = null;
     this.#kind = NOTHING;
     const waiting = this.#waiting;
     this.#waiting = [];

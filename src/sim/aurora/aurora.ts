@@ -160,6 +160,12 @@ function loadInput({ config, replicas }: Cluster): Load {
 }
 
 function clientInput({ config: { detection, engine } }: Cluster, id: ActorId): ClientInput {
-  const patienceUs = detection.endpointUs;
-  return { id, session: sessionOfClient(id), application: isApplication(id), engine, patienceUs };
+  const replyTimeoutUs = detection.endpointUs;
+  return {
+    id,
+    session: sessionOfClient(id),
+    application: isApplication(id),
+    engine,
+    replyTimeoutUs,
+  };
 }

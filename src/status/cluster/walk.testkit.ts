@@ -26,7 +26,7 @@ const TROUBLE: readonly f.Fault[] = [
 ];
 
 /** How long anything may take in so small a cluster: a new instance, a new copy. */
-const PATIENCE_US = millis(8_000);
+const PROGRESS_TIMEOUT_US = millis(8_000);
 const LOOK_US = millis(50);
 const MOST_TURNS = 60;
 
@@ -95,7 +95,7 @@ export class Walk {
     const at = this.#world.position;
     const fork = this.#world.fork([{ at, act: { op: 'write', count: 1 } }]) as World;
     const before = commitsIn(fork);
-    while (fork.position.timeUs < at.timeUs + PATIENCE_US) {
+    while (fork.position.timeUs < at.timeUs + PROGRESS_TIMEOUT_US) {
       runTo(fork, fork.position.timeUs + LOOK_US);
       if (commitsIn(fork) > before || this.situation(fork)?.isHalted) return true;
     }
@@ -106,7 +106,7 @@ export class Walk {
   changes(): boolean {
     const before = standing(viewOf(this.#world));
     const fork = this.#world.fork([]) as World;
-    const untilUs = fork.position.timeUs + PATIENCE_US;
+    const untilUs = fork.position.timeUs + PROGRESS_TIMEOUT_US;
     while (fork.position.timeUs < untilUs) {
       runTo(fork, fork.position.timeUs + LOOK_US);
       if (standing(viewOf(fork)) !== before) return true;

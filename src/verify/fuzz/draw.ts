@@ -65,7 +65,7 @@ export function scheduleOf(
     seed,
     interventions: [...drawn.toSorted((a, b) => a.at.timeUs - b.at.timeUs), ...healing],
     healedUs: heals ? lengthUs : null,
-    endUs: heals ? lengthUs + (profile.patienceUs ?? RECOVERY_US) : lengthUs,
+    endUs: heals ? lengthUs + (profile.recoveryTimeoutUs ?? RECOVERY_US) : lengthUs,
     excused,
     ...(profile.boundsCommitStalls && { boundsCommitStalls: true }),
   };

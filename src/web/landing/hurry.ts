@@ -5,13 +5,13 @@ import { behindIn } from '../../status/components/behind.ts';
 import { isStarting } from '../../status/components/machines.ts';
 
 /** A machine takes 50 ms to start: two seconds of the screen. */
-const HURRY_US = 25_000;
+const FAST_FORWARD_RATE_US = 25_000;
 
 const isOnItsWay = ({ hosts, groups }: ClusterView): boolean =>
   hosts.some(isStarting) || groups.some((group) => behindIn(group).length > 0);
 
 /** Lets time run faster while a machine is on its way back, and as before afterwards. */
-export class Hurry {
+export class AutoFastForward {
   readonly #player: RunPlayer;
   #beforeUs: number | null = null;
 
@@ -22,10 +22,10 @@ export class Hurry {
   follow(view: ClusterView): void {
     const player = this.#player;
     if (player.state() !== 'playing' || !isOnItsWay(view)) this.end();
-    else if (this.#beforeUs === null && player.rateUs() <= HURRY_US) {
+    else if (this.#beforeUs === null && player.rateUs() <= FAST_FORWARD_RATE_US) {
       // A link that was copied meanwhile opens in a hurry.
-      this.#beforeUs = player.rateUs() === HURRY_US ? FIRST_RATE_US : player.rateUs();
-      player.setRate(HURRY_US);
+      this.#beforeUs = player.rateUs() === FAST_FORWARD_RATE_US ? FIRST_RATE_US : player.rateUs();
+      player.setRate(FAST_FORWARD_RATE_US);
     }
   }
 
@@ -34,6 +34,6 @@ export class Hurry {
     if (beforeUs === null) return;
     this.#beforeUs = null;
     // Somebody may have chosen another speed meanwhile.
-    if (this.#player.rateUs() === HURRY_US) this.#player.setRate(beforeUs);
+    if (this.#player.rateUs() === FAST_FORWARD_RATE_US) this.#player.setRate(beforeUs);
   }
 }

@@ -11,7 +11,7 @@ import { interventionsUpTo } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { afterAll } from '../../sim/engine/time.ts';
 import { Dial } from './dial.ts';
-import { Hurry } from './hurry.ts';
+import { AutoFastForward } from './hurry.ts';
 import { TrackMarks } from './marks.ts';
 import { createSimplePicture, type SimpleSpot } from './picture.ts';
 import { type Read, readMoment } from './read-moment.ts';
@@ -68,7 +68,7 @@ export class SimpleStage {
   readonly #fade = element('div', styles['fade']);
   readonly #reader: LifecycleTracker;
   readonly #marks: TrackMarks;
-  readonly #hurry: Hurry;
+  readonly #fastForward: AutoFastForward;
   /** Loaded by the first step. */
   #steps: Stepping | null = null;
   #asked: (OriginQuestion & { readonly count: number }) | null = null;
@@ -94,7 +94,7 @@ export class SimpleStage {
     this.#openQuestions = openQuestions;
     this.#reader = new LifecycleTracker(player);
     this.#marks = new TrackMarks(player);
-    this.#hurry = new Hurry(player);
+    this.#fastForward = new AutoFastForward(player);
     this.#dial = new Dial(player);
     this.#bar = new TimeBar(player, {
       play: () => (player.plays() ? player.pause() : player.play()),
@@ -150,7 +150,7 @@ export class SimpleStage {
       if (!this.root.isConnected) this.#container.append(this.root);
     } else {
       this.root.remove();
-      this.#hurry.end();
+      this.#fastForward.end();
     }
     this.#arrange();
   }
@@ -230,7 +230,7 @@ export class SimpleStage {
     // Keys and commands let time run as well.
     if (player.state() === 'playing') this.#steps?.walk.watch();
     const read = this.#now();
-    this.#hurry.follow(read.view);
+    this.#fastForward.follow(read.view);
     const layout = this.#layout;
     const steps = this.#stepping();
     const time = {

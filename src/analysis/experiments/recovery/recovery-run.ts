@@ -20,7 +20,7 @@ import type { BaselineWorld } from '../../../sim/mysql/view.ts';
 export const WRITES_PER_SECOND = 400;
 const DOWN_US = millis(10);
 /** A recovery that takes longer is a fault. */
-const PATIENCE_US = seconds(10);
+const RECOVERY_TIMEOUT_US = seconds(10);
 
 /** A writer that dies under load, and starts again with an empty cache. */
 export interface Crash {
@@ -95,7 +95,11 @@ export function auroraRecovery(crash: Crash): Recovered {
   const world = openWorld(runOf(crash));
   const fromUs = crashUs(crash);
   const pages = new Set<number>();
-  for (let now = world.step(); now && now.timeUs < fromUs + PATIENCE_US; now = world.step()) {
+  for (
+    let now = world.step();
+    now && now.timeUs < fromUs + RECOVERY_TIMEOUT_US;
+    now = world.step()
+  ) {
     if (now.timeUs <= fromUs) continue;
     for (const { message } of now.sent) if (message.type === 'READ_PAGE') pages.add(message.page);
     const opened = now.notes.find((note) => note.type === 'volume-opened');
@@ -107,7 +111,7 @@ export function auroraRecovery(crash: Crash): Recovered {
 /** MySQL has room for all of the log, and its last checkpoint is where the run begins. */
 export function mysqlRecovery(crash: Crash): Recovered {
   const run = runOf(crash);
-  const untilUs = crashUs(crash) + PATIENCE_US;
+  const untilUs = crashUs(crash) + RECOVERY_TIMEOUT_US;
   const model = baselineModel({
     ...baselineConfigOf(run.scenario.config),
     logRecords: 100 * crash.transactions,

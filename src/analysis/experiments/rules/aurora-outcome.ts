@@ -7,7 +7,7 @@ import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { availabilityOf, firstStanding, standingAfter } from '../../history/track/standing.ts';
-import { type CommitWait, patienceUs, type RuleOutcome, Stopwatch } from './outcome.ts';
+import { type CommitWait, commitDeadlineUs, type RuleOutcome, Stopwatch } from './outcome.ts';
 
 /** Plays a run on Aurora's storage and counts what its clients had of it in the stretch from 0. */
 export function auroraOutcome(run: Run, untilUs: Micros): RuleOutcome {
@@ -18,7 +18,7 @@ export function auroraOutcome(run: Run, untilUs: Micros): RuleOutcome {
   const readable = new Stopwatch(untilUs);
   let standing = firstStanding(config);
   for (let nextUs = world.nextUs(); nextUs !== null; nextUs = world.nextUs()) {
-    if (nextUs > untilUs && (clients.isContent || nextUs > patienceUs(untilUs))) break;
+    if (nextUs > untilUs && (clients.isContent || nextUs > commitDeadlineUs(untilUs))) break;
     const event = world.step();
     if (event === null) break;
     clients.read(event);

@@ -22,7 +22,7 @@ export const hurriesRounds = ({ engine }: ClusterConfig): boolean =>
   playsBy(engine, 'repair waits for no round');
 
 /** Where failures come as often as here, they are noticed and repaired as quickly. */
-export const hurried = (config: ClusterConfig): ClusterConfig => ({
+export const withFastRepair = (config: ClusterConfig): ClusterConfig => ({
   ...config,
   segmentBytes: 10_000_000,
   // A hundredth, like the time to notice.

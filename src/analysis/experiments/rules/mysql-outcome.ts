@@ -8,7 +8,7 @@ import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
 import { INSTANCES, MIRRORS, VOLUMES, ZONES, type Zone } from '../../../sim/mysql/places.ts';
 import type { Mysql } from '../../../sim/mysql/server/mysql.ts';
 import type { BaselineWorld } from '../../../sim/mysql/view.ts';
-import { type CommitWait, patienceUs, type RuleOutcome, Stopwatch } from './outcome.ts';
+import { type CommitWait, commitDeadlineUs, type RuleOutcome, Stopwatch } from './outcome.ts';
 
 /** The same run on MySQL and mirrored volumes. Nothing there is ever lost for good, so no write is. */
 export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
@@ -38,7 +38,7 @@ export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
 function goesOn(world: BaselineWorld, untilUs: Micros): boolean {
   const nextUs = world.nextUs() ?? Number.POSITIVE_INFINITY;
   if (nextUs <= untilUs) return true;
-  return nextUs <= patienceUs(untilUs) && waitingIn(world, untilUs).length > 0;
+  return nextUs <= commitDeadlineUs(untilUs) && waitingIn(world, untilUs).length > 0;
 }
 
 const answeredIn = ({ timeUs, notes }: BaselineEvent): readonly CommitWait[] =>

@@ -22,7 +22,7 @@ export interface RuleOutcome {
 }
 
 /** Whoever waits when the stretch ends is waited for as long again. */
-export const patienceUs = (untilUs: Micros): Micros => 2 * untilUs;
+export const commitDeadlineUs = (untilUs: Micros): Micros => 2 * untilUs;
 
 /** Adds up how long something was the case within a stretch that begins at 0, when it is. */
 export class Stopwatch {

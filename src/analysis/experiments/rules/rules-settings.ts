@@ -1,6 +1,6 @@
 import type { Run } from '../../../scenario/run.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
-import { type FailureRates, hurried } from './failures.ts';
+import { type FailureRates, withFastRepair } from './failures.ts';
 import { comparedRule, type RuleId } from './rule.ts';
 
 /** More than these are not told apart at a glance. */
@@ -91,7 +91,7 @@ export function conditionsOf({ run, asked }: RulesSetup): Conditions {
   const workload = { ...scenario.config.workload, on: true, perSecond: asked.load };
   // Under every rule a lost copy has nodes to go to.
   const hostsPerZone = Math.max(LEAST_HOSTS, scenario.config.hostsPerZone);
-  const config = hurried({ ...scenario.config, workload, hostsPerZone });
+  const config = withFastRepair({ ...scenario.config, workload, hostsPerZone });
   const every = (ms: number): Micros | null => (ms === 0 ? null : millis(ms));
   return {
     run: { ...run, scenario: { ...scenario, config }, interventions: [] },

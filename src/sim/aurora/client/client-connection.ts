@@ -38,7 +38,7 @@ export interface Client {
   readonly tries: number;
   /** Whether a look at a missing answer is due, and after how long. */
   readonly patient: boolean;
-  readonly patienceUs: Micros;
+  readonly replyTimeoutUs: Micros;
 }
 
 export interface ClientInput {
@@ -46,7 +46,7 @@ export interface ClientInput {
   readonly session: SessionId;
   readonly application: boolean;
   readonly engine: EngineVersion;
-  readonly patienceUs: Micros;
+  readonly replyTimeoutUs: Micros;
 }
 
 /** A connection that has not been used yet: it takes the first writer for the writer. */
@@ -55,7 +55,7 @@ export const newClient = ({
   session,
   application,
   engine,
-  patienceUs,
+  replyTimeoutUs,
 }: ClientInput): Client => ({
   id,
   session,
@@ -73,7 +73,7 @@ export const newClient = ({
   batches: 0,
   tries: 0,
   patient: false,
-  patienceUs,
+  replyTimeoutUs,
 });
 
 /** Written out: a spread costs V8 twenty times as much. */
@@ -94,7 +94,7 @@ export const copyOf = (client: Client): Mutable<Client> => ({
   batches: client.batches,
   tries: client.tries,
   patient: client.patient,
-  patienceUs: client.patienceUs,
+  replyTimeoutUs: client.replyTimeoutUs,
 });
 
 /** As much of a client as tells what an answer means to it. */

@@ -55,12 +55,12 @@ export function lookUp(
   client: Client,
   { atUs }: Delivery<Signal<'PATIENCE_OVER'>>,
 ): Outcome<Client> {
-  const { current, sinceUs, patienceUs } = client;
+  const { current, sinceUs, replyTimeoutUs } = client;
   const next = copyOf(client);
   next.patient = current !== null;
   if (!next.patient) return [next, []];
-  const effects: Effect[] = [arm('patience', patienceUs, signal('PATIENCE_OVER'))];
-  const isLate = sinceUs !== null && atUs - sinceUs >= patienceUs;
+  const effects: Effect[] = [arm('patience', replyTimeoutUs, signal('PATIENCE_OVER'))];
+  const isLate = sinceUs !== null && atUs - sinceUs >= replyTimeoutUs;
   if (isLate && current?.endpoint === CLUSTER) effects.push(resolving());
   return [next, effects];
 }

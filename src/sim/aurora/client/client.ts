@@ -84,7 +84,7 @@ function ask(client: Mutable<Client>, { endpoint, statement, text }: Waiting): O
     : { type: 'QUERY', session, begins, statement, text };
   const effects: Effect[] = [send(address, query)];
   if (endpoint === CLUSTER && !client.patient) {
-    effects.push(arm('patience', client.patienceUs, signal('PATIENCE_OVER')));
+    effects.push(arm('patience', client.replyTimeoutUs, signal('PATIENCE_OVER')));
     client.patient = true;
   }
   client.endpoint = address;

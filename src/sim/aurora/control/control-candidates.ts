@@ -9,7 +9,7 @@ import { hostFor } from './control-hosts.ts';
 import {
   type GroupWork,
   membershipIn,
-  PATIENCE,
+  REPAIR_TIMEOUT_ROUNDS,
   type Repair,
   type Wanted,
   withMembership,
@@ -19,7 +19,7 @@ import {
 
 /**
  * A look at one wanted member: a host is asked to carry it, or the next one when the last has not answered
- * for `PATIENCE` rounds (SIGMOD'18 §4.1; the patience is a protocol choice).
+ * for `REPAIR_TIMEOUT_ROUNDS` rounds (SIGMOD'18 §4.1; the patience is a protocol choice).
  */
 export function withCandidate(
   repair: Repair,
@@ -32,7 +32,7 @@ export function withCandidate(
   if (work === undefined || wanted === undefined) return repair;
   const silent = wanted.silent + 1;
   const waited = wanted.waited + 1;
-  const isAsked = wanted.candidate !== null && silent < PATIENCE;
+  const isAsked = wanted.candidate !== null && silent < REPAIR_TIMEOUT_ROUNDS;
   if (wanted.added || wanted.joined || isAsked)
     return withWanted(repair, work, { ...wanted, silent, waited });
   const membership = membershipIn(repair, group);

@@ -18,7 +18,7 @@ import type { Control } from './control-state.ts';
 /** How long the control plane waits before it looks again whether a host can be taken down. */
 const PATCH_AGAIN_US = 500_000;
 /** A host that is not back after so long is left to the repair of its segments. */
-const PATCH_PATIENCE_US = 5_000_000;
+const PATCH_TIMEOUT_US = 5_000_000;
 
 /**
  * A host, a zone or the whole fleet is patched: one host after the other, one zone after the other, so
@@ -60,7 +60,7 @@ function nextHost(control: Control, atUs: Micros, told: readonly Effect[] = []):
       ...told,
       send(host, signal('TAKE_DOWN')),
       note({ type: 'patch', host, state: 'begun', left: queue.length, tookUs: 0 }),
-      arm('patch', PATCH_PATIENCE_US, signal('PATCH_NEXT')),
+      arm('patch', PATCH_TIMEOUT_US, signal('PATCH_NEXT')),
     ],
   ];
 }

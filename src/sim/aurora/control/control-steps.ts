@@ -19,7 +19,13 @@ import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { lettered, quorumText } from '../volume/view-quorum.ts';
 import type { Control } from './control-state.ts';
-import { type GroupWork, membershipIn, PATIENCE, replaced, type Wanted } from './control-work.ts';
+import {
+  type GroupWork,
+  membershipIn,
+  REPAIR_TIMEOUT_ROUNDS,
+  replaced,
+  type Wanted,
+} from './control-work.ts';
 
 /** Changes of one group that go on together: expressions double with each (protocol choice). */
 const MOST_AT_ONCE = 2;
@@ -43,7 +49,7 @@ export function recordedBy(
 ): { readonly recorded: boolean; readonly settled: boolean } {
   const has = (id: SegmentId): boolean => reports.some(({ segment }) => segment === id);
   const settled = satisfies(writeSet(membership), has);
-  const fenced = rounds >= PATIENCE && satisfies(readSet(membership), has);
+  const fenced = rounds >= REPAIR_TIMEOUT_ROUNDS && satisfies(readSet(membership), has);
   return { recorded: settled || fenced, settled };
 }
 
@@ -125,7 +131,7 @@ function stepFor(
     return { membership: next, work: after, told: stepNote(next, 'added', candidate, segment) };
   }
   if (candidate === null) return null;
-  if (answered || wanted.silent >= PATIENCE) return back(membership, work, wanted);
+  if (answered || wanted.silent >= REPAIR_TIMEOUT_ROUNDS) return back(membership, work, wanted);
   return fill(control, membership, work, wanted) ?? finish(control, membership, work, wanted);
 }
 
@@ -135,7 +141,7 @@ function isMistaken(
   { reports }: GroupWork,
   { reason, joined, waited, segment, said }: Wanted,
 ): boolean {
-  if (reason !== 'suspected' || joined || waited < PATIENCE) return false;
+  if (reason !== 'suspected' || joined || waited < REPAIR_TIMEOUT_ROUNDS) return false;
   const report = reports.find((each) => each.segment === segment);
   const isNews = report !== said || !playsBy(repair.settings.engine, 'old words clear nobody');
   return isNews && (report?.based ?? false);

@@ -174,7 +174,7 @@ export const withMembership = (repair: Repair, membership: Membership): Repair =
 });
 
 /** Rounds after which an order to a host, or a step, counts as unanswered (protocol choice). */
-export const PATIENCE = 5;
+export const REPAIR_TIMEOUT_ROUNDS = 5;
 
 /** The next look at a group that changes. */
 export function roundSoon(group: GroupId, inUs: Micros): Effect {

@@ -24,7 +24,7 @@ import { withSurvivingCache } from './surviving-cache.ts';
 
 /** How often the instant is looked for, and for how long (protocol choice). */
 const LOOK_EVERY_US = 1_000;
-const PATIENCE_US = 5_000_000;
+const QUIESCE_TIMEOUT_US = 5_000_000;
 /** For so long a patch that was given up is part of how things stand. */
 const REMEMBERED_US = 1_000_000;
 
@@ -64,7 +64,7 @@ export function lookAgain(writer: Writer, { atUs }: Delivery): Outcome<Writer> {
   const again = arm('patch', LOOK_EVERY_US, signal('PATCH'));
   const forUs = waitedUs(writer, atUs);
   const isWaiting = writer.patch?.phase === 'waiting';
-  if (isWaiting && forUs < PATIENCE_US) return [writer, [again]];
+  if (isWaiting && forUs < QUIESCE_TIMEOUT_US) return [writer, [again]];
   const phase = isWaiting ? 'given up' : 'waiting';
   return [
     { ...writer, patch: { phase, sinceUs: atUs } },

@@ -16,7 +16,7 @@ import { askIfNewer, isBased } from './segment-membership.ts';
 import { storedAs } from './stored-page.ts';
 
 /** Once so many ticks have taught nothing, the period is ten times as long: a dead peer costs little. */
-const PATIENCE_TICKS = 3;
+const TICKS_BEFORE_BACKOFF = 3;
 const QUIET_PERIOD = { fromUs: 500_000, toUs: 1_500_000 };
 /** The draw from a tick's luck that decides which peer is asked. */
 const WHICH_PEER = 7;
@@ -49,7 +49,7 @@ function turn(segment: Segment, luck: number, ask: boolean): Outcome<Segment> {
   }
   const peers = ask || segment.ahead.length > 0 ? segment.peers : behind(segment);
   const peer = peers[below(redraw(luck, WHICH_PEER), peers.length)];
-  const quiet = segment.quietTicks >= PATIENCE_TICKS;
+  const quiet = segment.quietTicks >= TICKS_BEFORE_BACKOFF;
   const effects: Effect[] = [
     arm('gossip', quiet ? QUIET_PERIOD : GOSSIP_PERIOD, signal('GOSSIP_TICK')),
   ];

@@ -20,7 +20,7 @@ const BUSY_QUEUE = 4;
 /** Put-off work looks again after this long. */
 const PUT_OFF_US = 5_000;
 /** Background work that waited so long may wait no longer (protocol choice). */
-const PATIENCE_US = 500_000;
+const MAX_DEFERRAL_US = 500_000;
 /** What a throttled read or write takes longer. */
 const THROTTLE_US = 2_000;
 
@@ -78,7 +78,7 @@ export function backgroundTurn(
   const head = background[0];
   if (head === undefined) return [node, NO_EFFECTS];
   const busy = queue.length >= BUSY_QUEUE;
-  const late = atUs - head.sinceUs >= PATIENCE_US;
+  const late = atUs - head.sinceUs >= MAX_DEFERRAL_US;
   const waiting = background.length;
   const next = copyOf(node);
   next.deferring = busy;

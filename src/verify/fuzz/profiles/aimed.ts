@@ -86,7 +86,7 @@ export const AIMED_PROFILES: readonly Profile[] = [
     says: 'Some segments miss one message each, and the cluster has two seconds to catch up.',
     changes: (dice) => ({ ...calm(dice), groups: dice.between(1, 2), detects: false }),
     lengthMs: LENGTH_MS,
-    patienceUs: millis(2_000),
+    recoveryTimeoutUs: millis(2_000),
     heals: true,
     always: lostOnce,
   },

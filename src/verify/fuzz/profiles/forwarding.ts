@@ -88,5 +88,5 @@ export const FORWARDING: Profile = {
   ],
   count: [1, 6],
   // Each of the ten may take a minute to time out, one after the other.
-  patienceUs: seconds(630),
+  recoveryTimeoutUs: seconds(630),
 };

@@ -39,7 +39,7 @@ export interface Profile {
   /** Whether it says all that happens: no load and no healing is added. */
   readonly isAll?: boolean;
   /** How long everything may take to be well again; 30 s without it. */
-  readonly patienceUs?: Micros;
+  readonly recoveryTimeoutUs?: Micros;
   /** Invariants and promises of liveness that these faults may break, because nobody claims otherwise. */
   readonly excused?: readonly string[];
   /** False when what was lost does not come back, so that no progress is promised. */

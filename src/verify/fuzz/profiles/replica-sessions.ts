@@ -70,5 +70,5 @@ export const REPLICA_SESSIONS: Profile = {
   ],
   count: [8, 20],
   // The three sessions may leave forwarded transactions open, each of which times out after a minute.
-  patienceUs: seconds(210),
+  recoveryTimeoutUs: seconds(210),
 };

@@ -5,9 +5,9 @@ import type { PageParts } from '../hooks/page.ts';
 import { type ExportedPicture, pictureNow } from './picture.ts';
 
 /** A view that has something to show is there by then, its code among it. */
-const PATIENCE_MS = 5_000;
+const VIEW_TIMEOUT_MS = 5_000;
 /** The other system of a comparison may have a long way to the present moment. */
-const LONG_PATIENCE_MS = 30_000;
+const LOADING_VIEW_TIMEOUT_MS = 30_000;
 const LOOK_EVERY_MS = 30;
 
 interface Wanted {
@@ -76,7 +76,7 @@ async function shown({ showing, frames }: PageParts, view: ViewTab, theme: Theme
   while (!isThere()) {
     const waitedMs = frames.now() - begunMs;
     const isOnItsWay = showing.offers(view) && !showing.isReady(view);
-    if (waitedMs > (isOnItsWay ? LONG_PATIENCE_MS : PATIENCE_MS)) return;
+    if (waitedMs > (isOnItsWay ? LOADING_VIEW_TIMEOUT_MS : VIEW_TIMEOUT_MS)) return;
     await new Promise<void>((resolve) => frames.after(LOOK_EVERY_MS, resolve));
   }
 }

@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react';
-import { type Errand, TimeSlice } from '../../../app/clock/errand.ts';
+import { type SlicedTask, TimeSlice } from '../../../app/clock/errand.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { usePage, useSummary } from './page.ts';
 
 /** Somebody who looks something up in the run, a little at a time. */
 interface Knowing<T> {
-  now(): Errand<T>;
+  now(): SlicedTask<T>;
 }
 
 /** Asks the same thing of one moment after another. */
 class Inquiry<T> {
   readonly #player: RunPlayer;
   readonly #knowing: Knowing<T>;
-  #errand: Errand<T> | null = null;
+  #task: SlicedTask<T> | null = null;
   #run: Run | null = null;
   #count = 0;
 
@@ -24,31 +24,31 @@ class Inquiry<T> {
 
   /** Goes on until the slice is used up. True when there is nothing newer to find out. */
   goOn(slice: TimeSlice, tell: (found: T) => void): boolean {
-    const errand = this.#underWay();
+    const task = this.#underWay();
     slice.begin();
-    let step = errand.next();
-    while (!step.done && !slice.late()) step = errand.next();
+    let step = task.next();
+    while (!step.done && !slice.late()) step = task.next();
     if (!step.done) return false;
-    this.#errand = null;
+    this.#task = null;
     tell(step.value);
     // While time runs, the next summary asks again.
     return this.#count === this.#player.count() || this.#player.state() === 'playing';
   }
 
   /** What was begun a moment ago is finished first: while time runs, nothing would ever be otherwise. */
-  #underWay(): Errand<T> {
+  #underWay(): SlicedTask<T> {
     const run = this.#player.run();
-    if (this.#errand === null || run !== this.#run) {
-      this.#errand = this.#knowing.now();
+    if (this.#task === null || run !== this.#run) {
+      this.#task = this.#knowing.now();
       this.#count = this.#player.count();
       this.#run = run;
     }
-    return this.#errand;
+    return this.#task;
   }
 }
 
 /** What somebody finds out of the present moment, or has of the one before; null at first. Always ask the same. */
-export function useErrand<T>(knowing: Knowing<T>): T | null {
+export function useTimeSlicedTask<T>(knowing: Knowing<T>): T | null {
   const { player, frames } = usePage();
   const count = useSummary((summary) => summary.count);
   const interventions = useSummary((summary) => summary.interventions);

@@ -2,11 +2,11 @@ import { useState } from 'react';
 import { type Account, TransactionReader } from '../../../app/accounts/transaction-reader.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import { usePage } from './page.ts';
-import { useErrand } from './use-errand.ts';
+import { useTimeSlicedTask } from './use-errand.ts';
 
 /** What became of a transaction up to the present moment; null while that is looked for. Always the same one. */
 export function useTransaction(txn: TxnId): Account | null {
   const { player } = usePage();
   const [reader] = useState(() => new TransactionReader(player, txn));
-  return useErrand(reader);
+  return useTimeSlicedTask(reader);
 }

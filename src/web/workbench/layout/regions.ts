@@ -13,7 +13,7 @@ export function focusRegion(direction: 1 | -1): void {
 }
 
 /** A panel that has to come first is not waited for longer than that. */
-const PATIENCE_MS = 3_000;
+const FOCUS_TIMEOUT_MS = 3_000;
 
 /** Focus for what is there or about to come, in place of what goes: it must never fall on nothing. */
 export function focusOnceThere(id: string): void {
@@ -25,7 +25,7 @@ export function focusOnceThere(id: string): void {
   if (focus()) return;
   const coming = new MutationObserver(() => focus() && coming.disconnect());
   coming.observe(document.body, { childList: true, subtree: true });
-  setTimeout(() => coming.disconnect(), PATIENCE_MS);
+  setTimeout(() => coming.disconnect(), FOCUS_TIMEOUT_MS);
 }
 
 /** What has the focus may be about to go: then its region takes it. */
@@ -39,7 +39,7 @@ export function keepFocusInRegion(): void {
     if (document.activeElement === document.body) region.focus({ preventScroll: true });
   });
   going.observe(region, { childList: true, subtree: true });
-  setTimeout(() => going.disconnect(), PATIENCE_MS);
+  setTimeout(() => going.disconnect(), FOCUS_TIMEOUT_MS);
 }
 
 const KINDS: readonly ThingKind[] = [

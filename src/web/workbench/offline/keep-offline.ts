@@ -65,7 +65,7 @@ const versionOf = (worker: ServiceWorker): Promise<unknown> =>
   });
 
 /** A worker that has not taken over within this time may never do it. */
-const PATIENCE_MS = 4_000;
+const ACTIVATION_TIMEOUT_MS = 4_000;
 
 /** Loads the page anew, with the newest version there is: once that answers for the page, or cannot. */
 export async function reloadNewest(): Promise<void> {
@@ -78,6 +78,6 @@ export async function reloadNewest(): Promise<void> {
     // Redundant: another came in its place.
     if (waiting.state === 'activated' || waiting.state === 'redundant') reload();
   });
-  setTimeout(reload, PATIENCE_MS);
+  setTimeout(reload, ACTIVATION_TIMEOUT_MS);
   waiting.postMessage('take over');
 }

@@ -1,5 +1,5 @@
 /** An encoder that is waited for and gives nothing for so long never will. */
-const PATIENCE_S = 20;
+const STALL_TIMEOUT_S = 20;
 
 const NO_FRAMES =
   'The browser’s video encoder is not producing frames. Try a smaller size or another browser.';
@@ -27,7 +27,7 @@ export class EncoderWatch {
       const look = (): void => {
         silentS = seen === this.#frames ? silentS + 1 : 0;
         seen = this.#frames;
-        if (!this.#stop.aborted && silentS < PATIENCE_S) return;
+        if (!this.#stop.aborted && silentS < STALL_TIMEOUT_S) return;
         clearInterval(timer);
         reject(this.#stop.reason ?? new Error(NO_FRAMES));
       };

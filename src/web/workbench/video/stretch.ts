@@ -10,7 +10,7 @@ const FASTEST_US: Micros = 5_000;
 /** How far back what was done still belongs to the moment, in seconds of the video. */
 const MEMORY_S = 6;
 /** So many seconds later a commit is not waited for. */
-const PATIENCE_S = 10;
+const COMMIT_TIMEOUT_S = 10;
 /** What is shown before the first thing that counts, and after the last. */
 const [BEFORE_S, AFTER_S] = [0.4, 1];
 
@@ -32,7 +32,7 @@ export async function worthWatching(player: RunPlayer, second: RunPlayer): Promi
   const begunUs = isFast ? leastUs : isRecent ? write.sinceUs : now.timeUs;
   const actUs = act && act.at.timeUs > leastUs ? act.at.timeUs : begunUs;
   const isThere = isFast || (isRecent && isOver(write));
-  const endUs = isThere ? now.timeUs : await nextCommit(second, player, PATIENCE_S * rateUs);
+  const endUs = isThere ? now.timeUs : await nextCommit(second, player, COMMIT_TIMEOUT_S * rateUs);
   return {
     fromUs: Math.max(0, Math.round(Math.min(begunUs, actUs) - BEFORE_S * rateUs)),
     toUs: Math.round(endUs + AFTER_S * rateUs),
@@ -43,7 +43,7 @@ const isPast = (write: WriteLifecycle, beforeUs: Micros): boolean =>
   isOver(write) && (write.passed.at(-1)?.timeUs ?? 0) < beforeUs;
 
 /** When the next commit is answered; the end of all patience where none is on its way. */
-async function nextCommit(second: RunPlayer, player: RunPlayer, patienceUs: Micros) {
+async function nextCommit(second: RunPlayer, player: RunPlayer, timeoutUs: Micros) {
   const now = player.position();
   second.seek(now);
   await second.settled();
@@ -52,5 +52,5 @@ async function nextCommit(second: RunPlayer, player: RunPlayer, patienceUs: Micr
   second.finishStep();
   const { timeUs } = second.position();
   const isFound = timeUs > now.timeUs;
-  return isFound ? Math.min(timeUs, now.timeUs + patienceUs) : now.timeUs + patienceUs / 2;
+  return isFound ? Math.min(timeUs, now.timeUs + timeoutUs) : now.timeUs + timeoutUs / 2;
 }

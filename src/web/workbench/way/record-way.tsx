@@ -4,14 +4,14 @@ import type { Lsn } from '../../../sim/database/ids.ts';
 import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
 import { capitalize } from '../../../text/format.ts';
 import { usePage } from '../hooks/page.ts';
-import { useErrand } from '../hooks/use-errand.ts';
+import { useTimeSlicedTask } from '../hooks/use-errand.ts';
 import { To, WayList, WayStop } from './way.tsx';
 
 /** What a record changes, and for whom; nothing of one that came with the volume. */
 export function RecordWay({ lsn }: { readonly lsn: Lsn }) {
   const { player } = usePage();
   const [reader] = useState(() => new RecordReader(player, lsn));
-  const record = useErrand(reader);
+  const record = useTimeSlicedTask(reader);
   if (!record) return null;
   return (
     <WayList label={`Origin of redo record ${lsn}`}>

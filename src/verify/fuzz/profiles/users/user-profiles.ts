@@ -136,7 +136,7 @@ const userProfile = (
     ...finalReads(cluster),
   ],
   // Each session may have to wait for a lock or an idle timeout, several times over.
-  patienceUs: seconds(630),
+  recoveryTimeoutUs: seconds(630),
 });
 
 const WRITER_FAULTS = [

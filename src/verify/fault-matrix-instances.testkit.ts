@@ -4,8 +4,8 @@ import { at, config, sql, Trial } from '../sim/aurora/integration/trial.testkit.
 import {
   BROKEN,
   cut,
+  FAULT_END_MS,
   HOSTS,
-  MENDED,
   type Played,
   type Row,
   within,
@@ -81,8 +81,8 @@ export const INSTANCE_ROWS: readonly Row[] = [
       at(BROKEN, cut(['W'], HOSTS)),
       at(BROKEN, cut(HOSTS, ['W'])),
       at(300, { op: 'promote', target: 'R1' }),
-      at(MENDED, cut(['W'], HOSTS, false)),
-      at(MENDED, cut(HOSTS, ['W'], false)),
+      at(FAULT_END_MS, cut(['W'], HOSTS, false)),
+      at(FAULT_END_MS, cut(HOSTS, ['W'], false)),
     ],
     writes: 'wait',
     reads: 'from caches',
@@ -108,7 +108,7 @@ export const INSTANCE_ROWS: readonly Row[] = [
       return [
         at(BROKEN, cut([...silent, 'R1', 'control'], ['W'])),
         at(BROKEN + 10, { op: 'promote', target: 'R1' }),
-        at(MENDED, cut([...silent, 'R1', 'control'], ['W'], false)),
+        at(FAULT_END_MS, cut([...silent, 'R1', 'control'], ['W'], false)),
       ];
     },
     readers: ['R1'],
@@ -132,8 +132,8 @@ export const INSTANCE_ROWS: readonly Row[] = [
     done: () => [
       at(BROKEN, { op: 'slow', target: 'R1', on: true }),
       at(BROKEN, { op: 'crash', target: 'R2' }),
-      at(MENDED, { op: 'slow', target: 'R1', on: false }),
-      at(MENDED, { op: 'restore', target: 'R2' }),
+      at(FAULT_END_MS, { op: 'slow', target: 'R1', on: false }),
+      at(FAULT_END_MS, { op: 'restore', target: 'R2' }),
     ],
     writes: 'go on',
     reads: 'go on',
@@ -165,14 +165,14 @@ export const INSTANCE_ROWS: readonly Row[] = [
       at(BROKEN, { op: 'control', on: false }),
       at(150, { op: 'replace', target: '0/f', reason: 'hot' }),
       at(160, { op: 'grow' }),
-      at(MENDED, { op: 'control', on: true }),
+      at(FAULT_END_MS, { op: 'control', on: true }),
     ],
     writes: 'go on',
     reads: 'go on',
     claims: {
       'no membership changes and nothing grows meanwhile, and both do afterwards': ({ trial }) => {
-        expect(within(trial.told('membership'), 0, MENDED)).toEqual([]);
-        expect(within(trial.told('group-founded'), 0, MENDED)).toEqual([]);
+        expect(within(trial.told('membership'), 0, FAULT_END_MS)).toEqual([]);
+        expect(within(trial.told('group-founded'), 0, FAULT_END_MS)).toEqual([]);
       },
     },
   },
@@ -183,14 +183,14 @@ export const INSTANCE_ROWS: readonly Row[] = [
       at(BROKEN, { op: 'control', on: false }),
       at(BROKEN, { op: 'crash', target: 'W' }),
       at(150, { op: 'restore', target: 'W' }),
-      at(MENDED, { op: 'control', on: true }),
+      at(FAULT_END_MS, { op: 'control', on: true }),
     ],
     writes: 'wait',
     reads: 'go on',
     readers: ['R1'],
     claims: {
       'nobody opens the volume until it is back': (played) =>
-        expect(openedMs(played)).toBeGreaterThan(MENDED),
+        expect(openedMs(played)).toBeGreaterThan(FAULT_END_MS),
     },
   },
 ];

@@ -5,10 +5,10 @@ import {
   BROKEN,
   cut,
   each,
+  FAULT_END_MS,
   HOSTS,
   hostsOf,
   isolated,
-  MENDED,
   type Played,
   type Row,
   within,
@@ -49,9 +49,9 @@ export const STORAGE_ROWS: readonly Row[] = [
       at(BROKEN, { op: 'loss', ppm: 30_000 }),
       at(BROKEN, { op: 'duplicate', ppm: 100_000 }),
       at(BROKEN, { op: 'slow', target: 'B1', on: true }),
-      at(MENDED, { op: 'loss', ppm: 0 }),
-      at(MENDED, { op: 'duplicate', ppm: 0 }),
-      at(MENDED, { op: 'slow', target: 'B1', on: false }),
+      at(FAULT_END_MS, { op: 'loss', ppm: 0 }),
+      at(FAULT_END_MS, { op: 'duplicate', ppm: 0 }),
+      at(FAULT_END_MS, { op: 'slow', target: 'B1', on: false }),
     ],
     writes: 'go on',
     reads: 'go on',
@@ -67,7 +67,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     fault: 'segments crash and restart, a write quorum is left',
     done: (seed) => {
       const targets = hostsOf(['ac', 'be', 'df'][seed % 3] ?? 'ac');
-      return [...each(BROKEN, 'crash', targets), ...each(MENDED, 'restore', targets)];
+      return [...each(BROKEN, 'crash', targets), ...each(FAULT_END_MS, 'restore', targets)];
     },
     writes: 'go on',
     reads: 'go on',
@@ -75,10 +75,10 @@ export const STORAGE_ROWS: readonly Row[] = [
       'what was acknowledged is on disk when they are back': ({ trial }, seed) => {
         const [slot = 'a'] = ['a', 'b', 'd'][seed % 3] ?? 'a';
         const acked = trial.told('acked').filter(({ segment }) => segment === `0/${slot}`);
-        const promised = within(acked, 0, MENDED).at(-1)?.scl ?? 0;
+        const promised = within(acked, 0, FAULT_END_MS).at(-1)?.scl ?? 0;
         const first = trial
           .told('persisted')
-          .find(({ segment, atUs }) => segment === `0/${slot}` && atUs > MENDED * 1_000);
+          .find(({ segment, atUs }) => segment === `0/${slot}` && atUs > FAULT_END_MS * 1_000);
         expect(promised).toBeGreaterThan(1_000);
         expect(first?.sclFrom).toBeGreaterThanOrEqual(promised);
       },
@@ -89,7 +89,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     fault: 'segments crash and restart, and no write quorum is left',
     done: (seed) => {
       const targets = hostsOf(['ace', 'bdf', 'abc'][seed % 3] ?? 'ace');
-      return [...each(BROKEN, 'crash', targets), ...each(MENDED, 'restore', targets)];
+      return [...each(BROKEN, 'crash', targets), ...each(FAULT_END_MS, 'restore', targets)];
     },
     writes: 'wait',
     reads: 'go on',
@@ -118,7 +118,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     fault: 'one zone is out',
     done: () => [
       at(BROKEN, { op: 'crash-zone', az: 'C' }),
-      at(MENDED, { op: 'restore-zone', az: 'C' }),
+      at(FAULT_END_MS, { op: 'restore-zone', az: 'C' }),
     ],
     writes: 'go on',
     reads: 'go on',
@@ -214,7 +214,11 @@ export const STORAGE_ROWS: readonly Row[] = [
     fault: 'four copies or five are out of reach for a while, and the writer crashes',
     done: (seed) => {
       const away = hostsOf(['abcd', 'bcdef', 'acef'][seed % 3] ?? 'abcd');
-      return [...isolated(BROKEN, away, true), ...restarted, ...isolated(MENDED, away, false)];
+      return [
+        ...isolated(BROKEN, away, true),
+        ...restarted,
+        ...isolated(FAULT_END_MS, away, false),
+      ];
     },
     writes: 'wait',
     reads: 'none',
@@ -222,14 +226,14 @@ export const STORAGE_ROWS: readonly Row[] = [
     claims: {
       'nobody can recover until they are back': ({ trial }) => {
         const [opened] = trial.told('volume-opened');
-        expect(opened?.atUs).toBeGreaterThan(MENDED * 1_000);
+        expect(opened?.atUs).toBeGreaterThan(FAULT_END_MS * 1_000);
       },
     },
   },
   {
     id: 'F8',
     fault: 'all copies are out of reach for a while',
-    done: () => [...isolated(BROKEN, HOSTS, true), ...isolated(MENDED, HOSTS, false)],
+    done: () => [...isolated(BROKEN, HOSTS, true), ...isolated(FAULT_END_MS, HOSTS, false)],
     writes: 'wait',
     reads: 'from caches',
   },
@@ -253,8 +257,8 @@ export const STORAGE_ROWS: readonly Row[] = [
         const damaged = trial.told('block-damaged').map(name);
         expect(damaged.length).toBeGreaterThan(10);
         const found = new Set(trial.told('block-bad').map(name));
-        const mended = new Set(trial.told('block-repaired').map(name));
-        expect([...found].filter((each) => !mended.has(each))).toEqual([]);
+        const repaired = new Set(trial.told('block-repaired').map(name));
+        expect([...found].filter((each) => !repaired.has(each))).toEqual([]);
         expect(found.size).toBeGreaterThan(damaged.length / 2);
       },
     },

@@ -16,7 +16,7 @@ import { Checker } from './checker.ts';
 
 /** When it begins to go wrong, when it is mended, and when the load stops; in milliseconds. */
 export const BROKEN = 100;
-export const MENDED = 400;
+export const FAULT_END_MS = 400;
 const QUIET = 800;
 /** Whatever was under way when it broke has come through by then. */
 const SETTLED = 20;
@@ -90,7 +90,7 @@ const cluster = (changes: Changes = {}) =>
 /** A SELECT of two keys here and there, by a session of its own. */
 function reads(readers: readonly ActorId[]): readonly Intervention[] {
   const found: Intervention[] = [];
-  for (let ms = BROKEN + SETTLED; ms < MENDED - READ_EVERY; ms += READ_EVERY) {
+  for (let ms = BROKEN + SETTLED; ms < FAULT_END_MS - READ_EVERY; ms += READ_EVERY) {
     const n = found.length;
     const key = DEFAULT_KEYS.first + ((n * 37) % (DEFAULT_KEYS.count - 1)) * DEFAULT_KEYS.step;
     const reader = readers[n % readers.length] ?? 'W';
@@ -147,7 +147,7 @@ export class Played {
     return this.#row.fromMs ?? BROKEN + SETTLED;
   }
   get untilMs(): number {
-    return this.#row.untilMs ?? MENDED;
+    return this.#row.untilMs ?? FAULT_END_MS;
   }
 
   /** Commits answered between two moments, in milliseconds; by default while it was broken. */

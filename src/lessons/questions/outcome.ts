@@ -1,7 +1,7 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { heirIn } from '../../status/cluster/heir.ts';
+import { findFailoverTarget } from '../../status/cluster/heir.ts';
 import { machineAnswers, writerOf } from '../../status/components/machines.ts';
 import type { Until } from './question.ts';
 import { CLAIMED, commits, isOpened } from './until.ts';
@@ -31,10 +31,10 @@ function passesOn(view: ClusterView, act: Act): boolean {
   if (!writer || !machineAnswers(writer)) return false;
   const az = act.op === 'crash-zone' ? act.az : null;
   const isHit = az === writer.az || (act.op === 'crash' && act.target === writer.id);
-  const heir = heirIn(view, az);
-  if (!isHit || !heir) return false;
+  const failoverTarget = findFailoverTarget(view, az);
+  if (!isHit || !failoverTarget) return false;
   const answers = view.hosts.filter(
-    (host) => host.az !== az && machineAnswers(host) && !host.cutFrom.includes(heir.id),
+    (host) => host.az !== az && machineAnswers(host) && !host.cutFrom.includes(failoverTarget.id),
   );
   return answers.length > 3;
 }

@@ -15,7 +15,7 @@ import { nameNow } from './name-now.ts';
 export type Press = Pick<Deed, 'act' | 'reason' | 'on'>;
 
 const breaks = (act: Act): Press => ({ act, reason: null, on: false });
-const mends = (act: Act): Press => ({ act, reason: null, on: true });
+const repairAction = (act: Act): Press => ({ act, reason: null, on: true });
 const waits = (name: string, status = 'restarting'): Press => ({
   act: null,
   reason: `${name} is already ${status}.`,
@@ -35,7 +35,7 @@ export function pressPower(view: ClusterView, machine: Machine): Press {
     return waits(nameNow(view, target), 'isNew' in machine ? 'starting' : undefined);
   const reason = whyNoRestart(view, target);
   if (reason) return { act: null, reason, on: true };
-  return isOff(machine) ? mends({ op: 'restore', target }) : breaks({ op: 'crash', target });
+  return isOff(machine) ? repairAction({ op: 'restore', target }) : breaks({ op: 'crash', target });
 }
 
 /** Take a zone down, or bring all of it back. */
@@ -43,7 +43,9 @@ export function pressZonePower(view: ClusterView, zone: ZoneView): Press {
   const { az } = zone;
   const { name } = zoneCondition(view, zone);
   if (name === 'restarting') return waits(`Availability Zone ${az}`);
-  return name === 'down' ? mends({ op: 'restore-zone', az }) : breaks({ op: 'crash-zone', az });
+  return name === 'down'
+    ? repairAction({ op: 'restore-zone', az })
+    : breaks({ op: 'crash-zone', az });
 }
 
 /**
@@ -54,11 +56,11 @@ export function press(view: ClusterView, id: string): Press {
   const zone = zoneIn(view, id);
   if (zone)
     return zoneCondition(view, zone).name === 'isolated'
-      ? mends({ op: 'isolate-zone', az: zone.az, on: false })
+      ? repairAction({ op: 'isolate-zone', az: zone.az, on: false })
       : pressZonePower(view, zone);
   const machine = machineIn(view, id);
   if (!machine) return { act: null, reason: `${id} is not part of this cluster.`, on: false };
   return conditionOf(machine).name === 'isolated'
-    ? mends({ op: 'isolate', target: machine.id, on: false })
+    ? repairAction({ op: 'isolate', target: machine.id, on: false })
     : pressPower(view, machine);
 }

@@ -2,7 +2,7 @@ import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { instanceIn, isOff, machineAnswers, writerOf } from '../components/machines.ts';
 
 /** The instance that a failover would promote now. `lostZone`: if that zone went down as well. */
-export function heirIn(
+export function findFailoverTarget(
   view: ClusterView,
   lostZone: string | null = null,
 ): InstanceView | undefined {
@@ -20,11 +20,11 @@ export function heirIn(
 }
 
 /** Why nobody takes over at once. */
-export const AWAITS_HEIR =
+export const FAILOVER_DELAY_TEXT =
   'Failover starts after a few seconds without heartbeats, in case the network is just slow.';
 
 /** Somebody will take over from a writer that nobody hears, once that has lasted. */
-export function awaitsHeir(view: ClusterView): boolean {
+export function isFailoverPending(view: ClusterView): boolean {
   const writer = writerOf(view);
-  return writer !== undefined && !machineAnswers(writer) && heirIn(view) !== undefined;
+  return writer !== undefined && !machineAnswers(writer) && findFailoverTarget(view) !== undefined;
 }

@@ -53,7 +53,7 @@ function zoneWays(view: ClusterView): readonly Way[] {
 }
 
 /** Every link that carries nothing although both ends are well. */
-export function mendLinks({ hosts, instances }: ClusterView): Help {
+export function suggestReconnectLinks({ hosts, instances }: ClusterView): Help {
   const cut = [...hosts, ...instances].filter((machine) => machine.cutFrom.length > 0);
   const ends = [...new Set(cut.flatMap(({ id, cutFrom: deaf }) => [id, ...deaf]))];
   return {
@@ -65,7 +65,7 @@ export function mendLinks({ hosts, instances }: ClusterView): Help {
 
 function linkWays(view: ClusterView, asker: InstanceView | undefined): readonly Way[] {
   const back = asker ? cutFrom(view, asker) : [];
-  return back.length > 0 ? [{ help: mendLinks(view), back }] : [];
+  return back.length > 0 ? [{ help: suggestReconnectLinks(view), back }] : [];
 }
 
 /** All that could bring copies back, single machines first. */

@@ -24,10 +24,10 @@ function isChanging(view: ClusterView): boolean {
   );
 }
 
-type Mending = Pick<Situation, 'action' | 'awaits'>;
+type Remedy = Pick<Situation, 'action' | 'awaits'>;
 
 /** What brings a group the copies that are away, and whether they come by themselves. */
-export function mending({ view, group, asker, detection }: Standing): Mending {
+export function findRemedy({ view, group, asker, detection }: Standing): Remedy {
   const [action, awaits] = [copyToBringBack(view, asker), isChanging(view)];
   // Too few know what was promised: nobody else can be told.
   if (action || awaits || !group.readsOk) return { action, awaits };
@@ -38,7 +38,7 @@ export function mending({ view, group, asker, detection }: Standing): Mending {
 }
 
 /** The same where nobody is answered before that: what is lost for good is left in the backup. */
-export function rescue(standing: Standing): Mending {
-  const { action, awaits } = mending(standing);
+export function rescue(standing: Standing): Remedy {
+  const { action, awaits } = findRemedy(standing);
   return { action: action ?? (awaits ? null : restoreBackup(standing.view)), awaits };
 }

@@ -3,7 +3,7 @@ import { capitalize, formatCount, plural, spellCount } from '../../text/format.t
 import { nodesAre } from '../components/node-names.ts';
 import { classifyStorage, startingIn } from './classify.ts';
 import type { Situation, Standing } from './contract.ts';
-import { mending, rescue } from './mending.ts';
+import { findRemedy, rescue } from './mending.ts';
 import { lateIn } from './reach.ts';
 import { filledPercent, notBackedUp } from './repair.ts';
 
@@ -38,17 +38,17 @@ export const repairProgress = (percent: number): string =>
 function tellLack(standing: Standing): Situation {
   const { view, group, lack } = standing;
   const { healthy } = group;
-  const mends = rescue(standing);
+  const remedy = rescue(standing);
   const which = inGroup(view, group);
-  const so = { isHalted: true, ...mends };
+  const so = { isHalted: true, ...remedy };
   const only = notBackedUp(group);
   const isAtRisk = healthy > 0 && !group.readsOk && only > 0;
   const reads = healthy > 0 ? 'Reads continue.' : 'A node that is down keeps its data.';
   const risk = `${formatCount(only, 'redo record is', 'redo records are')} not backed up yet.`;
   const why = `${reachable(group)} ${isAtRisk ? risk : reads}`;
-  if (mends.action === null && !mends.awaits)
+  if (remedy.action === null && !remedy.awaits)
     return { ...so, says: `Too many segments are destroyed${which}.`, why };
-  if (mends.action?.target === 'S3') {
+  if (remedy.action?.target === 'S3') {
     const left =
       only > 0
         ? `The backup is missing up to ${formatCount(only, 'redo record')}.`
@@ -62,7 +62,7 @@ function tellLack(standing: Standing): Situation {
   const percent = filledPercent(view, group);
   const comes = percent === null ? why : repairProgress(percent);
   const says =
-    percent === null || mends.action
+    percent === null || remedy.action
       ? `Writes are blocked: the write quorum needs ${more(lack)}${which}.`
       : 'Writes are blocked until a segment is repaired.';
   return { ...so, says, why: comes };
@@ -78,7 +78,7 @@ function tellLate(standing: Standing): Situation | null {
   return {
     says: `Writes are blocked: ${nodesAre(late)} catching up.`,
     why: 'A segment counts toward the write quorum only after it has filled its gaps.',
-    action: mending(standing).action,
+    action: findRemedy(standing).action,
     isHalted: true,
     awaits: true,
   };
@@ -98,6 +98,6 @@ export function tellCopies(standing: Standing): Situation | null {
     says: `Writes continue with ${spellCount(group.healthy, 'segment')}${inGroup(view, group)}.`,
     why: asker?.id === 'W' ? `The writer ${rest}` : `${asker?.id}, the new writer, ${rest}`,
     isHalted: false,
-    ...mending(standing),
+    ...findRemedy(standing),
   };
 }

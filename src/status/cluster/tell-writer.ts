@@ -6,15 +6,15 @@ import { nth } from '../components/words.ts';
 import { outageOf, zoneIn } from '../components/zones.ts';
 import { classifyWriter, startingIn } from './classify.ts';
 import type { Situation, Standing } from './contract.ts';
-import { heirIn } from './heir.ts';
+import { findFailoverTarget } from './heir.ts';
 import {
   bringBack,
   CONTROL_BACK,
   called,
   type Help,
-  mendLinks,
   reconnect,
   restoreZone,
+  suggestReconnectLinks,
 } from './help.ts';
 import { rescue } from './mending.ts';
 import { canRead, reached } from './reach.ts';
@@ -62,9 +62,16 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
     );
   if (lack === 0) {
     // Copies that lack something have it from each other.
-    const mends = view.hosts.some(({ cutFrom }) => cutFrom.length > 0) ? mendLinks(view) : null;
+    const reconnectAction = view.hosts.some(({ cutFrom }) => cutFrom.length > 0)
+      ? suggestReconnectLinks(view)
+      : null;
     const why = 'It asks a read quorum of segments where the redo log ends.';
-    return halted(`${who} is recovering the volume.`, why, mends === null, mends);
+    return halted(
+      `${who} is recovering the volume.`,
+      why,
+      reconnectAction === null,
+      reconnectAction,
+    );
   }
   const starting = startingIn(view);
   if (starting.length > 0)
@@ -110,7 +117,7 @@ function revival(view: ClusterView, next: InstanceView | undefined): Help | null
 /** No instance is alive, and the control plane cannot create one, because the zone for that is unavailable. */
 function blockedFailover(view: ClusterView, next: InstanceView | undefined): Situation | null {
   const home = zoneIn(view, instanceIn(view, 'W')?.az ?? null);
-  if (!home?.unavailable || heirIn(view)) return null;
+  if (!home?.unavailable || findFailoverTarget(view)) return null;
   const az = view.zones.find((zone) => !zone.unavailable && !zone.isFull)?.az;
   const create: Help | undefined = az && {
     words: `Create an instance in AZ ${az}`,
@@ -139,11 +146,11 @@ function tellSilence(standing: Standing): Situation {
   }
   const blocked = blockedFailover(view, next);
   if (blocked) return blocked;
-  const heir = heirIn(view);
+  const failoverTarget = findFailoverTarget(view);
   const seconds = detection.instanceUs / 1_000_000;
-  if (detection.on && heir)
+  if (detection.on && failoverTarget)
     return halted(
-      `No writer: ${heir.id} will be promoted.`,
+      `No writer: ${failoverTarget.id} will be promoted.`,
       `Failover starts after ${formatCount(seconds, 'second')} without a heartbeat, in case the network is just slow.`,
       true,
       // It could not open with too few copies.

@@ -19,7 +19,7 @@ const TROUBLE: readonly f.Fault[] = [
   ...[f.crashWriter, f.crashWriter, f.crashInstance, f.restoreInstance, f.crashReplica],
   ...[f.crashZone, f.crashZone, f.restoreZone, f.isolate(f.hostsOf), f.isolate(f.instancesOf)],
   ...[f.control, f.control, f.promote, f.replace, f.patch, f.extendedLoss, f.grow, f.corrupt],
-  ...[f.slow, f.dropNext, f.loss, f.duplicates, f.partitionWriter, f.partition, f.mend],
+  ...[f.slow, f.dropNext, f.loss, f.duplicates, f.partitionWriter, f.partition, f.healPartitions],
   (dice) => [
     { op: 'isolate-zone', az: dice.pick(['A', 'B', 'C'] as const), on: dice.permille(700) },
   ],

@@ -12,7 +12,7 @@ import {
 import { type Micros, millis } from '../../sim/engine/time.ts';
 import { smallCluster } from './cluster.ts';
 import { Dice } from './dice.ts';
-import { type Fault, hostsOf, instancesOf, mendAll } from './faults.ts';
+import { type Fault, healPartitionsAct, hostsOf, instancesOf } from './faults.ts';
 import { OF_LOST_DATA, type Profile } from './profiles/profile.ts';
 import { request } from './requests.ts';
 import type { Schedule } from './schedule.ts';
@@ -151,7 +151,7 @@ function healed(cluster: ClusterConfig, timeUs: Micros): readonly Intervention[]
     { op: 'control', on: true },
     { op: 'loss', ppm: 0 },
     { op: 'duplicate', ppm: 0 },
-    mendAll(cluster),
+    healPartitionsAct(cluster),
     // Instances that were started in the place of others are known to their zones alone.
     ...AZS.map((az): Act => ({ op: 'restore-zone', az })),
   ];

@@ -113,9 +113,9 @@ function cut(dice: Dice, from: readonly ActorId[], to: readonly ActorId[]): read
 }
 
 /** Every link works again. */
-export const mend: Fault = (_, cluster) => [mendAll(cluster)];
+export const healPartitions: Fault = (_, cluster) => [healPartitionsAct(cluster)];
 
-export const mendAll = (cluster: ClusterConfig): Act => {
+export const healPartitionsAct = (cluster: ClusterConfig): Act => {
   const all = [...hostsOf(cluster), ...instancesOf(cluster), CONTROL, STORE];
   return { op: 'partition', from: all, to: all, on: false };
 };

@@ -64,10 +64,10 @@ describe.each([2, 3, 4, 5])('with %d dead', (count) => {
     expect(/below the read quorum of three/.test(told(player))).toBe(count > 3);
     player.intervene({ op: 'crash', target: 'W' });
     player.seek({ timeUs: seconds(9), n: 0 });
-    const heir = instanceIn(player.view(), 'R1');
-    expect(heir?.state).toBe(count > 2 ? 'recovering' : 'open');
+    const failoverTarget = instanceIn(player.view(), 'R1');
+    expect(failoverTarget?.state).toBe(count > 2 ? 'recovering' : 'open');
     if (count > 2) {
-      expect(heir?.recovery?.vdl === null).toBe(count > 3);
+      expect(failoverTarget?.recovery?.vdl === null).toBe(count > 3);
       expect(told(player)).toContain(
         'a read quorum (3 of 6) to recover, and a write quorum (4 of 6)',
       );

@@ -3,7 +3,7 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { classifyStorage, classifyWriter, startingIn } from '../../status/cluster/classify.ts';
-import { heirIn } from '../../status/cluster/heir.ts';
+import { findFailoverTarget } from '../../status/cluster/heir.ts';
 import { behindIn } from '../../status/components/behind.ts';
 import {
   conditionOf,
@@ -109,14 +109,14 @@ function aboutRule(facts: SentenceFacts): StageSentence {
 function aboutSilence(
   facts: SentenceFacts,
   writer: InstanceView,
-  heir: InstanceView | undefined,
+  failoverTarget: InstanceView | undefined,
 ): StageSentence {
   const says = isUp(writer)
     ? 'The writer is running, but partitioned.'
     : 'The writer is down. Storage still has the data.';
-  if (heir) {
-    const detail = isStarting(heir)
-      ? `${heir.id} is starting and will become the writer.`
+  if (failoverTarget) {
+    const detail = isStarting(failoverTarget)
+      ? `${failoverTarget.id} is starting and will become the writer.`
       : 'Failover to a read replica begins once the writer has missed enough heartbeats.';
     return sentence('writer-away', says, detail);
   }
@@ -133,8 +133,8 @@ function aboutWriter(facts: SentenceFacts): StageSentence | null {
   // While the old writer still answers, the caption describes storage, even if another instance is recovering.
   if (!writer || machineAnswers(writer)) return null;
   const { state, instance } = classifyWriter(view);
-  const heir = heirIn(view);
-  if ((state === 'recovering' || heir) && !standing.writesOk) {
+  const failoverTarget = findFailoverTarget(view);
+  if ((state === 'recovering' || failoverTarget) && !standing.writesOk) {
     const { left, toOpen, needed, copies } = standing;
     return sentence(
       'recovery-blocked',
@@ -144,7 +144,7 @@ function aboutWriter(facts: SentenceFacts): StageSentence | null {
     );
   }
   const recovers = 'It asks a read quorum of storage nodes which redo records are durable.';
-  if (state === 'unavailable') return aboutSilence(facts, writer, heir);
+  if (state === 'unavailable') return aboutSilence(facts, writer, failoverTarget);
   return instance === writer
     ? sentence('writer-restarting', 'The writer is restarting.', recovers)
     : sentence('promoting', `Failover: ${instance.id} is being promoted.`, recovers);
@@ -159,7 +159,7 @@ const aboutLoss = ({ view }: SentenceFacts): StageSentence =>
   );
 
 /** Another writes now. */
-function aboutHeir({ view }: SentenceFacts): StageSentence | null {
+function failoverCaption({ view }: SentenceFacts): StageSentence | null {
   const writer = writerOf(view)?.id;
   if (writer === 'W') return null;
   return sentence(
@@ -282,8 +282,8 @@ export function sentenceOf(facts: SentenceFacts): StageSentence {
   if (storage === 'no-quorum') return aboutStandstill(facts);
   if (facts.lost !== null) return aboutLoss(facts);
   if (storage === 'degraded') return aboutSurvival(facts);
-  const heir = aboutHeir(facts);
-  if (heir) return heir;
+  const promoted = failoverCaption(facts);
+  if (promoted) return promoted;
   const broke = done.some(
     ({ act }) =>
       silences(act) &&

@@ -88,7 +88,7 @@ class Count {
         this.#fail(due.cause.nodes, due.cause.destroys && rule !== 'mysql' ? copies : []);
         due.atMs = DOWN_MS + this.#after(due.cause.everyMs);
       }
-      if (rule !== 'mysql') this.#mendAll();
+      if (rule !== 'mysql') this.#repairAll();
       const nextMs = [
         ...causes.map(({ atMs }) => atMs),
         ...this.#nodes.map(({ upAtMs }) => upAtMs),
@@ -125,18 +125,18 @@ class Count {
     return { write: write || full === 3, read: read && full > 0 };
   }
 
-  #mendAll(): void {
+  #repairAll(): void {
     for (const group of this.#groups) {
       for (const copy of group)
         if (copy.repair && copy.repair.doneMs <= this.#nowMs) {
           copy.node = copy.repair.node;
           copy.isDestroyed = false;
         }
-      for (const copy of group) this.#mend(copy, group);
+      for (const copy of group) this.#repair(copy, group);
     }
   }
 
-  #mend(copy: Copy, group: readonly Copy[]): void {
+  #repair(copy: Copy, group: readonly Copy[]): void {
     if (this.#answers(copy)) {
       copy.noticedMs = null;
       copy.repair = null;

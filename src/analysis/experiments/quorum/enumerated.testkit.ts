@@ -42,8 +42,8 @@ export function enumerated(
   const rebuilds = (state: number, bit: number): boolean => {
     const group = Math.floor((bit - zones) / copies);
     const zone = zoneOf[(bit - zones) % copies] ?? 0;
-    const mends = count(state, group, true) >= read || count(state, group, false) < read;
-    return mends && !is(state, zone);
+    const canRepair = count(state, group, true) >= read || count(state, group, false) < read;
+    return canRepair && !is(state, zone);
   };
   const rateOf = (state: number, bit: number): number => {
     if (bit < zones) return is(state, bit) ? pace.zoneBackPerYear : pace.zonePerYear;

@@ -101,9 +101,9 @@ class Play {
     const [down, destroyed] = [this.#down, this.#destroyed];
     const { nodePerYear, zonePerYear, zoneBackPerYear, repairPerYear } = this.#rates;
     const isGone = this.#group.isLost('data', down, destroyed);
-    const mends = isGone || !this.#group.isLost('reads', down, destroyed);
-    const mending = mends ? destroyed & ~this.#group.within(down) : 0;
-    const coming = possible(down, zoneBackPerYear, mending, repairPerYear);
+    const canRepair = isGone || !this.#group.isLost('reads', down, destroyed);
+    const repairable = canRepair ? destroyed & ~this.#group.within(down) : 0;
+    const coming = possible(down, zoneBackPerYear, repairable, repairPerYear);
     const [zonesUp, copiesLeft] = [this.#allZones & ~down, this.#allCopies & ~destroyed];
     const failing = possible(zonesUp, zonePerYear, copiesLeft, nodePerYear);
     const perYear = failing.perYear + coming.perYear;

@@ -43,15 +43,15 @@ class Fleet {
   year(rates: Rates, luck: Luck): number {
     const { zones, copies } = this.#group;
     for (let at = 0; ; ) {
-      const mending = [...this.#damaged].flatMap(([which, destroyed]) =>
-        membersOf(this.#mending(destroyed)).map((copy) => [which, copy] as const),
+      const repairable = [...this.#damaged].flatMap(([which, destroyed]) =>
+        membersOf(this.#repairableSegments(destroyed)).map((copy) => [which, copy] as const),
       );
       const one = <T>(of: readonly T[]) => of[Math.floor(luck() * of.length)]!;
       const paces = [
         (zones - sizeOfSet(this.#down)) * rates.zonePerYear,
         sizeOfSet(this.#down) * rates.zoneBackPerYear,
         this.#groups * copies.length * rates.nodePerYear,
-        mending.length * rates.repairPerYear,
+        repairable.length * rates.repairPerYear,
       ];
       const sums = paces.map((_, i) => paces.slice(0, i + 1).reduce((a, b) => a + b, 0));
       at -= Math.log(luck()) / sums[3]!;
@@ -62,15 +62,15 @@ class Fleet {
       else if (what === 1) this.#down ^= 1 << one(membersOf(this.#down));
       else if (what === 2)
         this.#failCopy(Math.floor(luck() * this.#groups), Math.floor(luck() * copies.length));
-      else this.#rebuild(one(mending));
+      else this.#rebuild(one(repairable));
     }
   }
 
-  #mending(destroyed: number): number {
+  #repairableSegments(destroyed: number): number {
     const group = this.#group;
     const isGone = group.isLost('data', this.#down, destroyed);
-    const mends = isGone || !group.isLost('reads', this.#down, destroyed);
-    return mends ? destroyed & ~group.within(this.#down) : 0;
+    const canRepair = isGone || !group.isLost('reads', this.#down, destroyed);
+    return canRepair ? destroyed & ~group.within(this.#down) : 0;
   }
 
   #isLost(down: number, destroyed: number): boolean {

@@ -75,7 +75,7 @@ export function fleetAtScale(
     blank.seats[at] = host;
     blank.states[at] = isOut(k) ? OUT : (states[host] ?? 0);
   }
-  mend(blank, hosts, recoveries);
+  applyRepairProgress(blank, hosts, recoveries);
   for (let group = 0; group < groups; group++) {
     const mask = answeringIn(blank.states, group);
     blank.held[group] = quorums.held[mask] ?? 0;
@@ -86,14 +86,14 @@ export function fleetAtScale(
   return fleetOf({ ...blank, extrapolated: true, hosts, detail: unknown, pages: unknown });
 }
 
-const MENDED: Readonly<Partial<Record<Fate, number>>> = {
+const STATUS_CODE_AFTER_REPAIR: Readonly<Partial<Record<Fate, number>>> = {
   moved: placeNumber(PLACE_CONDITIONS.well),
   filling: placeNumber(PLACE_CONDITIONS.filling),
   'catching up': placeNumber(PLACE_CONDITIONS['catching up']),
 };
 
 /** Gives each copy the fate that the run has at the same share of its node's copies, or of its zone's. */
-function mend(
+function applyRepairProgress(
   { size, seats, states }: ReturnType<typeof blankFleet>,
   hosts: readonly HostAt[],
   recoveries: Recoveries,
@@ -103,7 +103,7 @@ function mend(
     const [group, seat] = [Math.floor(at / PLACES), seats[at] ?? 0];
     const all = fates[seat] ?? [];
     const fate = all[Math.floor((group * all.length) / size)];
-    const state = fate && MENDED[fate];
+    const state = fate && STATUS_CODE_AFTER_REPAIR[fate];
     if (state === undefined || states[at] === OUT) continue;
     const to = fate === 'catching up' ? seat : successor(hosts, seat, seats[at ^ 1], group);
     if (to === undefined) continue;

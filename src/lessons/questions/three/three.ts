@@ -1,7 +1,7 @@
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { afterAll, millis, seconds } from '../../../sim/engine/time.ts';
-import { AWAITS_HEIR, awaitsHeir } from '../../../status/cluster/heir.ts';
+import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
 import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { machineName } from '../describe-machines.ts';
@@ -19,7 +19,7 @@ const HALVES = [
 ] as const;
 const TORN_US = millis(1);
 const WRITTEN_US = millis(2);
-const MENDED_US = millis(4);
+const RECONNECT_AT_US = millis(4);
 
 const { config } = SIX_COPIES;
 
@@ -49,7 +49,7 @@ const written = (needed: 3 | 4): Opening => ({
     interventions: [
       ...at(TORN_US, tear(true)),
       ...at(WRITTEN_US, [insertAt('W', 7, ['tea'])]),
-      ...(needed === 3 ? [] : at(MENDED_US, tear(false))),
+      ...(needed === 3 ? [] : at(RECONNECT_AT_US, tear(false))),
     ],
   },
   at: afterAll(WRITTEN_US),
@@ -79,7 +79,7 @@ const takenOver: Until = {
 };
 
 /** Joins both halves, and shows what comes of it. */
-const mend = (until: Until): QuestionAction => ({
+const reconnectAction = (until: Until): QuestionAction => ({
   label: 'Reconnect the network',
   acts: [{ op: 'partition', from: HALVES.flat(), to: HALVES.flat(), on: false }],
   until,
@@ -108,10 +108,10 @@ function reaching(name: string, id: string, moment: Moment, until: Until): Telli
   const { run, view, group } = moment;
   const reached = reachedBy(id, moment).length;
   const needed = neededIn(group);
-  const isMended = run.interventions.some(
+  const willReconnect = run.interventions.some(
     ({ act, at: { timeUs } }) => timeUs > view.timeUs && act.op === 'partition',
   );
-  const isStuck = reached < needed && isTorn(moment) && !isMended;
+  const isStuck = reached < needed && isTorn(moment) && !willReconnect;
   return {
     says: `${name} can reach ${spellCount(reached, 'storage node')}.`,
     why:
@@ -119,17 +119,17 @@ function reaching(name: string, id: string, moment: Moment, until: Until): Telli
         ? `It needs a write quorum of ${spellNumber(needed)}, so it waits. Nothing commits until then.`
         : `In this run, the write quorum is ${spellNumber(needed)}.`,
     action: isStuck
-      ? mend({ ...until, withinUs: seconds(2), rateUs: seconds(0.5) })
+      ? reconnectAction({ ...until, withinUs: seconds(2), rateUs: seconds(0.5) })
       : { label: 'Continue', until },
   };
 }
 
 /** Another has opened the volume. */
-function handedOver(heir: string, { lost, write, group }: Moment): Telling {
+function handedOver(newWriter: string, { lost, write, group }: Moment): Telling {
   if (lost !== null) {
     return {
       says: 'A committed row was lost.',
-      why: `Two sets of three nodes need not overlap: ${heir} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,
+      why: `Two sets of three nodes need not overlap: ${newWriter} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,
       action: { label: 'Try a quorum of four', opens: written(4) },
       answers: true,
     };
@@ -145,8 +145,8 @@ function handedOver(heir: string, { lost, write, group }: Moment): Telling {
     says: 'The committed row survived.',
     why:
       neededIn(group) > 3
-        ? `Any write quorum (4 of 6) overlaps any read quorum (3 of 6), so ${heir} always finds the row.`
-        : `${heir} happened to reach a node that had it. A write quorum of three does not guarantee that.`,
+        ? `Any write quorum (4 of 6) overlaps any read quorum (3 of 6), so ${newWriter} always finds the row.`
+        : `${newWriter} happened to reach a node that had it. A write quorum of three does not guarantee that.`,
     answers: true,
   };
 }
@@ -158,10 +158,10 @@ function tell(moment: Moment): Telling | null {
   const writer = writerOf(view);
   if (!writer) return null;
   if (isOff(writer)) {
-    if (!awaitsHeir(view)) return null;
+    if (!isFailoverPending(view)) return null;
     return {
       says: 'The writer is down. Will the row survive?',
-      why: AWAITS_HEIR,
+      why: FAILOVER_DELAY_TEXT,
       action: { label: 'Continue', until: takenOver },
     };
   }

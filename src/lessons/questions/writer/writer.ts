@@ -1,7 +1,7 @@
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
-import { AWAITS_HEIR, awaitsHeir } from '../../../status/cluster/heir.ts';
+import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
 import {
   isOff,
   isStarting,
@@ -103,10 +103,10 @@ function tell(moment: Moment): Telling | null {
   if (opens) return group.writesOk ? recovering(opens) : null;
   const writer = writerOf(view);
   if (!writer) return null;
-  if (isOff(writer) && awaitsHeir(view)) {
+  if (isOff(writer) && isFailoverPending(view)) {
     return {
       says: 'The writer is down. The storage nodes still have the data.',
-      why: AWAITS_HEIR,
+      why: FAILOVER_DELAY_TEXT,
     };
   }
   if (!machineAnswers(writer) || view.hosts.some((host) => isOff(host) || isStarting(host))) {

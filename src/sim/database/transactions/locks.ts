@@ -70,12 +70,12 @@ export function released(db: Database, id: SessionId): Database {
 
 function handedOver(db: Database, name: string): Database {
   const lock = get(db.locks, name);
-  const [heir, ...queue] = lock?.queue ?? [];
-  if (lock === undefined || heir === undefined)
+  const [nextHolder, ...queue] = lock?.queue ?? [];
+  if (lock === undefined || nextHolder === undefined)
     return databaseWith(db, { locks: remove(db.locks, name) });
-  const session = sessionOf(db, heir);
+  const session = sessionOf(db, nextHolder);
   const { txn, waiting } = session;
-  const next = withLock(db, name, { ...lock, holder: heir, queue });
+  const next = withLock(db, name, { ...lock, holder: nextHolder, queue });
   return withSession(
     next,
     sessionWith(session, {

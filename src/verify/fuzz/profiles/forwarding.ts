@@ -82,7 +82,7 @@ export const FORWARDING: Profile = {
     f.deafReplica,
     f.isolate(f.instancesOf),
     f.partitionWriter,
-    f.mend,
+    f.healPartitions,
     f.crashHost,
     f.slow,
   ],

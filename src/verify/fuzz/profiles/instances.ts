@@ -103,7 +103,7 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
     rows: ['F10'],
     changes: NONE,
     always: (dice, cluster) => allAt(dice.between(150, 500), f.partitionWriter(dice, cluster)),
-    faults: [f.partitionWriter, f.mend, f.promote, f.isolate(f.instancesOf), f.dropNext],
+    faults: [f.partitionWriter, f.healPartitions, f.promote, f.isolate(f.instancesOf), f.dropNext],
     count: [2, 7],
   },
   {
@@ -115,7 +115,7 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
     always: (dice) => [
       { atPermille: dice.between(150, 500), act: { op: 'promote', target: null } },
     ],
-    faults: [f.promote, f.partitionWriter, f.partition, f.mend, f.loss, f.slow],
+    faults: [f.promote, f.partitionWriter, f.partition, f.healPartitions, f.loss, f.slow],
     count: [2, 8],
   },
   {

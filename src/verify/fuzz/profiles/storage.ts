@@ -21,7 +21,7 @@ export const STORAGE_PROFILES: readonly Profile[] = [
       f.dropNext,
       f.partition,
       f.partitionWriter,
-      f.mend,
+      f.healPartitions,
     ],
     count: [4, 14],
   },

@@ -26,7 +26,15 @@ export const UPKEEP_PROFILES: readonly Profile[] = [
       latencyPermille: dice.pick([1_000, 10_000]),
     }),
     lengthMs: [800, 1_600],
-    faults: [f.cutStore, f.deafReplica, f.deafReplica, f.crashHost, f.restoreHost, f.slow, f.mend],
+    faults: [
+      f.cutStore,
+      f.deafReplica,
+      f.deafReplica,
+      f.crashHost,
+      f.restoreHost,
+      f.slow,
+      f.healPartitions,
+    ],
     count: [2, 8],
   },
   {

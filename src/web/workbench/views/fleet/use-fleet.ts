@@ -9,13 +9,13 @@ import { usePage } from '../../hooks/page.ts';
 import { type PagesOf, usePageOwners } from '../../hooks/use-page-owners.ts';
 
 /** All that a volume laid out by rule takes from the run: which hosts are away, which places count, what is mended. */
-const keyOf = ({ hosts, volume, groups }: ClusterView, size: number, mended: Recoveries): string =>
+const keyOf = ({ hosts, volume, groups }: ClusterView, size: number, repairs: Recoveries): string =>
   [
     size,
     volume.model,
     ...hosts.map(({ id, state, isolated }) => `${id}${state}${isolated}`),
     ...(groups[0]?.places ?? []).map(({ struck }) => struck),
-    JSON.stringify(mended),
+    JSON.stringify(repairs),
   ].join(' ');
 
 /** Remembers the last fleet, as long as nothing in it has changed. */
@@ -37,11 +37,11 @@ class FleetMemo {
   #atScale(player: RunPlayer, size: number): Fleet {
     const view = player.view();
     const done = player.run().interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-    const mended = recoveriesIn(view, done);
-    const key = keyOf(view, size, mended);
+    const repairs = recoveriesIn(view, done);
+    const key = keyOf(view, size, repairs);
     if (this.#fleet?.extrapolated && key === this.#key) return this.#fleet;
     this.#key = key;
-    return fleetAtScale(view, size, mended);
+    return fleetAtScale(view, size, repairs);
   }
 }
 

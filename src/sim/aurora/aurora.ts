@@ -65,7 +65,7 @@ export function auroraModel(config: ClusterConfig): Model<Aurora> {
     start: [...watched(cluster), { to: LOAD, message: begin }],
     birth: (id) => birthOf(cluster, id),
     transmit: (now, envelope) => transmit(now, envelope, cluster.placeOf),
-    sample: (table, actor, now, luck) => workUs(now, table, cluster.placeOf(actor), luck),
+    sample: (table, actor, now, random) => workUs(now, table, cluster.placeOf(actor), random),
     react: (now, { act }, isThere) => reactTo(now, act, isThere),
     affect: (now, message) => {
       const [simulated, note] = afterSimulation(now.simulated, message as Simulation);

@@ -7,7 +7,7 @@ import { nextTransaction } from './workload.ts';
 import { select, World } from './world.testkit.ts';
 
 const options = { readPermille: 200, skewPermille: 300, statementsPerTransaction: 1 };
-const luckOf = (n: number): number => Math.imul(n + 1, 0x9e3779b1) >>> 0;
+const randomOf = (n: number): number => Math.imul(n + 1, 0x9e3779b1) >>> 0;
 
 function keysOf(statements: readonly Statement[]): readonly number[] {
   return statements.flatMap((statement) => {
@@ -51,7 +51,9 @@ class Load {
     if (queue.length === 0 && this.#left > 0) {
       this.#left--;
       const statementsPerTransaction = 1 + (this.#left % 4);
-      queue.push(...nextTransaction({ ...options, statementsPerTransaction }, luckOf(this.#left)));
+      queue.push(
+        ...nextTransaction({ ...options, statementsPerTransaction }, randomOf(this.#left)),
+      );
     }
     return queue.shift();
   }
@@ -63,26 +65,26 @@ describe('the workload', () => {
   });
 
   it('never touches an id below 1,000', () => {
-    const keys = Array.from({ length: 5_000 }, (_, i) => nextTransaction(options, luckOf(i)));
+    const keys = Array.from({ length: 5_000 }, (_, i) => nextTransaction(options, randomOf(i)));
     expect(Math.min(...keys.flatMap(keysOf))).toBeGreaterThanOrEqual(1000);
   });
 
   it('reads and writes in the share that is asked for', () => {
-    const drawn = Array.from({ length: 5_000 }, (_, i) => nextTransaction(options, luckOf(i)));
+    const drawn = Array.from({ length: 5_000 }, (_, i) => nextTransaction(options, randomOf(i)));
     const reads = drawn.filter((each) => each.every(({ kind }) => kind === 'select')).length;
     expect(reads / 5_000).toBeCloseTo(0.2, 1);
   });
 
   it('sends everything to a few keys at the highest skew', () => {
     const skewed = { ...options, readPermille: 0, skewPermille: 1000 };
-    const drawn = Array.from({ length: 500 }, (_, i) => nextTransaction(skewed, luckOf(i)));
+    const drawn = Array.from({ length: 500 }, (_, i) => nextTransaction(skewed, randomOf(i)));
     expect(new Set(drawn.flatMap(keysOf)).size).toBeLessThanOrEqual(8);
   });
 
   it('touches rows in ascending order within a transaction', () => {
     const long = { ...options, readPermille: 0, statementsPerTransaction: 8 };
     for (let i = 0; i < 200; i++) {
-      const [first, ...rest] = nextTransaction(long, luckOf(i));
+      const [first, ...rest] = nextTransaction(long, randomOf(i));
       expect(first).toEqual({ kind: 'begin' });
       expect(rest.at(-1)).toEqual({ kind: 'commit' });
       const keys = keysOf(rest);

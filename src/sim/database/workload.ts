@@ -50,11 +50,11 @@ export function nextDue({ perSecond }: WorkloadConfig): Delay {
 export function burstOf(
   options: WorkloadOptions,
   count: number,
-  luck: number,
+  random: number,
 ): readonly (readonly Statement[])[] {
   const writes = { ...options, readPermille: 0 };
   return Array.from({ length: count }, (_, i) =>
-    nextTransaction(writes, redraw(luck, DRAW.burst + i)),
+    nextTransaction(writes, redraw(random, DRAW.burst + i)),
   );
 }
 
@@ -64,11 +64,11 @@ export function burstOf(
  * ever in a volume that does not grow. It fails never, and going through its rows in ascending order keeps
  * it from deadlocks with itself. Reads are SELECTs without BEGIN, which a replica takes as well.
  */
-export function nextTransaction(options: WorkloadOptions, luck: number): readonly Statement[] {
-  const reads = below(redraw(luck, DRAW.reads), 1000) < options.readPermille;
+export function nextTransaction(options: WorkloadOptions, random: number): readonly Statement[] {
+  const reads = below(redraw(random, DRAW.reads), 1000) < options.readPermille;
   const count = Math.min(MOST_STATEMENTS, Math.max(1, options.statementsPerTransaction));
   const access = (i: number): Access => {
-    const draw = redraw(luck, DRAW.statement + (i << 8));
+    const draw = redraw(random, DRAW.statement + (i << 8));
     return reads ? readOf(keyFor(options, draw), draw) : writeOf(keyFor(options, draw), draw);
   };
   if (count === 1) return [access(0).statement];

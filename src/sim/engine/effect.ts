@@ -26,7 +26,7 @@ export interface Delivery<M extends Message = Message> {
   /** When it was sent, or the timer armed. */
   readonly sentUs: Micros;
   /** 32 uniform bits for a rule that has to choose, keyed by identity like every chance. */
-  readonly luck: number;
+  readonly random: number;
 }
 
 /**

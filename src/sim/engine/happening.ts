@@ -11,7 +11,7 @@ interface Carrying<M extends Message> {
   readonly to: ActorId;
   readonly sentUs: Micros;
   readonly atUs: Micros;
-  readonly luck: number;
+  readonly random: number;
   /** The timer's name; null for a message. */
   readonly timer: string | null;
   /** Why it will not arrive; null when it will. */

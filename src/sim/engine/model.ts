@@ -13,8 +13,8 @@ export interface Envelope {
   readonly from: ActorId;
   readonly to: ActorId;
   readonly message: Message;
-  readonly delayLuck: number;
-  readonly lossLuck: number;
+  readonly delayRandom: number;
+  readonly lossRandom: number;
 }
 
 /** How long a message travels, why it will not arrive (null when it will), and whether it does so twice. */
@@ -68,7 +68,7 @@ export interface Model<S extends System> {
   /** Decides one message's fate. Pure. */
   transmit(network: S['network'], envelope: Envelope): Transmission<S['network']>;
   /** A draw from a named latency table, for a timer of the given actor. Pure. */
-  sample(table: string, actor: ActorId, network: S['network'], luck: number): Micros;
+  sample(table: string, actor: ActorId, network: S['network'], random: number): Micros;
   /** Carries out an action from outside; `isThere` tells the actors that exist by then. Pure. */
   react(
     network: S['network'],

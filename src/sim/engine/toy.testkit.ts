@@ -124,8 +124,8 @@ function hold(segment: Segment, { message }: Delivery<Told>): Outcome<Segment> {
   ];
 }
 
-function gossip(segment: Segment, { luck }: Delivery): Outcome<Segment> {
-  const peer = segment.peers[below(luck, segment.peers.length)] ?? 'S0';
+function gossip(segment: Segment, { random }: Delivery): Outcome<Segment> {
+  const peer = segment.peers[below(random, segment.peers.length)] ?? 'S0';
   const told: Told = { type: 'PUSH', lsn: segment.held.last ?? 0 };
   return [{ ...segment, gossiping: false }, [send(peer, told)]];
 }
@@ -230,15 +230,15 @@ export function toyModel(segmentCount = 6): Model<Toy> {
     network: { slow: [], lossPpm: 30_000, carried: 0 },
     start: [{ to: 'W', message: bare('START') }],
     birth: (id) => birth(id, segments),
-    transmit: (network, { from, to, delayLuck, lossLuck }) => ({
+    transmit: (network, { from, to, delayRandom, lossRandom }) => ({
       network: { ...network, carried: network.carried + 1 },
       delayUs:
-        below(delayLuck, 6) * 5 + (network.slow.some((id) => id === from || id === to) ? 50 : 0),
-      lost: below(lossLuck, 1_000_000) < network.lossPpm ? 'on the way' : null,
-      againUs: lossLuck % 50 === 0 ? 7 : null,
+        below(delayRandom, 6) * 5 + (network.slow.some((id) => id === from || id === to) ? 50 : 0),
+      lost: below(lossRandom, 1_000_000) < network.lossPpm ? 'on the way' : null,
+      againUs: lossRandom % 50 === 0 ? 7 : null,
     }),
-    sample: (table, actor, { slow }, luck) =>
-      below(luck, table === 'disk' ? 12 : 2) * (slow.includes(actor) ? 10 : 1),
+    sample: (table, actor, { slow }, random) =>
+      below(random, table === 'disk' ? 12 : 2) * (slow.includes(actor) ? 10 : 1),
     react: (network, { does, to }) => {
       const notes: readonly Note[] = [{ type: does }];
       if (does === 'slow')

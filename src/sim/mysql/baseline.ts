@@ -43,7 +43,7 @@ export function baselineModel(config: BaselineConfig): Model<Baseline> {
     ],
     birth: (id) => birthOf(cast, id),
     transmit,
-    sample: (table, actor, now, luck) => workUs(now, table, actor, luck),
+    sample: (table, actor, now, random) => workUs(now, table, actor, random),
     react: (now, { act }) => reactTo(now, act),
   };
 }

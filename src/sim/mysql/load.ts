@@ -33,9 +33,9 @@ function setWorkload(load: Load, { message }: Delivery<SetWorkload>): Outcome<Lo
 }
 
 /** One transaction starts, and the next is due after a time around the mean. */
-function tick(load: Load, { luck }: Signals<'TICK'>): Outcome<Load> {
+function tick(load: Load, { random }: Signals<'TICK'>): Outcome<Load> {
   const due = arm('tick', nextDue(load.workload), signal('TICK'));
-  return [counted(load, 1), [due, transaction(load, luck)]];
+  return [counted(load, 1), [due, transaction(load, random)]];
 }
 
 const counted = ({ workload, source, connections, count }: Load, more: number): Load => ({
@@ -45,12 +45,12 @@ const counted = ({ workload, source, connections, count }: Load, more: number): 
   count: count + more,
 });
 
-function transaction(load: Load, luck: number): Effect {
+function transaction(load: Load, random: number): Effect {
   if (load.source === 'records') {
     const raw: Raw = { type: 'RAW', page: RECORDS_PAGE };
     return send(INSTANCES.A, raw);
   }
-  return submitTo(load, load.count, nextTransaction(load.workload, luck));
+  return submitTo(load, load.count, nextTransaction(load.workload, random));
 }
 
 function submitTo(load: Load, turn: number, statements: readonly Statement[]): Effect {
@@ -59,16 +59,16 @@ function submitTo(load: Load, turn: number, statements: readonly Statement[]): E
 }
 
 /** So many write transactions at once, over all connections. */
-function burst(load: Load, { message, luck }: Delivery<Burst>): Outcome<Load> {
-  const effects = burstOf(load.workload, message.count, luck).map((statements, i) =>
+function burst(load: Load, { message, random }: Delivery<Burst>): Outcome<Load> {
+  const effects = burstOf(load.workload, message.count, random).map((statements, i) =>
     submitTo(load, load.count + i, statements),
   );
   return [counted(load, message.count), effects];
 }
 
 /** One read of a row. */
-function readOnce(load: Load, { luck }: Delivery<ReadOnce>): Outcome<Load> {
-  const statements = nextTransaction({ ...load.workload, readPermille: 1000 }, luck);
+function readOnce(load: Load, { random }: Delivery<ReadOnce>): Outcome<Load> {
+  const statements = nextTransaction({ ...load.workload, readPermille: 1000 }, random);
   return [counted(load, 1), [submitTo(load, load.count, statements)]];
 }
 

@@ -33,13 +33,13 @@ const BLOCK_REQUESTS: readonly string[] = ['WRITE_BLOCK', 'MIRROR_BLOCK', 'READ_
  */
 export function transmit(
   network: BaselineNetwork,
-  { from, to, message, delayLuck }: Envelope,
+  { from, to, message, delayRandom }: Envelope,
 ): Transmission<BaselineNetwork> {
   const table = tableFor(placeOf(from), placeOf(to), message.type);
   if (table === null) return { network, delayUs: 0, lost: null, againUs: null };
-  const drawn = quantileAt(LATENCY_TABLES[table], delayLuck);
+  const drawn = quantileAt(LATENCY_TABLES[table], delayRandom);
   const scaled = isSlow(network, from) || isSlow(network, to) ? drawn * SLOWNESS : drawn;
-  const delayUs = table === 'ebs' ? scaled + tailUs(network, delayLuck) : scaled;
+  const delayUs = table === 'ebs' ? scaled + tailUs(network, delayRandom) : scaled;
   return { network, delayUs, lost: null, againUs: null };
 }
 
@@ -52,9 +52,9 @@ function tableFor(from: Place, to: Place, type: string): LatencyTableName | null
 }
 
 /** Now and then any volume takes longer, as any disk does. */
-function tailUs({ cast }: BaselineNetwork, luck: number): Micros {
+function tailUs({ cast }: BaselineNetwork, random: number): Micros {
   const { tailPpm, tailUs: longer } = cast.config;
-  return tailPpm > 0 && below(redraw(luck, TAIL), 1_000_000) < tailPpm ? longer : 0;
+  return tailPpm > 0 && below(redraw(random, TAIL), 1_000_000) < tailPpm ? longer : 0;
 }
 
 const isSlow = ({ slow }: BaselineNetwork, id: ActorId): boolean =>
@@ -65,8 +65,8 @@ export function workUs(
   network: BaselineNetwork,
   table: string,
   actor: ActorId,
-  luck: number,
+  random: number,
 ): Micros {
-  const drawn = quantileAt(LATENCY_TABLES[table as LatencyTableName] ?? [], luck);
+  const drawn = quantileAt(LATENCY_TABLES[table as LatencyTableName] ?? [], random);
   return isSlow(network, actor) ? drawn * SLOWNESS : drawn;
 }

@@ -7,7 +7,7 @@ import { compiled } from '../../sim/engine/charts/driver.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
 import { smallCluster } from '../../verify/fuzz/cluster.ts';
-import { Dice } from '../../verify/fuzz/dice.ts';
+import { SeededRng } from '../../verify/fuzz/dice.ts';
 import * as f from '../../verify/fuzz/faults.ts';
 import type { Situation } from './contract.ts';
 import { situationOf } from './situation.ts';
@@ -20,9 +20,7 @@ const TROUBLE: readonly f.Fault[] = [
   ...[f.crashZone, f.crashZone, f.restoreZone, f.isolate(f.hostsOf), f.isolate(f.instancesOf)],
   ...[f.control, f.control, f.promote, f.replace, f.patch, f.extendedLoss, f.grow, f.corrupt],
   ...[f.slow, f.dropNext, f.loss, f.duplicates, f.partitionWriter, f.partition, f.healPartitions],
-  (dice) => [
-    { op: 'isolate-zone', az: dice.pick(['A', 'B', 'C'] as const), on: dice.permille(700) },
-  ],
+  (rng) => [{ op: 'isolate-zone', az: rng.pick(['A', 'B', 'C'] as const), on: rng.permille(700) }],
 ];
 
 /** How long anything may take in so small a cluster: a new instance, a new copy. */
@@ -117,15 +115,15 @@ export class Walk {
 
 /** A small cluster that got into trouble by chance. */
 export function troubled(seed: number): Walk {
-  const dice = new Dice(seed);
-  const quorumModel = dice.pick(['4/6', '4/6', '4/6', '3/4', '2/3', 'full-tail', '6/6'] as const);
-  const drawn = smallCluster(dice, { detects: dice.permille(850), steady: true, perSecond: 40 });
+  const rng = new SeededRng(seed);
+  const quorumModel = rng.pick(['4/6', '4/6', '4/6', '3/4', '2/3', 'full-tail', '6/6'] as const);
+  const drawn = smallCluster(rng, { detects: rng.permille(850), steady: true, perSecond: 40 });
   const config: ClusterConfig = { ...drawn, quorumModel, tailPpm: 0 };
   const walk = new Walk(config, seed);
   walk.pass(millis(10));
-  for (let i = dice.between(1, 6); i > 0; i--) {
-    walk.act(dice.pick(TROUBLE)?.(dice, config) ?? []);
-    walk.pass(millis(dice.pick([0, 1, 20, 200])));
+  for (let i = rng.between(1, 6); i > 0; i--) {
+    walk.act(rng.pick(TROUBLE)?.(rng, config) ?? []);
+    walk.pass(millis(rng.pick([0, 1, 20, 200])));
   }
   return walk;
 }

@@ -6,7 +6,7 @@ import { type Step, typedInto } from '../../sql/integration/cluster.testkit.ts';
 import { parseSql } from '../../sql/parse-sql.ts';
 import { Checker } from '../checker.ts';
 import { fuzzed } from '../fuzz/batch.ts';
-import { Dice } from '../fuzz/dice.ts';
+import { SeededRng } from '../fuzz/dice.ts';
 import { USER_PROFILES } from '../fuzz/profiles/users/user-profiles.ts';
 
 async function violationsOf(steps: readonly Step[], untilMs: number, changes: Changes = {}) {
@@ -125,16 +125,16 @@ const FAULTS: readonly Act[] = [
 
 it('raises no false alarm for random SQL from three sessions', async () => {
   for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 12); seed++) {
-    const dice = new Dice(seed);
+    const rng = new SeededRng(seed);
     const random = Array.from({ length: 120 }, (): Step => {
-      const text = (dice.pick(STATEMENTS) ?? '').replaceAll('#', () => `${dice.between(1, 4)}`);
-      const session = dice.between(101, 103);
-      return [dice.between(30, 400), text, session, session === 103 ? 'R1' : 'cluster'];
+      const text = (rng.pick(STATEMENTS) ?? '').replaceAll('#', () => `${rng.between(1, 4)}`);
+      const session = rng.between(101, 103);
+      return [rng.between(30, 400), text, session, session === 103 ? 'R1' : 'cluster'];
     });
-    const faultMs = dice.between(30, 300);
+    const faultMs = rng.between(30, 300);
     const steps: readonly Step[] = [
       ...TABLES.map((text): Step => [1, text]),
-      [faultMs, dice.pick(FAULTS) ?? { op: 'grow' }],
+      [faultMs, rng.pick(FAULTS) ?? { op: 'grow' }],
       [faultMs + 20, { op: 'restore', target: 'W' }],
       ...random,
     ];

@@ -2,7 +2,7 @@ import { type ClusterConfig, HARDINESS } from '../../sim/aurora/settings/config.
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
-import type { Dice } from './dice.ts';
+import type { SeededRng } from './dice.ts';
 
 /** What a fault profile changes of the cluster it plays in. */
 export type ClusterChanges = Partial<Omit<ClusterConfig, 'workload' | 'detection'>> & {
@@ -23,43 +23,43 @@ const STEADY_PERMILLE = 500;
  * Small clusters in which everything meets soon: few pages cached, few groups, failures noticed within
  * tens of milliseconds, segments that weigh little.
  */
-export function smallCluster(dice: Dice, changes: ClusterChanges): ClusterConfig {
+export function smallCluster(rng: SeededRng, changes: ClusterChanges): ClusterConfig {
   const { detects = true, endpointUs, steady, perSecond, readPermille, ...own } = changes;
-  const groups = dice.pick([1, 1, 1, 2, 3]);
-  const source = dice.permille(BARE_PERMILLE) ? 'records' : 'sql';
+  const groups = rng.pick([1, 1, 1, 2, 3]);
+  const source = rng.permille(BARE_PERMILLE) ? 'records' : 'sql';
   return {
     engine: ENGINE_VERSION,
     source,
     ...HARDINESS,
     groups,
     pagesPerGroup: groups < 3 ? 31 : 16,
-    hostsPerZone: dice.pick([2, 3, 4]),
-    replicas: dice.pick([0, 1, 1, 1, 2, 3]),
-    connections: dice.between(2, 5),
-    cachePages: dice.between(16, 40),
-    builtPages: dice.pick([1, 2, 8]),
-    allocationLimit: dice.pick([20, 60, 200, 1_000]),
+    hostsPerZone: rng.pick([2, 3, 4]),
+    replicas: rng.pick([0, 1, 1, 1, 2, 3]),
+    connections: rng.between(2, 5),
+    cachePages: rng.between(16, 40),
+    builtPages: rng.pick([1, 2, 8]),
+    allocationLimit: rng.pick([20, 60, 200, 1_000]),
     pgclRule: 'scl',
     lossPpm: 0,
-    tailPpm: dice.pick([0, 0, 10_000, 100_000]),
+    tailPpm: rng.pick([0, 0, 10_000, 100_000]),
     tailUs: millis(20),
-    segmentBytes: dice.pick([100_000, 10_000_000, 50_000_000]),
-    backupEveryUs: millis(dice.pick([20, 100])),
-    scrubEveryUs: millis(dice.pick([50, 300])),
-    replicaBehindUs: dice.pick([millis(20), millis(500)]),
+    segmentBytes: rng.pick([100_000, 10_000_000, 50_000_000]),
+    backupEveryUs: millis(rng.pick([20, 100])),
+    scrubEveryUs: millis(rng.pick([50, 300])),
+    replicaBehindUs: rng.pick([millis(20), millis(500)]),
     detection: {
       on: detects,
       heartbeatUs: millis(5),
-      instanceUs: millis(dice.pick([12, 18])),
-      segmentUs: millis(dice.pick([15, 40])),
-      endpointUs: endpointUs ?? millis(dice.pick([5, 20])),
+      instanceUs: millis(rng.pick([12, 18])),
+      segmentUs: millis(rng.pick([15, 40])),
+      endpointUs: endpointUs ?? millis(rng.pick([5, 20])),
     },
     workload: {
-      on: steady ?? dice.permille(STEADY_PERMILLE),
-      perSecond: perSecond ?? dice.pick(source === 'sql' ? [400, 600, 900] : [800, 1_200]),
-      readPermille: readPermille ?? dice.pick([0, 100, 300]),
-      skewPermille: dice.below(1_000),
-      statementsPerTransaction: dice.pick([1, 1, 2, 3]),
+      on: steady ?? rng.permille(STEADY_PERMILLE),
+      perSecond: perSecond ?? rng.pick(source === 'sql' ? [400, 600, 900] : [800, 1_200]),
+      readPermille: readPermille ?? rng.pick([0, 100, 300]),
+      skewPermille: rng.below(1_000),
+      statementsPerTransaction: rng.pick([1, 1, 2, 3]),
     },
     volume: DEFAULT_VOLUME,
     ...own,

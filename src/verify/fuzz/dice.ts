@@ -1,7 +1,7 @@
 import { below, redraw } from '../../sim/engine/random/chance.ts';
 
 /** Throws that follow from a seed alone, one after another. */
-export class Dice {
+export class SeededRng {
   readonly #seed: number;
   #thrown = 0;
 

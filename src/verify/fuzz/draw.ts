@@ -11,7 +11,7 @@ import {
 } from '../../sim/aurora/volume/topology.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
 import { smallCluster } from './cluster.ts';
-import { Dice } from './dice.ts';
+import { SeededRng } from './dice.ts';
 import { type Fault, healPartitionsAct, hostsOf, instancesOf } from './faults.ts';
 import { OF_LOST_DATA, type Profile } from './profiles/profile.ts';
 import { request } from './requests.ts';
@@ -40,21 +40,19 @@ export function scheduleOf(
   seed: number,
   mutations: readonly MutationName[] = [],
 ): Schedule {
-  const dice = new Dice(seed);
-  const cluster = { ...smallCluster(dice, profile.changes(dice)), mutations };
-  const [leastMs, mostMs] = profile.lengthMs ?? (dice.permille(LONG_PERMILLE) ? LONG_MS : SHORT_MS);
-  const lengthUs = millis(dice.between(leastMs, mostMs));
+  const rng = new SeededRng(seed);
+  const cluster = { ...smallCluster(rng, profile.changes(rng)), mutations };
+  const [leastMs, mostMs] = profile.lengthMs ?? (rng.permille(LONG_PERMILLE) ? LONG_MS : SHORT_MS);
+  const lengthUs = millis(rng.between(leastMs, mostMs));
   const kinds =
-    profile.id === 'swarm'
-      ? dice.some(profile.faults, dice.between(2, MOST_KINDS))
-      : profile.faults;
-  const permanent = profile.permanent?.(dice, cluster) ?? [];
+    profile.id === 'swarm' ? rng.some(profile.faults, rng.between(2, MOST_KINDS)) : profile.faults;
+  const permanent = profile.permanent?.(rng, cluster) ?? [];
   const drawn = [
-    ...permanent.map((act) => at(dice.below(lengthUs), act)),
-    ...(profile.isAll ? [] : firstLoss(dice)),
-    ...always(profile, dice, cluster, lengthUs),
-    ...faults(dice, cluster, lengthUs, kinds, profile.count),
-    ...(profile.isAll ? [] : unasked(dice, cluster, lengthUs)),
+    ...permanent.map((act) => at(rng.below(lengthUs), act)),
+    ...(profile.isAll ? [] : firstLoss(rng)),
+    ...always(profile, rng, cluster, lengthUs),
+    ...faults(rng, cluster, lengthUs, kinds, profile.count),
+    ...(profile.isAll ? [] : unasked(rng, cluster, lengthUs)),
   ];
   const { heals, excused } = promisedAfter(drawn, profile);
   const repairs = heals && !profile.isAll ? healed(cluster, lengthUs) : [];
@@ -83,51 +81,59 @@ function promisedAfter(
 const at = (timeUs: Micros, act: Act): Intervention => ({ at: { timeUs, n: 0 }, act });
 
 /** So that something goes wrong in every one. */
-const firstLoss = (dice: Dice): readonly Intervention[] => [
-  at(dice.below(FIRST_FAULT_US), {
+const firstLoss = (rng: SeededRng): readonly Intervention[] => [
+  at(rng.below(FIRST_FAULT_US), {
     op: 'drop-next',
-    target: segmentId(0, dice.pick(SLOTS) ?? 'a'),
+    target: segmentId(0, rng.pick(SLOTS) ?? 'a'),
   }),
 ];
 
 const always = (
   { always: fixed }: Profile,
-  dice: Dice,
+  rng: SeededRng,
   cluster: ClusterConfig,
   lengthUs: Micros,
 ): readonly Intervention[] =>
-  (fixed?.(dice, cluster) ?? []).map(({ atPermille, act }) =>
+  (fixed?.(rng, cluster) ?? []).map(({ atPermille, act }) =>
     at(Math.floor((lengthUs * atPermille) / 1_000), act),
   );
 
 function faults(
-  dice: Dice,
+  rng: SeededRng,
   cluster: ClusterConfig,
   lengthUs: Micros,
   kinds: readonly Fault[],
   [least, most]: Profile['count'],
 ): readonly Intervention[] {
-  return Array.from({ length: dice.between(least, most) }, () => {
-    const timeUs = dice.below(lengthUs);
-    return (dice.pick(kinds)?.(dice, cluster) ?? []).map((act) => at(timeUs, act));
+  return Array.from({ length: rng.between(least, most) }, () => {
+    const timeUs = rng.below(lengthUs);
+    return (rng.pick(kinds)?.(rng, cluster) ?? []).map((act) => at(timeUs, act));
   }).flat();
 }
 
 /** What goes on beside the trouble. */
-const unasked = (dice: Dice, cluster: ClusterConfig, lengthUs: Micros): readonly Intervention[] => [
-  ...requests(dice, cluster, lengthUs),
-  ...(cluster.workload.on ? [] : bursts(dice, lengthUs)),
+const unasked = (
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  lengthUs: Micros,
+): readonly Intervention[] => [
+  ...requests(rng, cluster, lengthUs),
+  ...(cluster.workload.on ? [] : bursts(rng, lengthUs)),
 ];
 
-const requests = (dice: Dice, cluster: ClusterConfig, lengthUs: Micros): readonly Intervention[] =>
-  Array.from({ length: dice.below(MOST_REQUESTS + 1) }, () =>
-    at(dice.below(lengthUs), request(dice, cluster)),
+const requests = (
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  lengthUs: Micros,
+): readonly Intervention[] =>
+  Array.from({ length: rng.below(MOST_REQUESTS + 1) }, () =>
+    at(rng.below(lengthUs), request(rng, cluster)),
   );
 
 /** Load that comes all at once, now and then. */
-const bursts = (dice: Dice, lengthUs: Micros): readonly Intervention[] =>
+const bursts = (rng: SeededRng, lengthUs: Micros): readonly Intervention[] =>
   Array.from({ length: BURSTS }, () =>
-    at(dice.below(lengthUs), { op: 'write', count: dice.between(2, 6) }),
+    at(rng.below(lengthUs), { op: 'write', count: rng.between(2, 6) }),
   );
 
 /** True if a healing act would restart or reconnect a machine that a permanent fault has taken out. */

@@ -2,10 +2,10 @@ import type { RuleId } from '../rules/rule.ts';
 import { chainUnder, type FailureChain } from './chain.ts';
 import { type Failures, type Rates, ratesOf } from './failures.ts';
 import {
-  chanceWithinYear,
   courseOf,
   type Exposure,
   firstPerYear,
+  lossProbabilityWithinYear,
   type Toll,
   tollOf,
 } from './fleet.ts';
@@ -34,7 +34,7 @@ export function outlookUnder(
     const course = courseOf(exposures, rates, groups);
     return {
       perYear: firstPerYear(course),
-      chance: chanceWithinYear(course),
+      chance: lossProbabilityWithinYear(course),
       ...tollOf(exposures, rates, groups),
     };
   });

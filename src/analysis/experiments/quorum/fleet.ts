@@ -96,9 +96,9 @@ const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b
 const either = (a: number, b: number): number => a + b * (1 - a);
 
 /** The chance that something of this chance happens to one of so many. Small ones keep their digits. */
-function anyOf(count: number, chance: number): number {
+function anyOf(count: number, probability: number): number {
   let found = 0;
-  let ofPower = Math.min(1, chance);
+  let ofPower = Math.min(1, probability);
   for (let left = count; left > 0; left = Math.floor(left / 2)) {
     if (left % 2 === 1) found = either(found, ofPower);
     ofPower = either(ofPower, ofPower);
@@ -113,7 +113,7 @@ const STILL = 1e-9;
  * The chance to have come from all being well to a loss within a year: the step of a moment, doubled until it is
  * a year. What stays is what does not go, so that nothing small is ever a difference.
  */
-export function chanceWithinYear(course: Flows): number {
+export function lossProbabilityWithinYear(course: Flows): number {
   const flows = course.map((row) => [...row]);
   const fastest = Math.max(...flows.map(sum));
   let years = 1;
@@ -131,7 +131,10 @@ function doubled(step: readonly (readonly number[])[]): number[][] {
     row.map((direct, to) => {
       if (from === to) return 0;
       const atOnce = direct * ((stays[from] ?? 0) + (stays[to] ?? 0));
-      return row.reduce((chance, first, by) => chance + first * (step[by]?.[to] ?? 0), atOnce);
+      return row.reduce(
+        (probability, first, by) => probability + first * (step[by]?.[to] ?? 0),
+        atOnce,
+      );
     }),
   );
 }

@@ -109,11 +109,11 @@ class Play {
     const perYear = failing.perYear + coming.perYear;
     this.#pass(1 / perYear);
 
-    const chance = failing.perYear / perYear;
+    const probability = failing.perYear / perYear;
     // Once the worst has happened there is nothing more to be forced.
-    const isForced = !isGone && chance < RARE;
-    if (this.#comes(chance, isForced ? FORCED : chance)) {
-      this.#toggle(failing, !isGone && (isForced || chance === 1));
+    const isForced = !isGone && probability < RARE;
+    if (this.#comes(probability, isForced ? FORCED : probability)) {
+      this.#toggle(failing, !isGone && (isForced || probability === 1));
       this.#count(down, destroyed);
     } else this.#toggle(coming, false);
   }
@@ -150,20 +150,20 @@ class Play {
     if (exposure) exposure[what] += weighted;
   }
 
-  #luck(): number {
+  #random(): number {
     return draw(this.#key, this.#draws++) / 2 ** 32;
   }
 
   /** Whether something of this chance happens, played as if it had another. */
-  #comes(chance: number, played: number): boolean {
-    const comes = this.#luck() < played;
-    this.#weight *= comes ? chance / played : (1 - chance) / (1 - played);
+  #comes(probability: number, played: number): boolean {
+    const comes = this.#random() < played;
+    this.#weight *= comes ? probability / played : (1 - probability) / (1 - played);
     return comes;
   }
 
   #oneOf(set: number): number {
     let left = set;
-    for (let skip = Math.floor(this.#luck() * sizeOfSet(set)); skip > 0; skip--) left &= left - 1;
+    for (let skip = Math.floor(this.#random() * sizeOfSet(set)); skip > 0; skip--) left &= left - 1;
     return left & -left;
   }
 }

@@ -15,13 +15,13 @@ export function playYears(
 ): readonly number[] {
   const key = hashText(`${rule} ${loss} ${groups}`);
   let draws = 0;
-  const luck = () => (draw(key, draws++) + 0.5) / 2 ** 32;
+  const rng = () => (draw(key, draws++) + 0.5) / 2 ** 32;
   return Array.from({ length: years }, () =>
-    new Fleet(groupUnder(rule), loss, groups).year(rates, luck),
+    new Fleet(groupUnder(rule), loss, groups).year(rates, rng),
   );
 }
 
-type Luck = () => number;
+type Rng = () => number;
 const membersOf = (set: number): readonly number[] =>
   Array.from({ length: 6 }, (_, member) => member).filter((member) => has(set, member));
 
@@ -40,13 +40,13 @@ class Fleet {
     this.#groups = groups;
   }
 
-  year(rates: Rates, luck: Luck): number {
+  year(rates: Rates, rng: Rng): number {
     const { zones, copies } = this.#group;
     for (let at = 0; ; ) {
       const repairable = [...this.#damaged].flatMap(([which, destroyed]) =>
         membersOf(this.#repairableSegments(destroyed)).map((copy) => [which, copy] as const),
       );
-      const one = <T>(of: readonly T[]) => of[Math.floor(luck() * of.length)]!;
+      const one = <T>(of: readonly T[]) => of[Math.floor(rng() * of.length)]!;
       const paces = [
         (zones - sizeOfSet(this.#down)) * rates.zonePerYear,
         sizeOfSet(this.#down) * rates.zoneBackPerYear,
@@ -54,14 +54,14 @@ class Fleet {
         repairable.length * rates.repairPerYear,
       ];
       const sums = paces.map((_, i) => paces.slice(0, i + 1).reduce((a, b) => a + b, 0));
-      at -= Math.log(luck()) / sums[3]!;
+      at -= Math.log(rng()) / sums[3]!;
       if (at > 1) return this.#times;
-      const chosen = luck() * sums[3]!;
+      const chosen = rng() * sums[3]!;
       const what = sums.findIndex((sum) => chosen < sum);
       if (what === 0) this.#failZone(one(membersOf(~this.#down & (2 ** zones - 1))));
       else if (what === 1) this.#down ^= 1 << one(membersOf(this.#down));
       else if (what === 2)
-        this.#failCopy(Math.floor(luck() * this.#groups), Math.floor(luck() * copies.length));
+        this.#failCopy(Math.floor(rng() * this.#groups), Math.floor(rng() * copies.length));
       else this.#rebuild(one(repairable));
     }
   }

@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { playsBy } from '../../../sim/aurora/settings/engine-version.ts';
 import { AZS, hostIds, zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { Dice } from '../../../verify/fuzz/dice.ts';
+import { SeededRng } from '../../../verify/fuzz/dice.ts';
 
 /** How often storage fails by itself, and for how long. */
 export interface FailureRates {
@@ -37,13 +37,18 @@ const SURE = 0x1_0000_0000;
 type Outage = readonly [fromUs: Micros, toUs: Micros];
 
 /** When something fails that comes back each time. */
-function outagesOf(dice: Dice, everyUs: Micros | null, downUs: Micros, untilUs: Micros): Outage[] {
+function outagesOf(
+  rng: SeededRng,
+  everyUs: Micros | null,
+  downUs: Micros,
+  untilUs: Micros,
+): Outage[] {
   const outages: Outage[] = [];
   if (everyUs === null) return outages;
-  const chance = Math.min(SURE, Math.round((SURE * STEP_US) / everyUs));
+  const threshold = Math.min(SURE, Math.round((SURE * STEP_US) / everyUs));
   for (let atUs = 0; atUs < untilUs; atUs += STEP_US) {
-    if (dice.below(SURE) >= chance) continue;
-    const fromUs = atUs + dice.below(STEP_US);
+    if (rng.below(SURE) >= threshold) continue;
+    const fromUs = atUs + rng.below(STEP_US);
     outages.push([fromUs, fromUs + downUs]);
     atUs = fromUs + downUs - (fromUs % STEP_US);
   }
@@ -71,10 +76,10 @@ export function failuresOf(
   seed: number,
   untilUs: Micros,
 ): readonly Intervention[] {
-  const dice = new Dice(seed);
-  const zones = new Map(AZS.map((az) => [az, outagesOf(dice, zoneUs, downUs, untilUs)]));
+  const rng = new SeededRng(seed);
+  const zones = new Map(AZS.map((az) => [az, outagesOf(rng, zoneUs, downUs, untilUs)]));
   const acts = hostIds(hostsPerZone).flatMap((target): Intervention[] => {
-    const own = outagesOf(dice, nodeUs, downUs, untilUs);
+    const own = outagesOf(rng, nodeUs, downUs, untilUs);
     const outages = joined([...own, ...(zones.get(zoneOfHost(target)) ?? [])]);
     return [
       ...outages.flatMap(([fromUs, toUs]): Intervention[] => [

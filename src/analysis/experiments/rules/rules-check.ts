@@ -77,8 +77,8 @@ export function rulesCheck(setup: RulesSetup, result: RulesResult, counts: Count
     if (!figures) return [];
     const found = figures.writable.value ?? 0;
     // Three standard errors, and one run that stands still: rare trouble is far from normally distributed.
-    const chance = 3 * deviation * Math.sqrt(1 / figures.runs + 1 / runs) + 1 / figures.runs;
-    const allowed = chance + ALLOWED_PART * Math.min(mean, 1 - mean);
+    const samplingError = 3 * deviation * Math.sqrt(1 / figures.runs + 1 / runs) + 1 / figures.runs;
+    const allowed = samplingError + ALLOWED_PART * Math.min(mean, 1 - mean);
     return {
       isNear: Math.abs(found - mean) <= allowed,
       says: `${comparedRule(rule)?.name}: calculated ${percent(mean)}, simulated ${percent(found)} (tolerance: ${(100 * allowed).toFixed(1)} points).`,

@@ -4,7 +4,7 @@ import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { Dice } from '../../../verify/fuzz/dice.ts';
+import { SeededRng } from '../../../verify/fuzz/dice.ts';
 import { countValue } from '../../history/metrics/histogram.ts';
 import { auroraOutcome } from './aurora-outcome.ts';
 import { dotsOf } from './dots.ts';
@@ -90,14 +90,14 @@ describe('failures at random', () => {
 describe('an estimate', () => {
   /** Commits of one run are alike; half of all wait less than 1,000. */
   function experiment(seed: number): RuleResult {
-    const dice = new Dice(seed);
+    const rng = new SeededRng(seed);
     const samples = Array.from({ length: 20 }, () => {
       const waits = new Map<number, number>();
       let writableUs = 0;
       for (let run = 0; run < 10; run++) {
-        const shift = dice.below(1_001) - 500;
-        for (let i = 0; i < 10; i++) countValue(waits, 1_000 + shift + dice.below(101) - 50);
-        writableUs += dice.below(1_001);
+        const shift = rng.below(1_001) - 500;
+        for (let i = 0; i < 10; i++) countValue(waits, 1_000 + shift + rng.below(101) - 50);
+        writableUs += rng.below(1_001);
       }
       return { runs: 10, waits, unanswered: 0, writableUs, readableUs: 10_000, lost: 0, lossy: 0 };
     });

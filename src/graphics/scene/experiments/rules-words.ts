@@ -53,7 +53,7 @@ const withoutWrites = ({ figures }: Judged): number => 1 - (figures.writable.val
 const losesMore = (a: Figures, b: Figures): boolean =>
   a.lossyRuns - b.lossyRuns > 2 * Math.sqrt(a.lossyRuns + b.lossyRuns);
 
-const CHANCE = 'This could be noise.';
+const NOISE_CAVEAT = 'This could be noise.';
 
 /**
  * What sets the rules apart: answered writes that were lost, else time without writes, else waiting. `isApart` tells
@@ -75,7 +75,7 @@ export function verdictOf(
   const [best = first, worst = first] = [byWrites[0], byWrites.at(-1)];
   if (withoutWrites(worst) === 0) return waiting(judged);
   const isSure = best === worst || isApart(best.figures, worst.figures);
-  return stopping(best, worst) + (isSure ? losing(unsafe) : ` ${CHANCE}`);
+  return stopping(best, worst) + (isSure ? losing(unsafe) : ` ${NOISE_CAVEAT}`);
 }
 
 const losing = ({ name, figures }: Judged): string =>

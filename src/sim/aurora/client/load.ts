@@ -53,9 +53,9 @@ function setWorkload(load: Load, { message }: Delivery<SetWorkload>): Outcome<Lo
 }
 
 /** One transaction starts, and the next is due after a time around the mean. */
-function tick(load: Load, { luck }: Signals<'TICK'>): Outcome<Load> {
+function tick(load: Load, { random }: Signals<'TICK'>): Outcome<Load> {
   const due = arm('tick', nextDue(load.workload), signal('TICK'));
-  return [counted(load, 1), [due, transaction(load, luck)]];
+  return [counted(load, 1), [due, transaction(load, random)]];
 }
 
 /** Written out: a spread costs V8 twenty times as much. */
@@ -71,14 +71,14 @@ const counted = (
   count: count + more,
 });
 
-function transaction(load: Load, luck: number): Effect {
+function transaction(load: Load, random: number): Effect {
   if (load.source === 'records') {
     const raw: Raw = { type: 'RAW', pages: [RECORDS_PAGE] };
     return send(load.writer, raw);
   }
-  const statements = nextTransaction(load.workload, luck);
+  const statements = nextTransaction(load.workload, random);
   const reads = statements.every(({ kind }) => kind === 'select');
-  return submitTo(load, load.count, reads ? readerFor(load, luck) : CLUSTER, statements);
+  return submitTo(load, load.count, reads ? readerFor(load, random) : CLUSTER, statements);
 }
 
 function submitTo(
@@ -91,21 +91,21 @@ function submitTo(
   return send(clientOf((turn % load.connections) + 1), submit);
 }
 
-const readerFor = (load: Load, luck: number): ActorId =>
-  load.readers[below(redraw(luck, WHICH_READER), load.readers.length)] ?? CLUSTER;
+const readerFor = (load: Load, random: number): ActorId =>
+  load.readers[below(redraw(random, WHICH_READER), load.readers.length)] ?? CLUSTER;
 
 /** So many write transactions at once, over all connections. */
-function burst(load: Load, { message, luck }: Delivery<Burst>): Outcome<Load> {
-  const effects = burstOf(load.workload, message.count, luck).map((statements, i) =>
+function burst(load: Load, { message, random }: Delivery<Burst>): Outcome<Load> {
+  const effects = burstOf(load.workload, message.count, random).map((statements, i) =>
     submitTo(load, load.count + i, CLUSTER, statements),
   );
   return [counted(load, message.count), effects];
 }
 
 /** One read of a row, at the instance asked for. */
-function readOnce(load: Load, { message, luck }: Delivery<ReadOnce>): Outcome<Load> {
+function readOnce(load: Load, { message, random }: Delivery<ReadOnce>): Outcome<Load> {
   const options = { ...load.workload, readPermille: 1000 };
-  const statements = nextTransaction(options, luck);
+  const statements = nextTransaction(options, random);
   return [counted(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
 }
 

@@ -195,7 +195,7 @@ it('a new connection does not inherit the transaction of one that the client aba
     from: 'you1',
     atUs: 50_000,
     sentUs: 0,
-    luck: 0,
+    random: 0,
   } as const;
   const [writer] = startHere(trial.writer, delivery);
   expect(sessionOf(writer.db, 101).work?.phase).toMatchObject({ kind: 'undo', whole: true });

@@ -54,7 +54,7 @@ export function transmit(
   const from = placeOf(envelope.from);
   const to = placeOf(envelope.to);
   if (from.host === to.host) return { network, delayUs: 0, lost: null, againUs: null };
-  const delayUs = travelUs(network, from, to, envelope.delayLuck);
+  const delayUs = travelUs(network, from, to, envelope.delayRandom);
   if (from.role === 'client' || to.role === 'client')
     return { network, delayUs, lost: null, againUs: null };
   const fate =
@@ -78,15 +78,15 @@ export function transmit(
 function againUs(network: Network, envelope: Envelope, from: Place, to: Place): Micros | null {
   const { duplicatePpm } = network;
   if (duplicatePpm === 0 || (from.role !== 'segment' && to.role !== 'segment')) return null;
-  const luck = redraw(envelope.lossLuck, AGAIN);
-  return below(luck, 1_000_000) < duplicatePpm
-    ? travelUs(network, from, to, redraw(luck, AGAIN))
+  const random = redraw(envelope.lossRandom, AGAIN);
+  return below(random, 1_000_000) < duplicatePpm
+    ? travelUs(network, from, to, redraw(random, AGAIN))
     : null;
 }
 
-function travelUs(network: Network, from: Place, to: Place, luck: number): Micros {
+function travelUs(network: Network, from: Place, to: Place, random: number): Micros {
   if (from.role === 'client' && to.role === 'client') return 0;
-  const drawn = scaled(network, quantileAt(LATENCY_TABLES[tableFor(from, to)], luck));
+  const drawn = scaled(network, quantileAt(LATENCY_TABLES[tableFor(from, to)], random));
   return isSlow(network, from.host) || isSlow(network, to.host) ? drawn * SLOWNESS : drawn;
 }
 
@@ -104,7 +104,7 @@ function whyLost(network: Network, envelope: Envelope, from: Place, to: Place): 
   if (dropNext.length > 0 && (dropNext.includes(envelope.to) || dropNext.includes(to.host)))
     return DROPPED;
   const storage = from.role === 'segment' || to.role === 'segment';
-  if (storage && lossPpm > 0 && below(envelope.lossLuck, 1_000_000) < lossPpm)
+  if (storage && lossPpm > 0 && below(envelope.lossRandom, 1_000_000) < lossPpm)
     return 'lost on the network';
   return null;
 }
@@ -139,12 +139,15 @@ export function reconnected(network: Network, hosts: readonly HostId[]): Network
 }
 
 /** How long an actor's own work takes: longer on a slow host, now and then longer on any disk. */
-export function workUs(network: Network, table: string, place: Place, luck: number): Micros {
-  const drawn = scaled(network, quantileAt(LATENCY_TABLES[table as LatencyTableName] ?? [], luck));
+export function workUs(network: Network, table: string, place: Place, random: number): Micros {
+  const drawn = scaled(
+    network,
+    quantileAt(LATENCY_TABLES[table as LatencyTableName] ?? [], random),
+  );
   const tookUs = isSlow(network, place.host) ? drawn * SLOWNESS : drawn;
   const disk = table === 'persist' || table === 'pageRead';
   const tail =
-    disk && network.tailPpm > 0 && below(redraw(luck, TAIL), 1_000_000) < network.tailPpm;
+    disk && network.tailPpm > 0 && below(redraw(random, TAIL), 1_000_000) < network.tailPpm;
   return tail ? tookUs + network.tailUs : tookUs;
 }
 

@@ -18,15 +18,15 @@ const OF_A_WRITER = ['STREAM', 'ATTACHED', 'RESUMED', 'FALLEN_BEHIND', 'FORWARDE
 
 /** Why a message is lost to a simulated fault, or how much longer it takes. */
 export function hindrance(all: readonly Lasting[], envelope: Envelope): string | Micros {
-  const { to, message, lossLuck } = envelope;
+  const { to, message, lossRandom } = envelope;
   let longerUs = 0;
   for (const [i, { fault, meets }] of all.entries()) {
     if (!meets.has(to) || (fault.is === 'replica-failure' && !OF_A_WRITER.includes(message.type)))
       continue;
-    const luck = redraw(lossLuck, DRAW + i);
-    if (below(luck, 1_000_000) < fault.lossPpm) return `a fault was injected at ${to}`;
+    const random = redraw(lossRandom, DRAW + i);
+    if (below(random, 1_000_000) < fault.lossPpm) return `a fault was injected at ${to}`;
     const [fromUs, toUs] = fault.delayUs;
-    longerUs += fromUs + below(redraw(luck, DRAW), toUs - fromUs + 1);
+    longerUs += fromUs + below(redraw(random, DRAW), toUs - fromUs + 1);
   }
   return longerUs;
 }

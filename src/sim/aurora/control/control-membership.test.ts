@@ -19,7 +19,7 @@ describe('a word that a new member has begun, which comes a second time', () => 
       from: segment,
       sentUs: 2_000_000,
       atUs: 2_000_000,
-      luck: 0,
+      random: 0,
     });
 
   it('erases nothing when it has become a member', () => {
@@ -86,7 +86,7 @@ describe('two new members that ask each other what they missed', () => {
       to: one!.segment,
       sentUs: 0,
       atUs: 0,
-      luck: 0,
+      random: 0,
     };
     expect([asking.scl, scl]).toEqual([0, 0]);
     expect(types(said(0))).toEqual([]);

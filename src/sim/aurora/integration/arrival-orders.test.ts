@@ -44,7 +44,7 @@ const recordOf = (lsn: number): LogRecord => ({
 });
 
 const delivery = <M extends { readonly type: string }>(message: M, from: string): Delivery<M> =>
-  ({ type: message.type, message, from, to: '0/a', atUs: 0, sentUs: 0, luck: 0 }) as Delivery<M>;
+  ({ type: message.type, message, from, to: '0/a', atUs: 0, sentUs: 0, random: 0 }) as Delivery<M>;
 
 function sent<T>(effects: readonly Effect[], type: string): T | undefined {
   const found = effects.find((each) => each.kind === 'send' && each.message.type === type);

@@ -91,7 +91,7 @@ describe('a zone that is cut off', () => {
   const lost = (trial: Trial, from: string, to: string) =>
     transmit(
       trial.kernel.network,
-      { from, to, message: { type: 'X' }, delayLuck: 0, lossLuck: 0 },
+      { from, to, message: { type: 'X' }, delayRandom: 0, lossRandom: 0 },
       trial.kernel.network.cluster.placeOf,
     ).lost;
 

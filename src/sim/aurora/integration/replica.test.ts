@@ -77,7 +77,7 @@ const delivery = <M extends { readonly type: string }>(message: M): Delivery<M> 
     to: 'R1',
     atUs: 100,
     sentUs: 0,
-    luck: 0,
+    random: 0,
   }) as Delivery<M>;
 const armed = (effects: readonly Effect[]) =>
   effects.flatMap((effect) => (effect.kind === 'arm' ? [effect.timer] : []));

@@ -36,7 +36,7 @@ const slotOf = (member: string): number => 'ABCDEF'.indexOf(member[0] ?? '');
 const idOf = (member: string) => segmentId(groupOf(member), SLOTS[slotOf(member)] ?? 'a');
 
 const delivery = <M extends { readonly type: string }>(message: M, from: string): Delivery<M> =>
-  ({ type: message.type, message, from, to: '', atUs: 0, sentUs: 0, luck: 0 }) as Delivery<M>;
+  ({ type: message.type, message, from, to: '', atUs: 0, sentUs: 0, random: 0 }) as Delivery<M>;
 
 const sent = <T>(effects: readonly Effect[], type: string): T | undefined =>
   effects.flatMap((each) =>

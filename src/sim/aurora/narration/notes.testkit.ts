@@ -45,7 +45,7 @@ export const eventWithNotes = (
     to: 'W',
     sentUs: 12_000,
     atUs: 12_850,
-    luck: 0,
+    random: 0,
     timer: null,
     lost: null,
     ...flight,

@@ -74,7 +74,7 @@ function thinnedOut({ upkeep }: Segment, stored: StoredPage): StoredPage {
  * Step 7: log below the lowest read point is folded into base pages and dropped (SIGMOD'18 §3.4), but
  * only what is in the object store (§2.1). What a peer may still lack is kept for a minute.
  */
-export function collect(segment: Segment, { atUs, luck }: Delivery<DiskDone>): Outcome<Segment> {
+export function collect(segment: Segment, { atUs, random }: Delivery<DiskDone>): Outcome<Segment> {
   const wanted = collectable(segment);
   const heldSinceUs = wanted > segment.allCompleteTo ? (segment.heldSinceUs ?? atUs) : null;
   const waitOver = heldSinceUs !== null && atUs - heldSinceUs >= KEEP_FOR_LAGGARDS_US;
@@ -82,7 +82,7 @@ export function collect(segment: Segment, { atUs, luck }: Delivery<DiskDone>): O
   const next = copyOf(segment);
   next.heldSinceUs = heldSinceUs;
   const mayDrop = foldedElsewhere(segment, target);
-  const effects: Effect[] = mayDrop < target ? askFull(segment, luck) : [];
+  const effects: Effect[] = mayDrop < target ? askFull(segment, random) : [];
   foldTo(next, mayDrop, atUs, effects);
   const dropped = segment.log.length - next.log.length;
   if (dropped > 0)
@@ -110,9 +110,9 @@ const foldedElsewhere = ({ kind, folded, mutations }: Segment, target: Lsn): Lsn
   kind === 'full' || mutated(mutations, 'tail-drops-first') ? target : Math.min(target, folded);
 
 /** A tail asks one of the full members how far it is. */
-function askFull(segment: Segment, luck: number): Effect[] {
+function askFull(segment: Segment, random: number): Effect[] {
   const full = segment.peers.filter((peer) => isFull(segment.membership, peer));
-  const peer = full[below(redraw(luck, WHICH_FULL), full.length)];
+  const peer = full[below(redraw(random, WHICH_FULL), full.length)];
   return peer === undefined ? [] : [...question(segment, peer)];
 }
 

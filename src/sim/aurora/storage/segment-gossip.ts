@@ -27,20 +27,20 @@ const WHICH_PEER = 7;
  */
 export function gossip(
   segment: Segment,
-  { luck }: Delivery<Signal<'GOSSIP_TICK'>>,
+  { random }: Delivery<Signal<'GOSSIP_TICK'>>,
 ): Outcome<Segment> {
-  return turn(segment, luck, false);
+  return turn(segment, random, false);
 }
 
 /** The same after a restart, when the segment cannot know what it missed: always ask somebody. */
 export function gossipToCatchUp(
   segment: Segment,
-  { luck }: Delivery<Signal<'GOSSIP_TICK'>>,
+  { random }: Delivery<Signal<'GOSSIP_TICK'>>,
 ): Outcome<Segment> {
-  return turn(segment, luck, true);
+  return turn(segment, random, true);
 }
 
-function turn(segment: Segment, luck: number, ask: boolean): Outcome<Segment> {
+function turn(segment: Segment, random: number, ask: boolean): Outcome<Segment> {
   const next = copyOf(segment);
   if ((!ask && !mayLack(segment)) || mutated(segment.mutations, 'silent-gossip')) {
     next.gossiping = false;
@@ -48,7 +48,7 @@ function turn(segment: Segment, luck: number, ask: boolean): Outcome<Segment> {
     return [next, []];
   }
   const peers = ask || segment.ahead.length > 0 ? segment.peers : behind(segment);
-  const peer = peers[below(redraw(luck, WHICH_PEER), peers.length)];
+  const peer = peers[below(redraw(random, WHICH_PEER), peers.length)];
   const quiet = segment.quietTicks >= TICKS_BEFORE_BACKOFF;
   const effects: Effect[] = [
     arm('gossip', quiet ? QUIET_PERIOD : GOSSIP_PERIOD, signal('GOSSIP_TICK')),

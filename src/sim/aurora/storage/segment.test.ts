@@ -78,7 +78,15 @@ function chainOf(lsns: readonly Lsn[], group = 0, pageOf: (lsn: Lsn) => number =
 
 const held = ({ log, ahead }: Segment): readonly Lsn[] => [...log, ...ahead].map(({ lsn }) => lsn);
 const delivery = <M extends { readonly type: string }>(message: M, atUs = 0): Delivery<M> =>
-  ({ type: message.type, message, from: 'W', to: '0/a', atUs, sentUs: 0, luck: 0 }) as Delivery<M>;
+  ({
+    type: message.type,
+    message,
+    from: 'W',
+    to: '0/a',
+    atUs,
+    sentUs: 0,
+    random: 0,
+  }) as Delivery<M>;
 
 /** The host lets a background step run. */
 const turn = (step: BackgroundStep, atUs = 0): Delivery<DiskDone> =>

@@ -43,12 +43,12 @@ export function simulate(
   server: Server,
   session: SessionId,
   { fault: asked, ppm, seconds: forS }: Doing<'simulate'>,
-  luck: number,
+  random: number,
 ): Result<readonly Effect[]> {
   const isOfReplicas = asked.is === 'replica-failure';
   const all = isOfReplicas ? replicasNamed(server, asked.replica) : segmentsIn(server, asked.in);
   if (!all.ok) return all;
-  const targets = isOfReplicas ? all.value : share(all.value, ppm, luck);
+  const targets = isOfReplicas ? all.value : share(all.value, ppm, random);
   const [fromMs, toMs] = 'fromMs' in asked ? [asked.fromMs, asked.toMs] : [0, 0];
   const fault: SimulatedFault = {
     is: asked.is,
@@ -108,10 +108,10 @@ function segmentsIn({ groups, settings }: Server, disks: Disks): Result<readonly
 }
 
 /** So many in a million of them, at random and at least one, in their order. */
-function share(all: readonly ActorId[], ppm: number, luck: number): readonly ActorId[] {
+function share(all: readonly ActorId[], ppm: number, random: number): readonly ActorId[] {
   const count = Math.max(1, Math.round((all.length * ppm) / MILLION));
   const drawn = all
-    .map((id, i) => ({ id, lot: redraw(luck, i + 1) }))
+    .map((id, i) => ({ id, lot: redraw(random, i + 1) }))
     .sort((a, b) => a.lot - b.lot);
   const chosen = new Set(drawn.slice(0, count).map(({ id }) => id));
   return all.filter((id) => chosen.has(id));

@@ -48,7 +48,7 @@ function connected(server: Server, query: Query): Server | null {
 function done(
   server: Server,
   statement: SystemStatement,
-  { message, atUs, luck }: Delivery<Query>,
+  { message, atUs, random }: Delivery<Query>,
 ): Result<readonly Effect[]> {
   const { session } = message;
   const told = (result: Result<QueryResult>): Result<readonly Effect[]> => {
@@ -69,6 +69,6 @@ function done(
     case 'crash':
       return crashAsAsked(server, session, statement);
     case 'simulate':
-      return simulate(server, session, statement, luck);
+      return simulate(server, session, statement, random);
   }
 }

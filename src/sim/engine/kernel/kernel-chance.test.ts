@@ -12,11 +12,11 @@ describe('chance', () => {
     const ordinals = new Map<string, number>();
     const out = new Map<string, string>();
     for (const { sent } of events)
-      for (const { from, to, type, sentUs, atUs, lost, luck } of sent) {
+      for (const { from, to, type, sentUs, atUs, lost, random } of sent) {
         const link = `${from} → ${to} ${type}`;
         const ordinal = ordinals.get(link) ?? 0;
         ordinals.set(link, ordinal + 1);
-        out.set(`${link} ${ordinal}`, `${atUs - sentUs} µs, ${lost}, ${luck}`);
+        out.set(`${link} ${ordinal}`, `${atUs - sentUs} µs, ${lost}, ${random}`);
       }
     return out;
   }
@@ -44,16 +44,16 @@ describe('chance', () => {
     const drawn: number[][] = [];
     const model: ReturnType<typeof toyModel> = {
       ...toyModel(),
-      transmit: (network, { delayLuck, lossLuck }) => {
-        drawn.push([delayLuck, lossLuck]);
+      transmit: (network, { delayRandom, lossRandom }) => {
+        drawn.push([delayRandom, lossRandom]);
         return { network, delayUs: 1, lost: null, againUs: null };
       },
     };
     const sent = played(new Kernel(model, 1, []), 100).flatMap((event) => event.sent);
     expect(drawn).toHaveLength(sent.length);
-    const all = drawn.flatMap((pair, i) => [...pair, sent[i]?.luck]);
+    const all = drawn.flatMap((pair, i) => [...pair, sent[i]?.random]);
     expect(new Set(all).size).toBe(all.length);
-    expect(sent[0]?.luck).toBe(redraw(lucksOf(1), 3));
+    expect(sent[0]?.random).toBe(redraw(lucksOf(1), 3));
     expect(drawn[0]).toEqual([redraw(lucksOf(1), 1), redraw(lucksOf(1), 2)]);
   });
 

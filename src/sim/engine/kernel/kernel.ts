@@ -241,7 +241,7 @@ export class Kernel<S extends System> {
     this.#queue.push({ atUs: flight.atUs, order: flight.order, flight, link });
   }
 
-  #luck(link: Link): number {
+  #nextRandom(link: Link): number {
     const ordinal = this.#ordinals.get(link.index) ?? 0;
     this.#ordinals.set(link.index, ordinal + 1);
     return draw(link.key, ordinal);
@@ -249,42 +249,42 @@ export class Kernel<S extends System> {
 
   #send(from: ActorId, self: Entry, to: ActorId, message: Message): void {
     const link = this.#directory.link(self, to, message.type);
-    const luck = this.#luck(link);
+    const random = this.#nextRandom(link);
     const { network, delayUs, lost, againUs } = this.#model.transmit(this.#network, {
       from,
       to,
       message,
-      delayLuck: redraw(luck, DELAY),
-      lossLuck: redraw(luck, LOSS),
+      delayRandom: redraw(random, DELAY),
+      lossRandom: redraw(random, LOSS),
     });
     this.#network = network;
-    const flight = this.#flight(from, to, message, this.#nowUs + delayUs, luck, null, lost);
+    const flight = this.#flight(from, to, message, this.#nowUs + delayUs, random, null, lost);
     this.#enqueue(flight, link);
     this.#sent.add(flight);
     if (againUs === null) return;
-    const again = this.#flight(from, to, message, this.#nowUs + againUs, luck, null, lost);
+    const again = this.#flight(from, to, message, this.#nowUs + againUs, random, null, lost);
     this.#enqueue(again, link);
     this.#sent.add(again);
   }
 
   #post(to: ActorId, message: Message): void {
     const link = this.#directory.link(this.#outside, to, message.type);
-    const luck = this.#luck(link);
-    this.#enqueue(this.#flight(OUTSIDE, to, message, this.#nowUs, luck, null, null), link);
+    const random = this.#nextRandom(link);
+    this.#enqueue(this.#flight(OUTSIDE, to, message, this.#nowUs, random, null, null), link);
   }
 
   #arm(id: ActorId, self: Entry, timer: string, delay: Delay, message: Message): void {
     const link = this.#directory.timerLink(self, id, timer);
-    const luck = this.#luck(link);
-    const atUs = this.#nowUs + this.#delayUs(delay, id, luck);
-    const flight = this.#flight(id, id, message, atUs, luck, timer, null);
+    const random = this.#nextRandom(link);
+    const atUs = this.#nowUs + this.#delayUs(delay, id, random);
+    const flight = this.#flight(id, id, message, atUs, random, timer, null);
     this.#enqueue(flight, link);
     this.#timers = withTimer(this.#timers, { name: timer, order: flight.order });
   }
 
-  #delayUs(delay: Delay, id: ActorId, luck: number): Micros {
+  #delayUs(delay: Delay, id: ActorId, random: number): Micros {
     if (typeof delay === 'number') return delay;
-    const own = redraw(luck, DELAY);
+    const own = redraw(random, DELAY);
     if ('table' in delay) {
       const drawn = this.#model.sample(delay.table, id, this.#network, own);
       return Math.floor((drawn * (delay.permille ?? 1000)) / 1000) + (delay.extraUs ?? 0);
@@ -297,7 +297,7 @@ export class Kernel<S extends System> {
     to: ActorId,
     message: Message,
     atUs: Micros,
-    luck: number,
+    random: number,
     timer: string | null,
     lost: string | null,
   ): Flight<Message> {
@@ -310,7 +310,7 @@ export class Kernel<S extends System> {
       to,
       sentUs: this.#nowUs,
       atUs,
-      luck: redraw(luck, CHOICE),
+      random: redraw(random, CHOICE),
       timer,
       lost,
     };
@@ -342,7 +342,7 @@ export class Kernel<S extends System> {
     let a = mix(mix(mix(this.#hashA, this.#nowUs), what), accepted ? 1 : 0);
     for (const note of notes) a = mixNote(mix(a, this.#directory.hash(note.type)), note);
     this.#hashA = a;
-    this.#hashB = mix(mix(this.#hashB, flight.order), sent.length ^ flight.luck);
+    this.#hashB = mix(mix(this.#hashB, flight.order), sent.length ^ flight.random);
     // Charts are untyped to the engine: that they send and tell what their system says is taken on trust here.
     return {
       count: this.#count,

@@ -12,7 +12,7 @@ const flight = (atUs: number, order: number): Flight<Message> => ({
   to: 'b',
   sentUs: 0,
   atUs,
-  luck: 0,
+  random: 0,
   timer: null,
   lost: null,
 });

@@ -7,9 +7,9 @@ import { QUANTILE_COUNT, quantileAt, rankOf } from './quantiles.ts';
 const word = fc.integer({ min: 0, max: 0xffff_ffff });
 
 /** How far counts in equal boxes lie from even: about the number of boxes when draws are uniform. */
-function chiSquare(draws: readonly number[], boxes: number, boxOf: (luck: number) => number) {
+function chiSquare(draws: readonly number[], boxes: number, boxOf: (random: number) => number) {
   const counts = new Array<number>(boxes).fill(0);
-  for (const luck of draws) counts[boxOf(luck)]!++;
+  for (const random of draws) counts[boxOf(random)]!++;
   const expected = draws.length / boxes;
   return counts.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
 }
@@ -24,22 +24,22 @@ describe('chance', () => {
 
   it.each(streams)('draws evenly along the stream of %s', (name) => {
     const draws = drawsOf(name);
-    expect(chiSquare(draws, 64, (luck) => luck >>> 26)).toBeLessThan(suspicious(64));
-    expect(chiSquare(draws, 64, (luck) => luck & 63)).toBeLessThan(suspicious(64));
-    expect(chiSquare(draws, 100, (luck) => below(luck, 100))).toBeLessThan(suspicious(100));
+    expect(chiSquare(draws, 64, (random) => random >>> 26)).toBeLessThan(suspicious(64));
+    expect(chiSquare(draws, 64, (random) => random & 63)).toBeLessThan(suspicious(64));
+    expect(chiSquare(draws, 100, (random) => below(random, 100))).toBeLessThan(suspicious(100));
   });
 
   it('draws evenly across streams whose names differ in one letter', () => {
     const draws = Array.from({ length: 64_000 }, (_, i) => draw(hashText(`${i}/c`), 0));
-    expect(chiSquare(draws, 64, (luck) => luck >>> 26)).toBeLessThan(suspicious(64));
+    expect(chiSquare(draws, 64, (random) => random >>> 26)).toBeLessThan(suspicious(64));
   });
 
   it('shows no trace of one draw in the next, nor of one purpose in another', () => {
     const draws = drawsOf('W>0/c:WRITE');
     const pair = (a: number, b: number) => (a >>> 29) * 8 + (b >>> 29);
-    const consecutive = draws.map((luck, i) => pair(luck, draws[i + 1] ?? 0));
-    const purposes = (luck: number) => pair(redraw(luck, 1), redraw(luck, 2));
-    const own = (luck: number) => pair(luck, redraw(luck, 1));
+    const consecutive = draws.map((random, i) => pair(random, draws[i + 1] ?? 0));
+    const purposes = (random: number) => pair(redraw(random, 1), redraw(random, 2));
+    const own = (random: number) => pair(random, redraw(random, 1));
     expect(chiSquare(consecutive, 64, (box) => box)).toBeLessThan(suspicious(64));
     expect(chiSquare(draws, 64, purposes)).toBeLessThan(suspicious(64));
     expect(chiSquare(draws, 64, own)).toBeLessThan(suspicious(64));
@@ -58,8 +58,8 @@ describe('chance', () => {
 
   it('stays below its limit and reaches both ends', () => {
     fc.assert(
-      fc.property(word, fc.integer({ min: 1, max: 10_000_000 }), (luck, limit) => {
-        const value = below(luck, limit);
+      fc.property(word, fc.integer({ min: 1, max: 10_000_000 }), (random, limit) => {
+        const value = below(random, limit);
         expect(Number.isInteger(value) && value >= 0 && value < limit).toBe(true);
       }),
     );
@@ -140,12 +140,14 @@ describe('a quantile table', () => {
 
   it('gives the value at the rank that the luck stands for', () => {
     fc.assert(
-      fc.property(word, (luck) => {
-        expect(Math.abs(quantileAt(table, luck) - (luck / 2 ** 32) * 1_000_000)).toBeLessThan(2);
+      fc.property(word, (random) => {
+        expect(Math.abs(quantileAt(table, random) - (random / 2 ** 32) * 1_000_000)).toBeLessThan(
+          2,
+        );
       }),
     );
-    for (const luck of [0, 1, 0x7fff_ffff, 0x8000_0000, 0xfffe_ffff, 0xffff_0000, 0xffff_ffff])
-      expect(Math.abs(quantileAt(table, luck) - (luck / 2 ** 32) * 1_000_000)).toBeLessThan(2);
+    for (const random of [0, 1, 0x7fff_ffff, 0x8000_0000, 0xfffe_ffff, 0xffff_0000, 0xffff_ffff])
+      expect(Math.abs(quantileAt(table, random) - (random / 2 ** 32) * 1_000_000)).toBeLessThan(2);
   });
 
   it('rounds to the nearest microsecond', () => {

@@ -32,8 +32,8 @@ export function hashText(text: string): number {
 export const draw = (key: number, ordinal: number): number => scatter(mix(key, ordinal));
 
 /** A second, independent draw from the same luck. */
-export const redraw = (luck: number, purpose: number): number => scatter(mix(luck, purpose));
+export const redraw = (random: number, purpose: number): number => scatter(mix(random, purpose));
 
 /** A whole number from 0 up to but excluding `limit`, from 32 uniform bits. */
-export const below = (luck: number, limit: number): number =>
-  Math.floor((luck * limit) / 0x1_0000_0000);
+export const below = (random: number, limit: number): number =>
+  Math.floor((random * limit) / 0x1_0000_0000);

@@ -4,15 +4,15 @@ import { draw, hashText } from './chance.ts';
 import { LATENCY_TABLES, type LatencyTableName } from './latency-tables.ts';
 import { QUANTILE_COUNT, quantileAt } from './quantiles.ts';
 
-const luckAt = (rank: number): number => Math.floor(rank * 2 ** 32);
+const randomAtQuantile = (rank: number): number => Math.floor(rank * 2 ** 32);
 const names = Object.keys(LATENCY_TABLES) as readonly LatencyTableName[];
 
 describe('the latency tables', () => {
   it.each(names)('%s has the median and the 99th percentile it is made from', (name) => {
     const { medianUs, p99Us } = HOPS[name];
     const within = (us: number) => Math.max(1, us / 100);
-    const median = quantileAt(LATENCY_TABLES[name], luckAt(0.5));
-    const p99 = quantileAt(LATENCY_TABLES[name], luckAt(0.99));
+    const median = quantileAt(LATENCY_TABLES[name], randomAtQuantile(0.5));
+    const p99 = quantileAt(LATENCY_TABLES[name], randomAtQuantile(0.99));
     expect(Math.abs(median - medianUs)).toBeLessThanOrEqual(within(medianUs));
     expect(Math.abs(p99 - p99Us)).toBeLessThanOrEqual(within(p99Us));
   });
@@ -54,13 +54,13 @@ describe('the latency tables', () => {
 function commitLatency(zones: number, tailPermille: number): readonly [number, number] {
   const samples = 20_000;
   let ordinal = 0;
-  const luck = () => draw(hashText('commit'), ordinal++);
-  const took = (name: LatencyTableName) => quantileAt(LATENCY_TABLES[name], luck());
+  const random = () => draw(hashText('commit'), ordinal++);
+  const took = (name: LatencyTableName) => quantileAt(LATENCY_TABLES[name], random());
   const commit = () => {
     const build = took('build');
     const acks = Array.from({ length: zones * 2 }, (_, segment) => {
       const hop = segment < 2 ? 'sameAz' : 'crossAz';
-      const tail = luck() < tailPermille * (2 ** 32 / 1000) ? 20_000 : 0;
+      const tail = random() < tailPermille * (2 ** 32 / 1000) ? 20_000 : 0;
       return took(hop) + took('persist') + tail + took(hop);
     });
     return build + (acks.sort((a, b) => a - b)[3] ?? 0);

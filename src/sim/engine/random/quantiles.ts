@@ -32,12 +32,12 @@ export function rankOf(index: number): number {
 }
 
 /** The duration at the rank that 32 uniform bits stand for, linear between the table's values. */
-export function quantileAt(table: Quantiles, luck: number): Micros {
-  const octave = Math.min(Math.clz32(~luck), OCTAVES - 1);
+export function quantileAt(table: Quantiles, random: number): Micros {
+  const octave = Math.min(Math.clz32(~random), OCTAVES - 1);
   const bits = 31 - Math.min(octave, OCTAVES - 2) - STEP_BITS;
-  const index = octave * STEPS + ((luck >>> bits) & (STEPS - 1));
+  const index = octave * STEPS + ((random >>> bits) & (STEPS - 1));
   const low = table[index] ?? 0;
   const high = table[index + 1] ?? low;
   const whole = 1 << bits;
-  return low + Math.floor(((high - low) * (luck & (whole - 1))) / whole + 0.5);
+  return low + Math.floor(((high - low) * (random & (whole - 1))) / whole + 0.5);
 }

@@ -11,7 +11,7 @@ import {
 } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
 import { request } from '../requests.ts';
 import { APART_PROFILES, calm, cutWriter, LENGTH_MS, ONLY } from './apart.ts';
@@ -19,27 +19,27 @@ import type { Profile } from './profile.ts';
 import { allAt, type TimedActs } from './profile-parts.ts';
 
 /** Some copies miss the next message, whatever it is; nobody has to mend that. */
-function lostOnce(dice: Dice): TimedActs {
-  const missed = dice.some(SLOTS, dice.below(7));
+function lostOnce(rng: SeededRng): TimedActs {
+  const missed = rng.some(SLOTS, rng.below(7));
   const lost = missed.map((slot): Act => ({ op: 'drop-next', target: segmentId(0, slot) }));
   return [
     ...allAt(5, lost),
-    ...allAt(dice.between(6, 20), [{ op: 'write', count: dice.between(1, 2) }]),
+    ...allAt(rng.between(6, 20), [{ op: 'write', count: rng.between(1, 2) }]),
   ];
 }
 
-function writtenTo(dice: Dice): TimedActs {
-  const writes = Array.from({ length: dice.between(2, 6) }, () =>
-    allAt(dice.between(60, 320), [{ op: 'write', count: dice.between(1, 3) }]),
+function writtenTo(rng: SeededRng): TimedActs {
+  const writes = Array.from({ length: rng.between(2, 6) }, () =>
+    allAt(rng.between(60, 320), [{ op: 'write', count: rng.between(1, 3) }]),
   );
   return [
-    ...allAt(dice.between(5, 20), [{ op: 'partition', from: [WRITER], to: [CONTROL], on: true }]),
+    ...allAt(rng.between(5, 20), [{ op: 'partition', from: [WRITER], to: [CONTROL], on: true }]),
     ...writes.flat(),
   ];
 }
 
-function blackout(dice: Dice): TimedActs {
-  const atPermille = dice.between(10, 60);
+function blackout(rng: SeededRng): TimedActs {
+  const atPermille = rng.between(10, 60);
   return AZS.flatMap(
     (az): TimedActs => [
       { atPermille, act: { op: 'crash-zone', az } },
@@ -60,18 +60,18 @@ const LOOK: readonly Statement[] = [
 ];
 
 /** Somebody looks once and leaves the transaction open, or the object store hears nothing. */
-function oldLog(dice: Dice, cluster: ClusterConfig): TimedActs {
+function oldLog(rng: SeededRng, cluster: ClusterConfig): TimedActs {
   const deaf: Act = { op: 'partition', from: f.hostsOf(cluster), to: [STORE], on: true };
   const endpoint = replicaId(0);
   const open: Act = { op: 'sql', session: 105, endpoint, statements: LOOK, text: '' };
   return [deaf, open].flatMap((act) =>
-    dice.permille(500) ? allAt(dice.between(20, 600), [act]) : [],
+    rng.permille(500) ? allAt(rng.between(20, 600), [act]) : [],
   );
 }
 
-const missing: f.Fault = (dice, cluster) =>
-  cutWriter(dice.some(f.hostsOf(cluster), dice.between(1, 2)), dice.permille(700));
-const asked: f.Fault = (dice, cluster) => [request(dice, cluster)];
+const missing: f.Fault = (rng, cluster) =>
+  cutWriter(rng.some(f.hostsOf(cluster), rng.between(1, 2)), rng.permille(700));
+const asked: f.Fault = (rng, cluster) => [request(rng, cluster)];
 
 /**
  * Trouble in an order that random schedules seldom come to; who, when and how many is drawn. Runs are short, so that
@@ -84,7 +84,7 @@ export const AIMED_PROFILES: readonly Profile[] = [
     id: 'lost-once',
     title: 'A few lost messages',
     says: 'Some segments miss one message each, and the cluster has two seconds to catch up.',
-    changes: (dice) => ({ ...calm(dice), groups: dice.between(1, 2), detects: false }),
+    changes: (rng) => ({ ...calm(rng), groups: rng.between(1, 2), detects: false }),
     lengthMs: LENGTH_MS,
     recoveryTimeoutUs: millis(2_000),
     heals: true,
@@ -104,7 +104,7 @@ export const AIMED_PROFILES: readonly Profile[] = [
     id: 'blackout',
     title: 'Total power failure',
     says: 'All three Availability Zones fail at once during writes, then restart.',
-    changes: (dice) => ({ ...calm(dice), steady: true, perSecond: 1_200, readPermille: 0 }),
+    changes: (rng) => ({ ...calm(rng), steady: true, perSecond: 1_200, readPermille: 0 }),
     lengthMs: LENGTH_MS,
     always: blackout,
   },
@@ -113,10 +113,10 @@ export const AIMED_PROFILES: readonly Profile[] = [
     id: 'reading',
     title: 'Reads while segments diverge',
     says: 'Clients update rows and read them, also from a read replica, while segments miss writes and pages are corrupted.',
-    changes: (dice) => ({
-      ...calm(dice),
+    changes: (rng) => ({
+      ...calm(rng),
       cachePages: 16,
-      steady: dice.permille(500),
+      steady: rng.permille(500),
       perSecond: 400,
     }),
     lengthMs: [20, 60],
@@ -128,7 +128,7 @@ export const AIMED_PROFILES: readonly Profile[] = [
     id: 'damage-read',
     title: 'Reads of corrupt pages',
     says: 'Pages are corrupted on disk, and clients then query their rows.',
-    changes: (dice) => ({ ...calm(dice), cachePages: 16 }),
+    changes: (rng) => ({ ...calm(rng), cachePages: 16 }),
     lengthMs: [20, 40],
     faults: [asked, f.corrupt, f.corrupt, f.corrupt],
     count: [6, 30],
@@ -138,14 +138,14 @@ export const AIMED_PROFILES: readonly Profile[] = [
     id: 'old-log',
     title: 'Old redo records are garbage collected',
     says: 'Writes run long enough for garbage collection to start, while a long read is open or the backup store is unreachable.',
-    changes: (dice) => ({
-      ...calm(dice),
+    changes: (rng) => ({
+      ...calm(rng),
       detects: false,
       steady: true,
       perSecond: 40,
       readPermille: 0,
       backupEveryUs: millis(50),
-      quorumModel: dice.pick(['4/6', 'full-tail']),
+      quorumModel: rng.pick(['4/6', 'full-tail']),
     }),
     lengthMs: [1_100, 1_500],
     always: oldLog,

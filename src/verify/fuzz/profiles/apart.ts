@@ -10,7 +10,7 @@ import {
   zoneOfHost,
 } from '../../../sim/aurora/volume/topology.ts';
 import type { ClusterChanges } from '../cluster.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import type { Profile } from './profile.ts';
 import { allAt, crashes, type TimedActs } from './profile-parts.ts';
 
@@ -23,14 +23,14 @@ export const LENGTH_MS = [200, 200] as const;
 export const ONLY = { rows: [], faults: [], count: [0, 0], isAll: true, heals: false } as const;
 
 /** One group, a replica to take over, and no load. */
-export const calm = (dice: Dice): ClusterChanges => ({
+export const calm = (rng: SeededRng): ClusterChanges => ({
   groups: 1,
   pagesPerGroup: 31,
   hostsPerZone: 2,
   replicas: 1,
   connections: 3,
   steady: false,
-  pgclRule: dice.pick(['scl', 'perRecord']),
+  pgclRule: rng.pick(['scl', 'perRecord']),
 });
 
 export const cutWriter = (hosts: readonly string[], on: boolean): readonly Act[] =>
@@ -38,16 +38,16 @@ export const cutWriter = (hosts: readonly string[], on: boolean): readonly Act[]
 
 /** Acts one after another. */
 class Script {
-  readonly #dice: Dice;
+  readonly #rng: SeededRng;
   readonly acts: TimedActs[] = [];
   #atPermille = 0;
 
-  constructor(dice: Dice) {
-    this.#dice = dice;
+  constructor(rng: SeededRng) {
+    this.#rng = rng;
   }
 
   wait(least: number, most: number): this {
-    this.#atPermille += this.#dice.between(least, most);
+    this.#atPermille += this.#rng.between(least, most);
     return this;
   }
 
@@ -58,29 +58,29 @@ class Script {
 
   /** So many times in a thousand. */
   perhaps(permille: number, ...acts: readonly Act[]): this {
-    return this.#dice.permille(permille) ? this.do(...acts) : this;
+    return this.#rng.permille(permille) ? this.do(...acts) : this;
   }
 }
 
 /** Copies that a write does not reach: one of each zone, or any. */
-const missedBy = (dice: Dice, hosts: readonly string[]): readonly string[] =>
-  dice.permille(200)
+const missedBy = (rng: SeededRng, hosts: readonly string[]): readonly string[] =>
+  rng.permille(200)
     ? AZS.flatMap((az) =>
-        dice.some(
+        rng.some(
           hosts.filter((id) => zoneOfHost(id) === az),
           1,
         ),
       )
-    : dice.some(hosts, dice.pick([0, 2, 2, 3, 4, 5]));
+    : rng.some(hosts, rng.pick([0, 2, 2, 3, 4, 5]));
 
 /** A few writes that reach some copies each. Returns those that have everything. */
-function writeApart(script: Script, dice: Dice, hosts: readonly string[]): readonly string[] {
+function writeApart(script: Script, rng: SeededRng, hosts: readonly string[]): readonly string[] {
   let complete = hosts;
-  for (let left = dice.between(1, 3); left > 0; left--) {
-    const missed = missedBy(dice, hosts);
+  for (let left = rng.between(1, 3); left > 0; left--) {
+    const missed = missedBy(rng, hosts);
     complete = complete.filter((host) => !missed.includes(host));
     script
-      .do(...cutWriter(missed, true), { op: 'write', count: dice.between(1, 2) })
+      .do(...cutWriter(missed, true), { op: 'write', count: rng.between(1, 2) })
       .wait(2, 40)
       .do(...cutWriter(missed, false));
   }
@@ -88,7 +88,7 @@ function writeApart(script: Script, dice: Dice, hosts: readonly string[]): reado
 }
 
 /** What comes between the last write and the crash. */
-type Between = (dice: Dice, complete: readonly string[]) => readonly Act[];
+type Between = (rng: SeededRng, complete: readonly string[]) => readonly Act[];
 
 /**
  * Writes that reach some copies each, none of which may ask another. Then the writer crashes, mostly with those that
@@ -96,18 +96,18 @@ type Between = (dice: Dice, complete: readonly string[]) => readonly Act[];
  */
 const apart =
   (between: Between = () => []) =>
-  (dice: Dice, { hostsPerZone }: ClusterConfig): TimedActs => {
+  (rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs => {
     const hosts = SLOTS.map((slot) => hostOf(hostsPerZone, 0, slot));
-    const script = new Script(dice).wait(5, 20);
+    const script = new Script(rng).wait(5, 20);
     script.perhaps(700, { op: 'partition', from: hosts, to: hosts, on: true });
-    const complete = writeApart(script, dice, hosts);
-    const meanwhile = between(dice, complete);
+    const complete = writeApart(script, rng, hosts);
+    const meanwhile = between(rng, complete);
     script.perhaps(200, { op: 'read', target: REPLICA }).do(...meanwhile);
     script.wait(0, meanwhile.length > 0 ? 150 : 10);
-    const gone = dice.permille(700) ? complete.slice(0, 4) : dice.some(hosts, dice.below(4));
+    const gone = rng.permille(700) ? complete.slice(0, 4) : rng.some(hosts, rng.below(4));
     script.do(...crashes([WRITER, ...gone]));
-    if (dice.permille(400)) {
-      const next = dice.permille(700) ? complete : dice.some(hosts, 2);
+    if (rng.permille(400)) {
+      const next = rng.permille(700) ? complete : rng.some(hosts, 2);
       script.wait(130, 200).do({ op: 'read', target: REPLICA }).wait(10, 40);
       script.do(...crashes([REPLICA, ...next]));
       script.do(...[WRITER, ...gone].map((target): Act => ({ op: 'restore', target })));
@@ -116,14 +116,14 @@ const apart =
   };
 
 /** A member is replaced, mostly one that has everything. */
-const replaced: Between = (dice, complete) => {
-  const target = dice.pick(complete) ?? segmentId(0, dice.pick(SLOTS) ?? 'a');
+const replaced: Between = (rng, complete) => {
+  const target = rng.pick(complete) ?? segmentId(0, rng.pick(SLOTS) ?? 'a');
   return [{ op: 'replace', target, reason: 'hot' }];
 };
 
 /** A zone goes and is given up for long. */
-const givenUp: Between = (dice) => {
-  const az = dice.pick(AZS) ?? 'C';
+const givenUp: Between = (rng) => {
+  const az = rng.pick(AZS) ?? 'C';
   return [
     { op: 'crash-zone', az },
     { op: 'extended-loss', az, on: true },
@@ -146,7 +146,7 @@ export const APART_PROFILES: readonly Profile[] = [
     id: 'tails-apart',
     title: 'A crash with diverged full and tail segments',
     says: 'Three full and three tail segments diverge, and then the writer crashes.',
-    changes: (dice) => ({ ...calm(dice), quorumModel: 'full-tail' }),
+    changes: (rng) => ({ ...calm(rng), quorumModel: 'full-tail' }),
     lengthMs: LENGTH_MS,
     always: apart(),
   },
@@ -155,7 +155,7 @@ export const APART_PROFILES: readonly Profile[] = [
     id: 'groups-apart',
     title: 'One of two protection groups falls behind',
     says: 'The segments of one protection group diverge while a second, on separate storage nodes, receives every write. Then the writer crashes.',
-    changes: (dice) => ({ ...calm(dice), groups: 2, hostsPerZone: 4 }),
+    changes: (rng) => ({ ...calm(rng), groups: 2, hostsPerZone: 4 }),
     lengthMs: LENGTH_MS,
     always: apart(),
   },
@@ -164,7 +164,7 @@ export const APART_PROFILES: readonly Profile[] = [
     id: 'member-replaced',
     title: 'A crash after a diverged segment is replaced',
     says: 'Segments diverge, one of them is replaced, and then the writer crashes.',
-    changes: (dice) => ({ ...calm(dice), hostsPerZone: 3 }),
+    changes: (rng) => ({ ...calm(rng), hostsPerZone: 3 }),
     lengthMs: LENGTH_MS,
     always: apart(replaced),
   },

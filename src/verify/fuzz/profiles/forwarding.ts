@@ -1,7 +1,7 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
@@ -18,31 +18,31 @@ const LOOK: Statement = {
   limit: null,
 };
 
-function change(dice: Dice): Statement {
-  const key = dice.between(...KEYS);
-  if (dice.permille(200))
+function change(rng: SeededRng): Statement {
+  const key = rng.between(...KEYS);
+  if (rng.permille(200))
     return { kind: 'delete', table, where: [{ column: 'id', is: '=', value: key }] };
-  const rows = [[key, `knot ${dice.below(1_000)}`]];
+  const rows = [[key, `knot ${rng.below(1_000)}`]];
   return {
     kind: 'insert',
     table,
     columns: null,
     rows,
-    onDuplicate: dice.permille(100) ? [] : 'replace',
+    onDuplicate: rng.permille(100) ? [] : 'replace',
   };
 }
 
 /** A session writes through its replica and reads at once; after a failure it rolls back. */
-function session(dice: Dice, replicas: number): readonly Act[] {
-  const number = dice.below(6);
-  const level = dice.pick(['eventual', 'session', 'global'] as const);
-  const work = Array.from({ length: dice.between(1, 3) }, () =>
-    dice.permille(800) ? [change(dice), LOOK] : [LOOK],
+function session(rng: SeededRng, replicas: number): readonly Act[] {
+  const number = rng.below(6);
+  const level = rng.pick(['eventual', 'session', 'global'] as const);
+  const work = Array.from({ length: rng.between(1, 3) }, () =>
+    rng.permille(800) ? [change(rng), LOOK] : [LOOK],
   ).flat();
-  const begin: Statement = dice.permille(200)
+  const begin: Statement = rng.permille(200)
     ? { kind: 'begin', snapshot: true }
     : { kind: 'begin' };
-  const end: Statement = { kind: dice.pick(['commit', 'commit', 'rollback', 'begin'] as const) };
+  const end: Statement = { kind: rng.pick(['commit', 'commit', 'rollback', 'begin'] as const) };
   const ask = (...statements: Statement[]): Act => ({
     op: 'sql',
     session: 120 + number,
@@ -53,25 +53,25 @@ function session(dice: Dice, replicas: number): readonly Act[] {
   return [
     ask(
       { kind: 'set-consistency', level },
-      ...(dice.permille(500) ? work : [begin, ...work, end, LOOK]),
+      ...(rng.permille(500) ? work : [begin, ...work, end, LOOK]),
     ),
     ask({ kind: 'rollback' }),
   ];
 }
 
-const dropAtInstance: f.Fault = (dice, cluster) =>
-  dice.some(f.instancesOf(cluster), 1).map((target) => ({ op: 'drop-next', target }));
+const dropAtInstance: f.Fault = (rng, cluster) =>
+  rng.some(f.instancesOf(cluster), 1).map((target) => ({ op: 'drop-next', target }));
 
 export const FORWARDING: Profile = {
   id: 'forwarding',
   title: 'Write forwarding',
   says: 'Sessions write through read replicas and read back immediately, at every consistency level, while instances crash, are partitioned, and fail over.',
   rows: [],
-  changes: (dice) => ({ source: 'sql', replicas: dice.between(1, 3), detects: dice.permille(300) }),
-  always: (dice, { replicas }) =>
+  changes: (rng) => ({ source: 'sql', replicas: rng.between(1, 3), detects: rng.permille(300) }),
+  always: (rng, { replicas }) =>
     Array.from({ length: 10 }, () => {
-      const atPermille = dice.below(1_000);
-      return session(dice, replicas).map((act) => ({ atPermille, act }));
+      const atPermille = rng.below(1_000);
+      return session(rng, replicas).map((act) => ({ atPermille, act }));
     }).flat(),
   faults: [
     dropAtInstance,

@@ -11,10 +11,8 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
     title: 'Repeated writer crashes',
     says: 'The writer and its successors crash, sometimes in the middle of crash recovery.',
     rows: ['F9'],
-    changes: (dice) => ({ detects: dice.permille(700) }),
-    always: (dice) => [
-      { atPermille: dice.between(150, 500), act: { op: 'crash', target: WRITER } },
-    ],
+    changes: (rng) => ({ detects: rng.permille(700) }),
+    always: (rng) => [{ atPermille: rng.between(150, 500), act: { op: 'crash', target: WRITER } }],
     faults: [
       f.crashInstance,
       f.crashInstance,
@@ -32,21 +30,21 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
     title: 'Crashes with partly delivered writes',
     says: 'Some segments miss the last batches before the writer crashes, so the log ends at a different LSN on each. A second recovery may face the same problem.',
     rows: ['F1', 'F9'],
-    changes: (dice) => ({
-      perSecond: dice.pick([400, 800]),
-      lossPpm: dice.pick([50_000, 200_000, 400_000]),
-      pgclRule: dice.pick(['scl', 'perRecord']),
-      latencyPermille: dice.pick([1_000, 3_000]),
+    changes: (rng) => ({
+      perSecond: rng.pick([400, 800]),
+      lossPpm: rng.pick([50_000, 200_000, 400_000]),
+      pgclRule: rng.pick(['scl', 'perRecord']),
+      latencyPermille: rng.pick([1_000, 3_000]),
     }),
-    always: (dice, cluster) => {
-      const first = dice.between(200, 500);
+    always: (rng, cluster) => {
+      const first = rng.between(200, 500);
       const hosts = f.hostsOf(cluster);
       return [
-        ...allAt(first, crashes(dice.some(hosts, dice.below(3)))),
+        ...allAt(first, crashes(rng.some(hosts, rng.below(3)))),
         ...allAt(first, [{ op: 'crash', target: WRITER }]),
-        ...allAt(first + dice.between(50, 300), [{ op: 'restore', target: WRITER }]),
-        ...allAt(first + dice.between(300, 450), crashes(dice.some(hosts, dice.below(3)))),
-        ...allAt(first + dice.between(300, 490), [{ op: 'crash', target: WRITER }]),
+        ...allAt(first + rng.between(50, 300), [{ op: 'restore', target: WRITER }]),
+        ...allAt(first + rng.between(300, 450), crashes(rng.some(hosts, rng.below(3)))),
+        ...allAt(first + rng.between(300, 490), [{ op: 'crash', target: WRITER }]),
       ];
     },
     faults: [
@@ -64,33 +62,33 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
     title: 'A crash with many gaps in the log',
     says: 'So many batches are lost that almost every segment has gaps. Then the writer and half of a protection group crash, and the writer recovers from the rest.',
     rows: ['F1', 'F9', 'F5'],
-    changes: (dice) => ({
-      perSecond: dice.pick([400, 800]),
+    changes: (rng) => ({
+      perSecond: rng.pick([400, 800]),
       readPermille: 300,
-      lossPpm: dice.pick([200_000, 350_000]),
-      pgclRule: dice.pick(['perRecord', 'perRecord', 'scl']),
+      lossPpm: rng.pick([200_000, 350_000]),
+      pgclRule: rng.pick(['perRecord', 'perRecord', 'scl']),
       groups: 1,
       pagesPerGroup: 31,
       hostsPerZone: 2,
-      replicas: dice.between(0, 1),
+      replicas: rng.between(0, 1),
     }),
     lengthMs: [60, 120],
-    always: (dice, cluster) => {
-      const first = dice.between(150, 400);
+    always: (rng, cluster) => {
+      const first = rng.between(150, 400);
       const down = (atPermille: number): TimedActs => [
-        ...slotsDown(3, 'crash')(dice, cluster).map(({ act }) => ({ atPermille, act })),
+        ...slotsDown(3, 'crash')(rng, cluster).map(({ act }) => ({ atPermille, act })),
         { atPermille, act: { op: 'crash', target: WRITER } },
       ];
       const hosts = f.hostsOf(cluster);
       const back = hosts.map((target): Act => ({ op: 'restore', target }));
       // Gossip would fill the holes before anybody recovers.
-      const silence: Act = { op: 'partition', from: hosts, to: hosts, on: dice.permille(700) };
+      const silence: Act = { op: 'partition', from: hosts, to: hosts, on: rng.permille(700) };
       return [
         { atPermille: 0, act: silence },
         ...down(first),
         { atPermille: first + 10, act: { op: 'restore', target: WRITER } },
         ...allAt(first + 300, back),
-        ...down(first + dice.between(250, 500)),
+        ...down(first + rng.between(250, 500)),
       ];
     },
     faults: [f.dropNext, f.restoreWriter, f.restoreHost],
@@ -102,7 +100,7 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
     says: 'The writer cannot reach some or all storage nodes, and keeps running during a failover.',
     rows: ['F10'],
     changes: NONE,
-    always: (dice, cluster) => allAt(dice.between(150, 500), f.partitionWriter(dice, cluster)),
+    always: (rng, cluster) => allAt(rng.between(150, 500), f.partitionWriter(rng, cluster)),
     faults: [f.partitionWriter, f.healPartitions, f.promote, f.isolate(f.instancesOf), f.dropNext],
     count: [2, 7],
   },
@@ -111,10 +109,8 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
     title: 'Split brain',
     says: 'Network links fail in one direction only, so two instances each act as the writer.',
     rows: ['F11'],
-    changes: (dice) => ({ replicas: dice.between(1, 3) }),
-    always: (dice) => [
-      { atPermille: dice.between(150, 500), act: { op: 'promote', target: null } },
-    ],
+    changes: (rng) => ({ replicas: rng.between(1, 3) }),
+    always: (rng) => [{ atPermille: rng.between(150, 500), act: { op: 'promote', target: null } }],
     faults: [f.promote, f.partitionWriter, f.partition, f.healPartitions, f.loss, f.slow],
     count: [2, 8],
   },
@@ -123,7 +119,7 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
     title: 'Slow and crashed read replicas',
     says: 'Read replicas fall behind, crash, and restart. Long reads on them delay garbage collection.',
     rows: ['F12'],
-    changes: (dice) => ({ replicas: dice.between(1, 4), readPermille: dice.pick([300, 600]) }),
+    changes: (rng) => ({ replicas: rng.between(1, 4), readPermille: rng.pick([300, 600]) }),
     faults: [f.crashReplica, f.restoreReplica, f.isolate(f.replicasOf), f.slow, f.dropNext],
     count: [3, 12],
   },

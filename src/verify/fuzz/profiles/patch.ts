@@ -11,10 +11,10 @@ export const WRITER_PATCH: Profile = {
   title: 'The writer is patched',
   says: 'The writer is patched under load, and may crash, be partitioned, or fail over during the patch.',
   rows: [],
-  changes: (dice) => ({ detects: dice.permille(700), perSecond: dice.pick([50, 200]) }),
+  changes: (rng) => ({ detects: rng.permille(700), perSecond: rng.pick([50, 200]) }),
   // A restart takes 100 ms.
   lengthMs: [150, 350],
-  always: (dice) => [{ atPermille: dice.between(20, 300), act: { op: 'patch', target: WRITER } }],
+  always: (rng) => [{ atPermille: rng.between(20, 300), act: { op: 'patch', target: WRITER } }],
   faults: [
     ...[patchWriter, patchWriter, f.crashInstance, f.restoreInstance, f.promote, f.control],
     ...[f.isolate(() => [WRITER]), f.crashHost, f.loss],

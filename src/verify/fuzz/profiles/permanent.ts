@@ -2,23 +2,23 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { AZS } from '../../../sim/aurora/volume/topology.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { ClusterChanges } from '../cluster.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
 /** Short repair rounds keep these runs short, since most of them end with a repair. */
-const repairable = (dice: Dice): ClusterChanges => ({
+const repairable = (rng: SeededRng): ClusterChanges => ({
   source: 'sql',
-  hostsPerZone: dice.pick([2, 3, 4, 4]),
-  repairRoundUs: millis(dice.pick([5, 20])),
-  perSecond: dice.pick([100, 400]),
+  hostsPerZone: rng.pick([2, 3, 4, 4]),
+  repairRoundUs: millis(rng.pick([5, 20])),
+  perSecond: rng.pick([100, 400]),
 });
 
 /** Crashes, destroys or partitions one storage node. */
-const failNode: f.Fault = (dice, cluster) => {
-  const target = dice.pick(f.hostsOf(cluster)) ?? 'A1';
+const failNode: f.Fault = (rng, cluster) => {
+  const target = rng.pick(f.hostsOf(cluster)) ?? 'A1';
   return [
-    dice.pick<Act>([
+    rng.pick<Act>([
       { op: 'crash', target },
       { op: 'lose', target },
       { op: 'isolate', target, on: true },
@@ -26,18 +26,18 @@ const failNode: f.Fault = (dice, cluster) => {
   ];
 };
 
-const failInstance: f.Fault = (dice, cluster) => {
-  const target = dice.pick(f.instancesOf(cluster)) ?? 'W';
-  return [dice.permille(700) ? { op: 'crash', target } : { op: 'isolate', target, on: true }];
+const failInstance: f.Fault = (rng, cluster) => {
+  const target = rng.pick(f.instancesOf(cluster)) ?? 'W';
+  return [rng.permille(700) ? { op: 'crash', target } : { op: 'isolate', target, on: true }];
 };
 
 /** The writer's zone fails as often as the other two together. */
-const failZone: f.Fault = (dice) => {
-  const az = dice.permille(250) ? 'A' : (dice.pick(AZS) ?? 'A');
-  return [dice.permille(800) ? { op: 'crash-zone', az } : { op: 'isolate-zone', az, on: true }];
+const failZone: f.Fault = (rng) => {
+  const az = rng.permille(250) ? 'A' : (rng.pick(AZS) ?? 'A');
+  return [rng.permille(800) ? { op: 'crash-zone', az } : { op: 'isolate-zone', az, on: true }];
 };
 
-const addInstance: f.Fault = (dice) => [{ op: 'add-instance', az: dice.pick(AZS) ?? 'B' }];
+const addInstance: f.Fault = (rng) => [{ op: 'add-instance', az: rng.pick(AZS) ?? 'B' }];
 
 const TRANSIENT: readonly f.Fault[] = [
   ...[f.crashHost, f.crashInstance, f.promote, f.replace, f.control, f.grow],
@@ -52,7 +52,7 @@ export const PERMANENT_PROFILES: readonly Profile[] = [
     says: 'An Availability Zone and one more storage node fail and never return. Repair has to restore the write quorum.',
     rows: ['F4', 'F5'],
     changes: repairable,
-    permanent: (dice, cluster) => [failZone, failNode].flatMap((fail) => fail(dice, cluster)),
+    permanent: (rng, cluster) => [failZone, failNode].flatMap((fail) => fail(rng, cluster)),
     faults: TRANSIENT,
     count: [0, 3],
   },
@@ -61,14 +61,14 @@ export const PERMANENT_PROFILES: readonly Profile[] = [
     title: 'Faults that never heal',
     says: 'Up to four failures of storage nodes, instances, or Availability Zones are permanent, while others heal. Writes must resume whenever enough of the cluster survives.',
     rows: ['F3', 'F5', 'F9'],
-    changes: (dice) => ({
-      ...repairable(dice),
-      quorumModel: dice.pick(['4/6', '4/6', '4/6', 'full-tail']),
+    changes: (rng) => ({
+      ...repairable(rng),
+      quorumModel: rng.pick(['4/6', '4/6', '4/6', 'full-tail']),
     }),
-    permanent: (dice, cluster) =>
-      Array.from({ length: dice.between(1, 4) }, () =>
-        dice.pick([failNode, failNode, failNode, failInstance, failInstance, failZone])(
-          dice,
+    permanent: (rng, cluster) =>
+      Array.from({ length: rng.between(1, 4) }, () =>
+        rng.pick([failNode, failNode, failNode, failInstance, failInstance, failZone])(
+          rng,
           cluster,
         ),
       ).flat(),

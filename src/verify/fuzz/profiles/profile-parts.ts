@@ -2,7 +2,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { AZS, hostOf, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
@@ -10,11 +10,11 @@ export type TimedActs = readonly { readonly atPermille: number; readonly act: Ac
 
 /** Hosts that carry some places of one group: what a quorum depends on. */
 function hostsOfSlots(
-  dice: Dice,
+  rng: SeededRng,
   cluster: ClusterConfig,
   slots: readonly Slot[],
 ): readonly ActorId[] {
-  const group = dice.below(cluster.groups);
+  const group = rng.below(cluster.groups);
   return slots.map((slot) => hostOf(cluster.hostsPerZone, group, slot));
 }
 
@@ -26,11 +26,11 @@ export const crashes = (targets: readonly ActorId[]): readonly Act[] =>
 
 /** A whole zone goes, and perhaps some copies more. */
 export function zoneAnd(more: number): NonNullable<Profile['always']> {
-  return (dice, cluster) => {
-    const az = dice.pick(AZS) ?? 'C';
+  return (rng, cluster) => {
+    const az = rng.pick(AZS) ?? 'C';
     const others = f.hostsOf(cluster).filter((host) => !host.startsWith(az));
-    const atPermille = dice.between(200, 600);
-    return allAt(atPermille, [{ op: 'crash-zone', az }, ...crashes(dice.some(others, more))]);
+    const atPermille = rng.between(200, 600);
+    return allAt(atPermille, [{ op: 'crash-zone', az }, ...crashes(rng.some(others, more))]);
   };
 }
 
@@ -39,9 +39,9 @@ export function slotsDown(
   count: number,
   op: 'crash' | 'lose' | 'isolate',
 ): NonNullable<Profile['always']> {
-  return (dice, cluster) => {
-    const targets = hostsOfSlots(dice, cluster, dice.some(SLOTS, count));
-    const atPermille = op === 'lose' ? dice.between(500, 800) : dice.between(200, 600);
+  return (rng, cluster) => {
+    const targets = hostsOfSlots(rng, cluster, rng.some(SLOTS, count));
+    const atPermille = op === 'lose' ? rng.between(500, 800) : rng.between(200, 600);
     return allAt(
       atPermille,
       targets.map((target): Act => (op === 'isolate' ? { op, target, on: true } : { op, target })),

@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { RULES_OF_DURABLE_DATA } from '../../client-history/rules.ts';
 import type { ClusterChanges } from '../cluster.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import type { Fault } from '../faults.ts';
 
 /** What nobody claims when a group has lost what only the backup has. */
@@ -22,7 +22,7 @@ export interface Profile {
   readonly says: string;
   /** The rows of the fault matrix that it plays. */
   readonly rows: readonly string[];
-  readonly changes: (dice: Dice) => ClusterChanges;
+  readonly changes: (rng: SeededRng) => ClusterChanges;
   /** What may go wrong, each as often as it stands here. */
   readonly faults: readonly Fault[];
   /** How many of them a schedule has. */
@@ -31,7 +31,7 @@ export interface Profile {
   readonly lengthMs?: readonly [least: number, most: number];
   /** What always happens, as a share of the time of trouble in thousandths. */
   readonly always?: (
-    dice: Dice,
+    rng: SeededRng,
     cluster: ClusterConfig,
   ) => readonly { readonly atPermille: number; readonly act: Act }[];
   /** Faults that healing leaves in place. L6 is then demanded instead of L1 to L5. */

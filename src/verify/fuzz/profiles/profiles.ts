@@ -29,12 +29,12 @@ const SWARM: Profile = {
   title: 'Swarm: a random mix of faults',
   says: 'Each seed picks a few kinds of recoverable faults at random, with random rates.',
   rows: ['F1', 'F2', 'F4', 'F5', 'F8', 'F9', 'F10', 'F11', 'F12', 'F13', 'F15'],
-  changes: (dice) => ({
-    lossPpm: dice.pick([0, 0, 10_000, 100_000]),
-    duplicatePpm: dice.pick([0, 0, 50_000]),
-    quorumModel: dice.pick(['4/6', '4/6', '4/6', 'full-tail']),
-    pgclRule: dice.pick(['scl', 'scl', 'scl', 'perRecord']),
-    hostsPerZone: dice.pick([2, 3, 4]),
+  changes: (rng) => ({
+    lossPpm: rng.pick([0, 0, 10_000, 100_000]),
+    duplicatePpm: rng.pick([0, 0, 50_000]),
+    quorumModel: rng.pick(['4/6', '4/6', '4/6', 'full-tail']),
+    pgclRule: rng.pick(['scl', 'scl', 'scl', 'perRecord']),
+    hostsPerZone: rng.pick([2, 3, 4]),
   }),
   faults: EVERYTHING,
   count: [3, 14],
@@ -45,13 +45,13 @@ const OVERLOAD: Profile = {
   id: 'overload',
   title: 'Overloaded instances',
   says: 'Statements queue for a single vCPU and redo batches queue to be sent, while instances fail and are patched.',
-  changes: (dice) => ({
-    ...FORWARDING.changes(dice),
+  changes: (rng) => ({
+    ...FORWARDING.changes(rng),
     vcpus: 1,
-    undoEntries: dice.pick([32, 64]),
+    undoEntries: rng.pick([32, 64]),
     connections: 16,
     perSecond: 5_000,
-    readPermille: dice.pick([100, 700]),
+    readPermille: rng.pick([100, 700]),
   }),
   faults: [...FORWARDING.faults, ...WRITER_PATCH.faults],
 };

@@ -12,7 +12,7 @@ import {
 } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 import { allAt, type TimedActs } from './profile-parts.ts';
@@ -22,21 +22,21 @@ const ODD_MOMENTS: Profile = {
   title: 'Rare timings',
   says: 'Forces rare cases: storage nodes destroyed while restarting or partitioned, pages corrupted during catch-up, and clients or replaced segments that cannot reach any peer.',
   rows: ['F3', 'F13', 'F15'],
-  changes: (dice) => ({
+  changes: (rng) => ({
     hostsPerZone: 4,
     groups: 1,
     pagesPerGroup: 31,
-    replicas: dice.between(0, 1),
-    lossPpm: dice.pick([0, 50_000, 200_000]),
-    perSecond: dice.pick([60, 100]),
+    replicas: rng.between(0, 1),
+    lossPpm: rng.pick([0, 50_000, 200_000]),
+    perSecond: rng.pick([60, 100]),
   }),
   lengthMs: [250, 700],
   // Two copies may be lost for good, and no more: nobody promises progress after that.
-  always: (dice, cluster) => [
-    ...allAt(dice.between(10, 300), f.replace(dice, cluster)),
-    ...allAt(dice.between(200, 700), f.control(dice, cluster)),
-    ...allAt(dice.below(1_000), f.loseRestarting(dice, cluster)),
-    ...(dice.permille(500) ? allAt(dice.below(1_000), f.loseHost(dice, cluster)) : []),
+  always: (rng, cluster) => [
+    ...allAt(rng.between(10, 300), f.replace(rng, cluster)),
+    ...allAt(rng.between(200, 700), f.control(rng, cluster)),
+    ...allAt(rng.below(1_000), f.loseRestarting(rng, cluster)),
+    ...(rng.permille(500) ? allAt(rng.below(1_000), f.loseHost(rng, cluster)) : []),
   ],
   faults: [
     f.control,
@@ -57,25 +57,25 @@ const cutBothWays = (from: readonly ActorId[], to: readonly ActorId[]): readonly
 ];
 
 /** A member is replaced that the control plane cannot tell: it stays, asks, goes down and comes back. */
-function leftBehind(dice: Dice, { hostsPerZone }: ClusterConfig): TimedActs {
-  const slot = dice.pick(SLOTS) ?? 'a';
+function leftBehind(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
+  const slot = rng.pick(SLOTS) ?? 'a';
   const host = hostOf(hostsPerZone, 0, slot);
   const target = segmentId(0, slot);
   return [
     ...allAt(50, [{ op: 'replace', target, reason: 'hot' }, ...cutBothWays([CONTROL], [host])]),
-    ...(dice.permille(500)
+    ...(rng.permille(500)
       ? [
-          ...allAt(dice.between(300, 600), [{ op: 'crash', target: host }]),
-          ...allAt(dice.between(600, 800), [{ op: 'restore', target: host }]),
+          ...allAt(rng.between(300, 600), [{ op: 'crash', target: host }]),
+          ...allAt(rng.between(600, 800), [{ op: 'restore', target: host }]),
         ]
       : []),
-    ...(dice.permille(500) ? allAt(dice.between(400, 950), [{ op: 'lose', target: host }]) : []),
+    ...(rng.permille(500) ? allAt(rng.between(400, 950), [{ op: 'lose', target: host }]) : []),
   ];
 }
 
 /** The hosts of a zone are not heard by the control plane, which asks them again to carry a member. */
-function notHeard(dice: Dice, { hostsPerZone }: ClusterConfig): TimedActs {
-  const slot = dice.pick(SLOTS) ?? 'a';
+function notHeard(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
+  const slot = rng.pick(SLOTS) ?? 'a';
   const zone = zoneOfHost(hostOf(hostsPerZone, 0, slot));
   const hosts = hostIds(hostsPerZone).filter((host) => zoneOfHost(host) === zone);
   const target = segmentId(0, slot);
@@ -84,38 +84,38 @@ function notHeard(dice: Dice, { hostsPerZone }: ClusterConfig): TimedActs {
       { op: 'partition', from: hosts, to: [CONTROL], on: true },
       { op: 'replace', target, reason: 'hot' },
     ]),
-    ...allAt(dice.between(700, 950), [{ op: 'partition', from: hosts, to: [CONTROL], on: false }]),
+    ...allAt(rng.between(700, 950), [{ op: 'partition', from: hosts, to: [CONTROL], on: false }]),
   ];
 }
 
 /** A host comes back that no peer can be heard from, and what it has is damaged. */
-function alone(dice: Dice, { hostsPerZone, pagesPerGroup }: ClusterConfig): TimedActs {
-  const slot = dice.pick(SLOTS) ?? 'a';
+function alone(rng: SeededRng, { hostsPerZone, pagesPerGroup }: ClusterConfig): TimedActs {
+  const slot = rng.pick(SLOTS) ?? 'a';
   const target = hostOf(hostsPerZone, 0, slot);
   const damage = Array.from(
     { length: 8 },
     (): Act => ({
       op: 'corrupt',
       target: segmentId(0, slot),
-      page: dice.below(pagesPerGroup),
+      page: rng.below(pagesPerGroup),
     }),
   );
   return [
-    ...allAt(dice.between(50, 300), [{ op: 'crash', target }]),
-    ...allAt(dice.between(300, 500), [
+    ...allAt(rng.between(50, 300), [{ op: 'crash', target }]),
+    ...allAt(rng.between(300, 500), [
       { op: 'restore', target },
       { op: 'isolate', target, on: true },
     ]),
-    ...allAt(dice.between(500, 900), damage),
+    ...allAt(rng.between(500, 900), damage),
   ];
 }
 
 /** A replica that hears nothing reads on, until what it would need has been collected. */
-function outOfReach(dice: Dice, cluster: ClusterConfig): TimedActs {
+function outOfReach(rng: SeededRng, cluster: ClusterConfig): TimedActs {
   const others = [WRITER, CONTROL, ...f.replicasOf(cluster).filter((id) => id !== replicaId(0))];
   const reads = Array.from(
     { length: 6 },
-    (): TimedActs => allAt(dice.between(700, 1_000), [{ op: 'read', target: replicaId(0) }]),
+    (): TimedActs => allAt(rng.between(700, 1_000), [{ op: 'read', target: replicaId(0) }]),
   );
   return [...allAt(20, cutBothWays(others, [replicaId(0)])), ...reads.flat()];
 }
@@ -125,24 +125,24 @@ const LEFT_BEHIND: Profile = {
   title: 'Stale segments and read replicas',
   says: 'For several seconds, replaced segments miss the membership change, storage nodes are partitioned in one direction, and a read replica serves reads without its writer.',
   rows: ['F3', 'F12', 'F13'],
-  changes: (dice) => ({
+  changes: (rng) => ({
     hostsPerZone: 3,
     groups: 1,
     // Nobody replaces what was lost by itself here: a lost host may carry no other group's member.
     maxGroups: 1,
     pagesPerGroup: 31,
-    replicas: dice.between(1, 2),
+    replicas: rng.between(1, 2),
     cachePages: 16,
-    segmentBytes: dice.pick([100_000, 2_000_000_000]),
-    perSecond: dice.pick([20, 40]),
+    segmentBytes: rng.pick([100_000, 2_000_000_000]),
+    perSecond: rng.pick([20, 40]),
     readPermille: 100,
     detects: false,
   }),
   lengthMs: [2_600, 3_600],
-  always: (dice, cluster) =>
-    dice
-      .some([leftBehind, notHeard, alone, outOfReach], dice.between(1, 2))
-      .flatMap((story) => story(dice, cluster)),
+  always: (rng, cluster) =>
+    rng
+      .some([leftBehind, notHeard, alone, outOfReach], rng.between(1, 2))
+      .flatMap((story) => story(rng, cluster)),
   faults: [f.crashHost, f.restoreHost, f.restoreWriter, f.dropNext],
   count: [0, 3],
 };

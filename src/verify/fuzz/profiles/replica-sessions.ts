@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
@@ -17,23 +17,27 @@ const STATUS: Statement = {
 };
 
 /** Each session stays on one replica, so that its transaction spans several faults. */
-function onReplica(dice: Dice, cluster: ClusterConfig, statements: readonly Statement[]): Act[] {
+function onReplica(
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  statements: readonly Statement[],
+): Act[] {
   const replicas = f.replicasOf(cluster);
-  const index = dice.below(3);
+  const index = rng.below(3);
   const endpoint = replicas[index % replicas.length] ?? CLUSTER;
   return [{ op: 'sql', session: 140 + index, endpoint, statements, text: '' }];
 }
 
-const beginReading: f.Fault = (dice, cluster) =>
-  onReplica(dice, cluster, [
-    { kind: 'set-read-committed', on: dice.permille(600) },
-    { kind: 'set-isolation', level: dice.pick(['repeatable-read', 'read-committed'] as const) },
+const beginReading: f.Fault = (rng, cluster) =>
+  onReplica(rng, cluster, [
+    { kind: 'set-read-committed', on: rng.permille(600) },
+    { kind: 'set-isolation', level: rng.pick(['repeatable-read', 'read-committed'] as const) },
     { kind: 'begin' },
     SCAN,
   ]);
 
-const beginForwarding: f.Fault = (dice, cluster) =>
-  onReplica(dice, cluster, [
+const beginForwarding: f.Fault = (rng, cluster) =>
+  onReplica(rng, cluster, [
     { kind: 'set-consistency', level: 'session' },
     { kind: 'begin' },
     SCAN,
@@ -41,17 +45,17 @@ const beginForwarding: f.Fault = (dice, cluster) =>
       kind: 'insert',
       table,
       columns: null,
-      rows: [[dice.below(9), 'knot']],
+      rows: [[rng.below(9), 'knot']],
       onDuplicate: 'replace',
     },
   ]);
 
-const proceed: f.Fault = (dice, cluster) =>
-  onReplica(dice, cluster, [dice.pick<Statement>([SCAN, SCAN, STATUS, { kind: 'commit' }])]);
+const proceed: f.Fault = (rng, cluster) =>
+  onReplica(rng, cluster, [rng.pick<Statement>([SCAN, SCAN, STATUS, { kind: 'commit' }])]);
 
-const ddl: f.Fault = (dice) => {
-  const column = { name: `c${dice.below(1_000)}`, type: { kind: 'int' }, notNull: false } as const;
-  const statement: Statement = dice.permille(800)
+const ddl: f.Fault = (rng) => {
+  const column = { name: `c${rng.below(1_000)}`, type: { kind: 'int' }, notNull: false } as const;
+  const statement: Statement = rng.permille(800)
     ? { kind: 'alter-table', name: table, add: [column] }
     : { kind: 'truncate-table', name: table };
   return [{ op: 'sql', session: 143, endpoint: CLUSTER, statements: [statement], text: '' }];
@@ -62,7 +66,7 @@ export const REPLICA_SESSIONS: Profile = {
   title: 'Transactions on replicas',
   says: 'Transactions on replicas read at both isolation levels and forward writes, while the writer runs DDL and instances fail.',
   rows: [],
-  changes: (dice) => ({ source: 'sql', detects: dice.permille(300), perSecond: 100 }),
+  changes: (rng) => ({ source: 'sql', detects: rng.permille(300), perSecond: 100 }),
   lengthMs: [100, 300],
   faults: [
     ...[beginReading, beginReading, beginReading, beginForwarding, proceed, proceed, proceed],

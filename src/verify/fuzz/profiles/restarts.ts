@@ -6,11 +6,11 @@ import type { Profile } from './profile.ts';
 
 const CRASH_ENGINE: Statement = { kind: 'system', does: 'crash', what: 'instance' };
 
-const crashEngine: f.Fault = (dice, cluster): Act[] => [
+const crashEngine: f.Fault = (rng, cluster): Act[] => [
   {
     op: 'sql',
-    session: dice.between(130, 139),
-    endpoint: dice.pick([WRITER, ...f.instancesOf(cluster)]),
+    session: rng.between(130, 139),
+    endpoint: rng.pick([WRITER, ...f.instancesOf(cluster)]),
     statements: [CRASH_ENGINE],
     text: '',
   },
@@ -21,7 +21,7 @@ export const ENGINE_RESTARTS: Profile = {
   title: 'Engines restart with their caches',
   says: 'Database engines crash under load and keep their buffer caches, while redo records are lost, read replicas are partitioned, and failovers happen.',
   rows: [],
-  changes: (dice) => ({ source: 'sql', detects: dice.permille(500), perSecond: 300 }),
+  changes: (rng) => ({ source: 'sql', detects: rng.permille(500), perSecond: 300 }),
   // A restart takes 100 ms.
   lengthMs: [200, 500],
   faults: [

@@ -2,7 +2,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
@@ -19,25 +19,25 @@ const sql = (session: number, endpoint: ActorId, statements: readonly Statement[
   text: '',
 });
 
-const alter: f.Fault = (dice) => {
-  const add = Array.from({ length: dice.pick([1, 1, 2]) }, () => ({
-    name: dice.pick(COLUMNS),
+const alter: f.Fault = (rng) => {
+  const add = Array.from({ length: rng.pick([1, 1, 2]) }, () => ({
+    name: rng.pick(COLUMNS),
     type: { kind: 'int' } as const,
-    ...dice.pick([{ notNull: false }, { notNull: true, default: dice.below(9) }]),
+    ...rng.pick([{ notNull: false }, { notNull: true, default: rng.below(9) }]),
   }));
   return [sql(108, CLUSTER, [{ kind: 'alter-table', name: table, add }])];
 };
 
-function change(dice: Dice): Statement {
-  const from = 1_000 + dice.below(1_200);
+function change(rng: SeededRng): Statement {
+  const from = 1_000 + rng.below(1_200);
   const where = [
     { column: 'id', is: '>=', value: from },
     { column: 'id', is: '<', value: from + 60 },
   ] as const;
-  const column = dice.pick(COLUMNS);
+  const column = rng.pick(COLUMNS);
   // Enough to split a leaf.
-  const rows = Array.from({ length: dice.between(1, 9) }, (_, i) => [from + i, 'knot']);
-  return dice.pick<Statement>([
+  const rows = Array.from({ length: rng.between(1, 9) }, (_, i) => [from + i, 'knot']);
+  return rng.pick<Statement>([
     { kind: 'insert', table, columns: null, rows, onDuplicate: 'replace' },
     { kind: 'update', table, where, set: [{ column, of: column, plus: 1 }] },
     { kind: 'update', table, where, set: [{ column, value: from }] },
@@ -48,22 +48,22 @@ function change(dice: Dice): Statement {
 const ALL: Statement = { kind: 'select', table, columns: 'all', where: [], limit: null };
 
 /** A transaction that is under way while the table is altered. */
-const write: f.Fault = (dice, cluster) => [
-  sql(dice.between(109, 110), CLUSTER, [
+const write: f.Fault = (rng, cluster) => [
+  sql(rng.between(109, 110), CLUSTER, [
     { kind: 'begin' },
-    change(dice),
+    change(rng),
     ALL,
-    change(dice),
+    change(rng),
     ALL,
-    { kind: dice.pick(['commit', 'rollback']) },
+    { kind: rng.pick(['commit', 'rollback']) },
   ]),
-  ...alter(dice, cluster),
+  ...alter(rng, cluster),
 ];
 
 /** Reads once more at the view that the session has had since its last turn, and takes a new one. */
-const read: f.Fault = (dice, cluster) =>
+const read: f.Fault = (rng, cluster) =>
   [CLUSTER, ...f.replicasOf(cluster)].map((endpoint, i) =>
-    sql(111 + i, endpoint, [ALL, { kind: dice.pick(['begin', 'begin', 'commit']) }, ALL]),
+    sql(111 + i, endpoint, [ALL, { kind: rng.pick(['begin', 'begin', 'commit']) }, ALL]),
   );
 
 export const SCHEMAS: Profile = {
@@ -71,7 +71,7 @@ export const SCHEMAS: Profile = {
   title: 'Columns are added',
   says: 'ALTER TABLE adds columns to the workload’s table during open transactions, long reads, and crashes.',
   rows: [],
-  changes: (dice) => ({ source: 'sql', cachePages: dice.between(16, 60) }),
+  changes: (rng) => ({ source: 'sql', cachePages: rng.between(16, 60) }),
   faults: [
     alter,
     alter,

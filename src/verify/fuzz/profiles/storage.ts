@@ -9,9 +9,9 @@ export const STORAGE_PROFILES: readonly Profile[] = [
     title: 'Bad network',
     says: 'Messages are lost, duplicated, delayed, and reordered, and network links are partitioned.',
     rows: ['F1'],
-    changes: (dice) => ({
-      lossPpm: dice.pick([0, 20_000, 100_000]),
-      duplicatePpm: dice.pick([0, 100_000]),
+    changes: (rng) => ({
+      lossPpm: rng.pick([0, 20_000, 100_000]),
+      duplicatePpm: rng.pick([0, 100_000]),
     }),
     faults: [
       f.loss,
@@ -39,8 +39,8 @@ export const STORAGE_PROFILES: readonly Profile[] = [
     title: 'One or two segments are destroyed',
     says: 'Storage nodes are destroyed with their disks, and their segments are replaced.',
     rows: ['F3'],
-    changes: (dice) => ({ hostsPerZone: dice.pick([3, 4]) }),
-    always: (dice, cluster) => slotsDown(dice.between(1, 2), 'lose')(dice, cluster),
+    changes: (rng) => ({ hostsPerZone: rng.pick([3, 4]) }),
+    always: (rng, cluster) => slotsDown(rng.between(1, 2), 'lose')(rng, cluster),
     faults: [f.dropNext, f.slow, f.loss, f.replace],
     count: [1, 6],
   },
@@ -96,8 +96,8 @@ export const STORAGE_PROFILES: readonly Profile[] = [
     says: 'Writes and crash recovery are blocked, and no query may return a wrong result.',
     rows: ['F8'],
     changes: NONE,
-    always: (dice, cluster) =>
-      slotsDown(dice.between(4, 6), dice.pick(['crash', 'isolate']))(dice, cluster),
+    always: (rng, cluster) =>
+      slotsDown(rng.between(4, 6), rng.pick(['crash', 'isolate']))(rng, cluster),
     faults: [f.restoreHost, f.dropNext, f.isolate(f.hostsOf), f.crashWriter],
     count: [1, 8],
   },

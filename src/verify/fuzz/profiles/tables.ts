@@ -1,6 +1,6 @@
 import { WRITER } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
@@ -18,9 +18,9 @@ const create = (table: string): Statement => ({
   ifMissing: true,
 });
 
-function statement(dice: Dice): Statement {
-  const name = { database: 'shop', table: dice.pick(NAMES) };
-  switch (dice.below(6)) {
+function statement(rng: SeededRng): Statement {
+  const name = { database: 'shop', table: rng.pick(NAMES) };
+  switch (rng.below(6)) {
     case 0:
       return { kind: 'drop-table', names: [name], ifThere: true };
     case 1:
@@ -30,30 +30,30 @@ function statement(dice: Dice): Statement {
     case 3:
       return create(name.table);
     default: {
-      const from = 1_000 + dice.below(1_000);
-      const rows = Array.from({ length: dice.between(1, 30) }, (_, i) => [from + i * 7, 'knot']);
+      const from = 1_000 + rng.below(1_000);
+      const rows = Array.from({ length: rng.between(1, 30) }, (_, i) => [from + i * 7, 'knot']);
       return { kind: 'insert', table: name, columns: null, rows, onDuplicate: 'replace' };
     }
   }
 }
 
 /** Tables come, are filled, emptied and dropped, with readers and writers in between. */
-const tables: f.Fault = (dice, cluster) => {
-  const some = Array.from({ length: dice.between(2, 5) }, () => statement(dice));
-  const reader = dice.pick([WRITER, ...f.replicasOf(cluster)]) ?? WRITER;
+const tables: f.Fault = (rng, cluster) => {
+  const some = Array.from({ length: rng.between(2, 5) }, () => statement(rng));
+  const reader = rng.pick([WRITER, ...f.replicasOf(cluster)]) ?? WRITER;
   const looks = some.filter(({ kind }) => kind === 'select');
   const begin: Statement = { kind: 'begin' };
   return [
     {
       op: 'sql',
-      session: dice.between(108, 110),
+      session: rng.between(108, 110),
       endpoint: WRITER,
       statements: [...NAMES.map(create), ...some],
       text: '',
     },
     {
       op: 'sql',
-      session: dice.between(111, 112),
+      session: rng.between(111, 112),
       endpoint: reader,
       statements: [begin, ...looks, ...looks],
       text: '',
@@ -66,7 +66,7 @@ export const TABLES: Profile = {
   title: 'Tables are dropped and recreated',
   says: 'Tables are dropped, truncated, and recreated under load, with writer crashes in between.',
   rows: [],
-  changes: (dice) => ({ source: 'sql', cachePages: dice.between(16, 60) }),
+  changes: (rng) => ({ source: 'sql', cachePages: rng.between(16, 60) }),
   faults: [tables, tables, tables, f.crashWriter, f.restoreWriter, f.crashHost, f.dropNext, f.slow],
   count: [6, 16],
 };

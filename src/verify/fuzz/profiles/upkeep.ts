@@ -10,7 +10,7 @@ export const UPKEEP_PROFILES: readonly Profile[] = [
     title: 'Corrupt pages',
     says: 'Pages are corrupted on disk. They must be detected by checksum, never served, and repaired from peers.',
     rows: ['F13'],
-    changes: (dice) => ({ cachePages: 16, readPermille: dice.pick([300, 600]) }),
+    changes: (rng) => ({ cachePages: 16, readPermille: rng.pick([300, 600]) }),
     faults: [f.corrupt, f.corrupt, f.corrupt, f.crashHost, f.restoreHost, f.restoreVolume],
     count: [3, 12],
   },
@@ -19,11 +19,11 @@ export const UPKEEP_PROFILES: readonly Profile[] = [
     title: 'Garbage collection, backup, and purge',
     says: 'Redo records are garbage collected during long reads, replica lag, and outages of the backup store.',
     rows: ['F12', 'F2'],
-    changes: (dice) => ({
-      replicas: dice.between(1, 3),
-      perSecond: dice.pick([20, 40]),
+    changes: (rng) => ({
+      replicas: rng.between(1, 3),
+      perSecond: rng.pick([20, 40]),
       replicaBehindUs: millis(5_000),
-      latencyPermille: dice.pick([1_000, 10_000]),
+      latencyPermille: rng.pick([1_000, 10_000]),
     }),
     lengthMs: [800, 1_600],
     faults: [
@@ -43,7 +43,7 @@ export const UPKEEP_PROFILES: readonly Profile[] = [
     says: 'An open volume keeps working, but crash recovery, membership changes, and volume growth must wait.',
     rows: ['F15'],
     changes: NONE,
-    always: (dice) => [{ atPermille: dice.between(50, 500), act: { op: 'control', on: false } }],
+    always: (rng) => [{ atPermille: rng.between(50, 500), act: { op: 'control', on: false } }],
     faults: [
       f.control,
       f.control,
@@ -60,8 +60,8 @@ export const UPKEEP_PROFILES: readonly Profile[] = [
     title: 'Membership changes',
     says: 'Unresponsive segments are replaced. During the change, the old segment may return, or other segments may fail.',
     rows: ['F3', 'F9'],
-    changes: (dice) => ({ hostsPerZone: dice.pick([3, 4]), replicas: dice.between(0, 2) }),
-    always: (dice, cluster) => allAt(dice.between(100, 400), f.replace(dice, cluster)),
+    changes: (rng) => ({ hostsPerZone: rng.pick([3, 4]), replicas: rng.between(0, 2) }),
+    always: (rng, cluster) => allAt(rng.between(100, 400), f.replace(rng, cluster)),
     faults: [
       f.replace,
       f.replace,
@@ -80,7 +80,7 @@ export const UPKEEP_PROFILES: readonly Profile[] = [
     title: 'Patching, growth, and a long AZ outage',
     says: 'While storage nodes fail, operators patch them, add a protection group, and switch to a 3 of 4 write quorum.',
     rows: ['F4', 'F9'],
-    changes: (dice) => ({ hostsPerZone: dice.pick([3, 4]) }),
+    changes: (rng) => ({ hostsPerZone: rng.pick([3, 4]) }),
     faults: [
       f.patch,
       f.grow,

@@ -17,7 +17,7 @@ const SUGGESTED_STEPS = 4;
 const NAMES: readonly StopName[] = [...QUESTIONS.slice(1).map(({ name }) => name), 'own'];
 
 /** The same numbers for the same seed. */
-function dice(seed: number) {
+function rng(seed: number) {
   let state = seed * 2_654_435_761;
   return (sides: number): number => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
@@ -108,7 +108,7 @@ function anyAct({ hosts, instances }: ClusterView, roll: (sides: number) => numb
 it.each(CASES)('says only what is so, whatever somebody does: %s, seed %i', async (name, seed) => {
   const question = await askedWithSeed(name, seed);
   const { asking, player } = question;
-  const roll = dice(seed);
+  const roll = rng(seed);
   const done: string[] = [];
   for (let step = 0; step < STEPS; step++) {
     const action = roll(2) === 0 ? asking.telling()?.action : undefined;

@@ -2,20 +2,20 @@ import type { Act } from '../../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../../sim/aurora/settings/config.ts';
 import { WRITER, zoneOfInstance } from '../../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
-import type { Dice } from '../../dice.ts';
+import type { SeededRng } from '../../dice.ts';
 import * as f from '../../faults.ts';
 
 /** A fault, and the acts that end it. */
 export type Disruption = (
-  dice: Dice,
+  rng: SeededRng,
   cluster: ClusterConfig,
 ) => { readonly start: readonly Act[]; readonly end: readonly Act[] };
 
 /** No script uses this session, so it never waits for a row. */
 const ADMIN_SESSION = 110;
 
-const anyReplica = (dice: Dice, cluster: ClusterConfig): ActorId =>
-  dice.pick(f.replicasOf(cluster)) ?? WRITER;
+const anyReplica = (rng: SeededRng, cluster: ClusterConfig): ActorId =>
+  rng.pick(f.replicasOf(cluster)) ?? WRITER;
 
 const crashOf = (target: ActorId): ReturnType<Disruption> => ({
   start: [{ op: 'crash', target }],
@@ -27,15 +27,15 @@ const isolationOf = (target: ActorId): ReturnType<Disruption> => ({
   end: [{ op: 'isolate', target, on: false }],
 });
 
-export const promote: Disruption = (dice, cluster) => ({
-  start: f.promote(dice, cluster),
+export const promote: Disruption = (rng, cluster) => ({
+  start: f.promote(rng, cluster),
   end: [],
 });
 
 export const crashWriter: Disruption = () => crashOf(WRITER);
-export const crashReplica: Disruption = (dice, cluster) => crashOf(anyReplica(dice, cluster));
+export const crashReplica: Disruption = (rng, cluster) => crashOf(anyReplica(rng, cluster));
 export const isolateWriter: Disruption = () => isolationOf(WRITER);
-export const isolateReplica: Disruption = (dice, cluster) => isolationOf(anyReplica(dice, cluster));
+export const isolateReplica: Disruption = (rng, cluster) => isolationOf(anyReplica(rng, cluster));
 
 export const restartWriter: Disruption = () => {
   const { start, end } = crashOf(WRITER);
@@ -43,9 +43,9 @@ export const restartWriter: Disruption = () => {
 };
 
 /** The old writer misses the failover, so it keeps serving the clients that still reach it. */
-export const promoteBehindPartition: Disruption = (dice, cluster) => {
+export const promoteBehindPartition: Disruption = (rng, cluster) => {
   const { start, end } = isolationOf(WRITER);
-  return { start: [...start, ...f.promote(dice, cluster)], end };
+  return { start: [...start, ...f.promote(rng, cluster)], end };
 };
 
 export const loseWriterZone: Disruption = () => {
@@ -53,8 +53,8 @@ export const loseWriterZone: Disruption = () => {
   return { start: [{ op: 'crash-zone', az }], end: [{ op: 'restore-zone', az }] };
 };
 
-export const alterSystemCrash: Disruption = (dice) => {
-  const what = dice.pick(['instance', 'dispatcher', 'node'] as const);
+export const alterSystemCrash: Disruption = (rng) => {
+  const what = rng.pick(['instance', 'dispatcher', 'node'] as const);
   const statements = [{ kind: 'system', does: 'crash', what } as const];
   return {
     start: [{ op: 'sql', session: ADMIN_SESSION, endpoint: WRITER, statements, text: '' }],

@@ -10,7 +10,7 @@ import type { Statement } from '../../../../sim/database/statements/statement.ts
 import type { ActorId } from '../../../../sim/engine/effect.ts';
 import { seconds } from '../../../../sim/engine/time.ts';
 import type { ClusterChanges } from '../../cluster.ts';
-import type { Dice } from '../../dice.ts';
+import type { SeededRng } from '../../dice.ts';
 import * as f from '../../faults.ts';
 import type { Profile } from '../profile.ts';
 import { allAt, type TimedActs } from '../profile-parts.ts';
@@ -38,17 +38,17 @@ const ROLLBACK: Statement = { kind: 'rollback' };
 const FIRST_SESSION = 101;
 const FIRST_FINAL_SESSION = 111;
 
-type User = (dice: Dice, cluster: ClusterConfig) => readonly [ActorId, SessionScript];
+type User = (rng: SeededRng, cluster: ClusterConfig) => readonly [ActorId, SessionScript];
 
-const atCluster: User = (dice) => [CLUSTER, writerScript(dice)];
-const atFirstWriter: User = (dice) => [WRITER, writerScript(dice)];
-const reader: User = (dice, cluster) => [
-  dice.pick([CLUSTER, ...f.instancesOf(cluster)]),
-  readerScript(dice),
+const atCluster: User = (rng) => [CLUSTER, writerScript(rng)];
+const atFirstWriter: User = (rng) => [WRITER, writerScript(rng)];
+const reader: User = (rng, cluster) => [
+  rng.pick([CLUSTER, ...f.instancesOf(cluster)]),
+  readerScript(rng),
 ];
-const forwarder: User = (dice, cluster) => [
-  dice.pick(f.replicasOf(cluster)) ?? WRITER,
-  forwardingScript(dice),
+const forwarder: User = (rng, cluster) => [
+  rng.pick(f.replicasOf(cluster)) ?? WRITER,
+  forwardingScript(rng),
 ];
 
 const sql = (session: number, endpoint: ActorId, statement: Statement): Act => ({
@@ -60,19 +60,19 @@ const sql = (session: number, endpoint: ActorId, statement: Statement): Act => (
 });
 
 /** Statements are submitted one by one, so an error does not cancel the rest. */
-function typed(dice: Dice, cluster: ClusterConfig, session: number, user: User): TimedActs {
-  const [endpoint, script] = user(dice, cluster);
+function typed(rng: SeededRng, cluster: ClusterConfig, session: number, user: User): TimedActs {
+  const [endpoint, script] = user(rng, cluster);
   const acts = (statements: readonly Statement[], at = endpoint) =>
     statements.map((statement) => sql(session, at, statement));
   // Some users then switch to another endpoint, whatever they have left open.
-  const [other, more] = dice.pick([atCluster, atFirstWriter, forwarder])(dice, cluster);
-  const extra = dice.permille(300) ? acts([...more.before, ...more.after], other) : [];
-  const startMs = dice.below(OPENING_MS / 2);
-  const resumeMs = startMs + dice.below(dice.pick([OPENING_MS, TROUBLE_MS]));
+  const [other, more] = rng.pick([atCluster, atFirstWriter, forwarder])(rng, cluster);
+  const extra = rng.permille(300) ? acts([...more.before, ...more.after], other) : [];
+  const startMs = rng.below(OPENING_MS / 2);
+  const resumeMs = startMs + rng.below(rng.pick([OPENING_MS, TROUBLE_MS]));
   return [
     ...atMs(startMs, acts(script.before)),
     ...atMs(resumeMs, acts(script.after)),
-    ...atMs(dice.between(startMs, TROUBLE_MS), extra),
+    ...atMs(rng.between(startMs, TROUBLE_MS), extra),
     ...atMs(FINAL_READS_MS, [
       ...acts([ROLLBACK]),
       ...(extra.length > 0 ? acts([ROLLBACK], other) : []),
@@ -80,10 +80,10 @@ function typed(dice: Dice, cluster: ClusterConfig, session: number, user: User):
   ];
 }
 
-function disrupted(dice: Dice, cluster: ClusterConfig, kind: d.Disruption, withinMs: number) {
-  const { start, end } = kind(dice, cluster);
-  const startMs = dice.below(withinMs);
-  const endMs = dice.between(startMs, dice.pick([startMs + OPENING_MS, TROUBLE_MS]));
+function disrupted(rng: SeededRng, cluster: ClusterConfig, kind: d.Disruption, withinMs: number) {
+  const { start, end } = kind(rng, cluster);
+  const startMs = rng.below(withinMs);
+  const endMs = rng.between(startMs, rng.pick([startMs + OPENING_MS, TROUBLE_MS]));
   // Shrinking keeps the acts at the end, so it cannot fake a liveness failure by dropping a repair.
   return [...atMs(startMs, start), ...atMs(endMs, end), ...atMs(LENGTH_MS, end)];
 }
@@ -102,7 +102,7 @@ interface Plan {
   readonly first: readonly [d.Disruption, ...d.Disruption[]];
   /** In some runs, one of these follows. */
   readonly second: readonly [d.Disruption, ...d.Disruption[]];
-  readonly changes: (dice: Dice) => ClusterChanges;
+  readonly changes: (rng: SeededRng) => ClusterChanges;
 }
 
 /** The smallest cluster, with little background work. */
@@ -122,17 +122,17 @@ const userProfile = (
 ): Profile => ({
   ...text,
   rows: [],
-  changes: (dice) => ({ ...QUIET, ...changes(dice) }),
+  changes: (rng) => ({ ...QUIET, ...changes(rng) }),
   isAll: true,
   lengthMs: [LENGTH_MS, LENGTH_MS],
   faults: [],
   count: [0, 0],
-  always: (dice, cluster) => [
-    ...Array.from({ length: dice.between(2, 4) }, (_, i) =>
-      typed(dice, cluster, FIRST_SESSION + i, i === 0 ? users[0] : dice.pick(users)),
+  always: (rng, cluster) => [
+    ...Array.from({ length: rng.between(2, 4) }, (_, i) =>
+      typed(rng, cluster, FIRST_SESSION + i, i === 0 ? users[0] : rng.pick(users)),
     ).flat(),
-    ...disrupted(dice, cluster, dice.pick(first), OPENING_MS),
-    ...(dice.permille(400) ? disrupted(dice, cluster, dice.pick(second), TROUBLE_MS) : []),
+    ...disrupted(rng, cluster, rng.pick(first), OPENING_MS),
+    ...(rng.permille(400) ? disrupted(rng, cluster, rng.pick(second), TROUBLE_MS) : []),
     ...finalReads(cluster),
   ],
   // Each session may have to wait for a lock or an idle timeout, several times over.
@@ -160,7 +160,7 @@ export const USER_PROFILES: readonly Profile[] = [
       users: [atCluster, atCluster, atFirstWriter, reader],
       first: FAILOVERS,
       second: [d.promote, d.crashReplica, ...FAILOVERS],
-      changes: (dice) => ({ replicas: dice.between(1, 2), detects: dice.permille(500) }),
+      changes: (rng) => ({ replicas: rng.between(1, 2), detects: rng.permille(500) }),
     },
   ),
   userProfile(
@@ -173,7 +173,7 @@ export const USER_PROFILES: readonly Profile[] = [
       users: [forwarder, forwarder, atCluster, reader],
       first: FORWARDING_FAULTS,
       second: FORWARDING_FAULTS,
-      changes: (dice) => ({ replicas: dice.between(1, 2), detects: dice.permille(300) }),
+      changes: (rng) => ({ replicas: rng.between(1, 2), detects: rng.permille(300) }),
     },
   ),
   userProfile(
@@ -186,7 +186,7 @@ export const USER_PROFILES: readonly Profile[] = [
       users: [atCluster, atFirstWriter, forwarder, reader],
       first: [d.patchWriter],
       second: [d.patchWriter, ...FAILOVERS],
-      changes: (dice) => ({ replicas: dice.between(0, 2), detects: dice.permille(400) }),
+      changes: (rng) => ({ replicas: rng.between(0, 2), detects: rng.permille(400) }),
     },
   ),
   userProfile(
@@ -199,7 +199,7 @@ export const USER_PROFILES: readonly Profile[] = [
       users: [atCluster, atCluster, atFirstWriter, reader],
       first: WRITER_FAULTS,
       second: [d.patchWriter, ...FAILOVERS],
-      changes: (dice) => ({ replicas: 0, detects: dice.permille(600) }),
+      changes: (rng) => ({ replicas: 0, detects: rng.permille(600) }),
     },
   ),
 ];

@@ -285,13 +285,13 @@ function offences(path: string, source: string): readonly string[] {
 }
 
 /** More than this is not taken in at a glance. */
-const MOST_IN_A_FOLDER = 25;
+const MAX_IN_A_FOLDER = 25;
 
 /** Folders that hold more files than they should, subfolders not counted. */
 function crowded(paths: readonly string[]): readonly string[] {
   const folders = paths.map((path) => posix.dirname(path));
   return [...new Set(folders)].filter(
-    (folder) => folders.filter((each) => each === folder).length > MOST_IN_A_FOLDER,
+    (folder) => folders.filter((each) => each === folder).length > MAX_IN_A_FOLDER,
   );
 }
 
@@ -339,7 +339,7 @@ describe('the code', () => {
     const folders = readdirSync('src', { withFileTypes: true }).filter((e) => e.isDirectory());
     expect(folders.length).toBeLessThanOrEqual(12);
   });
-  it(`has no folder of more than ${MOST_IN_A_FOLDER} files`, () => {
+  it(`has no folder of more than ${MAX_IN_A_FOLDER} files`, () => {
     expect(crowded(paths)).toEqual([]);
   });
   it('imports one way among files and folders that stand side by side', () => {
@@ -445,7 +445,7 @@ describe('this test', () => {
   });
 
   it('sees a crowded folder', () => {
-    const full = Array.from({ length: MOST_IN_A_FOLDER }, (_, i) => `src/a/${i}.ts`);
+    const full = Array.from({ length: MAX_IN_A_FOLDER }, (_, i) => `src/a/${i}.ts`);
     expect(crowded([...full, 'src/a/b/c.css'])).toEqual([]);
     expect(crowded([...full, 'src/a/c.css'])).toEqual(['src/a']);
   });

@@ -5,8 +5,8 @@ import { atRest, openPage, openRun, pressInTurn, rest, stateOf } from '../in-pag
 import { begin, expectViewBuilt, find, onStage, openPanel, telling } from '../journey.ts';
 
 /** What can be pressed and is smaller than it should be. */
-const smallerThan = (page: Page, leastPx: number) =>
-  page.evaluate((least) => {
+const smallerThan = (page: Page, minPx: number) =>
+  page.evaluate((min) => {
     const all = document.querySelectorAll<HTMLElement>(
       'button, a[href], input, select, textarea, summary, [role=slider], [role=separator]',
     );
@@ -24,14 +24,14 @@ const smallerThan = (page: Page, leastPx: number) =>
       .filter((each) => isShown(each) && !isExcepted(each))
       .filter((each) => {
         const { width, height } = boxOf(each);
-        return width > 0 && (width < least - 0.5 || height < least - 0.5);
+        return width > 0 && (width < min - 0.5 || height < min - 0.5);
       })
       .map((each) => {
         const { width, height } = boxOf(each);
         const name = each.getAttribute('aria-label') ?? each.textContent?.trim() ?? each.tagName;
         return `${name}: ${Math.round(width)} × ${Math.round(height)}`;
       });
-  }, leastPx);
+  }, minPx);
 
 async function throughViews(page: Page, check: (view: string) => Promise<void>): Promise<void> {
   await openPage(page);

@@ -90,7 +90,7 @@ export async function engineRows(folder: string, minutes: number): Promise<reado
   const costs = byGroups.map(({ usPerEvent }) => usPerEvent);
   const ratio = Math.max(...costs) / (costs[0] ?? Number.NaN);
   const step = Math.max(stepMs.forward.median, stepMs.back.median);
-  const worst = Math.max(stepMs.forward.most, stepMs.back.most);
+  const worst = Math.max(stepMs.forward.max, stepMs.back.max);
   return [
     history(`Chromium ${inBrowser.version}`, inBrowser.withHistory),
     unbounded('The kernel alone, without history', inBrowser.kernelAlone),

@@ -3,14 +3,14 @@ import type { Page } from '@playwright/test';
 const TIMES = 12;
 
 /** The browser tells of no interaction that took less than this. */
-const LEAST_TOLD_MS = 16;
+const MIN_REPORTED_MS = 16;
 
 /** Interaction to next paint, as the browser tells it, for each time that something is done. */
 export async function interactions(
   page: Page,
   work: (i: number) => Promise<void>,
 ): Promise<readonly number[]> {
-  await page.evaluate((leastMs) => {
+  await page.evaluate((minMs) => {
     const longest = new Map<number, number>();
     Object.assign(window, { benchInteractions: longest });
     new PerformanceObserver((list) => {
@@ -21,8 +21,8 @@ export async function interactions(
         if (interactionId)
           longest.set(interactionId, Math.max(duration, longest.get(interactionId) ?? 0));
       }
-    }).observe({ type: 'event', durationThreshold: leastMs } as PerformanceObserverInit);
-  }, LEAST_TOLD_MS);
+    }).observe({ type: 'event', durationThreshold: minMs } as PerformanceObserverInit);
+  }, MIN_REPORTED_MS);
   for (let i = 0; i < TIMES; i++) {
     await work(i);
     await page.waitForTimeout(250);
@@ -32,6 +32,6 @@ export async function interactions(
       window as unknown as { readonly benchInteractions: Map<number, number> }
     ).benchInteractions.values(),
   ]);
-  const untold = Array.from({ length: Math.max(0, TIMES - told.length) }, () => LEAST_TOLD_MS);
+  const untold = Array.from({ length: Math.max(0, TIMES - told.length) }, () => MIN_REPORTED_MS);
   return [...told, ...untold];
 }

@@ -50,8 +50,8 @@ export const scriptKb = ({ folder }: Served, paths: readonly string[]): number =
     .filter((path) => path.endsWith('.js'))
     .reduce((sum, path) => sum + gzipSync(readFileSync(join(folder, path))).length / 1_000, 0);
 
-export function atMost(what: string, most: number, values: readonly number[]): Row {
+export function latencyBudgetRow(what: string, budgetMs: number, values: readonly number[]): Row {
   const spread = spreadOf(values);
-  const passes = spread.median <= most;
-  return { what, budget: `≤ ${most} ms`, measured: withSpread(spread, 'ms'), passes };
+  const passes = spread.median <= budgetMs;
+  return { what, budget: `≤ ${budgetMs} ms`, measured: withSpread(spread, 'ms'), passes };
 }

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { build, preview } from 'vite';
 import { longLink } from './engine-runs.ts';
-import { atMost, loads } from './loads.ts';
+import { latencyBudgetRow, loads } from './loads.ts';
 import {
   close,
   frameRows,
@@ -60,22 +60,22 @@ async function loading(served: Served): Promise<readonly Row[]> {
   const seen = await loads(served);
   const each = (read: (load: (typeof seen)[number]) => number): readonly number[] => seen.map(read);
   return [
-    atMost(
+    latencyBudgetRow(
       'First contentful paint',
       250,
       each(({ firstMs }) => firstMs),
     ),
-    atMost(
+    latencyBudgetRow(
       'Live cluster',
       500,
       each(({ pictureMs }) => pictureMs),
     ),
-    atMost(
+    latencyBudgetRow(
       'Live cluster, and the whole page around it',
       500,
       each(({ liveMs }) => liveMs),
     ),
-    atMost(
+    latencyBudgetRow(
       'Total blocking time',
       50,
       each(({ blockedMs }) => blockedMs),
@@ -198,7 +198,7 @@ async function used(served: Served): Promise<readonly Row[]> {
       measured: withSpread(steps, 'ms'),
       passes: steps.median <= 8,
     },
-    atMost('Link for 30 interventions reopened', 300, reopened),
+    latencyBudgetRow('Link for 30 interventions reopened', 300, reopened),
   ];
 }
 

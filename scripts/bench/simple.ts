@@ -1,5 +1,5 @@
 import { interactions } from './interactions.ts';
-import { atMost, loads, scriptKb } from './loads.ts';
+import { latencyBudgetRow, loads, scriptKb } from './loads.ts';
 import { close, frameRows, open, row, type Served, type Subject } from './subject.ts';
 import type { Row } from './table.ts';
 
@@ -19,12 +19,12 @@ async function loading(served: Served): Promise<readonly Row[]> {
   const requests = before.length + 1;
   const script = scriptKb(served, before);
   return [
-    atMost(
+    latencyBudgetRow(
       'Simple stage: live picture',
       500,
       seen.map(({ pictureMs }) => pictureMs),
     ),
-    atMost(
+    latencyBudgetRow(
       'Simple stage: total blocking time',
       50,
       seen.map(({ blockedMs }) => blockedMs),
@@ -59,8 +59,8 @@ async function stepping(served: Served): Promise<readonly Row[]> {
   const states = await stateAfterStep(subject);
   await close(subject);
   return [
-    atMost('Simple stage: Step painted', 16, paints),
-    atMost('Simple stage: state there after Step', 8, states),
+    latencyBudgetRow('Simple stage: Step painted', 16, paints),
+    latencyBudgetRow('Simple stage: state there after Step', 8, states),
   ];
 }
 

@@ -10,16 +10,16 @@ export interface Row {
 /** Several measurements of one thing. */
 export interface Spread {
   readonly median: number;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
 }
 
 export function spreadOf(values: readonly number[]): Spread {
   const sorted = values.toSorted((a, b) => a - b);
   return {
     median: quantile(sorted, 0.5),
-    least: sorted[0] ?? Number.NaN,
-    most: sorted[sorted.length - 1] ?? Number.NaN,
+    min: sorted[0] ?? Number.NaN,
+    max: sorted[sorted.length - 1] ?? Number.NaN,
   };
 }
 
@@ -34,8 +34,8 @@ export function figure(value: number): string {
   return value.toFixed(digits).replace(/\B(?=(\d{3})+(?!\d))/g, digits === 0 ? ' ' : '');
 }
 
-export const withSpread = ({ median, least, most }: Spread, unit: string): string =>
-  `${figure(median)} ${unit} (${figure(least)}–${figure(most)})`;
+export const withSpread = ({ median, min, max }: Spread, unit: string): string =>
+  `${figure(median)} ${unit} (${figure(min)}–${figure(max)})`;
 
 export function printTable(rows: readonly Row[]): void {
   const verdict = ({ passes }: Row): string => (passes === null ? '' : passes ? 'pass' : 'SHORT');

@@ -7,8 +7,8 @@ import { workloadSchema } from './config-schema.ts';
 import { statementSchema } from './statements/statement-schema.ts';
 
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(16));
-const whole = (least: number, most: number) =>
-  v.pipe(v.number(), v.safeInteger(), v.minValue(least), v.maxValue(most));
+const whole = (min: number, max: number) =>
+  v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 
 const SCHEMAS = {
   zone: v.picklist(AZS),

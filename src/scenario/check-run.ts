@@ -17,7 +17,7 @@ import { PRESETS, presetOf } from './presets.ts';
 import { type Checked, checked, tooDeep } from './problems.ts';
 import { quoted, shortList } from './quoted.ts';
 import './load-all-modules.ts';
-import { MOST_INTERVENTIONS, type Run, type Scenario } from './run.ts';
+import { MAX_INTERVENTIONS, type Run, type Scenario } from './run.ts';
 
 /** A run as somebody outside describes it: a preset, and what is different from it. */
 export interface RawRun {
@@ -118,9 +118,9 @@ function checkInterventions(
   config: ClusterConfig,
   actName: string | undefined,
 ): Result<Checked<readonly Intervention[]>> {
-  if (raw.length > MOST_INTERVENTIONS) {
+  if (raw.length > MAX_INTERVENTIONS) {
     return bad(
-      `The run has ${formatNumber(raw.length)} actions, and the limit is ${formatNumber(MOST_INTERVENTIONS)}.`,
+      `The run has ${formatNumber(raw.length)} actions, and the limit is ${formatNumber(MAX_INTERVENTIONS)}.`,
     );
   }
   const interventions: Intervention[] = [];

@@ -6,7 +6,7 @@ import {
 } from '../sim/aurora/settings/config.ts';
 import { MUTATIONS } from '../sim/aurora/settings/mutation-list.ts';
 import { MAX_REPLICAS } from '../sim/aurora/volume/topology.ts';
-import { LEAST_CACHE_PAGES } from '../sim/database/database.ts';
+import { MIN_CACHE_PAGES } from '../sim/database/database.ts';
 import type { CreateTable } from '../sim/database/statements/definition.ts';
 import type { VolumeSpec } from '../sim/database/volume.ts';
 import type { WorkloadConfig } from '../sim/database/workload.ts';
@@ -14,10 +14,10 @@ import { createTableSchema } from './statements/definition-schema.ts';
 import { nameSchema, rowSchema } from './statements/value-schema.ts';
 
 /** A whole number, brought into its range rather than refused. */
-const within = (least: number, most: number) =>
+const within = (min: number, max: number) =>
   v.pipe(
     v.number(),
-    v.transform((given) => Math.min(Math.max(Math.round(given), least), most)),
+    v.transform((given) => Math.min(Math.max(Math.round(given), min), max)),
   );
 
 const ppm = within(0, 1_000_000);
@@ -31,8 +31,8 @@ export const workloadSchema = v.strictObject({
   statementsPerTransaction: within(1, 20),
 }) satisfies v.GenericSchema<unknown, WorkloadConfig>;
 
-const listOf = <T>(item: v.GenericSchema<unknown, T>, most: number) =>
-  v.pipe(v.array(item), v.maxLength(most));
+const listOf = <T>(item: v.GenericSchema<unknown, T>, max: number) =>
+  v.pipe(v.array(item), v.maxLength(max));
 
 const tableSpec = v.strictObject({
   create: createTableSchema satisfies v.GenericSchema<unknown, CreateTable>,
@@ -91,7 +91,7 @@ export const configSchema = v.strictObject({
   hostsPerZone: within(2, 100),
   replicas: within(0, MAX_REPLICAS),
   connections: within(1, 64),
-  cachePages: within(LEAST_CACHE_PAGES, 4_096),
+  cachePages: within(MIN_CACHE_PAGES, 4_096),
   builtPages: within(1, 1_024),
   allocationLimit: within(20, 10_000_000),
   pgclRule: v.picklist(['scl', 'perRecord']),

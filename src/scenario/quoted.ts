@@ -16,10 +16,10 @@ function written(value: unknown): string {
   }
 }
 
-const MOST_NAMES = 16;
+const MAX_NAMES = 16;
 
 /** Names to choose from, not so many that nobody reads them. */
 export const shortList = (names: readonly string[]): string =>
-  names.length <= MOST_NAMES
+  names.length <= MAX_NAMES
     ? names.join(', ')
-    : `${names.slice(0, MOST_NAMES).join(', ')}, and more`;
+    : `${names.slice(0, MAX_NAMES).join(', ')}, and more`;

@@ -23,7 +23,7 @@ export interface Run {
 }
 
 /** More acts than this are not read from a link or a file, and not done on the page. */
-export const MOST_INTERVENTIONS = 2_000;
+export const MAX_INTERVENTIONS = 2_000;
 
 /** The interventions at or before a position. */
 export const interventionsUpTo = (run: Run, to: Position): readonly Intervention[] =>

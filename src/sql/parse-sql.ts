@@ -14,7 +14,7 @@ import { asTyped } from './text/pasted.ts';
 import { type SqlPiece, sqlPieces } from './text/pieces.ts';
 
 const LONGEST_TEXT = 4_000;
-export const MOST_STATEMENTS = 20;
+export const MAX_STATEMENTS = 20;
 
 /** In place of a statement that asks for nothing: it keeps its number. */
 const PASSED_OVER = Symbol('passed over');
@@ -125,8 +125,8 @@ function readAll(trees: readonly unknown[]): Result<readonly Statement[]> {
   if (trees.length === 0)
     return bad('No SQL statement found. Try INSERT INTO orders VALUES (123).');
   const count = trees.filter((tree) => tree !== PASSED_OVER).length;
-  if (count > MOST_STATEMENTS) {
-    return bad(`Too many statements (${count}): run at most ${MOST_STATEMENTS} at a time.`);
+  if (count > MAX_STATEMENTS) {
+    return bad(`Too many statements (${count}): run at most ${MAX_STATEMENTS} at a time.`);
   }
   const statements: Statement[] = [];
   for (const [i, tree] of trees.entries()) {

@@ -1,5 +1,5 @@
 import type { AddedColumn, AlterTable } from '../sim/database/statements/definition.ts';
-import { MOST_COLUMNS } from '../sim/database/statements/table.ts';
+import { MAX_TABLE_COLUMNS } from '../sim/database/statements/table.ts';
 import { childIn, childrenIn, isNode, type Node, refuseSql, textIn, unsupported } from './ast.ts';
 import { readColumnDefinition } from './read-column.ts';
 import { readName, readTable } from './read-value.ts';
@@ -43,8 +43,8 @@ export function readAlter(node: Node): AlterTable {
   const additions = childrenIn(node, 'additions');
   const [first] = additions;
   if (first === undefined) return refuseClause('');
-  if (additions.length > MOST_COLUMNS)
-    return refuseSql(`Too many columns: the limit is ${MOST_COLUMNS} per table.`);
+  if (additions.length > MAX_TABLE_COLUMNS)
+    return refuseSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
   const add = additions.flatMap((each) => childrenIn(each, 'expr')).map(readAdded);
   return { kind: 'alter-table', name: readTable(first, 'table'), add };
 }

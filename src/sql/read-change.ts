@@ -1,7 +1,7 @@
 import type { Chosen } from '../sim/database/statements/select.ts';
 import type { Assignment, Statement, Term } from '../sim/database/statements/statement.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
-import { MOST_COLUMNS } from '../sim/database/statements/table.ts';
+import { MAX_TABLE_COLUMNS } from '../sim/database/statements/table.ts';
 import {
   childIn,
   childrenIn,
@@ -26,7 +26,7 @@ import {
 import { readWhere } from './read-where.ts';
 import { DEFAULT_VALUE } from './rewrite.ts';
 
-const MOST_ROWS = 200;
+const MAX_ROWS_PER_INSERT = 200;
 
 export function readInsert(node: Node): Statement {
   const understood = ['type', 'table', 'columns', 'values', 'set', 'prefix', 'on_duplicate_update'];
@@ -60,21 +60,21 @@ function readMode(node: Node, table: TableName): Insert['onDuplicate'] {
 
 function readColumns(columns: unknown): readonly string[] | null {
   if (!Array.isArray(columns)) return null;
-  if (columns.length > MOST_COLUMNS)
-    return refuseSql(`Too many columns: the limit is ${MOST_COLUMNS}.`);
+  if (columns.length > MAX_TABLE_COLUMNS)
+    return refuseSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS}.`);
   return columns.map((column) => readName(column, 'column'));
 }
 
 function readRows(lists: readonly Node[]): Insert['rows'] {
-  if (lists.length > MOST_ROWS) {
+  if (lists.length > MAX_ROWS_PER_INSERT) {
     return refuseSql(
-      `Too many rows: the limit is ${MOST_ROWS} per INSERT. Split it into several statements.`,
+      `Too many rows: the limit is ${MAX_ROWS_PER_INSERT} per INSERT. Split it into several statements.`,
     );
   }
   return lists.map((list) => {
     const row = childrenIn(list, 'value');
-    if (row.length > MOST_COLUMNS)
-      return refuseSql(`Too many values: the limit is ${MOST_COLUMNS} per row.`);
+    if (row.length > MAX_TABLE_COLUMNS)
+      return refuseSql(`Too many values: the limit is ${MAX_TABLE_COLUMNS} per row.`);
     return row.map(readGiven);
   });
 }
@@ -109,8 +109,8 @@ function readChosen(node: Node, scope: TableName): Omit<Chosen, 'table'> {
 
 function readSet(node: Node, table: TableName): readonly Assignment[] {
   const assignments = childrenIn(node, 'set');
-  if (assignments.length > MOST_COLUMNS)
-    return refuseSql(`Too many columns: the limit is ${MOST_COLUMNS}.`);
+  if (assignments.length > MAX_TABLE_COLUMNS)
+    return refuseSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS}.`);
   return assignments.map((each) => readAssignment(each, table));
 }
 

@@ -159,7 +159,7 @@ function readOtherType(
   }
 }
 
-function lengthIn(length: number, least: number, most: number, what: string): number {
-  if (Number.isInteger(length) && length >= least && length <= most) return length;
-  return refuseSql(`Column ${what}(n) needs n to be from ${least} to ${most}.`);
+function lengthIn(length: number, min: number, max: number, what: string): number {
+  if (Number.isInteger(length) && length >= min && length <= max) return length;
+  return refuseSql(`Column ${what}(n) needs n to be from ${min} to ${max}.`);
 }

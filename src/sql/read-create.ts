@@ -1,6 +1,6 @@
 import type { CreateTable } from '../sim/database/statements/definition.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
-import { MOST_COLUMNS } from '../sim/database/statements/table.ts';
+import { MAX_TABLE_COLUMNS } from '../sim/database/statements/table.ts';
 import {
   childIn,
   childrenIn,
@@ -52,8 +52,8 @@ function readCreateTable(node: Node): Statement {
   const name = readTable(node, 'table');
   const parts = childrenIn(node, 'create_definitions');
   const columns = parts.filter((part) => part['resource'] === 'column');
-  if (columns.length > MOST_COLUMNS) {
-    return refuseSql(`Too many columns: the limit is ${MOST_COLUMNS} per table.`);
+  if (columns.length > MAX_TABLE_COLUMNS) {
+    return refuseSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
   }
   const indexes = parts.filter((part) => part['resource'] === 'index').map(readIndex);
   return {

@@ -2,7 +2,7 @@ import type { Statement } from '../sim/database/statements/statement.ts';
 import { childrenIn, type Node, refuseSql, textIn, unsupported } from './ast.ts';
 import { readName, readTable } from './read-value.ts';
 
-const MOST_TABLES = 32;
+const MAX_TABLES_PER_DROP = 32;
 
 export function readDrop(node: Node): Statement {
   const ifThere = Boolean(node['prefix']);
@@ -13,9 +13,9 @@ export function readDrop(node: Node): Statement {
       return { kind: 'drop-database', name: readName(node['name'], 'database'), ifThere };
     case 'TABLE': {
       const tables = childrenIn(node, 'name');
-      if (tables.length > MOST_TABLES) {
+      if (tables.length > MAX_TABLES_PER_DROP) {
         return refuseSql(
-          `Too many tables: the limit is ${MOST_TABLES} per DROP. Split it into several statements.`,
+          `Too many tables: the limit is ${MAX_TABLES_PER_DROP} per DROP. Split it into several statements.`,
         );
       }
       const names = tables.map((table) => readTable({ name: [table] }, 'name'));

@@ -1,4 +1,4 @@
-import { MOST_COLUMNS } from '../scenario/statements/value-schema.ts';
+import { MAX_COLUMNS } from '../scenario/statements/value-schema.ts';
 import type { AggregateName, Output, Select } from '../sim/database/statements/select.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { sameName, type TableName } from '../sim/database/statements/table.ts';
@@ -60,8 +60,8 @@ function readOfTable(node: Node): Select {
   }
   const { table, scope } = readSource(node, 'from');
   const columns = childrenIn(node, 'columns').map((part) => readOutput(part, scope));
-  if (columns.length > MOST_COLUMNS)
-    return refuseSql(`Too many columns: the limit is ${MOST_COLUMNS}.`);
+  if (columns.length > MAX_COLUMNS)
+    return refuseSql(`Too many columns: the limit is ${MAX_COLUMNS}.`);
   const order = childrenIn(node, 'orderby').map((part) => readOrder(part, columns, scope));
   const distinct = Boolean(node['distinct']);
   if (distinct && !order.every(({ by }) => isAmong(columns, by))) {

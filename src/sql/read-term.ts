@@ -1,4 +1,4 @@
-import { MOST_TERMS } from '../scenario/statements/value-schema.ts';
+import { MAX_EXPRESSION_DEPTH } from '../scenario/statements/value-schema.ts';
 import type { Value } from '../sim/database/ids.ts';
 import { calculated } from '../sim/database/statements/arithmetic.ts';
 import type { Operator, Term } from '../sim/database/statements/statement.ts';
@@ -16,9 +16,9 @@ export function readTerm(node: Node, operand: (node: Node) => Term, depth = 0): 
     if (node['type'] !== 'binary_expr') return fractionOf(node) ?? operand(node);
     return unsupported(`The operator ${String(node['operator'])}`, 'use +, -, *, or /');
   }
-  if (depth >= MOST_TERMS)
+  if (depth >= MAX_EXPRESSION_DEPTH)
     return refuseSql(
-      `This expression is too complex: the limit is ${MOST_TERMS} nested operations.`,
+      `This expression is too complex: the limit is ${MAX_EXPRESSION_DEPTH} nested operations.`,
     );
   const side = (field: string): Term => readTerm(childIn(node, field), operand, depth + 1);
   return node['type'] === 'unary_expr'

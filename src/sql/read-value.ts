@@ -81,10 +81,10 @@ function readNumber(value: unknown): number | string {
   const number = Number(value);
   if (Number.isSafeInteger(number)) return number + 0;
   if (/^-?\d+\.\d+$/.test(String(value))) return String(value);
-  const most = Number.MAX_SAFE_INTEGER;
+  const max = Number.MAX_SAFE_INTEGER;
   return refuseSql(
     Number.isInteger(number)
-      ? `${String(value)} is too large: the maximum is ${most}.`
+      ? `${String(value)} is too large: the maximum is ${max}.`
       : `${String(value)} is not a whole number: write one without a fraction.`,
   );
 }

@@ -1,4 +1,4 @@
-import { MOST_CONDITIONS, MOST_NESTED } from '../scenario/statements/value-schema.ts';
+import { MAX_CONDITION_DEPTH, MAX_CONDITIONS } from '../scenario/statements/value-schema.ts';
 import type { Condition } from '../sim/database/statements/select.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import { childIn, childrenIn, isNode, type Node, refuseSql } from './ast.ts';
@@ -9,11 +9,11 @@ import { functionOf } from './read-value.ts';
 export function readWhere(statement: Node, scope: TableName): readonly Condition[] {
   const where = statement['where'];
   const conditions = isNode(where) ? readLogic(where, scope, true) : [];
-  if (countOf(conditions) > MOST_CONDITIONS) {
-    return refuseSql(`Too many conditions: the limit is ${MOST_CONDITIONS} per WHERE clause.`);
+  if (countOf(conditions) > MAX_CONDITIONS) {
+    return refuseSql(`Too many conditions: the limit is ${MAX_CONDITIONS} per WHERE clause.`);
   }
-  if (depthOf(conditions) <= MOST_NESTED) return conditions;
-  return refuseSql(`OR is nested too deeply: the limit is ${MOST_NESTED} levels.`);
+  if (depthOf(conditions) <= MAX_CONDITION_DEPTH) return conditions;
+  return refuseSql(`OR is nested too deeply: the limit is ${MAX_CONDITION_DEPTH} levels.`);
 }
 
 const countOf = (conditions: readonly Condition[]): number =>

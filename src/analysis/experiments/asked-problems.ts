@@ -6,7 +6,7 @@ import { LOSSES } from './quorum/group.ts';
 import { STEPS } from './quorum/quorum-settings.ts';
 import { RECOVERY_EXPERIMENT } from './recovery/recovery-experiment.ts';
 import { COMPARED_RULES } from './rules/rule.ts';
-import { MOST_RULES, NUMBERS } from './rules/rules-settings.ts';
+import { MAX_COMPARED_RULES, NUMBERS } from './rules/rules-settings.ts';
 import { THROUGHPUT_EXPERIMENT } from './throughput/throughput-experiment.ts';
 
 /** What a setting would have to be; null where its value is that. */
@@ -18,19 +18,19 @@ const oneOf =
     values.includes(value) ? null : `one of ${shortList(values)}`;
 
 const between =
-  ([least, , most]: readonly [number, number, number]): Check =>
+  ([min, , max]: readonly [number, number, number]): Check =>
   (value) =>
-    /^\d+$/.test(value) && Number(value) >= least && Number(value) <= most
+    /^\d+$/.test(value) && Number(value) >= min && Number(value) <= max
       ? null
-      : `a whole number from ${least} to ${most}`;
+      : `a whole number from ${min} to ${max}`;
 
 const RULES: readonly string[] = COMPARED_RULES.map(({ id }) => id);
 
 const someRules: Check = (value) => {
   const named = [...new Set(value.split(','))];
-  return named.length <= MOST_RULES && named.every((id) => RULES.includes(id))
+  return named.length <= MAX_COMPARED_RULES && named.every((id) => RULES.includes(id))
     ? null
-    : `up to ${MOST_RULES} rules from ${RULES.join(', ')}`;
+    : `up to ${MAX_COMPARED_RULES} rules from ${RULES.join(', ')}`;
 };
 
 const checksOf = <T>(settings: Readonly<Record<string, T>>, check: (of: T) => Check) =>

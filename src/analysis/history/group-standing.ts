@@ -1,5 +1,5 @@
 import type { ClusterView, GroupView, MeterView } from '../../sim/aurora/view/view.ts';
-import { leastMembers } from '../../sim/aurora/volume/quorum.ts';
+import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { servesReads } from '../../status/components/behind.ts';
 import { machineAnswers } from '../../status/components/machines.ts';
 import type { WriteLifecycle } from './write-tale.ts';
@@ -33,9 +33,9 @@ export function standingOf(
   write: WriteLifecycle | null,
 ): GroupStanding {
   const { healthy: left, copies, writesOk, meter } = group;
-  const needed = meter?.needed ?? leastMembers(group.write);
+  const needed = meter?.needed ?? minQuorumSize(group.write);
   const isUnderWay = write !== null && write.passed.length > 1 && write.passed.length < 4;
   const waits = isUnderWay && meter !== null && !meter.durable && willAnswer(view, meter) < needed;
-  const toOpen = leastMembers(group.read);
+  const toOpen = minQuorumSize(group.read);
   return { left, copies, needed, toOpen, readsOk: servesReads(view, group), writesOk, waits };
 }

@@ -44,7 +44,7 @@ type Entry = {
 };
 
 /** Older ones are let go of. */
-const MOST = 2_000;
+const MAX_ENTRIES = 2_000;
 
 /** The newest records of the log and what happened to each: who has it, since when, and how it came there. */
 export class LogHistory {
@@ -111,7 +111,7 @@ export class LogHistory {
         volumeUs: null,
         annulled: false,
       });
-    if (this.#entries.length > 2 * MOST) this.#entries = this.#entries.slice(-MOST);
+    if (this.#entries.length > 2 * MAX_ENTRIES) this.#entries = this.#entries.slice(-MAX_ENTRIES);
   }
 
   #stored(

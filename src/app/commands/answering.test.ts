@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openingOf } from '../../scenario/openings.ts';
-import { MOST_INTERVENTIONS } from '../../scenario/run.ts';
+import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { START } from '../../sim/engine/time.ts';
 import { askTyped } from '../answers/answering.ts';
@@ -253,7 +253,7 @@ it('a run that holds no more acts says so, and the text stays in the box', async
   const { player, store, run, answers } = await desk();
   const { scenario, seed } = player.run();
   const nothing = { at: START, act: { op: 'loss', ppm: 0 } } as const;
-  player.open({ scenario, seed, interventions: Array(MOST_INTERVENTIONS).fill(nothing) });
+  player.open({ scenario, seed, interventions: Array(MAX_INTERVENTIONS).fill(nothing) });
   player.seek({ timeUs: 10, n: 0 });
   await run('SELECT 1');
   expect([player.state(), answers()]).toEqual(['paused', ['problem']]);

@@ -51,11 +51,11 @@ function scaleCommand(store: AppStore): Command {
 }
 
 /** A new loop is a fifth of the run, this at least. */
-const LEAST_SIDE_US = 1_000;
+const MIN_LOOP_HALF_WIDTH_US = 1_000;
 
 /** Around a moment, within what has been computed. */
 function loopAround(shownUs: number, edgeUs: number): Loop {
-  const sideUs = Math.max(LEAST_SIDE_US, edgeUs / 10);
+  const sideUs = Math.max(MIN_LOOP_HALF_WIDTH_US, edgeUs / 10);
   const toUs = Math.min(shownUs + sideUs, Math.max(edgeUs, 2 * sideUs));
   return { fromUs: Math.max(0, toUs - 2 * sideUs), toUs };
 }
@@ -95,10 +95,10 @@ function loopCommands(player: RunPlayer): readonly Command[] {
 /** The other end stays where it is, unless that would be before this one. */
 const startingAt = (fromUs: number, { toUs }: Loop): Loop => ({
   fromUs,
-  toUs: toUs > fromUs ? toUs : fromUs + LEAST_SIDE_US,
+  toUs: toUs > fromUs ? toUs : fromUs + MIN_LOOP_HALF_WIDTH_US,
 });
 
 const endingAt = (toUs: number, { fromUs }: Loop): Loop => ({
-  fromUs: fromUs < toUs ? fromUs : Math.max(0, toUs - LEAST_SIDE_US),
+  fromUs: fromUs < toUs ? fromUs : Math.max(0, toUs - MIN_LOOP_HALF_WIDTH_US),
   toUs,
 });

@@ -14,8 +14,8 @@ export function must<T>(result: Result<T>): T {
   return result.value;
 }
 
-const isWhole = (value: unknown, least: number): value is number =>
-  Number.isSafeInteger(value) && (value as number) >= least;
+const isWhole = (value: unknown, min: number): value is number =>
+  Number.isSafeInteger(value) && (value as number) >= min;
 
 const knows = (given: object, fields: readonly string[]): boolean =>
   Object.keys(given).every((key) => fields.includes(key));
@@ -61,7 +61,7 @@ export interface CheckedEventQuery {
   readonly limit: number;
 }
 
-const MOST_EVENTS = 10_000;
+const DEFAULT_EVENT_LIMIT = 10_000;
 
 const QUERY = ['from', 'to', 'type', 'actor', 'limit'];
 
@@ -71,7 +71,7 @@ export function readQuery(given: unknown = {}): Result<CheckedEventQuery> {
   const stranger = Object.keys(given).find((key) => !QUERY.includes(key));
   if (stranger)
     return bad(`Unknown filter field ${quoted(stranger)}. Use one of: ${QUERY.join(', ')}.`);
-  const { from, to, type = null, actor = null, limit = MOST_EVENTS } = given;
+  const { from, to, type = null, actor = null, limit = DEFAULT_EVENT_LIMIT } = given;
   if (!isName(type) || !isName(actor)) return bad('The type and actor must be strings.');
   if (!isWhole(limit, 1)) return bad('The limit must be a positive integer.');
   const start = from === undefined ? good(null) : readStart(from);

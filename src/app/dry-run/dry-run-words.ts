@@ -5,7 +5,7 @@ import { formatCount, formatList, formatNumber, spellCount } from '../../text/fo
 import type { Copies, DryRun, DryRunReading } from './dry-run-reading.ts';
 
 /** Sentences at most: what is read in a moment, before one does it. */
-const MOST_SENTENCES = 2;
+const MAX_SENTENCES = 2;
 
 /** Commits of this stretch are compared: those of its first part were under way already. */
 const UNDER_WAY_US = 20_000;
@@ -25,7 +25,7 @@ export function sentencesOf(runs: Runs): readonly string[] {
     (sentence) => sentence(runs) ?? [],
   );
   const commits = runs.over ? commitsSentence(runs, found.length === 0) : null;
-  return [...found, ...(commits === null ? [] : [commits])].slice(0, MOST_SENTENCES);
+  return [...found, ...(commits === null ? [] : [commits])].slice(0, MAX_SENTENCES);
 }
 
 const beforeAct = ({ without }: Runs): DryRunReading => without.readings[0] ?? without.last;
@@ -178,8 +178,8 @@ function repairSentence(runs: Runs): string | null {
   const at = done.readings.findIndex(({ copying }) => copying !== null);
   const begun = done.readings[at];
   if (!begun?.copying) return null;
-  const most = Math.max(...done.readings.map(({ copying }) => copying?.count ?? 0));
-  const repair = `Repair of ${spellCount(most, 'segment')} would start`;
+  const segmentCount = Math.max(...done.readings.map(({ copying }) => copying?.count ?? 0));
+  const repair = `Repair of ${spellCount(segmentCount, 'segment')} would start`;
   const begins =
     begun.afterUs < UNDER_WAY_US
       ? `${repair} immediately`

@@ -17,14 +17,14 @@ export interface Foreseen {
 }
 
 /** No further than this: the longest an act takes is a new instance in the writer's place and its recovery. */
-const MOST_US = 180_000_000;
+const MAX_LOOKAHEAD_US = 180_000_000;
 /** A second of computing or so, in small pieces, on an ordinary machine. */
-const MOST_EVENTS = 200_000;
+const MAX_EVENTS = 200_000;
 /** A copy that was not given up within this time goes on as it is planned. */
 const PLANNED_US = 500_000;
 /** Both runs are played at least so far, and their commits compared; further where commits are few. */
 const COMPARED_US = 100_000;
-const COMPARED_MOST_US = 1_000_000;
+const MAX_WINDOW_US = 1_000_000;
 const ENOUGH_COMMITS = 20;
 /** Events between two looks at the wall clock. */
 const CHUNK = 32;
@@ -87,14 +87,12 @@ const isAtRest = ({ busy, copying, hostsAway, instancesAway }: DryRunReading): b
 
 /** Enough to compare: commits, or time without them. */
 const isCompared = (without: DryRun): boolean =>
-  isBeyond(without, COMPARED_MOST_US) ||
+  isBeyond(without, MAX_WINDOW_US) ||
   (without.commits.length >= ENOUGH_COMMITS && without.afterUs >= COMPARED_US);
 
 /** A stretch that can be told in a few digits; the longest where hardly anything is written. */
 const roundedUp = ({ commits, afterUs }: DryRun): Micros =>
-  commits.length < ENOUGH_COMMITS
-    ? COMPARED_MOST_US
-    : Math.ceil(afterUs / COMPARED_US) * COMPARED_US;
+  commits.length < ENOUGH_COMMITS ? MAX_WINDOW_US : Math.ceil(afterUs / COMPARED_US) * COMPARED_US;
 
 function isOver(
   done: DryRun,
@@ -110,20 +108,22 @@ function isOver(
         ? hostUs
         : comparedUs;
   const copiedUs = copyingUs(done);
-  return isBeyond(done, last.busy ? MOST_US : Math.max(noticedUs, copiedUs));
+  return isBeyond(done, last.busy ? MAX_LOOKAHEAD_US : Math.max(noticedUs, copiedUs));
 }
 
 /** How long copying has to be looked at; it need not be waited for when its end is known. */
 function copyingUs({ readings, last }: DryRun): Micros {
   if (last.copying === null) return 0;
   const begun = readings.find(({ copying }) => copying !== null)?.afterUs ?? 0;
-  return last.copying.doneAfterUs === null ? MOST_US : begun + PLANNED_US;
+  return last.copying.doneAfterUs === null ? MAX_LOOKAHEAD_US : begun + PLANNED_US;
 }
 
 /** Whether a run has come so far, or as far as it is played at all. */
 function isBeyond(watched: DryRun, afterUs: Micros): boolean {
   const next = watched.nextAfterUs();
-  return next === null || next > Math.min(afterUs, MOST_US) || watched.events >= MOST_EVENTS;
+  return (
+    next === null || next > Math.min(afterUs, MAX_LOOKAHEAD_US) || watched.events >= MAX_EVENTS
+  );
 }
 
 function* playUntil(watched: DryRun, late: () => boolean, isEnough: () => boolean): SlicedTask {

@@ -11,7 +11,7 @@ import type { AppStore } from '../store/app-store.ts';
 /** Long enough to pass over a control on the way to another. */
 const PAUSE_MS = 150;
 /** Answers kept of one moment. */
-const MOST_KEPT = 64;
+const MAX_CACHED_PREVIEWS = 64;
 /** A piece may take so much of a frame that plays; else all that a frame has. */
 const PLAYING_MS = 2;
 
@@ -148,7 +148,7 @@ export class Foresight {
   }
 
   #keep(key: string, foreseen: Foreseen): void {
-    if (this.#answers.size >= MOST_KEPT) this.#answers.clear();
+    if (this.#answers.size >= MAX_CACHED_PREVIEWS) this.#answers.clear();
     this.#answers.set(key, foreseen);
   }
 

@@ -75,13 +75,13 @@ export class EventTeller {
   /** The last beat at or before the present position. */
   lastBeat(player: RunPlayer): ToldEvent | null {
     const { from } = player.kept();
-    const least = Math.max(from, player.count() - SEARCHED);
-    for (let count = player.count(); count >= least; count--) {
+    const minCount = Math.max(from, player.count() - SEARCHED);
+    for (let count = player.count(); count >= minCount; count--) {
       const event = player.eventAt(count);
       const row = event && this.#lastIn(event, ({ beat }) => beat !== null);
       if (row) return row;
     }
-    const [earlier] = this.#earlier(player, least, ({ beat }) => beat !== null).slice(-1);
+    const [earlier] = this.#earlier(player, minCount, ({ beat }) => beat !== null).slice(-1);
     return earlier ?? null;
   }
 
@@ -110,8 +110,8 @@ export class EventTeller {
     const from = player.undid();
     if (from === null) return null;
     let found: ToldEvent | null = null;
-    const least = Math.max(player.count(), from - SEARCHED);
-    for (let count = from; count > least; count--) {
+    const minCount = Math.max(player.count(), from - SEARCHED);
+    for (let count = from; count > minCount; count--) {
       const event = player.eventAt(count);
       if (!event) continue;
       const beat = this.#lastIn(event, (row) => row.beat !== null);
@@ -130,14 +130,14 @@ export class EventTeller {
     const kept = player.kept();
     const present = player.count();
     const past: ToldEvent[] = [];
-    const least = Math.max(kept.from, present - SEARCHED);
+    const minCount = Math.max(kept.from, present - SEARCHED);
     let count = present;
-    for (; count >= least && past.length < PAST_ROWS; count--) {
+    for (; count >= minCount && past.length < PAST_ROWS; count--) {
       past.push(...this.#passing(player, count, passes).toReversed());
     }
     const future: ToldEvent[] = [];
-    const most = Math.min(kept.to, present + SEARCHED);
-    for (let next = present + 1; next <= most && future.length < FUTURE_ROWS; next++) {
+    const maxCount = Math.min(kept.to, present + SEARCHED);
+    for (let next = present + 1; next <= maxCount && future.length < FUTURE_ROWS; next++) {
       const rows = this.#passing(player, next, passes);
       future.push(...rows.map((row) => this.#ahead(row)));
     }

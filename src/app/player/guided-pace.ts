@@ -7,7 +7,7 @@ export type PaceName = 'steady' | 'guided';
 const PLAYED_MS = 400;
 const LEAD_MS = 150;
 /** What would take no longer than this is not worth a jump. */
-const LEAST_MS = 100;
+const MIN_SKIP_MS = 100;
 
 /** How long nothing has happened, on the wall clock: tells when it is time to look for what comes next. */
 export class Idleness {
@@ -35,7 +35,7 @@ export class Idleness {
 /** The same in simulated time, at a speed. */
 export const skipSpans = (
   rateUs: Micros,
-): { readonly leadUs: number; readonly leastUs: number } => ({
+): { readonly leadUs: number; readonly minSkipUs: number } => ({
   leadUs: (LEAD_MS * rateUs) / 1_000,
-  leastUs: (LEAST_MS * rateUs) / 1_000,
+  minSkipUs: (MIN_SKIP_MS * rateUs) / 1_000,
 });

@@ -1,6 +1,6 @@
 import { createActor } from 'xstate';
 import { alreadySo } from '../../scenario/acts/already.ts';
-import { MOST_INTERVENTIONS, type Run, type Scenario } from '../../scenario/run.ts';
+import { MAX_INTERVENTIONS, type Run, type Scenario } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -304,7 +304,7 @@ export class TimelinePlayer implements RunPlayer {
   #act(act: Act, to?: Position): string {
     const at = this.position();
     const { applied } = this.#head.timeline;
-    if (applied >= MOST_INTERVENTIONS) return runFullMessage();
+    if (applied >= MAX_INTERVENTIONS) return runFullMessage();
     const already = alreadySo(() => this.#withAllDone(at.timeUs), act);
     if (already !== null) return already;
     this.#become(acted(this.#history, act, { at, applied, ...this.#leaving() }), START, to);

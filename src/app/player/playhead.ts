@@ -35,7 +35,7 @@ interface Origin {
 }
 
 /** Steps forward that can be taken back without computing anything. */
-const MOST_ORIGINS = 64;
+const MAX_STEP_ORIGINS = 64;
 
 /** Whether to stop after an event; null when nobody asked for that. */
 export type Stops = ((event: AuroraEvent) => boolean) | null;
@@ -49,7 +49,7 @@ interface Way {
 interface SkipLimits {
   /** How long before the beat it ends, so that what leads to it is seen. */
   readonly leadUs: number;
-  readonly leastUs: number;
+  readonly minSkipUs: number;
   /** It ends here at the latest. */
   readonly limitUs: number;
 }
@@ -192,14 +192,14 @@ export class Playhead {
   }
 
   /**
-   * Goes on at once to shortly before the next beat, as long as that saves `leastUs`. Gives the stretch that
+   * Goes on at once to shortly before the next beat, as long as that saves `minSkipUs`. Gives the stretch that
    * is not shown; null when there is none.
    */
-  *skipIdle({ leadUs, leastUs, limitUs }: SkipLimits, stops: Stops): SlicedTask<Skip | null> {
+  *skipIdle({ leadUs, minSkipUs, limitUs }: SkipLimits, stops: Stops): SlicedTask<Skip | null> {
     const beat = yield* findForward(this.#timeline, this.#grains, 'beat', this.#slice);
     const fromUs = this.#shownUs;
     const toUs = Math.min((beat?.timeUs ?? fromUs) - leadUs, limitUs);
-    if (toUs - fromUs < leastUs) return null;
+    if (toUs - fromUs < minSkipUs) return null;
     const stopped = yield* this.seekStop(toUs, stops);
     if (!stopped) this.#shownUs = toUs;
     return { fromUs, toUs: this.#shownUs, stopped };
@@ -234,7 +234,7 @@ export class Playhead {
       shownUs: fromUs,
       comeBack: this.#timeline.mark(),
     };
-    this.#origins = [...this.#origins, origin].slice(-MOST_ORIGINS);
+    this.#origins = [...this.#origins, origin].slice(-MAX_STEP_ORIGINS);
     const durationMs = stepMs(target.timeUs - fromUs, rateUs);
     this.#stepping = { target, fromUs, durationMs, startedMs: null };
     return true;

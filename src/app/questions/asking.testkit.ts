@@ -4,7 +4,7 @@ import type { Telling } from '../../lessons/questions/question.ts';
 import { testApp } from '../app.testkit.ts';
 
 /** Nobody waits longer for anything to happen. */
-const MOST_MS = 60_000;
+const MAX_PLAYBACK_MS = 60_000;
 
 /** Asks a question as the page does, with a clock moved by hand; `reduced`: where nothing moves; `link`: one that tells of it. */
 export async function asked(name: StopName, reduced = false, link = '') {
@@ -15,7 +15,7 @@ export async function asked(name: StopName, reduced = false, link = '') {
   const rest = (): number => {
     const beganMs = frames.nowMs;
     while (player.state() !== 'paused') {
-      if (frames.nowMs - beganMs > MOST_MS) throw new Error('it plays on and on');
+      if (frames.nowMs - beganMs > MAX_PLAYBACK_MS) throw new Error('it plays on and on');
       frames.pass(16);
     }
     return frames.nowMs - beganMs;

@@ -1,14 +1,14 @@
 import type { ChartedMoment } from '../../graphics/scene/metrics/plots.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { leastMembers } from '../../sim/aurora/volume/quorum.ts';
+import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { worstGroup } from '../../status/components/groups.ts';
 
 /** What charts show of a moment: the quorums of the group that is worst off, and the commits that wait. */
 export function presentOf(view: ClusterView | null, nowUs: number): ChartedMoment {
   const worst = view && worstGroup(view);
   const needs = {
-    write: worst ? leastMembers(worst.write) : 0,
-    read: worst ? leastMembers(worst.read) : 0,
+    write: worst ? minQuorumSize(worst.write) : 0,
+    read: worst ? minQuorumSize(worst.read) : 0,
   };
   const waiting = view?.instances.flatMap(({ waitingCommits }) => waitingCommits) ?? [];
   return { nowUs, needs, waiting };

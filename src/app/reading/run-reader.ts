@@ -8,7 +8,7 @@ export interface Reads {
 }
 
 /** Before what is kept, events are computed anew: no more than these. */
-const LEAST_BACK = 1_500;
+const MIN_LOOKBACK_EVENTS = 1_500;
 
 /**
  * Reads a run, up to the present position or up to the furthest moment computed: on from where it stopped, or
@@ -58,7 +58,7 @@ export class RunReader<R extends Reads> {
   }
 
   #beginning(player: RunPlayer, end: number): number {
-    const kept = Math.min(player.kept().from - 1, end - LEAST_BACK);
+    const kept = Math.min(player.kept().from - 1, end - MIN_LOOKBACK_EVENTS);
     return Math.max(0, kept, end - this.#back);
   }
 }

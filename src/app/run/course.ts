@@ -15,7 +15,7 @@ interface Script {
 }
 
 /** The shortest loop. */
-const LEAST_US: Micros = 10;
+const MIN_LOOP_US: Micros = 10;
 /** Time shown is a sum of frames: it comes to a moment as near as this. */
 const NEAR_US = 0.5;
 
@@ -43,7 +43,7 @@ export class Course {
     else {
       const fromUs = Math.max(0, Math.round(Math.min(loop.fromUs, loop.toUs)));
       const toUs = Math.round(Math.max(loop.fromUs, loop.toUs));
-      this.#loop = { fromUs, toUs: Math.max(toUs, fromUs + LEAST_US) };
+      this.#loop = { fromUs, toUs: Math.max(toUs, fromUs + MIN_LOOP_US) };
     }
   }
 

@@ -1,14 +1,14 @@
-import { MOST_INTERVENTIONS, type Run } from '../../scenario/run.ts';
+import { MAX_INTERVENTIONS, type Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import type { Branch } from './run-player.ts';
 
-const MOST_BRANCHES = 8;
+const MAX_BRANCHES = 8;
 
 /** Why no further act can be done in a run that is full: one that nobody could open again is no run to share. */
 export const runFullMessage = (): string =>
-  `This run has reached the limit of ${formatCount(MOST_INTERVENTIONS, 'action')}. Undo some, or start a new run.`;
+  `This run has reached the limit of ${formatCount(MAX_INTERVENTIONS, 'action')}. Undo some, or start a new run.`;
 
 /** A run, and those that had been left by changing their past. */
 interface Stand {
@@ -60,7 +60,7 @@ function withBranch(
   const branch: Branch = { id: history.nextBranch, run: left, leftAt, title };
   return {
     ...history,
-    branches: [branch, ...history.branches].slice(0, MOST_BRANCHES),
+    branches: [branch, ...history.branches].slice(0, MAX_BRANCHES),
     nextBranch: history.nextBranch + 1,
   };
 }
@@ -136,7 +136,7 @@ export function repeated(
 }
 
 /** More are not offered. */
-const MOST_LISTED = 20;
+const MAX_LISTED_STEPS = 20;
 
 /** What undo would take back, one after the other, in words. */
 export function undoable(history: RunHistory, say: Leaving['say']): readonly string[] {
@@ -155,7 +155,7 @@ function along(
 ): readonly string[] {
   const words: string[] = [];
   let from = history;
-  for (let to = way(from); to !== null && words.length < MOST_LISTED; to = way(from)) {
+  for (let to = way(from); to !== null && words.length < MAX_LISTED_STEPS; to = way(from)) {
     words.push(word(from.run, to.run));
     from = to;
   }

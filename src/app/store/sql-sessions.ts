@@ -75,7 +75,7 @@ export interface SqlSession {
 /** How people call a session, as long as it is there: the first is 1. */
 export const sessionNumber = (id: SessionId): number => id - FIRST_CONSOLE_SESSION + 1;
 
-const MOST_ENTRIES = 200;
+const MAX_HISTORY_ENTRIES = 200;
 
 /** Database sessions opened by the person at the page. */
 export interface SqlSlice {
@@ -127,7 +127,7 @@ export const sqlSlice: Slice<SqlSlice> = (set, get) => {
       if (!get().sessions.some((session) => session.id === id))
         set({ sessions: [...get().sessions, empty(id, entry.endpoint)] });
       nextSession = Math.max(nextSession, id + 1);
-      edit(id, (s) => ({ ...s, history: [...s.history, added].slice(-MOST_ENTRIES) }));
+      edit(id, (s) => ({ ...s, history: [...s.history, added].slice(-MAX_HISTORY_ENTRIES) }));
       return added.id;
     },
     settleEntry: (id, entry, outcome) =>

@@ -28,7 +28,7 @@ const PACES: readonly [PaceName, ...PaceName[]] = ['steady', 'guided'];
 const SCALES = ['time', 'beats'] as const;
 const USUAL_SHARE = 24.5;
 /** As far as a panel can be made narrow or wide. */
-export const PANEL_SHARES = { least: 20, most: 40 } as const;
+export const PANEL_SHARES = { min: 20, max: 40 } as const;
 
 export type ThemeSetting = (typeof THEMES)[number];
 export const isTheme = (value: unknown): value is ThemeSetting =>
@@ -66,7 +66,7 @@ interface StoryProgress {
 }
 
 /** More steps than the story has. */
-const MOST_STEPS = 400;
+const MAX_STORED_STEPS = 400;
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -77,8 +77,8 @@ const choice = <const T extends string>(options: readonly [T, ...T[]], value: un
   options.find((option) => option === value) ?? options[0];
 
 const shareIn = (size: unknown): number => {
-  const { least, most } = PANEL_SHARES;
-  return typeof size === 'number' && size >= least && size <= most ? size : USUAL_SHARE;
+  const { min, max } = PANEL_SHARES;
+  return typeof size === 'number' && size >= min && size <= max ? size : USUAL_SHARE;
 };
 
 /** `panels`: as pages kept them that had a column on each side, and could fold either. */
@@ -103,7 +103,7 @@ function progress(value: unknown): StoryProgress {
   const { done, last } = fieldsOf(value);
   const names = Array.isArray(done) ? done.filter(isStepName) : [];
   return {
-    done: [...new Set(names)].slice(0, MOST_STEPS),
+    done: [...new Set(names)].slice(0, MAX_STORED_STEPS),
     last: isStepName(last) ? last : null,
   };
 }

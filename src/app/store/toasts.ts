@@ -20,7 +20,7 @@ interface ToastOptions {
 
 /** How long a toast stays unless pointed at or focused, in seconds in which the page answered. */
 export const TOAST_SECONDS = 6;
-const MOST_TOASTS = 3;
+const MAX_TOASTS = 3;
 
 /** Short sentences about what was just done. Who shows them takes them away after `TOAST_SECONDS`. */
 export interface ToastSlice {
@@ -42,7 +42,7 @@ export const toastSlice: Slice<ToastSlice> = (set, get) => {
         t.action !== null || (t.tone === 'problem' && t.details.length === 0);
       // What is said again is not said twice.
       const others = get().toasts.filter((t) => t.text !== text && (action === null || !isPast(t)));
-      set({ toasts: [...others, toast].slice(-MOST_TOASTS) });
+      set({ toasts: [...others, toast].slice(-MAX_TOASTS) });
     },
     dismissToast: (id) => set({ toasts: get().toasts.filter((t) => t.id !== id) }),
     dismissActions: () => set({ toasts: get().toasts.filter((t) => t.action === null) }),

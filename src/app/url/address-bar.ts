@@ -41,7 +41,7 @@ interface Links {
 /** Browsers refuse pages that rewrite their address too often: the strictest takes a hundred in half a minute. */
 const APART_MS = 1_000;
 /** What was done is written at once, as long as no more than so many were in a row. */
-const MOST_AT_ONCE = 20;
+const MAX_WRITE_BURST = 20;
 
 const TOO_LARGE =
   'This run is too large for a link. It survives a reload, but to share it, save it as a file.';
@@ -53,7 +53,7 @@ export class AddressBar {
   #written: { readonly key: string; readonly atMs: number } = { key: '', atMs: -APART_MS };
   #waiting = false;
   /** How many may be written at once. */
-  #spare = MOST_AT_ONCE;
+  #spare = MAX_WRITE_BURST;
   /** The run that the address tells. */
   #run: Run | null = null;
   /** What the address names is being opened. */
@@ -233,7 +233,7 @@ export class AddressBar {
     const { frames, player } = this.#parts;
     const atMs = frames.now();
     const spared = (atMs - this.#written.atMs) / APART_MS;
-    this.#spare = Math.min(MOST_AT_ONCE, this.#spare + spared) - 1;
+    this.#spare = Math.min(MAX_WRITE_BURST, this.#spare + spared) - 1;
     this.#run = player.run();
     this.#written = { key: this.#key(), atMs };
   }

@@ -26,7 +26,7 @@ export interface Camera {
   destroy(): void;
 }
 
-const MOST_ZOOM = 4;
+const MAX_ZOOM = 4;
 const STEP = 1.5;
 /** Room left around an area that is brought close. */
 const BREATH = 0.8;
@@ -46,11 +46,11 @@ export function isZoomGesture(event: Event, zoomed: boolean): boolean {
   return event.type !== 'dblclick' && zoomed && (event as MouseEvent).button === 0;
 }
 
-/** A camera over an element. `changed` is told of every move; it comes `most` times closer at most. */
+/** A camera over an element. `changed` is told of every move; it comes `max` times closer at most. */
 export function createCamera(
   element: HTMLElement,
   changed: (transform: Transform) => void,
-  most = MOST_ZOOM,
+  max = MAX_ZOOM,
 ): Camera {
   let transform: Transform = { k: 1, x: 0, y: 0 };
   const { clientWidth: width, clientHeight: height } = element;
@@ -59,7 +59,7 @@ export function createCamera(
     [width, height],
   ];
   const behaviour: ZoomBehavior<HTMLElement, unknown> = zoom<HTMLElement, unknown>()
-    .scaleExtent([1, most])
+    .scaleExtent([1, max])
     // The page is built without d3's transitions: a second tap cuts.
     .duration(0)
     .extent(extent)
@@ -81,7 +81,7 @@ export function createCamera(
     },
     zoomIn(to) {
       const { k, x, y } = transform;
-      const isWithin = (px: number, most: number): boolean => px >= 0 && px <= most;
+      const isWithin = (px: number, max: number): boolean => px >= 0 && px <= max;
       const isInSight = to && isWithin(k * to.x + x, width) && isWithin(k * to.y + y, height);
       behaviour.scaleBy(selection, STEP);
       if (isInSight) behaviour.translateTo(selection, to.x, to.y);
@@ -89,7 +89,7 @@ export function createCamera(
     zoomOut: () => behaviour.scaleBy(selection, 1 / STEP),
     fit: () => behaviour.transform(selection, zoomIdentity),
     show({ x, y, w, h }) {
-      const k = Math.max(1, Math.min(most, (BREATH * width) / w, (BREATH * height) / h));
+      const k = Math.max(1, Math.min(max, (BREATH * width) / w, (BREATH * height) / h));
       behaviour.scaleTo(selection, k);
       behaviour.translateTo(selection, x + w / 2, y + h / 2);
     },

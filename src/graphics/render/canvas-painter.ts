@@ -154,13 +154,13 @@ function paintHatch(context: Brush, item: HatchItem): void {
 }
 
 /** Tiles are put together up to this size. */
-const MOST_TILE_PX = 96;
+const MAX_TILE_PX = 96;
 
 /** How many tiles side by side come closest to a whole number of pixels. */
 function tilesTo(px: number): number {
   const off = (count: number): number => Math.abs(count * px - Math.round(count * px)) / count;
   let best = 1;
-  for (let count = 2; count < 4 || count * px < MOST_TILE_PX; count++)
+  for (let count = 2; count < 4 || count * px < MAX_TILE_PX; count++)
     if (off(count) < off(best)) best = count;
   return best;
 }

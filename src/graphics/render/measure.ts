@@ -1,7 +1,7 @@
 import type { Measure } from '../scene/drawing/display.ts';
 
 /** More texts than this are not remembered: most would never be asked for again. */
-const MOST_KNOWN = 4_000;
+const MAX_CACHED_WIDTHS = 4_000;
 
 interface Ruler {
   readonly measure: Measure;
@@ -18,7 +18,7 @@ export function createRuler(): Ruler {
     const key = `${font}|${text}`;
     const found = known.get(key);
     if (found !== undefined) return found;
-    if (known.size > MOST_KNOWN) known.clear();
+    if (known.size > MAX_CACHED_WIDTHS) known.clear();
     context.font = font;
     const { width } = context.measureText(text);
     known.set(key, width);

@@ -26,7 +26,7 @@ export interface Surface {
 
 const ALL: Dirty = { ground: true, actors: true, front: true };
 /** More pixels than this a side cost more than they show. */
-const MOST_DENSITY = 3;
+const MAX_PIXEL_RATIO = 3;
 
 function createScreen(container: HTMLElement): Sheet<HTMLCanvasElement> {
   const screen = createSheet(document.createElement('canvas'));
@@ -73,7 +73,7 @@ export function createSurface(container: HTMLElement): Surface {
     measure,
     resize(widthPx, heightPx, magnified = 1) {
       const before = density;
-      density = Math.min(MOST_DENSITY, (window.devicePixelRatio || 1) * magnified);
+      density = Math.min(MAX_PIXEL_RATIO, (window.devicePixelRatio || 1) * magnified);
       const width = Math.max(1, Math.round(widthPx * density));
       const height = Math.max(1, Math.round(heightPx * density));
       if (resizeSheet(screen, width, height) || density !== before) repaint();

@@ -7,7 +7,7 @@ import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** A number that is this one or greater. */
-export interface AtLeast {
+export interface LowerBound {
   readonly atLeast: number;
 }
 
@@ -15,7 +15,7 @@ export interface AtLeast {
 type Plain = string | number | boolean | null;
 type FieldsOf<T extends NoteType> = {
   readonly [K in keyof NoteOf<T>]?: NoteOf<T>[K] extends number
-    ? number | AtLeast
+    ? number | LowerBound
     : NoteOf<T>[K] extends Plain
       ? NoteOf<T>[K]
       : never;

@@ -3,11 +3,11 @@ import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { AppendLog } from '../../sim/engine/containers/append-log.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { type AtLeast, type Pattern, patternsIn, type StoryCondition } from './condition.ts';
+import { type LowerBound, type Pattern, patternsIn, type StoryCondition } from './condition.ts';
 import { isTrueAt } from './question.ts';
 
 /** Ranks are taken of so many at most. */
-const MOST_RECENT = 1_000;
+const MAX_RECENT_NOTES = 1_000;
 
 /** What is known about the page and the checker while somebody is at a step. */
 export interface Around {
@@ -68,7 +68,7 @@ const again = (
   firstUs: first ? firstUs : atUs,
   last: note,
   lastUs: atUs,
-  recent: recent.drop(recent.length + 1 - MOST_RECENT).push(note),
+  recent: recent.drop(recent.length + 1 - MAX_RECENT_NOTES).push(note),
 });
 
 /** Whether a note says what a pattern asks for: every field that the pattern gives is the same, or enough. */
@@ -78,7 +78,7 @@ export function meets(note: AuroraNote, pattern: Pattern): boolean {
   return Object.entries(pattern).every(([name, asked]) => answers(fields[name], asked));
 }
 
-function answers(value: unknown, asked: string | number | boolean | null | AtLeast): boolean {
+function answers(value: unknown, asked: string | number | boolean | null | LowerBound): boolean {
   if (typeof asked !== 'object' || asked === null) return value === asked;
   return typeof value === 'number' && value >= asked.atLeast;
 }

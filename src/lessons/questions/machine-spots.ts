@@ -7,10 +7,13 @@ import { zoneIn } from '../../status/components/zones.ts';
 import { machineName } from './describe-machines.ts';
 
 /** Fingers need so much. */
-const LEAST_PX = 44;
+const MIN_TOUCH_TARGET_PX = 44;
 
 const large = ({ x, y, w, h }: Rect): Rect => {
-  const [dx, dy] = [Math.max(0, LEAST_PX - w) / 2, Math.max(0, LEAST_PX - h) / 2];
+  const [dx, dy] = [
+    Math.max(0, MIN_TOUCH_TARGET_PX - w) / 2,
+    Math.max(0, MIN_TOUCH_TARGET_PX - h) / 2,
+  ];
   return { x: x - dx, y: y - dy, w: w + 2 * dx, h: h + 2 * dy };
 };
 

@@ -18,7 +18,7 @@ export function newestPage(
   const copies = groupOfPage(moment, no)?.segments.filter(({ kind }) => kind === 'full') ?? [];
   const [first, ...others] = copies;
   if (!first) return undefined;
-  const best = others.reduce((most, each) => (each.scl > most.scl ? each : most), first);
+  const best = others.reduce((highest, each) => (each.scl > highest.scl ? each : highest), first);
   const { stored, later } = copyView(world, best.id).page(no);
   return later.reduce<Page>((page, { lsn, delta }) => applyDelta(page, no, lsn, delta), stored);
 }

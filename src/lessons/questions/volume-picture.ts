@@ -53,7 +53,7 @@ export const volumePicture = (
 ): DrawMoment =>
   layered(measure, {
     layout: (moment, room) =>
-      volumeIn({ view: moment.view, large: largeOf(moment), most: VOLUME_LIMIT.groups }, room),
+      volumeIn({ view: moment.view, large: largeOf(moment), maxGroups: VOLUME_LIMIT.groups }, room),
     ground: drawRoom,
     actors: (pen, volume, moment) => drawGroups(pen, volume, moment.view, looksOf(moment)),
     front: () => {},

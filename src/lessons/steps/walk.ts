@@ -18,7 +18,7 @@ import type { Chapter, StoryStep } from './step.ts';
 import { runWithStepActs, type StepWay } from './way.ts';
 
 /** More events than any step needs. */
-const MOST_EVENTS = 200_000;
+const MAX_EVENTS_PER_STEP = 200_000;
 
 /** A step as it goes when nobody does anything but what the step asks for. */
 export interface Walked extends StepWay {
@@ -76,9 +76,9 @@ function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked
     return holds(until, watch, () => viewOf(world), around);
   };
   const acts = action.acts?.length ?? 0;
-  const most = action.plays ? MOST_EVENTS : acts;
+  const maxEvents = action.plays ? MAX_EVENTS_PER_STEP : acts;
   let done = acts === 0 && isDone();
-  for (let events = 1; !done && events <= most; events++) {
+  for (let events = 1; !done && events <= maxEvents; events++) {
     const event = next();
     if (event === null) break;
     watch = watched(watch, event);

@@ -27,11 +27,11 @@ export function exportCommand(
   const fromUs = command.fromUs ?? 0;
   const toUs = command.toUs ?? run.scenario.lengthUs;
   if (toUs < fromUs) return bad('The time range ends before it begins.');
-  const { events, cutAt } = eventsOf(run, fromUs, toUs, tool.most);
+  const { events, cutAt } = eventsOf(run, fromUs, toUs, tool.maxEvents);
   if (events.length === 0) return bad('There are no events in that time range.');
   const link = encodeLink({ run, at: afterAll(fromUs), play: false, title: '', ui: {} });
   const file = tool.write(events, run, link);
-  const cut = `Truncated: a ${tool.name} export holds at most ${formatCount(tool.most, 'event')}. To export the rest, use --from ${cutAt}.`;
+  const cut = `Truncated: a ${tool.name} export holds at most ${formatCount(tool.maxEvents, 'event')}. To export the rest, use --from ${cutAt}.`;
   const remarks = [...opened.value.remarks, ...(cutAt === null ? [] : [cut])];
   return savedExport({ file, remarks }, out);
 }
@@ -41,12 +41,12 @@ function eventsOf(
   run: Run,
   fromUs: Micros,
   toUs: Micros,
-  most: number,
+  maxEvents: number,
 ): { readonly events: readonly MachineEvent[]; readonly cutAt: string | null } {
   const events: MachineEvent[] = [];
   const played = playedUntil(run, () => toUs);
   for (const event of machineEvents(played, run.scenario, fromUs)) {
-    if (events.length === most)
+    if (events.length === maxEvents)
       return { events, cutAt: printPosition(afterAll(event.event.timeUs)) };
     events.push(event);
   }

@@ -16,14 +16,14 @@ export interface Totals {
   readonly counts: Readonly<Record<string, number>>;
 }
 
-const MOST_THOUSANDS = 40;
+const HISTOGRAM_BUCKETS = 40;
 
 export const NO_RUNS: Totals = {
   runs: 0,
   full: 0,
   events: 0,
   commits: 0,
-  thousands: new Array<number>(MOST_THOUSANDS).fill(0),
+  thousands: new Array<number>(HISTOGRAM_BUCKETS).fill(0),
   violations: 0,
   first: null,
   counts: {},
@@ -35,7 +35,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 export function withBatch(totals: Totals, batch: Batch): Totals {
   const thousands = [...totals.thousands];
   for (const events of batch.events) {
-    const at = Math.min(Math.floor(events / 1_000), MOST_THOUSANDS - 1);
+    const at = Math.min(Math.floor(events / 1_000), HISTOGRAM_BUCKETS - 1);
     thousands[at] = (thousands[at] ?? 0) + 1;
   }
   const counts: Record<string, number> = { ...totals.counts };

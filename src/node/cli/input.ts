@@ -1,6 +1,6 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { parseFile, type Sight } from '../../scenario/files/file.ts';
-import { fileText, MOST_BYTES } from '../../scenario/files/file-text.ts';
+import { fileText, MAX_FILE_BYTES } from '../../scenario/files/file-text.ts';
 import { publishedIn } from '../../scenario/files/run-page.ts';
 import { forwarded } from '../../scenario/links/forwarded.ts';
 import { decodeLink, linkIn } from '../../scenario/links/link.ts';
@@ -62,11 +62,11 @@ function fromFile(path: string): Result<Input> {
 /** No more of it than a scenario could be: a pipe may have no end. */
 function textOf(path: string): ReturnType<typeof fileText> | null {
   try {
-    const bytes = new Uint8Array(MOST_BYTES);
+    const bytes = new Uint8Array(MAX_FILE_BYTES);
     const file = openSync(path, 'r');
     let length = 0;
     for (let read = -1; read !== 0; length += read)
-      read = readSync(file, bytes, length, MOST_BYTES - length, null);
+      read = readSync(file, bytes, length, MAX_FILE_BYTES - length, null);
     closeSync(file);
     return fileText(bytes.subarray(0, length));
   } catch {

@@ -27,8 +27,8 @@ interface Published {
   readonly value: number;
   readonly title: string;
   readonly unit: string;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   /** After the point. */
   readonly digits: number;
   readonly page: Page;
@@ -54,8 +54,8 @@ const price = (value: number, title: string, unit: string, page: Page): Publishe
   value,
   title,
   unit,
-  least: 0,
-  most: 1_000_000,
+  min: 0,
+  max: 1_000_000,
   digits: 6,
   page,
 });
@@ -72,8 +72,8 @@ export const PUBLISHED_PRICES: Readonly<Record<PriceName, Published>> = {
   backup: price(0.021, 'Backup storage', GB_MONTH, TABLES_PAGE),
   backupDays: {
     ...price(1, 'Backup retention', 'days', BACKUP_PAGE),
-    least: 1,
-    most: 35,
+    min: 1,
+    max: 35,
     digits: 0,
   },
 };
@@ -84,9 +84,7 @@ export const PRICE_NAMES = Object.keys(PUBLISHED_PRICES) as readonly PriceName[]
 
 /** Whether a price can be that. */
 export const isPrice = (name: PriceName, value: number | undefined): value is number =>
-  value !== undefined &&
-  value >= PUBLISHED_PRICES[name].least &&
-  value <= PUBLISHED_PRICES[name].most;
+  value !== undefined && value >= PUBLISHED_PRICES[name].min && value <= PUBLISHED_PRICES[name].max;
 
 /** The published prices, and in their place what a person typed. */
 export const pricesWith = (typed: Readonly<Record<string, number>>): Prices =>

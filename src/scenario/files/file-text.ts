@@ -1,5 +1,5 @@
 /** More than any scenario, in whatever encoding: nobody has to read on from there. */
-export const MOST_BYTES = 4 * 1024 * 1024 + 1;
+export const MAX_FILE_BYTES = 4 * 1024 * 1024 + 1;
 
 /** A file's text, and what had to be guessed for it, one sentence each. */
 interface FileText {

@@ -15,7 +15,7 @@ const parsed = (file: unknown) => {
 };
 
 const unsaid = { at: null, rateUs: null, page: null };
-const least = { format: 'redoscope-scenario', version: 1, preset: 'first-write' };
+const min = { format: 'redoscope-scenario', version: 1, preset: 'first-write' };
 
 describe('a scenario file', () => {
   it('gives back the run it was made of, and what the laboratory is asked about it', () => {
@@ -80,15 +80,15 @@ describe('a scenario file', () => {
   });
 
   it('keeps the engine that it was made with, and takes none for a setting', () => {
-    const old = parsed({ ...least, engine: 2 });
+    const old = parsed({ ...min, engine: 2 });
     if (typeof old === 'string') throw new Error(old);
     expect(old.run.scenario.config.engine).toBe(2);
     expect(JSON.parse(printFile(old.run))).toMatchObject({ engine: 2 });
-    expect(parsed({ ...least, config: { engine: 2 } })).toMatch(/"engine"/);
+    expect(parsed({ ...min, config: { engine: 2 } })).toMatch(/"engine"/);
   });
 
   it('needs no more than a preset', () => {
-    expect(parsed(least)).toEqual({
+    expect(parsed(min)).toEqual({
       run: { ...DEFAULT_RUN, seed: 1 },
       adjusted: [],
       madeWith: ENGINE_VERSION,
@@ -99,36 +99,36 @@ describe('a scenario file', () => {
 
   it('means the same in whatever order its fields are written', () => {
     const interventions = [{ target: 'B2', op: 'crash', at: '1ms' }];
-    expect(parsed({ interventions, ...least })).toMatchObject({
+    expect(parsed({ interventions, ...min })).toMatchObject({
       run: { interventions: [{ act: { op: 'crash', target: 'B2' } }] },
       adjusted: [],
     });
   });
 
   it('brings numbers into range and lists them', () => {
-    expect(parsed({ ...least, config: { replicas: 99 } })).toMatchObject({
+    expect(parsed({ ...min, config: { replicas: 99 } })).toMatchObject({
       adjusted: ['The configuration: replicas was adjusted from 99 to 15.'],
     });
   });
 
-  const act = (fields: object) => ({ ...least, interventions: [{ at: '1ms', ...fields }] });
+  const act = (fields: object) => ({ ...min, interventions: [{ at: '1ms', ...fields }] });
   it.each<[string, unknown, RegExp]>([
     ['no JSON', 'scenario: yes', /not a scenario file/],
-    ['another format', { ...least, format: 'x' }, /not a scenario file/],
+    ['another format', { ...min, format: 'x' }, /not a scenario file/],
     [
       'a newer version',
-      { ...least, version: 2 },
+      { ...min, version: 2 },
       /newer version of Redoscope \(format v2; this version reads v1\)/,
     ],
-    ['no version', { ...least, version: 'one' }, /no valid version number/],
-    ['an unknown preset', { ...least, preset: 'nope' }, /Unknown scenario "nope"/],
-    ['an unknown field', { ...least, colour: 'red' }, /"colour"/],
+    ['no version', { ...min, version: 'one' }, /no valid version number/],
+    ['an unknown preset', { ...min, preset: 'nope' }, /Unknown scenario "nope"/],
+    ['an unknown field', { ...min, colour: 'red' }, /"colour"/],
     ['an unknown act', act({ op: 'explode' }), /"explode".*crash/],
     ['an act without target', act({ op: 'crash' }), /"target"/],
     ['an act with too much', act({ op: 'crash', target: 'B2', hard: true }), /"hard"/],
     ['an unreadable moment', act({ at: 'noon', op: 'crash', target: 'B2' }), /"noon" is not/],
-    ['no moment to open at', { ...least, at: 'noon' }, /"noon" is not/],
-    ['a script for an address', { ...least, page: 'javascript:alert(1)' }, /"page"/],
+    ['no moment to open at', { ...min, at: 'noon' }, /"noon" is not/],
+    ['a script for an address', { ...min, page: 'javascript:alert(1)' }, /"page"/],
     ['too much text', ' '.repeat(2_000_000), /too large/],
   ])('with %s is refused in a sentence', (_, file, problem) => {
     expect(parsed(file)).toMatch(problem);

@@ -16,7 +16,7 @@ import { tracedRun } from './traced-run.ts';
 
 /** What a scenario file calls itself. */
 export const FILE_FORMAT = 'redoscope-scenario';
-const MOST_CHARACTERS = 1024 * 1024;
+const MAX_FILE_CHARACTERS = 1024 * 1024;
 
 /** How somebody saw a run who saved it. */
 export interface Sight {
@@ -83,7 +83,7 @@ export function printFile(
   };
   const text = JSON.stringify(file, null, 2);
   // Many rows with every value on a line of its own may be more than opens again.
-  return `${text.length < MOST_CHARACTERS ? text : JSON.stringify(file)}\n`;
+  return `${text.length < MAX_FILE_CHARACTERS ? text : JSON.stringify(file)}\n`;
 }
 
 const present = (name: string, value: unknown): object =>
@@ -113,7 +113,7 @@ function fromExport(text: string): Result<OpenedFile> | null {
 }
 
 function fromScenario(text: string): Result<OpenedFile> {
-  if (text.length > MOST_CHARACTERS) return bad('This file is too large to be a scenario.');
+  if (text.length > MAX_FILE_CHARACTERS) return bad('This file is too large to be a scenario.');
   const current = presentVersion(text);
   if (!current.ok) return current;
   const shape = checked(fileSchema, current.value, 'The file');

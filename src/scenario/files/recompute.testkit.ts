@@ -49,11 +49,11 @@ const groupOf = (segment: string): number => Number(segment.split('/')[0]);
 const memberOf = (segment: string): string => segment.split('@')[0] ?? '';
 
 /** So many of these letters, each of several times: `4/6 of abcdef AND 4/6 of abcdeg`. */
-type WriteSet = readonly { readonly least: number; readonly letters: string }[];
-const FIRST_SET: WriteSet = [{ least: 4, letters: 'abcdef' }];
+type WriteSet = readonly { readonly quorumSize: number; readonly letters: string }[];
+const FIRST_SET: WriteSet = [{ quorumSize: 4, letters: 'abcdef' }];
 const parsed = (write: string): WriteSet =>
-  [...write.matchAll(/(\d+)\/\d+ of (\w+)/g)].map(([, least, letters]) => ({
-    least: Number(least),
+  [...write.matchAll(/(\d+)\/\d+ of (\w+)/g)].map(([, min, letters]) => ({
+    quorumSize: Number(min),
     letters: letters ?? '',
   }));
 
@@ -192,8 +192,8 @@ export class Recomputed {
     const sclOf = (letter: string): number =>
       this.#acked.get(`${group}/${letter}`) ?? this.#first(`${group}/${letter}`);
     const reached = sets.map(
-      ({ least, letters }) =>
-        [...letters].map(sclOf).toSorted((a, b) => b - a)[least - 1] ?? this.#begin,
+      ({ quorumSize, letters }) =>
+        [...letters].map(sclOf).toSorted((a, b) => b - a)[quorumSize - 1] ?? this.#begin,
     );
     const durable = Math.max(this.#durable.get(group) ?? this.#begin, Math.min(...reached));
     this.#durable.set(group, durable);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { link } from '../run.testkit.ts';
-import { MOST_TEXT } from './forwarded.ts';
+import { MAX_LINK_TEXT_LENGTH } from './forwarded.ts';
 import { decodeLink, encodeLink, linkIn } from './link.ts';
 import type { LinkContent } from './payload.ts';
 
@@ -195,7 +195,7 @@ it('a text of any length is read in no time that somebody would notice', () => {
     '#v1.d.',
     '> ',
   ])
-    expect(typeof linkIn(part.repeat(MOST_TEXT / part.length))).toBe('string');
+    expect(typeof linkIn(part.repeat(MAX_LINK_TEXT_LENGTH / part.length))).toBe('string');
 }, 20_000);
 
 it.each([

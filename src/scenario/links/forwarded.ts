@@ -6,14 +6,14 @@
 /** Put into long words so that they may be broken, and seen by nobody. */
 const UNSEEN = /[\p{Default_Ignorable_Code_Point}\0]/gu;
 /** More text than anybody looks for a link in. */
-export const MOST_TEXT = 1024 * 1024;
+export const MAX_LINK_TEXT_LENGTH = 1024 * 1024;
 /** Each program on the way may change what the one before has changed. */
-const MOST_PROGRAMS = 6;
+const MAX_UNESCAPE_PASSES = 6;
 
 /** A text without the escapes of addresses, markup, JSON and Markdown; `lines` says what becomes of those. */
 function unescaped(text: string, lines: (text: string) => string): string {
   let plain = unguarded(text);
-  for (let i = 0; i < MOST_PROGRAMS; i++) {
+  for (let i = 0; i < MAX_UNESCAPE_PASSES; i++) {
     const before = plain;
     plain = lines(plain.replace(UNSEEN, ''))
       .replace(/(?:%[0-9a-f]{2})+/gi, ofAddress)
@@ -102,7 +102,7 @@ function written(text: string): string {
  * way: the likeliest comes first. None where nothing in it is ours: "#top".
  */
 export function linksIn(text: string): readonly string[] {
-  if (text.length > MOST_TEXT) return [];
+  if (text.length > MAX_LINK_TEXT_LENGTH) return [];
   const apart = unescaped(text, (lines) => lines);
   const likeliest = written(forwarded(text));
   const readings = [

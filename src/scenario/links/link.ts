@@ -5,7 +5,7 @@ import { CUT, DAMAGED, pack, TOO_LARGE, unpack } from '../packing/pack.ts';
 import { parsePosition, printPosition } from '../position.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import type { Run } from '../run.ts';
-import { linksIn, MOST_TEXT } from './forwarded.ts';
+import { linksIn, MAX_LINK_TEXT_LENGTH } from './forwarded.ts';
 import { baseOf, fromPayload, type LinkContent, toPayload } from './payload.ts';
 import { LINK, upgraded } from './versions.ts';
 
@@ -69,7 +69,7 @@ export const linkIn = (text: string): string => linksIn(text)[0] ?? '';
  * it on its way. Nothing in it is trusted.
  */
 export function decodeLink(text: string): Result<OpenedLink> {
-  if (text.length > MOST_TEXT) return bad(TOO_LARGE);
+  if (text.length > MAX_LINK_TEXT_LENGTH) return bad(TOO_LARGE);
   if (/^([^#]*#)?$/.test(text)) {
     return good({ link: DEFAULT_LINK, adjusted: [], madeWith: ENGINE_VERSION });
   }

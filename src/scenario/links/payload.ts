@@ -27,7 +27,7 @@ export interface LinkContent {
 
 /** In place of n: after every event of that microsecond. */
 const AFTER_ALL = -1;
-const MOST_UI = 16;
+const MAX_UI_SETTINGS = 16;
 const LONGEST_TITLE = 60;
 /** A question to the laboratory with all its settings fits. */
 export const LONGEST_LOOK = 200;
@@ -55,7 +55,7 @@ const payloadSchema = v.strictObject({
   ev: whole,
   title: v.optional(title),
   ui: v.optional(
-    v.pipe(v.record(v.pipe(v.string(), v.maxLength(20)), small), v.maxEntries(MOST_UI)),
+    v.pipe(v.record(v.pipe(v.string(), v.maxLength(20)), small), v.maxEntries(MAX_UI_SETTINGS)),
   ),
 });
 

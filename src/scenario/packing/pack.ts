@@ -12,8 +12,8 @@ interface Packing {
   unpack(bytes: Uint8Array): Result<Uint8Array>;
 }
 
-const MOST_CHARACTERS = 64 * 1024;
-const MOST_BYTES = 256 * 1024;
+const MAX_PACKED_CHARACTERS = 64 * 1024;
+const MAX_UNPACKED_BYTES = 256 * 1024;
 /** Packed bytes taken at a time: none of them can make more than a thousand bytes. */
 const BITE = 256;
 
@@ -43,17 +43,17 @@ const PACKINGS: readonly Packing[] = [
 /** A text as "codec.characters", by whichever codec makes it shortest; null when `unpack` would not take it. */
 export function pack(text: string): string | null {
   const bytes = strToU8(text);
-  if (bytes.length > MOST_BYTES) return null;
+  if (bytes.length > MAX_UNPACKED_BYTES) return null;
   const packed = PACKINGS.map(({ codec, pack }) => `${codec}.${toBase64Url(pack(bytes))}`);
   const shortest = packed.reduce((best, each) => (each.length < best.length ? each : best));
-  return shortest.length > MOST_CHARACTERS ? null : shortest;
+  return shortest.length > MAX_PACKED_CHARACTERS ? null : shortest;
 }
 
 /** The text that a codec's characters stand for. Never inflates further than the cap. */
 export function unpack(codec: string, characters: string): Result<string> {
   const packing = PACKINGS.find((each) => each.codec === codec);
   if (packing === undefined) return bad(DAMAGED);
-  if (characters.length > MOST_CHARACTERS) return bad(TOO_LARGE);
+  if (characters.length > MAX_PACKED_CHARACTERS) return bad(TOO_LARGE);
   const bytes = fromBase64Url(characters);
   // Its characters were checked before, so what does not come out even has lost its end.
   if (bytes === null) return bad(CUT);
@@ -71,7 +71,7 @@ function inflated(bytes: Uint8Array, dictionary: Uint8Array): Result<Uint8Array>
   try {
     for (let i = 0; i < bytes.length; i += BITE) {
       inflate.push(bytes.subarray(i, i + BITE), i + BITE >= bytes.length);
-      if (size > MOST_BYTES) return bad(TOO_LARGE);
+      if (size > MAX_UNPACKED_BYTES) return bad(TOO_LARGE);
     }
   } catch (error) {
     return bad(isCut(error) ? CUT : DAMAGED);

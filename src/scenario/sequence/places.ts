@@ -15,7 +15,7 @@ import {
 import type { ActorId } from '../../sim/engine/effect.ts';
 
 /** More than these do not fit side by side. */
-export const MOST_PARTICIPANTS = 14;
+export const MAX_PARTICIPANTS = 14;
 
 /** All clients as one, where there are too many. */
 const CLIENTS = 'clients';
@@ -43,15 +43,15 @@ export interface Lifelines {
 export function castOf(used: readonly string[]): Lifelines {
   const places = [...new Set(used)];
   const clients = places.filter(isClient);
-  const merged = places.length > MOST_PARTICIPANTS && clients.length > 1 ? clients : [];
+  const merged = places.length > MAX_PARTICIPANTS && clients.length > 1 ? clients : [];
   const drawnAsOne = new Set(merged);
   const renamed = (place: string): string => (drawnAsOne.has(place) ? CLIENTS : place);
   const ranked = [...new Set(places.map(renamed))].toSorted((a, b) => rankOf(a) - rankOf(b));
-  const names = ranked.slice(0, MOST_PARTICIPANTS);
+  const names = ranked.slice(0, MAX_PARTICIPANTS);
   return {
     nameOf: (place) => (names.includes(renamed(place)) ? renamed(place) : null),
     names,
-    leftOut: ranked.slice(MOST_PARTICIPANTS),
+    leftOut: ranked.slice(MAX_PARTICIPANTS),
     merged,
   };
 }

@@ -41,16 +41,16 @@ export class QuorumCount {
 
   /** Who has a record, by the group whose acknowledgements lag most; null when too few were drawn. */
   of(tails: ReadonlyMap<GroupId, Lsn>): Counted | null {
-    let least: Counted | null = null;
+    let weakest: Counted | null = null;
     for (const [group, tail] of tails) {
       const quorum = this.#quorums.get(group);
       if (quorum === undefined) return null;
       const heard = [...(this.#heard.get(group)?.values() ?? [])];
       const copies = heard.filter((each) => this.#has(each, tail)).length;
       if (copies < quorum.needed) return null;
-      if (least === null || copies < least.copies) least = { copies, ...quorum };
+      if (weakest === null || copies < weakest.copies) weakest = { copies, ...quorum };
     }
-    return least;
+    return weakest;
   }
 
   /** A record above a hole counts only where single records do. */

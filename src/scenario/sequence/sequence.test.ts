@@ -5,12 +5,12 @@ import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { diagramOf, HOSTILE, hostileRun, LINK, played, RUN_IDS } from './diagrams.testkit.ts';
 import { comment, mermaidText } from './escaped.ts';
 import { type Item, type Parsed, parsed } from './mermaid.testkit.ts';
-import { castOf, MOST_PARTICIPANTS } from './places.ts';
-import { MOST_CHARACTERS, type SequenceSubject, sequenceDiagram } from './sequence.ts';
+import { castOf, MAX_PARTICIPANTS } from './places.ts';
+import { MAX_DIAGRAM_CHARACTERS, type SequenceSubject, sequenceDiagram } from './sequence.ts';
 
 function drawn(shown: Shown, subject: SequenceSubject): Parsed & { readonly text: string } {
   const text = diagramOf(shown, subject);
-  expect(text.length).toBeLessThan(MOST_CHARACTERS);
+  expect(text.length).toBeLessThan(MAX_DIAGRAM_CHARACTERS);
   return { ...parsed(text), text };
 }
 
@@ -123,7 +123,7 @@ const lookAtStretch = once((id) => {
     fromUs,
     toUs,
   });
-  expect(participants.length).toBeLessThanOrEqual(MOST_PARTICIPANTS);
+  expect(participants.length).toBeLessThanOrEqual(MAX_PARTICIPANTS);
   const used = new Set(
     items.flatMap((item) => (item.kind === 'note' ? [item.over] : [item.from, item.to])),
   );
@@ -240,7 +240,7 @@ describe('a sequence diagram', () => {
     const subject = { kind: 'range', fromUs: 0, toUs } as const;
     const made = sequenceDiagram(events, { ...shown.run, scenario }, link, subject);
     const text = made.ok ? made.value : '';
-    expect(text.length).toBeLessThan(MOST_CHARACTERS);
+    expect(text.length).toBeLessThan(MAX_DIAGRAM_CHARACTERS);
     const { comments, items } = parsed(text);
     expect(comments).toContainEqual(
       expect.stringMatching(/^%% Merged into one participant: somebody0, .* and more$/),

@@ -20,7 +20,7 @@ export type SequenceSubject =
   | { readonly kind: 'range'; readonly fromUs: Micros; readonly toUs: Micros };
 
 /** Mermaid refuses longer texts unless told otherwise (`maxTextSize`). */
-export const MOST_CHARACTERS = 50_000;
+export const MAX_DIAGRAM_CHARACTERS = 50_000;
 /** What is kept free for saying that something was cut. */
 const RESERVE = 600;
 const LONGEST_LINK = 8_000;
@@ -136,7 +136,7 @@ class Diagram {
   /** As many steps as there is room for, and a word about the rest. */
   #fitted(printed: readonly PrintedStep[], headSize: number, over: string): readonly string[] {
     const lines: string[] = [];
-    let room = MOST_CHARACTERS - RESERVE - headSize;
+    let room = MAX_DIAGRAM_CHARACTERS - RESERVE - headSize;
     let open = 0;
     this.wasCut = false;
     for (const [index, { lines: added, atUs, opens }] of printed.entries()) {

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { TYPE_LIMITS, WHOLE, type WholeKind } from '../../sim/database/statements/column-type.ts';
-import { MOST_COLUMNS, nameSchema, names, table, text, value, whole } from './value-schema.ts';
+import { MAX_COLUMNS, nameSchema, names, table, text, value, whole } from './value-schema.ts';
 
 const wholeKinds = Object.keys(WHOLE) as WholeKind[];
-const upTo = (least: number, most: number) => v.pipe(whole, v.minValue(least), v.maxValue(most));
+const upTo = (min: number, max: number) => v.pipe(whole, v.minValue(min), v.maxValue(max));
 const yes = v.exactOptional(v.literal(true));
 
 const columnType = v.variant('kind', [
@@ -41,10 +41,10 @@ export const createDatabaseSchema = v.strictObject({
 export const createTableSchema = v.strictObject({
   kind: v.literal('create-table'),
   name: table,
-  columns: v.pipe(v.array(column), v.minLength(1), v.maxLength(MOST_COLUMNS)),
+  columns: v.pipe(v.array(column), v.minLength(1), v.maxLength(MAX_COLUMNS)),
   primaryKey: nameSchema,
   ifMissing: v.boolean(),
-  indexes: v.exactOptional(v.pipe(v.array(names), v.maxLength(MOST_COLUMNS))),
+  indexes: v.exactOptional(v.pipe(v.array(names), v.maxLength(MAX_COLUMNS))),
   collate: v.exactOptional(nameSchema),
   comment: v.exactOptional(text),
   countsFrom: v.exactOptional(v.pipe(whole, v.minValue(1))),
@@ -55,7 +55,7 @@ const addedColumn = v.strictObject({ ...column.entries, after: v.exactOptional(n
 export const alterTableSchema = v.strictObject({
   kind: v.literal('alter-table'),
   name: table,
-  add: v.pipe(v.array(addedColumn), v.minLength(1), v.maxLength(MOST_COLUMNS)),
+  add: v.pipe(v.array(addedColumn), v.minLength(1), v.maxLength(MAX_COLUMNS)),
 });
 
 /** DROP and TRUNCATE. */
@@ -63,7 +63,7 @@ export const removalSchemas = [
   v.strictObject({ kind: v.literal('drop-database'), name: nameSchema, ifThere: v.boolean() }),
   v.strictObject({
     kind: v.literal('drop-table'),
-    names: v.pipe(v.array(table), v.minLength(1), v.maxLength(MOST_COLUMNS)),
+    names: v.pipe(v.array(table), v.minLength(1), v.maxLength(MAX_COLUMNS)),
     ifThere: v.boolean(),
   }),
   v.strictObject({ kind: v.literal('truncate-table'), name: table }),

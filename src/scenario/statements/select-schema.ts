@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import type { Condition } from '../../sim/database/statements/select.ts';
 import {
-  MOST_COLUMNS,
-  MOST_CONDITIONS,
-  MOST_NESTED,
+  MAX_COLUMNS,
+  MAX_CONDITION_DEPTH,
+  MAX_CONDITIONS,
   nameSchema,
   table,
   text,
@@ -22,17 +22,17 @@ const simple = [
 ] as const;
 
 const all = (condition: v.GenericSchema<unknown, Condition>) =>
-  v.pipe(v.array(condition), v.maxLength(MOST_CONDITIONS));
+  v.pipe(v.array(condition), v.maxLength(MAX_CONDITIONS));
 
 /** Conditions with alternatives in them up to a depth, which bounds what a hostile tree makes of the reader. */
 function conditionWithin(depth: number): v.GenericSchema<unknown, Condition> {
   if (depth === 0) return v.variant('is', simple);
-  const of = v.pipe(v.array(all(conditionWithin(depth - 1))), v.maxLength(MOST_CONDITIONS));
+  const of = v.pipe(v.array(all(conditionWithin(depth - 1))), v.maxLength(MAX_CONDITIONS));
   return v.variant('is', [...simple, v.strictObject({ is: v.literal('any'), of })]);
 }
 
 /** A WHERE: all of its conditions must hold. */
-const where = all(conditionWithin(MOST_NESTED));
+const where = all(conditionWithin(MAX_CONDITION_DEPTH));
 
 const as = v.exactOptional(nameSchema);
 const yes = v.exactOptional(v.literal(true));
@@ -51,7 +51,7 @@ const output = v.union([
 ]);
 
 const few = <T>(item: v.GenericSchema<unknown, T>) =>
-  v.pipe(v.array(item), v.maxLength(MOST_COLUMNS));
+  v.pipe(v.array(item), v.maxLength(MAX_COLUMNS));
 const count = v.pipe(whole, v.minValue(0));
 
 const order = v.exactOptional(few(v.strictObject({ by: nameSchema, descending: v.boolean() })));

@@ -14,9 +14,9 @@ import {
   given,
   givenRow,
   LONGEST_LOCK_WAIT_S,
-  MOST_COLUMNS,
-  MOST_ROWS,
-  MOST_TERMS,
+  MAX_COLUMNS,
+  MAX_EXPRESSION_DEPTH,
+  MAX_ROWS,
   nameSchema,
   names,
   table,
@@ -42,9 +42,9 @@ const assignment = v.union([
   v.strictObject({ column: nameSchema, value: given }),
   v.strictObject({ column: nameSchema, of: nameSchema, plus: v.union([whole, decimalText]) }),
   v.strictObject({ column: nameSchema, inserted: nameSchema }),
-  v.strictObject({ column: nameSchema, term: termWithin(MOST_TERMS) }),
+  v.strictObject({ column: nameSchema, term: termWithin(MAX_EXPRESSION_DEPTH) }),
 ]);
-const assignments = v.pipe(v.array(assignment), v.maxLength(MOST_COLUMNS));
+const assignments = v.pipe(v.array(assignment), v.maxLength(MAX_COLUMNS));
 const updateSchema = v.strictObject({ kind: v.literal('update'), set: assignments, ...chosenRows });
 const deleteSchema = v.strictObject({ kind: v.literal('delete'), ...chosenRows });
 
@@ -57,7 +57,7 @@ export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('k
     kind: v.literal('insert'),
     table,
     columns: v.nullable(names),
-    rows: v.pipe(v.array(givenRow), v.maxLength(MOST_ROWS)),
+    rows: v.pipe(v.array(givenRow), v.maxLength(MAX_ROWS)),
     onDuplicate: v.union([assignments, v.picklist(['ignore', 'replace'])]),
   }),
   updateSchema,

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { selectSchema, valueColumn } from './select-schema.ts';
-import { MOST_COLUMNS, nameSchema, text, whole } from './value-schema.ts';
+import { MAX_COLUMNS, nameSchema, text, whole } from './value-schema.ts';
 
 export const LONGEST_FAULT_S = 86_400;
 export const LONGEST_DELAY_MS = 600_000;
 
-const within = (least: number, most: number) => v.pipe(whole, v.minValue(least), v.maxValue(most));
+const within = (min: number, max: number) => v.pipe(whole, v.minValue(min), v.maxValue(max));
 const global = v.exactOptional(v.literal(true));
 const variable = v.strictObject({
   value: v.strictObject({ is: v.literal('variable'), name: nameSchema, global }),
@@ -30,7 +30,7 @@ const doing = <const D extends string, const E extends v.ObjectEntries>(does: D,
 /** What is asked of an instance about itself, or done to it. */
 export const systemSchema = v.variant('does', [
   doing('select-variables', {
-    columns: v.pipe(v.array(v.union([variable, valueColumn])), v.maxLength(MOST_COLUMNS)),
+    columns: v.pipe(v.array(v.union([variable, valueColumn])), v.maxLength(MAX_COLUMNS)),
   }),
   doing('show-variables', { like: text, global }),
   doing('show-volume-status', {}),

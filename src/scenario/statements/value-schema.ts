@@ -1,13 +1,13 @@
 import * as v from 'valibot';
 
 /** Bounds that no honest statement reaches and no hostile one passes. */
-export const MOST_ROWS = 200;
-export const MOST_COLUMNS = 32;
-export const MOST_CONDITIONS = 200;
+export const MAX_ROWS = 200;
+export const MAX_COLUMNS = 32;
+export const MAX_CONDITIONS = 200;
 /** So many brackets inside one another, in a WHERE. */
-export const MOST_NESTED = 5;
+export const MAX_CONDITION_DEPTH = 5;
 /** So many steps of arithmetic inside one another. */
-export const MOST_TERMS = 24;
+export const MAX_EXPRESSION_DEPTH = 24;
 export const LONGEST_LOCK_WAIT_S = 1_073_741_824;
 const LONGEST_NAME = 64;
 const LONGEST_VALUE = 2_000;
@@ -17,7 +17,7 @@ export const nameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(LONGEST
 export const text = v.pipe(v.string(), v.maxLength(LONGEST_VALUE));
 export const whole = v.pipe(v.number(), v.safeInteger());
 export const value = v.union([whole, text, v.null()]);
-export const names = v.pipe(v.array(nameSchema), v.maxLength(MOST_COLUMNS));
+export const names = v.pipe(v.array(nameSchema), v.maxLength(MAX_COLUMNS));
 export const table = v.strictObject({ database: v.nullable(nameSchema), table: nameSchema });
 
 /** What a statement gives for a column: a value, or one that is known only when it runs. */
@@ -25,9 +25,9 @@ export const given = v.union([
   value,
   v.strictObject({ is: v.picklist(['default', 'now', 'today', 'last-id']) }),
 ]);
-export const givenRow = v.pipe(v.array(given), v.maxLength(MOST_COLUMNS));
+export const givenRow = v.pipe(v.array(given), v.maxLength(MAX_COLUMNS));
 /** A number with a fraction: numbers themselves are whole, so that they are exact. */
 export const decimalText = v.pipe(v.string(), v.maxLength(40), v.regex(/^-?\d+\.\d+$/));
 
 /** The values of one row. */
-export const rowSchema = v.pipe(v.array(value), v.maxLength(MOST_COLUMNS));
+export const rowSchema = v.pipe(v.array(value), v.maxLength(MAX_COLUMNS));

@@ -9,7 +9,7 @@ export interface Tool {
   /** The ending of its files. */
   readonly ending: string;
   /** How many events it takes: with more a browser is busy for long. */
-  readonly most: number;
+  readonly maxEvents: number;
   readonly write: (
     events: readonly MachineEvent[],
     run: Run,
@@ -20,6 +20,6 @@ export interface Tool {
 export type ToolId = 'perfetto' | 'shiviz';
 
 export const TOOLS: Readonly<Record<ToolId, Tool>> = {
-  perfetto: { name: 'Perfetto', ending: 'pftrace', most: 100_000, write: perfettoTrace },
-  shiviz: { name: 'ShiViz', ending: 'log', most: 2_000, write: shivizLog },
+  perfetto: { name: 'Perfetto', ending: 'pftrace', maxEvents: 100_000, write: perfettoTrace },
+  shiviz: { name: 'ShiViz', ending: 'log', maxEvents: 2_000, write: shivizLog },
 };

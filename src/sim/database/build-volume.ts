@@ -3,7 +3,7 @@ import { advance } from './advance.ts';
 import {
   type Database,
   hasWork,
-  LEAST_CACHE_PAGES,
+  MIN_CACHE_PAGES,
   openDatabase,
   openSession,
   submit,
@@ -35,7 +35,7 @@ export function build(
   layout: Layout,
   lsn: Lsn,
 ): { readonly pages: readonly Page[]; readonly nextTxn: TxnId } {
-  const cacheCapacityPages = Math.max(LEAST_CACHE_PAGES, layout.groups * layout.pagesPerGroup);
+  const cacheCapacityPages = Math.max(MIN_CACHE_PAGES, layout.groups * layout.pagesPerGroup);
   const options = { ...layout, cacheCapacityPages };
   let db = openSession(openDatabase(options, { nextTxn: 1, vdl: 0 }), BUILDER);
   for (const statement of statements) db = runAlone(db, statement);

@@ -95,12 +95,12 @@ export interface Boot {
   readonly pages?: readonly Page[];
 }
 
-export const LEAST_CACHE_PAGES = 16;
+export const MIN_CACHE_PAGES = 16;
 
 /** The memory of a writer that has just started. After a crash, call `recovered` before any session. */
 export function openDatabase(options: DatabaseOptions, boot: Boot): Database {
   const { groups, pagesPerGroup, cacheCapacityPages, evictsAsPrinted } = options;
-  assert(cacheCapacityPages >= LEAST_CACHE_PAGES, 'a buffer cache holds at least 16 pages');
+  assert(cacheCapacityPages >= MIN_CACHE_PAGES, 'a buffer cache holds at least 16 pages');
   assert(pagesPerGroup > 5 && pagesPerGroup <= 32, 'a group has 6 to 32 pages');
   const warm = (boot.pages ?? []).slice(0, cacheCapacityPages);
   return {

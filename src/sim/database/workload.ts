@@ -28,7 +28,7 @@ const TOGGLES = DEFAULT_KEYS.count / TOGGLE_EVERY;
 /** Of ten writes eight update, one puts a row that comes and goes, one deletes it. Of ten reads one is a range. */
 const CHOICES = 10;
 const RANGE_ROWS = 5;
-const MOST_STATEMENTS = 20;
+const MAX_STATEMENTS = 20;
 
 /** What each draw from a luck decides; from `burst` on there is one for each transaction of a burst. */
 const DRAW = { reads: 1, statement: 2, hot: 3, key: 4, what: 5, item: 6, burst: 12 } as const;
@@ -66,7 +66,7 @@ export function burstOf(
  */
 export function nextTransaction(options: WorkloadOptions, random: number): readonly Statement[] {
   const reads = below(redraw(random, DRAW.reads), 1000) < options.readPermille;
-  const count = Math.min(MOST_STATEMENTS, Math.max(1, options.statementsPerTransaction));
+  const count = Math.min(MAX_STATEMENTS, Math.max(1, options.statementsPerTransaction));
   const access = (i: number): Access => {
     const draw = redraw(random, DRAW.statement + (i << 8));
     return reads ? readOf(keyFor(options, draw), draw) : writeOf(keyFor(options, draw), draw);

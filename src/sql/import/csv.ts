@@ -12,7 +12,7 @@ function typeOf(cells: readonly string[]): string {
   const given = cells.filter((cell) => cell !== '');
   if (given.length > 0 && given.every((cell) => WHOLE.test(cell))) return 'BIGINT';
   if (given.length > 0 && given.every((cell) => DECIMAL.test(cell))) {
-    const scale = given.reduce((most, cell) => Math.max(most, cell.split('.')[1]?.length ?? 0), 0);
+    const scale = given.reduce((max, cell) => Math.max(max, cell.split('.')[1]?.length ?? 0), 0);
     return `DECIMAL(15, ${scale})`;
   }
   return given.every((cell) => cell.length <= 255) ? 'VARCHAR(255)' : 'TEXT';

@@ -1,5 +1,5 @@
 import { formatCount, formatNumber } from '../../text/format.ts';
-import { MOST_STATEMENTS, parseSql } from '../parse-sql.ts';
+import { MAX_STATEMENTS, parseSql } from '../parse-sql.ts';
 
 /** A table of somebody's file, in SQL. */
 export interface GivenTable {
@@ -27,17 +27,23 @@ export interface Imported {
 }
 
 /** What the usual volume has room for, at eight rows a page. */
-export const MOST_ROWS = 600;
+export const MAX_IMPORT_ROWS = 600;
 /** A transaction has to fit into the undo pages. */
 const ROWS_AT_ONCE = 8;
 const LONGEST_SCRIPT = 3_900;
 
 /** Parts joined as long as the whole stays short enough, and of so many at most. */
-function joined(parts: readonly string[], between: string, most: number, room: number): string[] {
+function joined(
+  parts: readonly string[],
+  between: string,
+  maxParts: number,
+  room: number,
+): string[] {
   const all: string[][] = [];
   for (const part of parts) {
     const last = all.at(-1);
-    if (last && last.length < most && [...last, part].join(between).length <= room) last.push(part);
+    if (last && last.length < maxParts && [...last, part].join(between).length <= room)
+      last.push(part);
     else all.push([part]);
   }
   return all.map((each) => each.join(between));
@@ -68,8 +74,8 @@ async function problemOf(statements: readonly string[]): Promise<string | null> 
 }
 
 function tooManyRows(count: number, room: number): string {
-  const left = room < MOST_ROWS ? `, and earlier tables used ${MOST_ROWS - room}` : '';
-  return `Skipped this table, which has ${formatCount(count, 'row')}. The limit is ${MOST_ROWS} rows per file${left}.`;
+  const left = room < MAX_IMPORT_ROWS ? `, and earlier tables used ${MAX_IMPORT_ROWS - room}` : '';
+  return `Skipped this table, which has ${formatCount(count, 'row')}. The limit is ${MAX_IMPORT_ROWS} rows per file${left}.`;
 }
 
 /** Takes each table that fits, whole, in the order of the file. */
@@ -79,7 +85,7 @@ export async function imported(
 ): Promise<Imported> {
   const taken: Imported['taken'][0][] = [];
   const problems: string[] = [];
-  let room = MOST_ROWS;
+  let room = MAX_IMPORT_ROWS;
   for (const table of tables) {
     const { name, create, rows } = table;
     const statements =
@@ -90,7 +96,7 @@ export async function imported(
       continue;
     }
     room -= rows.length;
-    const scripts = joined(statements, ';\n', MOST_STATEMENTS, LONGEST_SCRIPT);
+    const scripts = joined(statements, ';\n', MAX_STATEMENTS, LONGEST_SCRIPT);
     taken.push({ name, isMade: create !== null, rows: rows.length, scripts });
   }
   return { taken, leftOut: [...problems, ...leftOut] };

@@ -8,7 +8,7 @@ import { parseSql } from '../parse-sql.ts';
 type Rows = readonly (readonly Value[])[];
 
 /** So many rows that the table has several leaves. */
-const MOST_ROWS = 30;
+const MAX_ROWS = 30;
 const number = fc.integer({ min: -3, max: 9 });
 /** In SQLite's order without case as in ours; it ranks signs otherwise. */
 const NAMES = ['a', 'A', 'ab', 'Ab', 'abc', 'b', 'B', 'ba', 'a b', 'a%b', '5', ''];
@@ -18,7 +18,7 @@ const row = fc.tuple(
   fc.option(name, { freq: 4 }),
   fc.option(number, { freq: 4 }),
 );
-const table = fc.uniqueArray(row, { minLength: 1, maxLength: MOST_ROWS, selector: ([id]) => id });
+const table = fc.uniqueArray(row, { minLength: 1, maxLength: MAX_ROWS, selector: ([id]) => id });
 
 const quoted = (text: string): string => `'${text}'`;
 const list = (values: fc.Arbitrary<string | number>) =>
@@ -171,7 +171,7 @@ const round = fc.tuple(
 
 it('answers as SQLite does while columns are added between changes', async () => {
   const rounds = fc.array(round, { minLength: 1, maxLength: 4 });
-  const keys = fc.uniqueArray(key, { minLength: 12, maxLength: MOST_ROWS });
+  const keys = fc.uniqueArray(key, { minLength: 12, maxLength: MAX_ROWS });
   const property = fc.asyncProperty(keys, rounds, async (ids, all) => {
     const script = [
       'CREATE TABLE stock (id INT PRIMARY KEY, n INT)',

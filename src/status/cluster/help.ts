@@ -91,10 +91,10 @@ export function copyToBringBack(view: ClusterView, asker?: InstanceView): Help |
     sum((group) => awayIn(view, group, asker, back));
   // Nobody waits: then whoever is away comes back all the same.
   const missing = lack([]) > 0 ? lack : away;
-  let [best, least]: [Help | null, number] = [null, missing([])];
+  let [best, fewest]: [Help | null, number] = [null, missing([])];
   for (const { help, back } of waysBack(view, asker)) {
     const left = missing(back);
-    if (left < least) [best, least] = [help, left];
+    if (left < fewest) [best, fewest] = [help, left];
     if (missing === away && best) break;
   }
   return best;

@@ -20,10 +20,11 @@ export function situationOf(
 ): Situation | null {
   const asker = classifyWriter(view).instance;
   const lacks = view.groups.map((each) => lackIn(view, each, asker));
-  const most = Math.max(...lacks);
-  const group = most > 0 ? view.groups[lacks.indexOf(most)] : (looked ?? worstGroup(view));
+  const maxShortfall = Math.max(...lacks);
+  const group =
+    maxShortfall > 0 ? view.groups[lacks.indexOf(maxShortfall)] : (looked ?? worstGroup(view));
   if (!group) return null;
-  const standing = { view, detection, asker, group, lack: most };
+  const standing = { view, detection, asker, group, lack: maxShortfall };
   const simulated = tellSimulated(standing);
   if (simulated?.isHalted) return simulated;
   const told =

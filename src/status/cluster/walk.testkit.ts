@@ -26,7 +26,7 @@ const TROUBLE: readonly f.Fault[] = [
 /** How long anything may take in so small a cluster: a new instance, a new copy. */
 const PROGRESS_TIMEOUT_US = millis(8_000);
 const LOOK_US = millis(50);
-const MOST_TURNS = 60;
+const MAX_ROUNDS = 60;
 
 const runTo = (world: World, untilUs: Micros): void => {
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) world.step();
@@ -138,7 +138,7 @@ function wrongNow(walk: Walk, situation: Situation | null): string | null {
 
 /** Does what the sentence says until writes go on again; what was wrong with it, or null. */
 export function misled(walk: Walk): string | null {
-  for (let turns = 0; turns <= MOST_TURNS; turns++) {
+  for (let turns = 0; turns <= MAX_ROUNDS; turns++) {
     const situation = walk.situation();
     walk.say(spoken(situation));
     const why = wrongNow(walk, situation);

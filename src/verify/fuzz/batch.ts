@@ -43,7 +43,7 @@ export interface Batch {
 }
 
 /** A schedule counts when so much was committed and something went wrong. */
-const LEAST_COMMITS = 20;
+const MIN_COMMITS = 20;
 
 /** The profile that a seed plays. */
 function profileFor(faults: string, seed: number): Profile {
@@ -72,7 +72,7 @@ export function fuzzed(task: Task, stopAtFirst = false): Batch {
     const outcome = carryOutSchedule(schedule, tally);
     events.push(outcome.events);
     commits.push(outcome.commits);
-    if (outcome.commits >= LEAST_COMMITS && outcome.faults > 0) full++;
+    if (outcome.commits >= MIN_COMMITS && outcome.faults > 0) full++;
     const [violation] = outcome.violations;
     if (violation === undefined) continue;
     failed.push({ seed, profile: schedule.profile, violation });
@@ -85,5 +85,5 @@ export function fuzzed(task: Task, stopAtFirst = false): Batch {
 export const minimal = (
   task: Omit<Task, 'from' | 'to'>,
   { seed, violation }: Failed,
-  mostRuns?: number,
-): Failure => shrunk({ schedule: scheduleFor(task, seed), violation }, mostRuns);
+  maxRuns?: number,
+): Failure => shrunk({ schedule: scheduleFor(task, seed), violation }, maxRuns);

@@ -25,14 +25,14 @@ const SHORT_MS = [25, 50] as const;
 const LONG_MS = [60, 120] as const;
 const LONG_PERMILLE = 200;
 const BURSTS = 5;
-const MOST_REQUESTS = 4;
+const MAX_REQUESTS = 4;
 /** Once healed, the volume is written to again: whoever is the writer then has to answer. */
 const WRITE_AFTER_US = millis(20);
 const WRITES_AFTER = 8;
 /** With so many hosts a group may have lost what only the backup has: outside of what the design survives. */
 const TOO_MANY_LOST = 4;
 /** A swarm's seed draws so many kinds of trouble. */
-const MOST_KINDS = 5;
+const MAX_SWARM_FAULT_KINDS = 5;
 
 /** The schedule that a seed stands for. The same seed gives the same one, on every machine. */
 export function scheduleOf(
@@ -42,10 +42,12 @@ export function scheduleOf(
 ): Schedule {
   const rng = new SeededRng(seed);
   const cluster = { ...smallCluster(rng, profile.changes(rng)), mutations };
-  const [leastMs, mostMs] = profile.lengthMs ?? (rng.permille(LONG_PERMILLE) ? LONG_MS : SHORT_MS);
-  const lengthUs = millis(rng.between(leastMs, mostMs));
+  const [minMs, maxMs] = profile.lengthMs ?? (rng.permille(LONG_PERMILLE) ? LONG_MS : SHORT_MS);
+  const lengthUs = millis(rng.between(minMs, maxMs));
   const kinds =
-    profile.id === 'swarm' ? rng.some(profile.faults, rng.between(2, MOST_KINDS)) : profile.faults;
+    profile.id === 'swarm'
+      ? rng.some(profile.faults, rng.between(2, MAX_SWARM_FAULT_KINDS))
+      : profile.faults;
   const permanent = profile.permanent?.(rng, cluster) ?? [];
   const drawn = [
     ...permanent.map((act) => at(rng.below(lengthUs), act)),
@@ -103,9 +105,9 @@ function faults(
   cluster: ClusterConfig,
   lengthUs: Micros,
   kinds: readonly Fault[],
-  [least, most]: Profile['count'],
+  [min, max]: Profile['count'],
 ): readonly Intervention[] {
-  return Array.from({ length: rng.between(least, most) }, () => {
+  return Array.from({ length: rng.between(min, max) }, () => {
     const timeUs = rng.below(lengthUs);
     return (rng.pick(kinds)?.(rng, cluster) ?? []).map((act) => at(timeUs, act));
   }).flat();
@@ -126,7 +128,7 @@ const requests = (
   cluster: ClusterConfig,
   lengthUs: Micros,
 ): readonly Intervention[] =>
-  Array.from({ length: rng.below(MOST_REQUESTS + 1) }, () =>
+  Array.from({ length: rng.below(MAX_REQUESTS + 1) }, () =>
     at(rng.below(lengthUs), request(rng, cluster)),
   );
 

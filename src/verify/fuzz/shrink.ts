@@ -13,16 +13,16 @@ export interface Failure {
 }
 
 /** Runs that shrinking may cost. */
-const MOST_RUNS = 160;
+const MAX_SHRINK_RUNS = 160;
 
 /**
  * The smallest schedule found that still breaks the same invariant: fewer interventions, then a smaller
  * cluster and less load, then everything earlier. What it returns has been run, and failed.
  */
-export function shrunk(failure: Failure, mostRuns: number = MOST_RUNS): Failure {
+export function shrunk(failure: Failure, maxRuns: number = MAX_SHRINK_RUNS): Failure {
   // Every attempt that reproduces a stall would use up the guard's whole budget.
   if (failure.violation.invariant === STALL) return failure;
-  const shrinking = new Shrinking(failure, mostRuns);
+  const shrinking = new Shrinking(failure, maxRuns);
   shrinking.cutEnd();
   shrinking.dropInterventions();
   for (const smaller of SMALLER) shrinking.attempt(withConfig(smaller));
@@ -80,9 +80,9 @@ class Shrinking {
   best: Failure;
   #left: number;
 
-  constructor(failure: Failure, mostRuns: number) {
+  constructor(failure: Failure, maxRuns: number) {
     this.best = failure;
-    this.#left = mostRuns;
+    this.#left = maxRuns;
   }
 
   /** Keeps a changed schedule when it still breaks the invariant. */
@@ -150,8 +150,8 @@ function earlier(schedule: Schedule, index: number, quarters: number): Schedule 
   const { interventions } = schedule;
   const moved = interventions[index];
   if (moved === undefined) return null;
-  const leastUs = interventions[index - 1]?.at.timeUs ?? 0;
-  const timeUs = leastUs + Math.floor(((moved.at.timeUs - leastUs) * quarters) / 4);
+  const minUs = interventions[index - 1]?.at.timeUs ?? 0;
+  const timeUs = minUs + Math.floor(((moved.at.timeUs - minUs) * quarters) / 4);
   if (timeUs >= moved.at.timeUs) return null;
   const at = { timeUs, n: 0 };
   return { ...schedule, interventions: interventions.with(index, { at, act: moved.act }) };

@@ -55,13 +55,13 @@ function fits(compare: Compare, value: string, pattern: string): boolean {
   const text = [...value.normalize('NFC')];
   let used: readonly number[] = [0];
   for (const part of pattern.normalize('NFC').match(/\\.|./gsu) ?? []) {
-    const [least = text.length + 1] = used;
+    const [minLength = text.length + 1] = used;
     const wanted = part.replace(/^\\(?=.)/su, '');
     const isNext = (i: number): boolean =>
       i < text.length && (part === '_' || compare(text[i] ?? '', wanted) === 0);
     used =
       part === '%'
-        ? Array.from({ length: text.length + 1 - least }, (_, i) => least + i)
+        ? Array.from({ length: text.length + 1 - minLength }, (_, i) => minLength + i)
         : used.filter(isNext).map((i) => i + 1);
   }
   return used.at(-1) === text.length;

@@ -17,7 +17,7 @@ interface Place {
 }
 
 /** Fingers need so much. */
-const LEAST_PX = 44;
+const MIN_TOUCH_TARGET_PX = 44;
 
 const nodes = (hosts: readonly string[], { plates }: SimpleLayout): readonly Place[] =>
   hosts.flatMap((id, k) => {
@@ -26,7 +26,7 @@ const nodes = (hosts: readonly string[], { plates }: SimpleLayout): readonly Pla
   });
 
 function tallEnough(box: Rect): Rect {
-  const h = Math.max(box.h, LEAST_PX);
+  const h = Math.max(box.h, MIN_TOUCH_TARGET_PX);
   return { ...box, y: box.y - (h - box.h) / 2, h };
 }
 

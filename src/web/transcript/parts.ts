@@ -1,7 +1,7 @@
 import { Definitions, type Shared } from '../../graphics/render/svg-painter.ts';
 
 /** A reference is not shorter than this. */
-const LEAST_LETTERS = 40;
+const MIN_SHARED_LENGTH = 40;
 const REFERENCE = /<use href="#k(\d+)"\/>/g;
 
 interface Part {
@@ -40,4 +40,5 @@ export class Parts implements Shared {
   }
 }
 
-const isShared = ({ times, markup }: Part): boolean => times > 1 && markup.length > LEAST_LETTERS;
+const isShared = ({ times, markup }: Part): boolean =>
+  times > 1 && markup.length > MIN_SHARED_LENGTH;

@@ -4,8 +4,8 @@ import type { Run } from '../../../scenario/run.ts';
 import type { Failure } from '../../../verify/fuzz/shrink.ts';
 
 /** A link keeps no more of what a run says of itself; whole rows may stand in a violation. */
-const MOST_SAYS = 160;
-const MOST_TITLE = 60;
+const MAX_DESCRIPTION_LENGTH = 160;
+const MAX_TITLE_LENGTH = 60;
 
 const titleOf = ({ violation: { invariant, title } }: Failure): string => `${invariant}: ${title}`;
 
@@ -14,13 +14,13 @@ export function runOf(failure: Failure): Run {
   const { config, seed, interventions, endUs } = failure.schedule;
   const { id } = DEFAULT_RUN.scenario;
   const title = titleOf(failure);
-  const says = failure.violation.says.slice(0, MOST_SAYS);
+  const says = failure.violation.says.slice(0, MAX_DESCRIPTION_LENGTH);
   return { scenario: { id, title, says, config, lengthUs: endUs }, seed, interventions };
 }
 
 /** The link of a failure, at the moment that shows it. */
 export function linkOf(failure: Failure): string {
-  const title = titleOf(failure).slice(0, MOST_TITLE);
+  const title = titleOf(failure).slice(0, MAX_TITLE_LENGTH);
   const { at } = failure.violation;
   return encodeLink({ run: runOf(failure), at, play: false, title, ui: {} });
 }

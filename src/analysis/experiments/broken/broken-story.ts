@@ -36,7 +36,7 @@ export interface BrokenStory {
 }
 
 /** Events that are told of each run beside its acts. */
-const MOST_EVENTS = 3;
+const MAX_KEY_EVENTS = 3;
 
 export function storyOf(failure: Failure): BrokenStory {
   const { schedule, violation } = failure;
@@ -142,7 +142,7 @@ function foremost(beats: readonly Beat[], evidence: Evidence): readonly Beat[] {
   );
   return last
     .toSorted((a, b) => b.weight - a.weight)
-    .slice(0, MOST_EVENTS)
+    .slice(0, MAX_KEY_EVENTS)
     .map(({ beat }) => beat);
 }
 

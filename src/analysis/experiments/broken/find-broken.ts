@@ -40,9 +40,9 @@ export interface Search {
   readonly stall?: StallReport;
 }
 
-const MOST_SEEDS = 100_000;
+const MAX_SEEDS = 100_000;
 /** Then it is given up. */
-const MOST_EVENTS = 5_000_000;
+const MAX_EVENTS = 5_000_000;
 /** So many failures are wanted, for the shortest of them, unless they take longer than the first did. */
 const WANTED = 3;
 
@@ -63,13 +63,13 @@ export function brokenSchedule(
 
 const isEnough = ({ events, failed, firstEvents }: Search): boolean =>
   failed.length === WANTED ||
-  events >= MOST_EVENTS ||
+  events >= MAX_EVENTS ||
   (failed.length > 0 && events >= 2 * firstEvents);
 
 /** Looks for seeds that show what a rule is for. Each part is a seed. */
 export const FIND_BROKEN: Experiment<BrokenSetup, readonly Tried[], Search> = {
   id: 'find-broken',
-  size: () => MOST_SEEDS,
+  size: () => MAX_SEEDS,
   carryOut({ rule, engine }, from, to) {
     const tried: Tried[] = [];
     let failed = 0;

@@ -23,7 +23,7 @@ export const SHORTEN_BROKEN: Experiment<ShortenSetup, readonly BrokenStory[], Br
     begin: () => null,
     add: (best, batch) =>
       batch.reduce(
-        (least, next) => (least === null || isShorter(next, least) ? next : least),
+        (shortest, next) => (shortest === null || isShorter(next, shortest) ? next : shortest),
         best,
       ),
   };

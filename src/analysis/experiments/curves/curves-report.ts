@@ -12,8 +12,8 @@ export interface CurvePoint {
   readonly x: number;
   /** The mean of all seeds, the least and the most. */
   readonly simulated: number;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   readonly calculated: number;
   readonly published: PublishedFigure | null;
   /** What makes it so much. */
@@ -54,8 +54,8 @@ export const averageOf = (values: readonly number[]): number =>
 
 export const overSeeds = (values: readonly number[]) => ({
   simulated: averageOf(values),
-  least: Math.min(...values),
-  most: Math.max(...values),
+  min: Math.min(...values),
+  max: Math.max(...values),
 });
 
 export function endsOf({ name, points }: Curve): readonly [CurvePoint, CurvePoint] {

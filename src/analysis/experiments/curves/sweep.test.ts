@@ -40,8 +40,8 @@ it('has an answer once every point has a seed, and the same in any pieces', () =
   expect(sweep.report(usual, sweep.carryOut(usual, 1, 2))).toEqual(swept(sweep, 'seeds=1'));
   const runs = sweep.add(sweep.carryOut(usual, 1, 3), sweep.carryOut(usual, 4, 6));
   expect(sweep.report(usual, runs)?.curves[0]?.points).toMatchObject([
-    { simulated: 10, least: 9, most: 11 },
-    { simulated: 82, least: 81, most: 83 },
+    { simulated: 10, min: 9, max: 11 },
+    { simulated: 82, min: 81, max: 83 },
   ]);
 });
 

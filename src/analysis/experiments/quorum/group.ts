@@ -98,16 +98,16 @@ export function groupUnder(rule: RuleId): Group {
 /** How many nodes more are enough, at worst, to lose something while so many zones are down; null for never. */
 export function enoughNodes(rule: RuleId, loss: Loss, zonesDown: number): number | null {
   const group = groupUnder(rule);
-  let least: number | null = null;
+  let min: number | null = null;
   for (let down = 0; down < 2 ** group.zones; down++)
     for (let destroyed = 0; destroyed < 2 ** group.copies.length; destroyed++) {
       const nodes = sizeOfSet(destroyed);
       if (
         sizeOfSet(down) === zonesDown &&
-        nodes < (least ?? Infinity) &&
+        nodes < (min ?? Infinity) &&
         group.isLost(loss, down, destroyed)
       )
-        least = nodes;
+        min = nodes;
     }
-  return least;
+  return min;
 }

@@ -8,9 +8,9 @@ import type { RulesResult } from './rules-experiment.ts';
 import { conditionsOf, type RulesSetup } from './rules-settings.ts';
 
 /** The count has fewer runs where each has more failures and things to look at. */
-const MOST_COUNTED = 2_000;
-const LEAST_COUNTED = 100;
-const MOST_LOOKS = 800_000;
+const MAX_MODEL_RUNS = 2_000;
+const MIN_MODEL_RUNS = 100;
+const MODEL_WORK_BUDGET = 800_000;
 
 /** Of the time without writes: the count knows neither which node is chosen, nor that two places change at most. */
 const ALLOWED_PART = 0.25;
@@ -21,8 +21,8 @@ function runsToCount(setup: RulesSetup): number {
   const times = (everyMs: number): number => (everyMs === 0 ? 0 : ms / Math.max(500, everyMs));
   const failures = 1 + 3 * (hostsPerZone * times(node) + times(zone));
   return Math.min(
-    MOST_COUNTED,
-    Math.floor(MOST_LOOKS / failures / (6 * groups + 3 * hostsPerZone)),
+    MAX_MODEL_RUNS,
+    Math.floor(MODEL_WORK_BUDGET / failures / (6 * groups + 3 * hostsPerZone)),
   );
 }
 
@@ -33,7 +33,7 @@ function whyNotCounted(setup: RulesSetup): string | null {
   const isUsual = detection.on && lossPpm === 0 && latencyPermille === 1_000 && copyMbps === 10_000;
   if (!isUsual || mutations.length > 0)
     return 'The calculation covers only the default network and repair settings, with no rule broken.';
-  return runsToCount(setup) < LEAST_COUNTED
+  return runsToCount(setup) < MIN_MODEL_RUNS
     ? 'There are too many segments and failures for the calculation.'
     : null;
 }

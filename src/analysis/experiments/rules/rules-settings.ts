@@ -4,13 +4,13 @@ import { type FailureRates, withFastRepair } from './failures.ts';
 import { comparedRule, type RuleId } from './rule.ts';
 
 /** More than these are not told apart at a glance. */
-export const MOST_RULES = 4;
+export const MAX_COMPARED_RULES = 4;
 
-export const MOST_RUNS = 100_000;
+export const MAX_RUNS = 100_000;
 
 /** The least, the usual and the most of each setting. */
 export const NUMBERS = {
-  runs: [20, 1_000, MOST_RUNS],
+  runs: [20, 1_000, MAX_RUNS],
   /** Length of a run, in simulated milliseconds. */
   ms: [10, 2_000, 10_000],
   /** Transactions a second. */
@@ -23,7 +23,7 @@ export const NUMBERS = {
 type NumberName = keyof typeof NUMBERS;
 
 /** Storage nodes in each zone. */
-const LEAST_HOSTS = 4;
+const MIN_HOSTS_PER_ZONE = 4;
 /** What failed comes back after so long. */
 const DOWN_US = millis(500);
 /** After what was done last, a run is looked at for so much longer. */
@@ -46,13 +46,13 @@ export interface RulesAsked {
 /** Settings as they stand in a link. What makes no sense is as usual. */
 export function readRules(settings: ReadonlyMap<string, string>): RulesAsked {
   const number = (name: NumberName): number => {
-    const [least, usual, most] = NUMBERS[name];
+    const [min, usual, max] = NUMBERS[name];
     const text = settings.get(name) ?? '';
-    return /^\d+$/.test(text) ? Math.min(most, Math.max(least, Number(text))) : usual;
+    return /^\d+$/.test(text) ? Math.min(max, Math.max(min, Number(text))) : usual;
   };
   const named = (settings.get('of') ?? '').split(',').flatMap((id) => comparedRule(id)?.id ?? []);
   return {
-    rules: named.length > 0 ? [...new Set(named)].slice(0, MOST_RULES) : ['4/6', '2/3'],
+    rules: named.length > 0 ? [...new Set(named)].slice(0, MAX_COMPARED_RULES) : ['4/6', '2/3'],
     runs: number('runs'),
     ms: number('ms'),
     load: number('load'),
@@ -90,7 +90,7 @@ export function conditionsOf({ run, asked }: RulesSetup): Conditions {
   }
   const workload = { ...scenario.config.workload, on: true, perSecond: asked.load };
   // Under every rule a lost copy has nodes to go to.
-  const hostsPerZone = Math.max(LEAST_HOSTS, scenario.config.hostsPerZone);
+  const hostsPerZone = Math.max(MIN_HOSTS_PER_ZONE, scenario.config.hostsPerZone);
   const config = withFastRepair({ ...scenario.config, workload, hostsPerZone });
   const every = (ms: number): Micros | null => (ms === 0 ? null : millis(ms));
   return {

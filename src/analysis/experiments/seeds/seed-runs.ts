@@ -17,7 +17,7 @@ import {
 import type { Experiment } from '../experiment.ts';
 
 /** So many, from the first on: whoever asks again gets the same. */
-export const MOST_SEEDS = 1_000;
+export const MAX_SEEDS = 1_000;
 
 /** One run, and the stretch of it that is counted. */
 export interface SeedSetup {
@@ -39,7 +39,7 @@ export interface SeedBatch {
 /** What one run does on many seeds. */
 export const MANY_SEEDS: Experiment<SeedSetup, SeedBatch, SeedBatch> = {
   id: 'seeds',
-  size: () => MOST_SEEDS,
+  size: () => MAX_SEEDS,
   carryOut: runSeeds,
   begin: ({ slices }) => ({
     spread: emptySpread(slices),

@@ -68,11 +68,11 @@ function clientsOf({ connections, load }: ThroughputAsked): readonly Interventio
 }
 
 /** Plays until so many more answers have left the instance, or a few more where they leave together. */
-function play(kernel: Kernel<Aurora>, least: number): Throughput {
+function play(kernel: Kernel<Aurora>, minReplies: number): Throughput {
   const fromUs = kernel.position.timeUs;
   let answers = 0;
   let ios = 0;
-  while (answers < least) {
+  while (answers < minReplies) {
     const event = kernel.step();
     assert(event !== null, 'clients have more to ask');
     for (const { type, message } of event.sent) {

@@ -27,7 +27,7 @@ export interface CommitMetric extends CommitLife {
 }
 
 /** Older ones are let go of. */
-const MOST = 1_000;
+const MAX_COMMITS = 1_000;
 
 /** Commits whose clients were answered, and what had been sent by then: the newest thousand or so. */
 export class AnsweredCommits {
@@ -61,8 +61,8 @@ export class AnsweredCommits {
 
   #answered(life: CommitLife, returned: Position, waitedUs: Micros): void {
     this.#all.push({ ...life, returned, waitedUs, sent: this.#sent, stored: this.#stored });
-    if (this.#all.length <= 2 * MOST) return;
-    this.#all = this.#all.slice(-MOST);
+    if (this.#all.length <= 2 * MAX_COMMITS) return;
+    this.#all = this.#all.slice(-MAX_COMMITS);
     this.#fromUs = this.#all[0]?.queuedUs ?? 0;
   }
 }

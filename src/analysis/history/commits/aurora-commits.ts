@@ -58,10 +58,10 @@ export class AuroraCommits {
 
   #queued(txn: TxnId, key: string | null): void {
     if (key !== null) this.#keys.set(txn, key);
-    if (this.#keys.size <= 2 * MOST_KEYS) return;
-    for (const old of [...this.#keys.keys()].slice(0, -MOST_KEYS)) this.#keys.delete(old);
+    if (this.#keys.size <= 2 * MAX_KEYS) return;
+    for (const old of [...this.#keys.keys()].slice(0, -MAX_KEYS)) this.#keys.delete(old);
   }
 }
 
 /** More than commits are kept. */
-const MOST_KEYS = 4_000;
+const MAX_KEYS = 4_000;

@@ -44,11 +44,11 @@ export interface CommitLife {
 type Life = { -readonly [K in keyof CommitLife]: CommitLife[K] } & { acks: CommitAck[] };
 
 /** Older ones are let go of, some at a time. */
-const MOST = 1_000;
+const MAX_COMMITS = 1_000;
 const SLACK = 1.25;
-const MOST_RECORDS = 4_000;
+const MAX_RECORDS = 4_000;
 /** Of each group: acknowledgements of older ones are not waited for any longer. */
-const MOST_OPEN = 128;
+const MAX_AWAITING_ACKS = 128;
 
 /** Commits and what each waits for. */
 export class Commits {
@@ -98,7 +98,7 @@ export class Commits {
   #close({ records }: NoteOf<'mtr-closed'>, atUs: Micros): void {
     for (const { lsn, group } of records) this.#closed.set(lsn, { group, atUs });
     for (const lsn of this.#closed.keys()) {
-      if (this.#closed.size <= MOST_RECORDS) break;
+      if (this.#closed.size <= MAX_RECORDS) break;
       this.#closed.delete(lsn);
     }
   }
@@ -123,13 +123,13 @@ export class Commits {
     this.#all.push(life);
     this.#waiting.set(lsn, life);
     if (closed) this.#await(closed.group, life);
-    if (this.#all.length > SLACK * MOST) this.#all = this.#all.slice(-MOST);
+    if (this.#all.length > SLACK * MAX_COMMITS) this.#all = this.#all.slice(-MAX_COMMITS);
   }
 
   #await(group: GroupId, life: Life): void {
     const open = this.#open.get(group) ?? [];
     open.push(life);
-    if (open.length > MOST_OPEN) open.shift();
+    if (open.length > MAX_AWAITING_ACKS) open.shift();
     this.#open.set(group, open);
   }
 

@@ -43,7 +43,7 @@ export interface MirroredCommit {
 /** A client waits for these; pages, their double-write and checkpoints are written behind. */
 const ON_COMMIT_PATH: readonly BlockKind[] = ['redo', 'metadata', 'binlog'];
 
-const MOST = 1_000;
+const MAX_COMMITS = 1_000;
 
 /** Commits of the mirrored database, and what each waited for. */
 export class MirroredCommits {
@@ -129,9 +129,9 @@ export class MirroredCommits {
     };
     this.#all.push(commit);
     if (key !== null) this.#byKey.set(key, commit);
-    if (this.#all.length <= 2 * MOST) return;
+    if (this.#all.length <= 2 * MAX_COMMITS) return;
     this.#letGo = true;
-    this.#all = this.#all.slice(-MOST);
+    this.#all = this.#all.slice(-MAX_COMMITS);
     this.#byKey = new Map(
       this.#all.flatMap((each) => (each.key === null ? [] : [[each.key, each]])),
     );

@@ -55,7 +55,7 @@ describe('the fleet of a run', () => {
     const expected = withoutHosts(liveFleet(runWith()), ({ id }) => id === 'A1');
     const fleet = liveFleet(runWith([{ op: 'crash', target: 'A1' }]));
     expect(tallyOf(fleet)).toEqual(expected.tally);
-    expect(expected.least).toBe(5);
+    expect(expected.minCopies).toBe(5);
     expect(fleet.hosts.find(({ id }) => id === 'A1')?.away).toBe('down');
   });
 

@@ -186,7 +186,7 @@ export type GroupsByCopies = readonly number[];
 export interface FleetLoss {
   readonly tally: GroupsByCopies;
   /** The least that any group has left. */
-  readonly least: number;
+  readonly minCopies: number;
   /** Places that the lost hosts hold. */
   readonly segments: number;
 }
@@ -205,7 +205,7 @@ export function withoutHosts(fleet: Fleet, gone: (host: FleetHost) => boolean): 
     }
     tally[left] = (tally[left] ?? 0) + 1;
   }
-  return { tally, segments, least: tally.findIndex((count) => count > 0) };
+  return { tally, segments, minCopies: tally.findIndex((count) => count > 0) };
 }
 
 /** Hosts of a zone, in order. */

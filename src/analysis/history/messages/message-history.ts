@@ -16,11 +16,11 @@ import { UsualDelay } from './usual-delay.ts';
 type Message = { -readonly [K in keyof SentMessage]: SentMessage[K] };
 
 /** Older ones are let go of. */
-const MOST_MESSAGES = 3_000;
-const MOST_EVENTS = 6_000;
-const MOST_OUTAGES = 200;
-const MOST_RECORDS = 4_000;
-const MOST_STIRS = 2_000;
+const MAX_MESSAGES = 3_000;
+const MAX_EVENTS = 6_000;
+const MAX_OUTAGES = 200;
+const MAX_RECORDS = 4_000;
+const MAX_ACTIVE_PERIODS = 2_000;
 /** They are let go of some at a time. */
 const SLACK = 1.25;
 /** Of longer ones only the two ends count as something happening: in between there is nothing to see. */
@@ -102,9 +102,9 @@ export class MessageHistory {
       this.#commits.read(note, flight.to, { timeUs, n }, count);
     }
     for (const each of sent) this.#sent(each, count);
-    if (this.#events.length > SLACK * MOST_EVENTS) this.#events = this.#events.slice(-MOST_EVENTS);
-    if (this.#messages.length > SLACK * MOST_MESSAGES)
-      this.#messages = this.#messages.slice(-MOST_MESSAGES);
+    if (this.#events.length > SLACK * MAX_EVENTS) this.#events = this.#events.slice(-MAX_EVENTS);
+    if (this.#messages.length > SLACK * MAX_MESSAGES)
+      this.#messages = this.#messages.slice(-MAX_MESSAGES);
   }
 
   #sent(flight: AuroraFlight, n: number): void {
@@ -143,7 +143,8 @@ export class MessageHistory {
       return;
     }
     this.#stirs.push({ fromUs, toUs });
-    if (this.#stirs.length > SLACK * MOST_STIRS) this.#stirs = this.#stirs.slice(-MOST_STIRS);
+    if (this.#stirs.length > SLACK * MAX_ACTIVE_PERIODS)
+      this.#stirs = this.#stirs.slice(-MAX_ACTIVE_PERIODS);
   }
 
   /** The transactions of a message that does not name them itself; null for the others. */
@@ -183,7 +184,7 @@ export class MessageHistory {
   #learn(records: readonly { readonly lsn: number; readonly txn: TxnId }[]): void {
     for (const { lsn, txn } of records) if (txn !== 0) this.#txns.set(lsn, txn);
     for (const lsn of this.#txns.keys()) {
-      if (this.#txns.size <= MOST_RECORDS) break;
+      if (this.#txns.size <= MAX_RECORDS) break;
       this.#txns.delete(lsn);
     }
   }
@@ -193,7 +194,7 @@ export class MessageHistory {
     const found = this.#outages[open];
     if (isOff(machine) && found === undefined) this.#outages.push({ id, fromUs: atUs, toUs: null });
     if (isUp(machine) && found !== undefined) this.#outages[open] = { ...found, toUs: atUs };
-    if (this.#outages.length > SLACK * MOST_OUTAGES)
-      this.#outages = this.#outages.slice(-MOST_OUTAGES);
+    if (this.#outages.length > SLACK * MAX_OUTAGES)
+      this.#outages = this.#outages.slice(-MAX_OUTAGES);
   }
 }

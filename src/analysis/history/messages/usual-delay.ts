@@ -4,9 +4,9 @@ import type { SentMessage } from './message.ts';
 /** So many times the median of its like, and a message is slow. */
 const SLOW = 3;
 /** Of fewer, nothing can be said about what is usual. */
-const LEAST = 8;
+const MIN_SAMPLES = 8;
 /** The newest of a sort: what was usual long ago says nothing about now. */
-const MOST = 400;
+const MAX_SAMPLES = 400;
 
 type Like = Pick<SentMessage, 'kind' | 'distance'>;
 
@@ -25,7 +25,7 @@ export class UsualDelay {
       this.#seen.set(name, seen);
     }
     seen.push(tookUs);
-    if (seen.length > 2 * MOST) seen.splice(0, MOST);
+    if (seen.length > 2 * MAX_SAMPLES) seen.splice(0, MAX_SAMPLES);
     // A median moves little with every message: it is looked up anew now and then.
     if (seen.length < 64 || seen.length % 64 === 0) this.#medians.delete(name);
   }
@@ -37,7 +37,7 @@ export class UsualDelay {
     if (known !== undefined) return known;
     const seen = this.#seen.get(name) ?? [];
     const sorted = seen.toSorted((a, b) => a - b);
-    const median = seen.length < LEAST ? null : (sorted[sorted.length >> 1] ?? null);
+    const median = seen.length < MIN_SAMPLES ? null : (sorted[sorted.length >> 1] ?? null);
     this.#medians.set(name, median);
     return median;
   }

@@ -34,7 +34,7 @@ interface Held {
 type Shape = Pick<ClusterConfig, 'hostsPerZone' | 'groups' | 'quorumModel' | 'mutations'>;
 
 /** Changes are few; older ones are let go of. */
-const MOST = 1_000;
+const MAX_SAMPLES = 1_000;
 
 /** How many copies of each group are well, told by what happens to their hosts and who takes their place. */
 export class CopiesHistory {
@@ -156,7 +156,7 @@ export class CopiesHistory {
     const last = this.#samples.at(-1);
     if (!worst || (last?.healthy === worst.healthy && last.copies === worst.copies)) return;
     this.#samples.push({ at, ...worst });
-    if (this.#samples.length > 2 * MOST) this.#samples = this.#samples.slice(-MOST);
+    if (this.#samples.length > 2 * MAX_SAMPLES) this.#samples = this.#samples.slice(-MAX_SAMPLES);
   }
 
   #countOf(group: GroupId, places: readonly Held[]): Omit<CopiesSample, 'at'> {

@@ -22,7 +22,7 @@ export interface LagSample {
 }
 
 /** Older ones are let go of. */
-const MOST = 8_000;
+const MAX_SAMPLES = 8_000;
 
 /** What was given out, what of it is durable, and how far replicas show it. */
 export class FrontierHistory {
@@ -79,8 +79,8 @@ export class FrontierHistory {
     const sample = { ...(last ?? NOTHING), ...change, at };
     if (last?.at.timeUs === at.timeUs && last.at.n === at.n) this.#frontier.pop();
     this.#frontier.push(sample);
-    if (this.#frontier.length <= 2 * MOST) return;
-    this.#frontier = this.#frontier.slice(-MOST);
+    if (this.#frontier.length <= 2 * MAX_SAMPLES) return;
+    this.#frontier = this.#frontier.slice(-MAX_SAMPLES);
     this.#fromUs = this.#frontier[0]?.at.timeUs ?? 0;
     // Every lag comes with a move, so there are fewer of them.
     this.#lags = this.#lags.filter(({ at }) => at.timeUs >= this.#fromUs);

@@ -16,8 +16,8 @@ export function bucketOf(value: number): number {
 /** The middle of a bucket. */
 function valueIn(bucket: number): number {
   const shift = Math.max(0, Math.floor(bucket / FINENESS) - 1);
-  const least = (bucket - shift * FINENESS) * (1 << shift);
-  return least + ((1 << shift) - 1) / 2;
+  const lowerBound = (bucket - shift * FINENESS) * (1 << shift);
+  return lowerBound + ((1 << shift) - 1) / 2;
 }
 
 /** Counts a whole number from 0. */

@@ -10,14 +10,14 @@ export interface Slices {
   readonly sliceUs: Micros;
 }
 
-const MOST_SLICES = 40;
-const MOST_ACKS = 6;
+const MAX_SLICES = 40;
+const MAX_ACKS = 6;
 /** Copies that are late answer within this time, as a rule: nothing else is counted after the stretch. */
 const LATE_US: Micros = 5_000;
 
 /** A stretch cut into slices. */
 export const slicesOf = (fromUs: Micros, toUs: Micros): Slices => {
-  const sliceUs = Math.max(1, Math.ceil((toUs - fromUs) / MOST_SLICES));
+  const sliceUs = Math.max(1, Math.ceil((toUs - fromUs) / MAX_SLICES));
   return { fromUs, toUs, sliceUs };
 };
 
@@ -39,7 +39,7 @@ export interface SeedSpread {
 /** Nothing counted yet. */
 export function emptySpread(slices: Slices): SeedSpread {
   const counts = (): Counts[] => Array.from({ length: countOf(slices) }, () => new Map());
-  const acks = Array.from({ length: MOST_ACKS }, counts);
+  const acks = Array.from({ length: MAX_ACKS }, counts);
   return { waits: counts(), acks, quorums: counts(), lags: counts() };
 }
 

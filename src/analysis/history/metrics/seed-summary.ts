@@ -34,7 +34,7 @@ export interface SeedSummary {
 }
 
 /** Fewer values than this say nothing about five per cent of them. */
-const LEAST = 20;
+const MIN_BAND_SAMPLES = 20;
 
 /** Puts what was counted into figures. */
 export function summaryOf(spread: SeedSpread, slices: Slices): SeedSummary {
@@ -65,7 +65,7 @@ function quantiles(counts: Counts): Percentiles | null {
 
 function bandOf(counts: Counts, { fromUs, toUs, sliceUs }: Slices, i: number): readonly Band[] {
   const found = quantiles(counts);
-  if (found === null || found.count < LEAST) return [];
+  if (found === null || found.count < MIN_BAND_SAMPLES) return [];
   const beginUs = fromUs + i * sliceUs;
   return [{ ...found, fromUs: beginUs, toUs: Math.min(toUs, beginUs + sliceUs) }];
 }

@@ -10,7 +10,7 @@ export interface Span<K extends string = string> {
 }
 
 /** Older ones are let go of. */
-const MOST = 2_000;
+const MAX_SPANS = 2_000;
 
 /** Stretches that begin and end, by kind and name. */
 export class Spans<K extends string> {
@@ -25,7 +25,7 @@ export class Spans<K extends string> {
   begin(kind: K, id: string, fromUs: Micros): void {
     if (this.#openAt(kind, id) >= 0) return;
     this.#all.push({ kind, id, fromUs, toUs: null });
-    if (this.#all.length > MOST) this.#all = this.#all.slice(-MOST / 2);
+    if (this.#all.length > MAX_SPANS) this.#all = this.#all.slice(-MAX_SPANS / 2);
   }
 
   /** Nothing when it has not begun. */

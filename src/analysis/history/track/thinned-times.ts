@@ -1,21 +1,21 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 
 /** So many can be told apart on any screen. */
-const MOST = 16_384;
+const DEFAULT_CAPACITY = 16_384;
 
 /**
  * Times in order, however many: when there are too many every other one is let go of, and each that is left
  * stands for twice as many.
  */
 export class ThinnedTimes {
-  readonly #most: number;
+  readonly #capacity: number;
   #times: Micros[] = [];
   #stride = 1;
   /** Those since the last one kept. */
   #since = 0;
 
-  constructor(most = MOST) {
-    this.#most = most;
+  constructor(capacity = DEFAULT_CAPACITY) {
+    this.#capacity = capacity;
   }
 
   /** Those kept. */
@@ -36,7 +36,7 @@ export class ThinnedTimes {
     if (this.#since < this.#stride) return;
     this.#since = 0;
     this.#times.push(timeUs);
-    if (this.#times.length < this.#most) return;
+    if (this.#times.length < this.#capacity) return;
     this.#times = this.#times.filter((_, i) => i % 2 === 1);
     this.#stride *= 2;
   }

@@ -52,7 +52,7 @@ export interface Track {
 }
 
 /** Changes are few; older ones are let go of. */
-const MOST = 2_000;
+const MAX_ENTRIES = 2_000;
 
 interface Change extends AvailabilityChange {
   readonly standing: VolumeStanding;
@@ -129,12 +129,12 @@ export class TrackHistory implements Track {
     // What comes about within one microsecond is one change.
     if (last.fromUs === fromUs && this.#changes.length > 1) this.#changes.pop();
     this.#changes.push(change);
-    if (this.#changes.length > MOST) this.#thin();
+    if (this.#changes.length > MAX_ENTRIES) this.#thin();
   }
 
   #thin(): void {
     const [first] = this.#changes;
-    const rest = this.#changes.slice(-MOST / 2);
+    const rest = this.#changes.slice(-MAX_ENTRIES / 2);
     const toUs = rest[0]?.fromUs;
     if (first === undefined || toUs === undefined) return;
     this.#changes = [first, ...rest];
@@ -182,7 +182,7 @@ export class TrackHistory implements Track {
         this.#epochs = [
           ...this.#epochs,
           { epoch: note.epoch, atUs: timeUs, writer: note.instance },
-        ].slice(-MOST);
+        ].slice(-MAX_ENTRIES);
         break;
       case 'failover':
         this.#failover(note, timeUs);

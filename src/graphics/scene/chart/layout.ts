@@ -72,14 +72,14 @@ interface Measured {
 export function layoutChart(
   view: ChartView,
   detail: ChartDetail,
-  leastWidthPx = 0,
+  minWidthPx = 0,
   taken: TakenTransition | null = null,
 ): ChartLayout {
   const root = nestOf(view, detail, taken);
   const drawn = new Set(pathsOf(root));
   const ports = portsIn(root).map((port) => ({ ...port, to: nearest(port.to, drawn) }));
   const measured = measure(root, ports);
-  const widthPx = Math.max(leastWidthPx, measured.w);
+  const widthPx = Math.max(minWidthPx, measured.w);
   const placing = new Placing();
   placing.place({ ...measured, w: widthPx }, 0, 0, 0);
   const { boxes, labels, gutters } = placing;

@@ -24,7 +24,7 @@ interface Clock extends Room {
   xOf(us: Micros): number;
 }
 
-const LEAST_US = 2_000;
+const MIN_AXIS_US = 2_000;
 const AT_ORIGIN = [0, 0, 1] as const;
 
 /** One write on one clock: above it Aurora's round trips side by side, below it MySQL's hops in a row. */
@@ -41,7 +41,7 @@ export function comparisonOf(
   const bars = [...(shown?.aurora.bars ?? []), ...(shown?.mysql?.bars ?? [])];
   // Without MySQL's answer, Aurora's keeps about the room that it has beside one.
   const lengthUs = Math.max(
-    LEAST_US,
+    MIN_AXIS_US,
     (max(bars, ({ toUs }) => toUs) ?? 0) * (shown?.mysql ? 1 : 4),
   );
   const xOf = (us: Micros): number => edgePx + (us / lengthUs) * (widthPx - 2 * edgePx);

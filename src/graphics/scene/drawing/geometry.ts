@@ -44,8 +44,8 @@ export const pointBetween = (a: Point, b: Point, t: number): Point => ({
   y: interpolateNumber(a.y, b.y)(t),
 });
 
-export const clamp = (value: number, least: number, most: number): number =>
-  Math.max(least, Math.min(most, value));
+export const clamp = (value: number, min: number, max: number): number =>
+  Math.max(min, Math.min(max, value));
 
 function trace(points: readonly Point[], digits: number) {
   const path = pathRound(digits);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { measure } from '../measure.testkit.ts';
 import { encloses, overlaps, rect } from './geometry.ts';
-import { LABELS_AT_MOST, placeLabels } from './labels.ts';
+import { MAX_LABELS, placeLabels } from './labels.ts';
 import { fitted } from './pen.ts';
 
 const area = rect(2, 2, 788, 636);
@@ -24,7 +24,7 @@ it('labels never overlap, are never clipped and never cover what stands', () => 
   fc.assert(
     fc.property(fc.array(wish, { maxLength: 60 }), (wishes) => {
       const placed = placeLabels(wishes, area, [obstacle], measure);
-      expect(placed.length).toBeLessThanOrEqual(LABELS_AT_MOST);
+      expect(placed.length).toBeLessThanOrEqual(MAX_LABELS);
       placed.forEach(({ box }, k) => {
         expect(encloses(area, box)).toBe(true);
         expect(overlaps(obstacle, box)).toBe(false);
@@ -48,7 +48,7 @@ it('the label that matters most gets its place', () => {
 it('leaves out what matters less than it has to, whatever room there is', () => {
   const at = { anchors: [{ x: 100, y: 100 }], fill: '#fff', clear: 10 };
   const wishes = [42, 142].map((priority) => ({ ...at, id: `${priority}`, text: 'x', priority }));
-  const placed = placeLabels(wishes, area, [], measure, { least: 60 });
+  const placed = placeLabels(wishes, area, [], measure, { minPriority: 60 });
   expect(placed.map(({ wish: { id } }) => id)).toEqual(['142']);
 });
 

@@ -25,7 +25,7 @@ const FACE = faces.figure;
 const ASCENT = 9.5;
 const DESCENT = 3.5;
 const PAD = 2;
-export const LABELS_AT_MOST = 12;
+export const MAX_LABELS = 12;
 
 type Side = (anchor: Point, w: number, clear: number) => Point;
 
@@ -49,9 +49,9 @@ export const LABEL_DENSITIES = ['usual', 'few'] as const;
 export type LabelDensity = (typeof LABEL_DENSITIES)[number];
 
 interface LabelRules {
-  readonly most?: number;
+  readonly maxLabels?: number;
   /** What matters less is left out even where there is room. */
-  readonly least?: number;
+  readonly minPriority?: number;
   /** The same text may stand in several places. */
   readonly repeats?: boolean;
 }
@@ -66,17 +66,17 @@ export function placeLabels(
   area: Rect,
   obstacles: readonly Rect[],
   measure: Measure,
-  { most = LABELS_AT_MOST, least = 0, repeats = false }: LabelRules = {},
+  { maxLabels = MAX_LABELS, minPriority = 0, repeats = false }: LabelRules = {},
 ): readonly PlacedLabel[] {
   const taken = [...obstacles];
   const placed: PlacedLabel[] = [];
   const order = wishes
-    .filter(({ priority }) => priority >= least)
+    .filter(({ priority }) => priority >= minPriority)
     .sort((a, b) => b.priority - a.priority);
   const said = new Set<string>();
   for (const wish of order) {
     if (!repeats && said.has(wish.text)) continue;
-    if (placed.length === most) break;
+    if (placed.length === maxLabels) break;
     const w = measure(wish.text, FACE.font);
     for (const { x, y } of candidates(wish, w)) {
       const at = { x: Math.round(x), y: Math.round(y) };

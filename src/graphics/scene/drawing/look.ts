@@ -51,8 +51,8 @@ export const DEFAULT_LOOK: Look = {
   dashPx: 0,
 };
 
-const GLYPHS_AT_MOST = 60;
-const BUNDLES_AT_MOST = 400;
+const MAX_GLYPHS = 60;
+const MAX_BUNDLED_MESSAGES = 400;
 /** Shorter hops cannot be followed by eye; shorter than a frame they cannot even be seen. */
 const GLYPH_HOP_MS = 120;
 const FRAME_MS = 16;
@@ -71,8 +71,8 @@ export function levelOfDetail(
   if (reducedMotion) return 3;
   const level = (slack: number): Lod => {
     if (hopMs < FRAME_MS * slack) return 3;
-    if (inFlight * slack > BUNDLES_AT_MOST || hopMs < GLYPH_HOP_MS * slack) return 2;
-    return inFlight * slack > GLYPHS_AT_MOST ? 1 : 0;
+    if (inFlight * slack > MAX_BUNDLED_MESSAGES || hopMs < GLYPH_HOP_MS * slack) return 2;
+    return inFlight * slack > MAX_GLYPHS ? 1 : 0;
   };
   const now = level(1);
   return now >= before ? now : (Math.min(before, level(SLACK)) as Lod);

@@ -10,7 +10,7 @@ const MOVES: Readonly<Record<string, readonly [axis: Axis, direction: 1 | -1]>> 
 };
 
 /** Nearer than this along the way of travel is beside, not beyond. */
-const LEAST_PX = 4;
+const MIN_ADVANCE_PX = 4;
 /** What lies off to the side is worth this many times its distance. */
 const ASIDE = 2;
 
@@ -28,7 +28,7 @@ function way(from: Rect, to: Rect, key: string): number {
     from[across] - to[across] - to[side],
     to[across] - from[across] - from[side],
   );
-  return along < LEAST_PX ? Number.POSITIVE_INFINITY : along + ASIDE * gap;
+  return along < MIN_ADVANCE_PX ? Number.POSITIVE_INFINITY : along + ASIDE * gap;
 }
 
 /** The nearest thing in the direction of an arrow key. */

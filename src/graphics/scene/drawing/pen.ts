@@ -22,12 +22,12 @@ export interface Lettering {
 }
 
 const ELLIPSIS = '…';
-const LEAST_LETTERS = 2;
+const MIN_VISIBLE_CHARS = 2;
 
 /** The longest beginning of a text that fits, with an ellipsis; empty when too little would be left. */
 export function fitted(text: string, font: string, room: number, measure: Measure): string {
   if (measure(text, font) <= room) return text;
-  for (let n = text.length - 1; n >= LEAST_LETTERS; n--) {
+  for (let n = text.length - 1; n >= MIN_VISIBLE_CHARS; n--) {
     const cut = text.slice(0, n).trimEnd() + ELLIPSIS;
     if (measure(cut, font) <= room) return cut;
   }

@@ -39,10 +39,10 @@ export interface Plate {
 const EDGE = 24;
 const GAP = 12;
 const COLUMN_GAP = 24;
-const LEAST_COLUMN = 240;
+const MIN_COLUMN_WIDTH_PX = 240;
 const MARK = 16;
 /** Long links are whole in what the file says of itself; under the picture this much of them stands. */
-const MOST_LINK_LINES = 4;
+const MAX_LINK_LINES = 4;
 
 interface Paper {
   readonly pen: Pen;
@@ -109,9 +109,9 @@ function drawLink(paper: Paper, link: string): void {
   const { faint } = paper.pen.ink;
   const { font } = faces.microMono;
   const lines = cut(link, font, paper.width, paper.pen.measure);
-  const shown = lines.slice(0, MOST_LINK_LINES);
-  if (lines.length > MOST_LINK_LINES) {
-    shown[MOST_LINK_LINES - 1] = `${(shown.at(-1) ?? '').slice(0, -1)}…`;
+  const shown = lines.slice(0, MAX_LINK_LINES);
+  if (lines.length > MAX_LINK_LINES) {
+    shown[MAX_LINK_LINES - 1] = `${(shown.at(-1) ?? '').slice(0, -1)}…`;
   }
   paper.y += GAP;
   for (const line of shown) writeLine(paper, line, { face: 'microMono', fill: faint, line: 15 });
@@ -141,7 +141,10 @@ function writeLine(paper: Paper, text: string, { face, fill, line, x = 0 }: Lett
 /** In as many columns as there is room for, each as high as the others or a row higher. */
 function drawLegend(paper: Paper, legend: readonly LegendRow[]): void {
   const { pen, width } = paper;
-  const columns = Math.max(1, Math.floor((width + COLUMN_GAP) / (LEAST_COLUMN + COLUMN_GAP)));
+  const columns = Math.max(
+    1,
+    Math.floor((width + COLUMN_GAP) / (MIN_COLUMN_WIDTH_PX + COLUMN_GAP)),
+  );
   const room = (width - COLUMN_GAP * (columns - 1)) / columns;
   const rows = Math.ceil(legend.length / columns);
   const top = paper.y;

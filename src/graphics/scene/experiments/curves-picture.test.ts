@@ -26,8 +26,8 @@ const reportOf = (
       return {
         x,
         simulated: value,
-        least: value,
-        most: value,
+        min: value,
+        max: value,
         calculated: value,
         published,
         why: 'So',

@@ -55,10 +55,10 @@ export function curvesPicture(
 }
 
 function upwardAxis(report: CurvesReport) {
-  const values = pointsOf(report).flatMap(({ least, most, published }) => [
-    least,
-    most,
-    published?.value ?? most,
+  const values = pointsOf(report).flatMap(({ min, max, published }) => [
+    min,
+    max,
+    published?.value ?? max,
   ]);
   if (report.scale === 'linear') return axisFromZero(values, 1, 5);
   const domain = [Math.min(...values) / 1.4, Math.max(...values) * 1.2];
@@ -118,10 +118,10 @@ function drawCurve(chart: Chart, { name, points }: Curve, index: number): readon
   const line = points.flatMap((point) => [x(point.x), y(point.simulated)]);
   pen.poly(name, 'mark', line, { stroke, width: 3 });
   return points.map((point) => {
-    const { simulated, least, most, published } = point;
+    const { simulated, min, max, published } = point;
     const id = pointName(report, name, point);
     const [px, py] = [x(point.x), y(simulated)];
-    pen.lines(`${id} seeds`, 'ruler', [px, y(least), px, y(most)], { stroke, width: 1.5 });
+    pen.lines(`${id} seeds`, 'ruler', [px, y(min), px, y(max)], { stroke, width: 1.5 });
     if (published) drawRing(pen, `${id} paper`, published.isDerived, px, y(published.value));
     drawMark(pen, id, index, px, py);
     drawFigures(chart, id, point);

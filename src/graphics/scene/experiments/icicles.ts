@@ -34,7 +34,7 @@ export interface Icicle {
 }
 
 /** The icicles of a rule in so many places at most: of runs that share one, the worst. */
-export function iciclesOf(row: RuleRow, hanging: Hanging, mostPlaces: number) {
+export function iciclesOf(row: RuleRow, hanging: Hanging, maxPositions: number) {
   const { name, figures, standstills, dots, worst } = row;
   if (hanging === 'waits') {
     const all = worst ? [...dots, { ...worst, part: 100 }] : dots;
@@ -49,7 +49,7 @@ export function iciclesOf(row: RuleRow, hanging: Hanging, mostPlaces: number) {
     );
     return { places: 101, icicles };
   }
-  const places = Math.min(figures.runs, Math.max(1, Math.floor(mostPlaces)));
+  const places = Math.min(figures.runs, Math.max(1, Math.floor(maxPositions)));
   const shared = groups(standstills, ({ seed }) =>
     Math.min(places - 1, Math.floor(((seed - 1) / figures.runs) * places)),
   );

@@ -42,7 +42,7 @@ export function roughText(value: number): string {
 }
 
 /** Above that, nobody can tell the difference. */
-export const MOST_YEARS = 1e10;
+export const MAX_REPORTED_YEARS = 1e10;
 const DAYS = 365.25;
 
 /** `31 times a year`, `once in 2.2 years`. */
@@ -56,7 +56,8 @@ function frequencyOf(perYear: number): { readonly long: string; readonly short: 
   if (perYear >= 24 * DAYS) return times(perYear / 24 / DAYS, 'an hour');
   if (perYear >= DAYS) return times(perYear / DAYS, 'a day');
   if (perYear > 0.95) return times(perYear, 'a year');
-  if (perYear < 1 / MOST_YEARS) return { long: 'less than once in 10 billion years', short: '' };
+  if (perYear < 1 / MAX_REPORTED_YEARS)
+    return { long: 'less than once in 10 billion years', short: '' };
   const years = `${roughText(1 / perYear)} years`;
   return { long: `once in ${years}`, short: years };
 }

@@ -32,7 +32,7 @@ const GAP_PX = 6;
 const TOP_PX = 20;
 const FOOT_PX = 104;
 const NARROW_COLUMN_PX = 220;
-const LEAST_PLACE_PX = 4;
+const MIN_BAR_PITCH_PX = 4;
 /** Icicles are thinner than fingertips. */
 const REACH_PX = 12;
 
@@ -43,7 +43,7 @@ export function rulesPicture(rows: readonly RuleRow[], look: Look, room: Room): 
   const edgePx = w < NARROW_COLUMN_PX ? 8 : 24;
   const all = rows.map((row) => ({
     row,
-    ...iciclesOf(row, look.hanging, (w - 2 * edgePx) / LEAST_PLACE_PX),
+    ...iciclesOf(row, look.hanging, (w - 2 * edgePx) / MIN_BAR_PITCH_PX),
   }));
   const longestUs = max(all, ({ icicles }) => max(icicles, ({ lengthUs }) => lengthUs));
   const depth = scaleLinear([0, longestUs || 1_000], [TOP_PX, room.heightPx - FOOT_PX - 12]);

@@ -33,11 +33,11 @@ const widthOf = (columns: number, rows: number): number =>
 const heightOf = (rows: number): number => 1.5 * rows + 0.5;
 
 /** The honeycomb of so many cells, as large as the room allows and in its middle. */
-export function combIn(count: number, room: Rect, mostR: number): Comb {
+export function combIn(count: number, room: Rect, maxR: number): Comb {
   let best = { columns: 1, rows: count, r: 0 };
   for (let columns = 1; columns <= count; columns++) {
     const rows = Math.ceil(count / columns);
-    const r = Math.min(room.w / widthOf(columns, rows), room.h / heightOf(rows), mostR);
+    const r = Math.min(room.w / widthOf(columns, rows), room.h / heightOf(rows), maxR);
     if (r > best.r + 0.001) best = { columns, rows, r };
     if (rows === 1) break;
   }
@@ -83,7 +83,7 @@ export interface CombWindow {
 
 export function spanIn(comb: Comb, w: number, h: number): CombWindow {
   const [across, down] = [ROOT_3 * comb.r, 1.5 * comb.r];
-  const within = (value: number, most: number): number => Math.max(0, Math.min(most, value));
+  const within = (value: number, max: number): number => Math.max(0, Math.min(max, value));
   return {
     fromRow: within(Math.ceil((-comb.r - comb.y) / down), comb.rows),
     toRow: within(Math.floor((h + comb.r - comb.y) / down) + 1, comb.rows),

@@ -22,7 +22,7 @@ import { measure } from '../measure.testkit.ts';
 import { cellOf, cellsIn, cellUnder } from './comb.ts';
 import { fleetSketch } from './fleet-sketch.ts';
 import { pagesWords } from './owner-words.ts';
-import { combFor, type FleetLook, mostZoom } from './plan.ts';
+import { combFor, type FleetLook, maxFleetZoom } from './plan.ts';
 import { NAMED, sectorTowards } from './shapes.ts';
 
 /** A quiet cluster in which these things were done, some time later. */
@@ -124,9 +124,9 @@ describe('the honeycomb', () => {
     'writes no label on another at %i groups',
     (groups) => {
       const fleet = fleetAtScale(seenAfter([{ op: 'crash', target: 'A1' }]), groups);
-      const most = mostZoom(groups, room);
+      const max = maxFleetZoom(groups, room);
       for (const share of [0, 0.2, 0.4, 0.6, 0.8, 1]) {
-        const camera = closeTo(fleet, groups - 2, 1 + (most - 1) * share);
+        const camera = closeTo(fleet, groups - 2, 1 + (max - 1) * share);
         expect(collisions(drawn(fleet, { camera }))).toEqual([]);
       }
     },
@@ -305,9 +305,9 @@ describe('the number of items', () => {
         { op: 'crash', target: 'A1' },
       ];
       const fleet = fleetAtScale(seenAfter(acts), groups);
-      const most = mostZoom(groups, room);
+      const max = maxFleetZoom(groups, room);
       for (const share of [0, 0.05, 0.1, 0.2, 0.4, 0.7, 1]) {
-        const camera = closeTo(fleet, Math.floor(groups / 2), 1 + (most - 1) * share);
+        const camera = closeTo(fleet, Math.floor(groups / 2), 1 + (max - 1) * share);
         expect(drawn(fleet, { camera, hosts: new Set(['A1']) }).length).toBeLessThan(2_400);
       }
       expect(drawn(fleet).length).toBeLessThan(groups > 1_000 ? 300 : 400);

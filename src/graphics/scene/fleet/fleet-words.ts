@@ -70,7 +70,7 @@ export function stateWords(
 
 interface Left {
   readonly segments: number;
-  readonly least: number;
+  readonly minCopies: number;
   /** How many groups have how many copies left. */
   readonly tally: readonly number[];
   /** Why none of them answers already; null while one does. */
@@ -78,12 +78,12 @@ interface Left {
 }
 
 /** What the loss of a node, or of several, would leave. */
-export function lossWords(name: string, { segments, least, tally, away }: Left): string {
+export function lossWords(name: string, { segments, minCopies, tally, away }: Left): string {
   const held = formatCount(segments, 'segment');
   const all = tally.reduce((sum, count) => sum + count, 0);
-  const few = tally[least] ?? 0;
-  const them = few === all ? '' : ` (${formatCount(few, 'has', 'have')} exactly ${least})`;
-  const left = `every protection group has at least ${least} of 6 segments${them}`;
+  const few = tally[minCopies] ?? 0;
+  const them = few === all ? '' : ` (${formatCount(few, 'has', 'have')} exactly ${minCopies})`;
+  const left = `every protection group has at least ${minCopies} of 6 segments${them}`;
   return away === null
     ? `Losing ${name} takes away ${held}. Then ${left}.`
     : `${name} (${held}): ${away}. Now ${left}.`;

@@ -31,14 +31,14 @@ type Detail = 'texture' | 'count' | 'names';
 const COUNT_R = 15;
 const NAMES_R = 48;
 /** Larger is not clearer. */
-const MOST_R = 190;
+const MAX_CELL_RADIUS = 190;
 const MARGIN = 16;
 
 const detailFor = (r: number): Detail =>
   r < COUNT_R ? 'texture' : r < NAMES_R ? 'count' : 'names';
 
 /** More groups than anybody counts stand around their sum. */
-const MOST_COUNTED = 256;
+const SUMMARY_THRESHOLD = 256;
 
 /** The honeycomb asked for last: seating thousands takes longer than a frame. */
 let last: { readonly key: string; readonly comb: Comb } | null = null;
@@ -53,12 +53,15 @@ export function combFor(size: number, { widthPx, heightPx }: PictureSize): Comb 
     Math.max(MARGIN, heightPx - 2 * MARGIN),
   );
   if (last?.key !== key)
-    last = { key, comb: size > MOST_COUNTED ? combAround(size, room) : combIn(size, room, MOST_R) };
+    last = {
+      key,
+      comb: size > SUMMARY_THRESHOLD ? combAround(size, room) : combIn(size, room, MAX_CELL_RADIUS),
+    };
   return last.comb;
 }
 
 /** How close a camera has to come for members to be named, at most. */
-export const mostZoom = (size: number, room: PictureSize): number =>
+export const maxFleetZoom = (size: number, room: PictureSize): number =>
   Math.max(2, 110 / Math.max(1, combFor(size, room).r));
 
 export interface FleetPlan {

@@ -10,7 +10,7 @@ const LARGE_R = 104;
 /** From here on there is room above the count, if there are not too many pages. */
 const SMALL_R = 64;
 /** Narrower stripes would run together. */
-const LEAST_STEP_PX = 2;
+const MIN_STEP_PX = 2;
 const HEIGHT = 7;
 /** Width of all stripes, in radii: what is between the sectors at their height. */
 const SPANS = { large: 0.68, small: 0.6 } as const;
@@ -18,7 +18,7 @@ const SPANS = { large: 0.68, small: 0.6 } as const;
 /** How the stripes of so many pages find room in a hexagon; null where they find none. */
 export function stripesIn(r: number, pages: number): keyof typeof SPANS | null {
   if (r >= LARGE_R) return 'large';
-  return r >= SMALL_R && (SPANS.small * r) / pages >= LEAST_STEP_PX ? 'small' : null;
+  return r >= SMALL_R && (SPANS.small * r) / pages >= MIN_STEP_PX ? 'small' : null;
 }
 
 /** Part of a stripe's height: from the top, in shares of it. */

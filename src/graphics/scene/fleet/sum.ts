@@ -67,11 +67,11 @@ export function drawSum(pen: Pen, { fleet, comb, look }: FleetPlan): void {
         how,
       );
   });
-  const least = min(fleet.held) ?? 0;
-  const isAlike = fleet.held.every((held) => held === least);
+  const minHealthy = min(fleet.held) ?? 0;
+  const isAlike = fleet.held.every((held) => held === minHealthy);
   const size = Math.round(r * 0.42);
   const centred = { fill: ink.text, align: 'center' } as const;
-  pen.text('least', String(least), x, y + size * (r > 60 ? 0.1 : 0.36), {
+  pen.text('least', String(minHealthy), x, y + size * (r > 60 ? 0.1 : 0.36), {
     face: sized('ui', size, 700),
     ...centred,
   });

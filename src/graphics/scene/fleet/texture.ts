@@ -35,7 +35,7 @@ export function drawTexture(pen: Pen, plan: FleetPlan): void {
 /** A cell of few pixels whose writes wait is easily passed over: each has a ring, as long as they are few. */
 function drawRings(pen: Pen, { fleet, comb: { r } }: FleetPlan, cells: readonly Cell[]): void {
   const waiting = cells.filter(({ at }) => fleet.writesOk[at] === 0);
-  if (waiting.length > MOST_RINGS) return;
+  if (waiting.length > MAX_RINGS) return;
   for (const { at, x, y } of waiting)
     pen.circle(`waits ${at}`, 'mark', x, y, Math.max(5, r * 1.25), {
       stroke: pen.ink.failText,
@@ -43,7 +43,7 @@ function drawRings(pen: Pen, { fleet, comb: { r } }: FleetPlan, cells: readonly 
     });
 }
 
-const MOST_RINGS = 200;
+const MAX_RINGS = 200;
 
 /** What a group looks like, as one number: its places that answer, and its tone. */
 const lookOf = ({ fleet }: FleetPlan, group: number): number =>

@@ -37,7 +37,7 @@ export function pageRect(layout: SimpleLayout, plate: Rect, rows: number): Rect 
   const { w, head, pitch } = sheetOf(layout);
   const h = head + Math.max(3, rows) * pitch + 8;
   const level = plate.y + plate.h / 2 - h / 2;
-  const most = layout.sentenceY - FADE_PX - h;
+  const maxY = layout.sentenceY - FADE_PX - h;
   const across = [
     plate.x - w - GAP_PX,
     right(plate) + GAP_PX,
@@ -49,7 +49,7 @@ export function pageRect(layout: SimpleLayout, plate: Rect, rows: number): Rect 
   const places = across.flatMap((x) =>
     down.map((y) => ({
       x: Math.round(clamp(x, 4, layout.widthPx - w - 4)),
-      y: Math.round(clamp(y, 56, most)),
+      y: Math.round(clamp(y, 56, maxY)),
       w,
       h,
     })),

@@ -4,13 +4,13 @@ import type { GroupPlace, HexagonPlace, LayoutOptions, ZonePlace } from './layou
 
 /** In two rows beside the large hexagon, where no wire passes; a phone has one row to count them by. */
 const COLS = 6;
-const COUNTED = { pitch: 11, r: 4.5, most: 6 } as const;
+const COUNTED = { pitch: 11, r: 4.5, maxCount: 6 } as const;
 const ASIDE_PX = 14;
 
 /** The groups that are shown: all, or those around the group at hand. */
-function idsAround(count: number, most: number, at: number): readonly number[] {
-  const first = clamp(at - Math.floor(most / 2), 0, Math.max(0, count - most));
-  return Array.from({ length: Math.min(count, most) }, (_, k) => first + k);
+function idsAround(count: number, maxCount: number, at: number): readonly number[] {
+  const first = clamp(at - Math.floor(maxCount / 2), 0, Math.max(0, count - maxCount));
+  return Array.from({ length: Math.min(count, maxCount) }, (_, k) => first + k);
 }
 
 /** Whether fingers go from one group to the next on the large hexagon: small ones are too close. */
@@ -31,7 +31,7 @@ export function placeGroups(
   const middle = Math.round(y - r * 0.36);
   const start = x + side * (r * 0.866 + ASIDE_PX);
   if (takesTurns(m, options)) {
-    const shown = idsAround(count, COUNTED.most, at);
+    const shown = idsAround(count, COUNTED.maxCount, at);
     return shown.map((id, k) => {
       const along = side > 0 ? k : shown.length - 1 - k;
       return { id, x: start + side * (along + 0.5) * COUNTED.pitch, y: middle, r: COUNTED.r };

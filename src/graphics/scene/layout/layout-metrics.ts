@@ -95,10 +95,10 @@ const TALL_PX = 600;
 /** With less height a phone's nodes have no room for their sign of power. */
 const SIGNED_FROM_PX = 420;
 /** Between the hexagon and the nodes messages have to be seen. */
-const LEAST_AIR_PX = 56;
+const MIN_MESSAGE_GAP_PX = 56;
 const TIGHT_AIR_PX = 28;
 const TIGHT_NODE_PX = 48;
-const LEAST_R_PX = 18;
+const MIN_HEXAGON_RADIUS_PX = 18;
 /** There everything stands closer. */
 const CLOSE = { foot: 14, drop: 24 } as const;
 
@@ -110,15 +110,15 @@ function sizeOf({ widthPx, heightPx }: Viewport): SizeName {
 
 /** Two nodes side by side, as a group has its copies, and more only where rows would be too low. */
 function gridOf(count: number, width: number, height: number, gap: number, rowGap: number) {
-  const most = Math.max(1, Math.floor((width + gap) / (FINGER_PX + gap)));
+  const maxCols = Math.max(1, Math.floor((width + gap) / (FINGER_PX + gap)));
   const rowsIn = (cols: number): number => Math.ceil(count / cols);
-  let cols = Math.min(2, count, most);
-  while (cols < most && rowsIn(cols) * (FINGER_PX + rowGap) - rowGap > height) cols++;
+  let cols = Math.min(2, count, maxCols);
+  while (cols < maxCols && rowsIn(cols) * (FINGER_PX + rowGap) - rowGap > height) cols++;
   return { cols: Math.max(1, cols), rows: Math.max(1, rowsIn(Math.max(1, cols))) };
 }
 
 /** What stands in the fullest zone. */
-function mostInZone({ zones, hosts }: Topology): number {
+function maxNodesPerZone({ zones, hosts }: Topology): number {
   return Math.max(1, ...zones.map((az) => hosts.filter((host) => host.az === az).length));
 }
 
@@ -132,14 +132,14 @@ export function metricsFor(topology: Topology, viewport: Viewport): LayoutMetric
   const inner = zoneWidth - 2 * size.pad;
   const rowGap = narrow || name === 'flat' ? 4 : 12;
   const top = size.rowY + size.drop;
-  const room = heightPx - size.foot - top - 2 * LEAST_R_PX - TIGHT_AIR_PX;
-  const { cols, rows } = gridOf(mostInZone(topology), inner, room, size.gap, rowGap);
+  const room = heightPx - size.foot - top - 2 * MIN_HEXAGON_RADIUS_PX - TIGHT_AIR_PX;
+  const { cols, rows } = gridOf(maxNodesPerZone(topology), inner, room, size.gap, rowGap);
   // Above a phone's sheet the group keeps its number, whatever stands below it.
   const nodes = isClose && rows > 1 ? TIGHT_NODE_PX : size.nodes;
   const ideal = rows > 1 || isClose ? nodes : size.node;
   const node = clamp(Math.floor((room + rowGap) / rows - rowGap), MOUSE_PX, ideal);
   const nodesY = heightPx - size.foot - rows * (node + rowGap) + rowGap;
-  const r = Math.floor((nodesY - LEAST_AIR_PX - top) / 2);
+  const r = Math.floor((nodesY - MIN_MESSAGE_GAP_PX - top) / 2);
   return {
     ...size,
     narrow,
@@ -150,6 +150,6 @@ export function metricsFor(topology: Topology, viewport: Viewport): LayoutMetric
     node,
     nodesY,
     gap: rows > 1 ? size.tray : size.gap,
-    r: clamp(r, LEAST_R_PX, rows > 1 ? Math.min(size.r, 92) : size.r),
+    r: clamp(r, MIN_HEXAGON_RADIUS_PX, rows > 1 ? Math.min(size.r, 92) : size.r),
   };
 }

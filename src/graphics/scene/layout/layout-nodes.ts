@@ -10,7 +10,7 @@ type Host = Topology['hosts'][number];
 /** A node's name takes so much of its height; a ruler takes at least, and at most, so much. */
 const NAME_PX = { narrow: 26, wide: 28 } as const;
 const SIGN_GAP_PX = 8;
-const LOG_PX = { least: 16, most: 36 } as const;
+const LOG_PX = { min: 16, max: 36 } as const;
 
 /** The copies that are shown: all, or the selected one's and the group's at hand first. */
 function shown(
@@ -27,9 +27,9 @@ function shown(
 
 /** One ruler below the other, down to the foot of the node. */
 function placeCopies({ segments }: Host, area: Rect, options: LayoutOptions): readonly CopyPlace[] {
-  const room = Math.floor(area.h / LOG_PX.least);
+  const room = Math.floor(area.h / LOG_PX.min);
   const visible = shown(segments, room, options);
-  const h = Math.min(LOG_PX.most, Math.floor(area.h / Math.max(1, visible.length)));
+  const h = Math.min(LOG_PX.max, Math.floor(area.h / Math.max(1, visible.length)));
   const top = bottom(area) - visible.length * h;
   return visible.map((id, k) => ({ id, rect: rect(area.x, top + k * h, area.w, h) }));
 }

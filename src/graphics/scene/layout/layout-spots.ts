@@ -8,13 +8,13 @@ import type { ClusterLayout, GridSpot, LayoutOptions } from './layout-types.ts';
 type Placed = Omit<ClusterLayout, 'spots'>;
 
 /** What a finger needs, or a mouse. */
-export const leastPressed = (m: LayoutMetrics, { coarse }: LayoutOptions): number =>
+export const minTargetSizePx = (m: LayoutMetrics, { coarse }: LayoutOptions): number =>
   coarse || m.narrow ? FINGER_PX : MOUSE_PX;
 
 /** The same box, or a larger one around its middle. */
-export function atLeast(box: Rect, least: number): Rect {
+export function expandToMinSize(box: Rect, minSizePx: number): Rect {
   const { x, y } = centre(box);
-  const [w, h] = [Math.max(box.w, least), Math.max(box.h, least)];
+  const [w, h] = [Math.max(box.w, minSizePx), Math.max(box.h, minSizePx)];
   return rect(Math.round(x - w / 2), Math.round(y - h / 2), Math.round(w), Math.round(h));
 }
 
@@ -29,10 +29,10 @@ function zoneSpots({ zones }: Placed): readonly GridSpot[] {
   }));
 }
 
-function instanceSpots({ zones, instances }: Placed, least: number): readonly GridSpot[] {
+function instanceSpots({ zones, instances }: Placed, minSizePx: number): readonly GridSpot[] {
   return [...instances.values()].map(({ id, az, rect: box, power }) => ({
-    ...thing('instance', id, atLeast(box, least)),
-    power: power && atLeast(power, least),
+    ...thing('instance', id, expandToMinSize(box, minSizePx)),
+    power: power && expandToMinSize(power, minSizePx),
     row: 1,
     col: zones.findIndex((zone) => zone.az === az),
   }));
@@ -53,20 +53,22 @@ function groupSpots(
   if (count < 2) return [];
   if (takesTurns(m, options)) {
     const next = options.focusGroup === 'all' ? 0 : (options.focusGroup + 1) % count;
-    return [spot(next, atLeast(rect(x - r * 0.866, y - r, r * 1.732, 2 * r), FINGER_PX), 0)];
+    return [
+      spot(next, expandToMinSize(rect(x - r * 0.866, y - r, r * 1.732, 2 * r), FINGER_PX), 0),
+    ];
   }
   return groups.map((each, col) =>
-    spot(each.id, atLeast(rect(each.x, each.y, 0, 0), MOUSE_PX), col),
+    spot(each.id, expandToMinSize(rect(each.x, each.y, 0, 0), MOUSE_PX), col),
   );
 }
 
 /** Nodes; where one has several copies, each with its own log to press, if that is high enough. */
-function hostSpots({ zones, hosts }: Placed, m: LayoutMetrics, least: number) {
+function hostSpots({ zones, hosts }: Placed, m: LayoutMetrics, minSizePx: number) {
   return [...hosts.values()].flatMap((host): readonly GridSpot[] => {
     const zone = zones.findIndex(({ az }) => az === host.az);
     const place = { row: 3 + host.row, col: zone * m.nodeCols + host.col };
     const { id, rect: box, power, copies, segments } = host;
-    const logs = copies.length < 2 ? [] : copies.filter((copy) => copy.rect.h >= least);
+    const logs = copies.length < 2 ? [] : copies.filter((copy) => copy.rect.h >= minSizePx);
     const held = segments.filter((copy) => !logs.some((log) => log.id === copy));
     return [
       { ...thing('node', id, box), power, copies: held, ...place },
@@ -85,15 +87,15 @@ export function spotsOf(
   m: LayoutMetrics,
   options: LayoutOptions,
 ): readonly GridSpot[] {
-  const least = leastPressed(m, options);
+  const minSizePx = minTargetSizePx(m, options);
   const services = placed.services.map(({ id, rect: box }, k): GridSpot => {
     return { ...thing('service', id, box), power: null, row: -1, col: 1 + k };
   });
   const inOrder = [
     ...zoneSpots(placed),
-    ...instanceSpots(placed, least),
+    ...instanceSpots(placed, minSizePx),
     ...groupSpots(placed, groups, m, options),
-    ...hostSpots(placed, m, least),
+    ...hostSpots(placed, m, minSizePx),
   ].sort((a, b) => a.row - b.row || a.col - b.col);
   return [
     { ...thing('client', 'clients', client), power: null, row: -1, col: 0 },

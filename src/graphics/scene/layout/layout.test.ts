@@ -102,13 +102,13 @@ describe('a layout', () => {
   });
 
   it('makes every spot large enough for what presses it', () => {
-    const least = ({ w, h }: Rect): number => Math.min(w, h);
+    const min = ({ w, h }: Rect): number => Math.min(w, h);
     hold(({ spots, narrow }) =>
-      spots.filter((box) => least(box) < (narrow ? 44 : 24)).map(({ id }) => id),
+      spots.filter((box) => min(box) < (narrow ? 44 : 24)).map(({ id }) => id),
     );
     hold(({ spots }) =>
       spots
-        .filter(({ power, ...box }) => power && !(least(power) >= 24 && encloses(box, power)))
+        .filter(({ power, ...box }) => power && !(min(power) >= 24 && encloses(box, power)))
         .map(({ id }) => `power of ${id}`),
     );
   });

@@ -6,7 +6,7 @@ import { placeInstances } from './layout-instances.ts';
 import { FINGER_PX, type LayoutMetrics, metricsFor } from './layout-metrics.ts';
 import { placeNodes } from './layout-nodes.ts';
 import { placeServices } from './layout-services.ts';
-import { atLeast, leastPressed, spotsOf } from './layout-spots.ts';
+import { expandToMinSize, minTargetSizePx, spotsOf } from './layout-spots.ts';
 import type {
   ClusterLayout,
   HexagonPlace,
@@ -62,7 +62,9 @@ function placeRebuilds(
   if (!first || !last) return new Map();
   const foot = m.nodesY - 8;
   const below = y + r + 8;
-  const top = Math.round(foot - below >= LEAST_REBUILD_PX ? below : m.rowY + m.capsule / 2 + 6);
+  const top = Math.round(
+    foot - below >= MIN_REBUILD_HEIGHT_PX ? below : m.rowY + m.capsule / 2 + 6,
+  );
   return new Map(
     zones.map(({ az, band }) => {
       const { x, w } = m.narrow ? { x: first.x, w: right(last) - first.x } : band;
@@ -71,7 +73,7 @@ function placeRebuilds(
   );
 }
 
-const LEAST_REBUILD_PX = 120;
+const MIN_REBUILD_HEIGHT_PX = 120;
 
 /**
  * Places a cluster in a viewport: three zones as columns, whoever writes with its client above and the group
@@ -98,7 +100,7 @@ export function layoutCluster(
   const lead = instances.get(topology.lead ?? '');
   const hexagon = placeHexagon(lead, zones, m);
   const client = placeClient(lead?.rect ?? rect(hexagon.x, m.rowY, 0, 0), m);
-  const clientBox = atLeast(rect(client.x, client.y, 0, 0), leastPressed(m, options));
+  const clientBox = expandToMinSize(rect(client.x, client.y, 0, 0), minTargetSizePx(m, options));
   const copies = [...hosts.values()].flatMap((host) => host.copies);
   const zone = zones.find(({ az }) => az === lead?.az);
   const placed = {

@@ -21,8 +21,8 @@ export interface LogLook {
   readonly cursor: { readonly row: number; readonly column: number } | null;
 }
 
-export const LEAST_COLUMN_PX = 6;
-export const MOST_COLUMN_PX = 40;
+export const MIN_COLUMN_PX = 6;
+export const MAX_COLUMN_PX = 40;
 /** Below this, capsules and figures take less room. */
 const LOW_PX = 340;
 /** LSNs that nobody was given take the room of so many records. */

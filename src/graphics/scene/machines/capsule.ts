@@ -101,14 +101,14 @@ const nameOf = ({ id, role }: InstanceView): string =>
 /** Its name as large as the capsule allows, or its id where that is still too much. */
 function lettering(pen: Pen, { rect: box, power }: InstancePlace, instance: InstanceView) {
   const name = nameOf(instance);
-  const wanted = clamp(Math.round(box.h * 0.43), LEAST_LETTER_PX, 20);
+  const wanted = clamp(Math.round(box.h * 0.43), MIN_FONT_PX, 20);
   const room = box.w - (power ? 40 : 14);
   const share = room / pen.measure(name, sized('ui', wanted, 650).font);
   const letterPx = Math.floor(wanted * Math.min(1, share));
-  return letterPx < LEAST_LETTER_PX ? { name: instance.id, letterPx: wanted } : { name, letterPx };
+  return letterPx < MIN_FONT_PX ? { name: instance.id, letterPx: wanted } : { name, letterPx };
 }
 
-const LEAST_LETTER_PX = 13;
+const MIN_FONT_PX = 13;
 
 /** An instance: heavy whoever leads, three quarters closed while it opens the volume, hatched without power. */
 export function drawCapsule(

@@ -16,10 +16,10 @@ interface Late extends Pick<CommitAck, 'host' | 'atUs'> {
 
 /** A wait is long from so many times the usual one on, and never below the least. */
 const LONG_TIMES = 3;
-const LEAST_LONG_US = 4_000;
+const MIN_SLOW_US = 4_000;
 /** The answers of one stalled copy end within this. */
 const TOGETHER_US = 2_000;
-const MOST_STALLS = 12;
+const MAX_STALLS = 12;
 
 const tookUs = ({ atUs, queuedUs }: Late): Micros => atUs - queuedUs;
 
@@ -41,7 +41,7 @@ export function answersPlot(
   const known = shown.filter(({ returned }) => returned.timeUs <= nowUs);
   const drawn = thinned(shown, ({ acks, queuedUs }) => (acks.at(-1)?.atUs ?? 0) - queuedUs);
   const halfUs = median(known, ({ waitedUs }) => waitedUs);
-  const longUs = Math.max(LEAST_LONG_US, LONG_TIMES * (halfUs ?? 0));
+  const longUs = Math.max(MIN_SLOW_US, LONG_TIMES * (halfUs ?? 0));
   const late = drawn.flatMap(lateOf);
   const stalls = stallsIn(late, longUs);
   const commits = drawn.map(({ queuedUs, waitedUs }): Mark2 => [queuedUs, msOf(waitedUs)]);
@@ -109,7 +109,7 @@ function stallsIn(late: readonly Late[], longUs: Micros): readonly Late[] {
       return isLong && !isWith(all[i - 1]) && isWith(all[i + 1]);
     }),
   );
-  return firsts.sort((a, b) => tookUs(b) - tookUs(a)).slice(0, MOST_STALLS);
+  return firsts.sort((a, b) => tookUs(b) - tookUs(a)).slice(0, MAX_STALLS);
 }
 
 function findingOf(

@@ -22,15 +22,15 @@ interface Axis {
 }
 
 /** The least round step of which no more than so many fit into a length. */
-export function roundStep(length: number, most: number): number {
-  const unit = 10 ** Math.floor(Math.log10(Math.max(length, 1e-6) / most));
-  return unit * ([1, 2, 5].find((each) => length / (each * unit) <= most) ?? 10);
+export function roundStep(length: number, maxTicks: number): number {
+  const unit = 10 ** Math.floor(Math.log10(Math.max(length, 1e-6) / maxTicks));
+  return unit * ([1, 2, 5].find((each) => length / (each * unit) <= maxTicks) ?? 10);
 }
 
 /** An axis from nothing to a round number at or above the highest of some values. */
-export function axisFromZero(values: Iterable<number>, least: number, most: number): Axis {
-  const highest = Math.max(least, max(values) ?? 0);
-  const step = roundStep(highest, most);
+export function axisFromZero(values: Iterable<number>, minTop: number, maxTicks: number): Axis {
+  const highest = Math.max(minTop, max(values) ?? 0);
+  const step = roundStep(highest, maxTicks);
   const count = Math.ceil(highest / step - 1e-9);
   return { domain: [0, count * step], ticks: range(count + 1).map((i) => i * step) };
 }

@@ -149,7 +149,7 @@ function drawMarks(
   }
 }
 
-const MOST_NOTES = 5;
+const MAX_ANNOTATIONS = 5;
 
 function drawNotes(pen: Pen, { notes = [] }: Panel, { time, x, w }: Chart, y: Scale): void {
   const taken: Rect[] = [];
@@ -163,7 +163,7 @@ function drawNotes(pen: Pen, { notes = [] }: Panel, { time, x, w }: Chart, y: Sc
       widthPx + 6,
       16,
     );
-    if (taken.length === MOST_NOTES || taken.some((other) => overlaps(other, box))) continue;
+    if (taken.length === MAX_ANNOTATIONS || taken.some((other) => overlaps(other, box))) continue;
     taken.push(box);
     pen.text(`note ${taken.length}`, text, box.x, box.y + 12, {
       face: 'name',

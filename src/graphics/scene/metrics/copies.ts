@@ -18,7 +18,7 @@ export function copiesPlot(
 ): Plot {
   const shown = samplesIn(metrics.copies, range);
   const now = shown.findLast(({ at }) => at.timeUs <= nowUs) ?? shown[0];
-  const most = Math.max(6, ...shown.map(({ copies }) => copies));
+  const maxSegments = Math.max(6, ...shown.map(({ copies }) => copies));
   const changes = shown.map(
     ({ at, healthy }): Mark2 => [Math.max(range.fromUs, at.timeUs), healthy],
   );
@@ -37,8 +37,8 @@ export function copiesPlot(
     panels: [
       {
         unit: '',
-        domain: [0, most + 0.6],
-        ticks: [0, 2, 4, 6].filter((tick) => tick <= most),
+        domain: [0, maxSegments + 0.6],
+        ticks: [0, 2, 4, 6].filter((tick) => tick <= maxSegments),
         guides: [
           { value: write, label: `write: ${write}` },
           { value: read, label: `read: ${read}` },

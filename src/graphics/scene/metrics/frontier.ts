@@ -139,11 +139,11 @@ function lsnAxis(from: number, to: number) {
 function findingOf(samples: readonly FrontierSample[]): string {
   const last = samples.at(-1);
   if (!last) return 'No writes in this time range';
-  const most = max(samples, openOf) ?? 0;
+  const maxInFlight = max(samples, openOf) ?? 0;
   const now = openOf(last);
   return now === 0
-    ? `All redo records are durable. At most ${formatCount(most, 'was', 'were')} in flight at once`
-    : `${formatCount(now, 'redo record is', 'redo records are')} in flight. The maximum was ${formatNumber(most)}`;
+    ? `All redo records are durable. At most ${formatCount(maxInFlight, 'was', 'were')} in flight at once`
+    : `${formatCount(now, 'redo record is', 'redo records are')} in flight. The maximum was ${formatNumber(maxInFlight)}`;
 }
 
 function saysOf(sample: FrontierSample): string {

@@ -65,6 +65,6 @@ function marksOf(id: string, index: number, samples: readonly LagSample[]): read
 function findingOf(samples: readonly LagSample[]): string {
   if (samples.length === 0) return 'No replica lag was measured in this time range';
   const half = median(samples, ({ lagUs }) => lagUs) ?? 0;
-  const most = max(samples, ({ lagUs }) => lagUs) ?? 0;
-  return `Replica lag: median ${lengthText(half)}, max ${lengthText(most)}`;
+  const maxUs = max(samples, ({ lagUs }) => lagUs) ?? 0;
+  return `Replica lag: median ${lengthText(half)}, max ${lengthText(maxUs)}`;
 }

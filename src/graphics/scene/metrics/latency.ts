@@ -9,7 +9,7 @@ import { commitsIn, type TimeRange, thinned } from './range.ts';
 /** Commits that the lines look back upon. */
 const WINDOW = 100;
 /** The lines turn at most so often. */
-const MOST_TURNS = 80;
+const MAX_LINE_POINTS = 80;
 
 const LINES: readonly { readonly part: number; readonly label: string; readonly ink: PlotInk }[] = [
   { part: 0.5, label: 'median', ink: 'median' },
@@ -101,21 +101,21 @@ const quantiles = (commits: readonly CommitMetric[]): readonly number[] => {
 const LONG = 3;
 
 function findingOf(commits: readonly CommitMetric[], open: readonly Mark2[]): string {
-  const [half = 0, , most = 0] = quantiles(commits);
+  const [half = 0, , p99Ms = 0] = quantiles(commits);
   const longest = Math.max(0, ...open.map(([, ms]) => ms));
-  if (longest > Math.max(1, LONG * most)) {
+  if (longest > Math.max(1, LONG * p99Ms)) {
     const who = formatCount(open.length, 'commit is', 'commits are');
     return `${who} waiting, the oldest for ${lengthText(longest * 1_000)}`;
   }
   if (commits.length === 0) return 'No commits in this time range';
   if (commits.length === 1) return `The only commit took ${figure(half)} ms`;
-  return `Commit latency: median ${figure(half)} ms, p99 ${figure(most)} ms`;
+  return `Commit latency: median ${figure(half)} ms, p99 ${figure(p99Ms)} ms`;
 }
 
 /** The three figures at moments spread over what is shown, each over the commits before it. */
 function trailing(all: readonly CommitMetric[], shown: readonly CommitMetric[]) {
   const first = shown[0] ? all.indexOf(shown[0]) : 0;
-  const stride = Math.max(1, Math.ceil(shown.length / MOST_TURNS));
+  const stride = Math.max(1, Math.ceil(shown.length / MAX_LINE_POINTS));
   const last = shown.length - 1;
   return shown.flatMap((commit, i) => {
     if (i % stride !== 0 && i !== last) return [];

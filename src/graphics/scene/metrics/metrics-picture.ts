@@ -62,7 +62,7 @@ export function metricsPicture(
 }
 
 const COLUMN_PX = 320;
-const LEAST_HEIGHT_PX = 170;
+const MIN_CHART_HEIGHT_PX = 170;
 const BILL_LINE_PX = 18;
 
 /** The lines below a sheet of charts, wrapped to its width. */
@@ -85,8 +85,8 @@ export function chartSheet(charted: Charted, room: Room, look?: MetricsLook): Pi
   const billPx = bill.length > 0 ? 8 + bill.length * BILL_LINE_PX : 0;
   const w = (room.widthPx + GAP_PX) / columns - GAP_PX;
   const fitsPx = (room.heightPx - billPx + GAP_PX) / rows - GAP_PX;
-  const h = look ? fitsPx : Math.max(LEAST_HEIGHT_PX, fitsPx);
-  const size = w < COLUMN_PX * 0.75 || h < LEAST_HEIGHT_PX * 0.7 ? 'small' : 'titled';
+  const h = look ? fitsPx : Math.max(MIN_CHART_HEIGHT_PX, fitsPx);
+  const size = w < COLUMN_PX * 0.75 || h < MIN_CHART_HEIGHT_PX * 0.7 ? 'small' : 'titled';
   const charts = plots.map((plot, i) => {
     const box = rect((i % columns) * (w + GAP_PX), Math.floor(i / columns) * (h + GAP_PX), w, h);
     return chartIn(plot, range, box, size);

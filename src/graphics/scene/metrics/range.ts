@@ -19,7 +19,7 @@ export const SPANS = [
 
 /** So many commits fill a chart in which each still has a bar of its own. */
 const ENOUGH = 32;
-const LEAST_US = 5_000;
+const MIN_RANGE_US = 5_000;
 /** What stays free after the newest moment. */
 const ROOM = 0.04;
 
@@ -35,8 +35,8 @@ export function timeRange(metrics: Metrics, times: Times, span: RangeLength): Ti
   const { nowUs, edgeUs } = times;
   const { fromUs } = metrics;
   if (lengthUs === 'all') {
-    const most = Math.max(LEAST_US, edgeUs - fromUs);
-    return { fromUs, toUs: fromUs + most * (1 + ROOM), knownUs: edgeUs };
+    const totalUs = Math.max(MIN_RANGE_US, edgeUs - fromUs);
+    return { fromUs, toUs: fromUs + totalUs * (1 + ROOM), knownUs: edgeUs };
   }
   const newest = edgeUs + lengthUs * ROOM;
   const isNear = nowUs >= newest - lengthUs;
@@ -50,7 +50,7 @@ function autoUs({ commits, fromUs }: Metrics, { nowUs, edgeUs }: Times): number 
   const first = commits[upTo - ENOUGH];
   const sinceUs = first ? nowUs - first.queuedUs : nowUs - fromUs;
   const found = SPANS.find((span) => span >= sinceUs);
-  return found ?? (edgeUs - fromUs > 0 ? 'all' : LEAST_US);
+  return found ?? (edgeUs - fromUs > 0 ? 'all' : MIN_RANGE_US);
 }
 
 const byReturn = bisector((commit: Metrics['commits'][number]) => commit.returned.timeUs);
@@ -76,11 +76,11 @@ export function samplesIn<S extends { readonly at: { readonly timeUs: number } }
 }
 
 /** More than this no chart draws of anything. */
-const MOST = 300;
+const MAX_POINTS = 300;
 
 /** At most so many, spread evenly: of each run of neighbours the one with the highest value. */
 export function thinned<S>(all: readonly S[], heightOf: (each: S) => number): readonly S[] {
-  const run = Math.ceil(all.length / MOST);
+  const run = Math.ceil(all.length / MAX_POINTS);
   if (run <= 1) return all;
   const kept: S[] = [];
   for (let i = 0; i < all.length; i += run) {

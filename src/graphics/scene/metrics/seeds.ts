@@ -15,7 +15,7 @@ export interface Seeds {
 }
 
 /** The scale of a chart grows no more than so many times to show what other seeds did. */
-const MOST_GROWTH = 3;
+const MAX_AXIS_GROWTH = 3;
 
 /** The charts with what other seeds did laid upon those that show lengths of time. */
 export const withSeeds = (plots: readonly Plot[], seeds: Seeds): readonly Plot[] =>
@@ -42,7 +42,8 @@ function bandsOf(id: Plot['id'], { waits, quorums, lags }: SeedSummary): readonl
 function overlaid(panel: Panel, bands: readonly Band[]): Panel {
   const [, top] = panel.domain;
   const highest = Math.max(0, ...bands.map(({ p95Us }) => msOf(p95Us)));
-  const axis = highest > top ? axisFromZero([Math.min(highest, MOST_GROWTH * top)], 0.5, 4) : {};
+  const axis =
+    highest > top ? axisFromZero([Math.min(highest, MAX_AXIS_GROWTH * top)], 0.5, 4) : {};
   const parts = unbroken(bands);
   const lines = parts.map((part) => lineOf(part, part === parts.at(-1) ? 'seeds' : null));
   return { ...panel, ...axis, marks: [...parts.map(shadeOf), ...panel.marks, ...lines] };
@@ -82,8 +83,8 @@ function findingOf(id: Plot['id'], { summary, count }: Seeds): string | null {
   const { waits, lags, acks } = summary;
   if ((id === 'answers' || id === 'latency') && waits.all) {
     const { p50Us, p95Us, p99Us } = waits.all;
-    const [half, most, nearlyAll] = [p50Us, p95Us, p99Us].map((us) => figure(msOf(us)));
-    return `Over ${of}: median ${half} ms, p95 ${most} ms, p99 ${nearlyAll} ms`;
+    const [half, p95, nearlyAll] = [p50Us, p95Us, p99Us].map((us) => figure(msOf(us)));
+    return `Over ${of}: median ${half} ms, p95 ${p95} ms, p99 ${nearlyAll} ms`;
   }
   if (id === 'lag' && lags.all) {
     const { p50Us, p95Us } = lags.all;

@@ -31,12 +31,12 @@ export interface Axis {
 const PAD_US = 60;
 /** Idle time up to this long is shown as it is; longer, it shrinks slowly to the least. */
 const PLAIN_PX = 56;
-const LEAST_PX = 30;
+const MIN_COLLAPSED_PX = 30;
 const SHRINK = 0.25;
 
 /** How much room idle time gets: continuous in `px`, so that nothing jumps while it lasts. */
 const foldedPx = (px: number): number =>
-  px <= PLAIN_PX ? px : Math.max(LEAST_PX, PLAIN_PX - (px - PLAIN_PX) * SHRINK);
+  px <= PLAIN_PX ? px : Math.max(MIN_COLLAPSED_PX, PLAIN_PX - (px - PLAIN_PX) * SHRINK);
 
 /** Where an axis is being built: what was added, and where the next stretch begins. */
 interface Building {

@@ -2,7 +2,7 @@ import type { LocalEvent, SentMessage } from '../../../analysis/history/messages
 import { rect } from '../drawing/geometry.ts';
 import type { Spot } from '../drawing/picture.ts';
 import { lineOf, type MessageLine } from './lines.ts';
-import { LEAST_RUN, runsOf } from './marks.ts';
+import { MIN_PILL_EVENTS, runsOf } from './marks.ts';
 import { actorWords, messageWords, runWords } from './message-words.ts';
 import type { SpacetimePlan } from './seen.ts';
 
@@ -57,7 +57,7 @@ function markAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
   if (!run || !event) return null;
   return {
     id: `e${event.id}`,
-    name: runWords(plan.view, run.events.length >= LEAST_RUN ? run.events : [event]),
+    name: runWords(plan.view, run.events.length >= MIN_PILL_EVENTS ? run.events : [event]),
     stands: eventSubject(event),
     ...rect(px, py, 1, 1),
   };
@@ -65,11 +65,11 @@ function markAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
 
 function lineAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
   let nearest: SentMessage | null = null;
-  let leastPx = NEAR_PX;
+  let nearestPx = NEAR_PX;
   for (const seen of plan.messages) {
     const awayPx = distancePx(lineOf(plan, seen), px, py);
-    if (awayPx >= leastPx) continue;
-    leastPx = awayPx;
+    if (awayPx >= nearestPx) continue;
+    nearestPx = awayPx;
     nearest = seen.message;
   }
   return nearest === null ? null : messageSpot(plan, nearest, px, py);

@@ -9,7 +9,7 @@ import { eventLabel } from './event-labels.ts';
 import { lineOf } from './lines.ts';
 import type { SeenMessage, SpacetimePlan } from './seen.ts';
 
-const MOST = 8;
+const MAX_LABELS = 8;
 /** From here on: what is lost or slow, goes down or changes hands. */
 const MATTERS = 7;
 /** What is selected or pointed at comes before all else. */
@@ -24,8 +24,8 @@ export function drawMarkLabels(pen: Pen, plan: SpacetimePlan, taken: readonly Re
   );
   if (wishes.length === 0) return;
   const obstacles = [...taken, ...heads(plan)];
-  const least = plan.look.labels === 'few' ? MATTERS : 0;
-  const rules = { most: MOST, least, repeats: true };
+  const minPriority = plan.look.labels === 'few' ? MATTERS : 0;
+  const rules = { maxLabels: MAX_LABELS, minPriority, repeats: true };
   const placed = placeLabels(wishes, area, obstacles, pen.measure, rules);
   for (const { wish, x, y, box } of placed) {
     pen.rect(`paper ${wish.id}`, 'label', box, 2, { fill: pen.ink.band }, 0.85);

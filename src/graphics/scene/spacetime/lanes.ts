@@ -36,7 +36,7 @@ export interface Lanes {
 type Draft = Omit<Lane, 'y'>;
 
 /** Replicas beyond these stand with the others. */
-const MOST_REPLICAS = 4;
+const MAX_REPLICAS = 4;
 const ZONES_APART_PX = 8;
 /** The lane of the others, and the clients' distance from the writer, in steps. */
 const OTHERS = 0.6;
@@ -50,7 +50,7 @@ export function lanesOf(view: ClusterView, group: number | 'all', heightPx: numb
   const writer = recoveringIn(view) ?? writerOf(view) ?? view.instances[0];
   const members =
     group === 'all' && view.groups.length > 1 ? hostLanes(view) : memberLanes(view, group);
-  const others = view.instances.filter((each) => each !== writer).slice(0, MOST_REPLICAS);
+  const others = view.instances.filter((each) => each !== writer).slice(0, MAX_REPLICAS);
   const at = view.zones.findIndex(({ az }) => az === writer?.az);
   const zones: readonly string[] = [-1, 0, 1].map(
     (by) => view.zones.at((at + by) % view.zones.length)?.az ?? '',

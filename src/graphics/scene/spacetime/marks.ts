@@ -19,7 +19,7 @@ export interface EventStreak {
 }
 
 /** From so many on, a run is one pill. */
-export const LEAST_RUN = 3;
+export const MIN_PILL_EVENTS = 3;
 
 /** The deeds of each lane in runs of the same kind with no message of that lane and no other deed between. */
 export function runsOf({
@@ -135,7 +135,7 @@ export function drawLaneMarks(pen: Pen, plan: SpacetimePlan): readonly Pill[] {
     if (first === undefined || isRoutine(first)) continue;
     const strength = Math.max(...run.events.map((event) => eventStrength(plan, event)));
     pen.for(`e${first.id}`, strength, () => {
-      const box = run.events.length >= LEAST_RUN ? drawPill(pen, plan, run, pills) : null;
+      const box = run.events.length >= MIN_PILL_EVENTS ? drawPill(pen, plan, run, pills) : null;
       if (box) pills.push({ run, box });
       else for (const event of run.events) drawMark(pen, plan, { event, lane: run.lane });
     });

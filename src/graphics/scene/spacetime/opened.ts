@@ -29,7 +29,7 @@ export function pillAt(
   return { id: `${PREFIX}${nameOfRun(pill)}`, name, stands: null, ...pill.box };
 }
 
-const MOST_ROWS = 8;
+const MAX_ROWS = 8;
 const ROW_PX = 17;
 const PAD_PX = 9;
 
@@ -38,10 +38,13 @@ export function drawOpened(pen: Pen, plan: SpacetimePlan, pills: readonly Pill[]
   const pill = pills.find((each) => nameOfRun(each) === plan.look.opened);
   if (pill === undefined) return;
   const { events } = pill.run;
-  const rows = events.slice(0, MOST_ROWS).map(({ atUs, says }) => `${momentText(atUs)}  ${says}`);
-  if (events.length > MOST_ROWS) rows.push(`and ${events.length - MOST_ROWS} more`);
-  const most = plan.widthPx - plan.leftPx - 2 * PAD_PX - 8;
-  const wide = Math.min(most, Math.max(...rows.map((row) => pen.measure(row, faces.dense.font))));
+  const rows = events.slice(0, MAX_ROWS).map(({ atUs, says }) => `${momentText(atUs)}  ${says}`);
+  if (events.length > MAX_ROWS) rows.push(`and ${events.length - MAX_ROWS} more`);
+  const maxWidth = plan.widthPx - plan.leftPx - 2 * PAD_PX - 8;
+  const wide = Math.min(
+    maxWidth,
+    Math.max(...rows.map((row) => pen.measure(row, faces.dense.font))),
+  );
   const [w, h] = [wide + 2 * PAD_PX, rows.length * ROW_PX + 2 * PAD_PX - 4];
   const x = clamp(pill.box.x, plan.leftPx + 4, plan.widthPx - w - 4);
   const y = clamp(pill.box.y + pill.box.h + 4, 4, Math.max(4, plan.heightPx - h - 4));

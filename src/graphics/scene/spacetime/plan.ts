@@ -19,8 +19,8 @@ import type {
 
 /** What is seen at once when nobody has chosen a scale: a write from its statement to its last answer. */
 const USUAL_MS = 2.5;
-export const LEAST_PX_PER_MS = 0.5;
-export const MOST_PX_PER_MS = 4_000;
+export const MIN_PX_PER_MS = 0.5;
+export const MAX_PX_PER_MS = 4_000;
 const TIMES_PX = 40;
 /** Free behind the present moment, for what has just arrived. */
 const AHEAD_PX = 40;
@@ -39,11 +39,11 @@ export function spacetimePlan(
   const pxPerMs = look.pxPerMs ?? (insidePx - AHEAD_PX) / USUAL_MS;
   const span = { fromUs: beginOf(telling), toUs: look.nowUs };
   const axis = axisOf(telling.stirs, span, pxPerMs / 1_000, look.folds);
-  const mostPx = Math.max(0, axis.lengthPx + AHEAD_PX - insidePx);
+  const maxScrollPx = Math.max(0, axis.lengthPx + AHEAD_PX - insidePx);
   const scrollPx = clamp(
-    look.endUs === null ? mostPx : axis.pxOf(look.endUs) - insidePx,
+    look.endUs === null ? maxScrollPx : axis.pxOf(look.endUs) - insidePx,
     0,
-    mostPx,
+    maxScrollPx,
   );
   const fromUs = axis.usAt(scrollPx);
   const toUs = Math.min(look.nowUs, axis.usAt(scrollPx + insidePx));

@@ -31,13 +31,13 @@ function subjectOf({ page, last }: FlightView): ThingRef | null {
 /** The message nearest to a point of the stage, if one is near enough to be meant. */
 export function messageAt(scene: Scene, view: ClusterView, px: number, py: number): Spot | null {
   let nearest: Spot | null = null;
-  let leastPx = REACH_PX;
+  let nearestPx = REACH_PX;
   for (const item of scene.front) {
     const at = placeOf(item);
     const flight = at && view.flights.find(({ id }) => String(id) === item.of);
-    const awayPx = at ? Math.hypot(at.x - px, at.y - py) : leastPx;
-    if (!at || !flight || awayPx >= leastPx) continue;
-    leastPx = awayPx;
+    const awayPx = at ? Math.hypot(at.x - px, at.y - py) : nearestPx;
+    if (!at || !flight || awayPx >= nearestPx) continue;
+    nearestPx = awayPx;
     const { id, kind } = flight;
     nearest = { id: String(id), name: kind, stands: subjectOf(flight), ...rect(at.x, at.y, 1, 1) };
   }

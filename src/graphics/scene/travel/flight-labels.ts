@@ -33,7 +33,7 @@ const MATTERS = 60;
 /** Writes and their answers say what they are by their shape; other kinds come to this much. */
 const RARE = 34;
 
-const ANCHORS_AT_MOST = 3;
+const MAX_ANCHORS = 3;
 
 const textOf = ({ kind, label, first, last, count }: FlightView): string =>
   kind === 'refusal'
@@ -75,7 +75,7 @@ function wishOf(bundles: readonly Bundle[], look: Look, ink: Shades): LabelWish 
   const text = lost ? `${textOf(flight)} lost` : textOf(flight);
   const anchors = [...bundles]
     .sort((a, b) => b.route.length - a.route.length || a.flight.id - b.flight.id)
-    .slice(0, ANCHORS_AT_MOST)
+    .slice(0, MAX_ANCHORS)
     .map(({ at }) => at);
   return {
     id: bundleKey(flight),
@@ -121,11 +121,11 @@ export function drawFlightLabels(
   look: Look,
   also: readonly Rect[],
 ): void {
-  const least = look.labels === 'few' ? MATTERS : RARE;
+  const minPriority = look.labels === 'few' ? MATTERS : RARE;
   const groups = new Map<string, Bundle[]>();
   for (const bundle of bundles) {
     const { flight } = bundle;
-    const named = priorityOf(flight, look) >= least && isLit(flight, look);
+    const named = priorityOf(flight, look) >= minPriority && isLit(flight, look);
     if (!named || (look.lod > 0 && !pointedAt(flight, look.selection))) continue;
     const key = bundleKey(flight);
     const same = groups.get(key);
@@ -141,7 +141,7 @@ export function drawFlightLabels(
   const glyphBoxes = bundles.map(({ at }) => rect(at.x - 7, at.y - 7, 14, 14));
   const obstacles = [...standing(layout), ...also, ...glyphBoxes, ...bundles.map(behind)];
   const area = rect(2, 2, widthPx - 4, heightPx - 4);
-  const placed = placeLabels(wishes, area, obstacles, pen.measure, { least });
+  const placed = placeLabels(wishes, area, obstacles, pen.measure, { minPriority });
   for (const { wish, x, y, box } of placed) {
     pen.for(`label ${wish.id}`, 1, () => {
       pen.rect('ground', 'mark', box, 3, { fill: pen.ink.band }, 0.78);

@@ -19,7 +19,7 @@ export interface Staging {
   readonly below: Route;
 }
 
-const PAGE = { least: 100, most: 160 } as const;
+const PAGE = { min: 100, max: 160 } as const;
 const STACK = 164;
 const TALLEST = 164;
 const GAP = 18;
@@ -35,7 +35,7 @@ function inZone(own: Rect, inlet: number): Boxes {
   const h = Math.min(own.h, TALLEST);
   const area = rect(own.x, own.y + Math.round((own.h - h) / 2), own.w, h);
   const rest = inset(area, 6, 4);
-  const w = Math.round(clamp(rest.w * 0.46, PAGE.least, PAGE.most));
+  const w = Math.round(clamp(rest.w * 0.46, PAGE.min, PAGE.max));
   const x = Math.round(clamp(inlet - w / 2, rest.x, right(rest) - w));
   const page = rect(x, rest.y, w, rest.h);
   const toRight = right(rest) - right(page) >= x - rest.x;
@@ -49,12 +49,12 @@ function inZone(own: Rect, inlet: number): Boxes {
 function inTheOpen(own: Rect, inlet: number, stage: Rect): Boxes {
   const h = Math.min(own.h + 6, TALLEST);
   const y = own.y + Math.round((own.h - h) / 2);
-  const w = Math.min(PAGE.most, Math.round(stage.w * 0.46));
+  const w = Math.min(PAGE.max, Math.round(stage.w * 0.46));
   const beside = Math.min(STACK, stage.w - w - GAP);
   const toRight = inlet + w / 2 + GAP + beside <= right(stage) || inlet < stage.x + stage.w / 2;
-  const least = toRight ? stage.x : stage.x + beside + GAP;
-  const most = right(stage) - w - (toRight ? GAP + beside : 0);
-  const page = rect(Math.round(clamp(inlet - w / 2, least, most)), y + 4, w, h - 8);
+  const minX = toRight ? stage.x : stage.x + beside + GAP;
+  const maxX = right(stage) - w - (toRight ? GAP + beside : 0);
+  const page = rect(Math.round(clamp(inlet - w / 2, minX, maxX)), y + 4, w, h - 8);
   const x = toRight ? right(page) + GAP : page.x - GAP - beside;
   const stack = rect(x, page.y, beside, page.h);
   const start = Math.min(page.x, x) - 6;

@@ -77,7 +77,7 @@ export const between = (from: Sight, to: Sight, share: number): readonly Passage
 ];
 
 /** Less is no way to go. */
-const LEAST_PX = 8;
+const MIN_MOVE_PX = 8;
 
 /** Whether anything that both pictures show stands elsewhere in the later one, or there is nothing in common. */
 export function hasMoved(before: Sight['places'], now: Sight['places']): boolean {
@@ -87,7 +87,7 @@ export function hasMoved(before: Sight['places'], now: Sight['places']): boolean
     shared.some(([name, place]) => {
       const [a, b] = [centre(before[name] ?? place), centre(place)];
       const grown = Math.abs(sizeOf(before[name] ?? place) - sizeOf(place));
-      return Math.hypot(a.x - b.x, a.y - b.y) + grown > LEAST_PX;
+      return Math.hypot(a.x - b.x, a.y - b.y) + grown > MIN_MOVE_PX;
     })
   );
 }

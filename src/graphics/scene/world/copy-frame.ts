@@ -38,7 +38,7 @@ const PHONE = {
   pages: { x: 195, y: 128, w: 344, h: 256 },
 };
 /** Letters, what has them, and the small hexagon get no smaller. */
-const LEAST = { name: 22, group: 20, sheet: 168 };
+const MIN_SIZE_PX = { name: 22, group: 20, sheet: 168 };
 /** Below the log stand its numbers, and above it its changes. */
 const NUMBERS_PX = 58;
 const CHANGES_PX = 32;
@@ -49,13 +49,13 @@ export function copyFrame(room: QuestionRoom, hasReader: boolean): CopyFrame {
   const { edge, top, log, radius, name, group, sheet, pages } = narrow ? PHONE : WIDE;
   const { y } = at(0, top);
   const logY = Math.min(at(0, log).y, wordsY - NUMBERS_PX);
-  const above = (of: Rect, leastW: number): Rect => {
+  const above = (of: Rect, minW: number): Rect => {
     const from = at(of.x, of.y);
-    const w = Math.max(leastW, of.w * k);
+    const w = Math.max(minW, of.w * k);
     return { x: from.x - w / 2, y: from.y, w, h: Math.min(of.h * k, logY - CHANGES_PX - from.y) };
   };
-  const size = Math.round(Math.max(LEAST.name, name.size * k));
-  const r = Math.max(LEAST.group, group.r * k);
+  const size = Math.round(Math.max(MIN_SIZE_PX.name, name.size * k));
+  const r = Math.max(MIN_SIZE_PX.group, group.r * k);
   const aside = Math.max(group.x * k, r + radius);
   const reader = narrow
     ? boxAround({ x: widthPx - edge - 48, y: y + 4 }, 88, 28)
@@ -68,7 +68,7 @@ export function copyFrame(room: QuestionRoom, hasReader: boolean): CopyFrame {
       narrow && hasReader
         ? { x: edge + aside, y: y + name.y * k + size + r + 12, r }
         : { x: widthPx - edge - aside, y: y + Math.max(group.y * k, r + 8), r },
-    sheet: above(sheet, LEAST.sheet),
+    sheet: above(sheet, MIN_SIZE_PX.sheet),
     pages: above(pages, 0),
     reader: hasReader ? reader : null,
     logY,

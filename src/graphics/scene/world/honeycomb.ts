@@ -49,8 +49,8 @@ function rowWithin(large: Hexagon, r: number, n: number, halfPx: number): Row {
 
 /** Hexagons of one size that fill the room, whatever their number. */
 function filled({ top, wordsY, widthPx }: QuestionRoom, large: Hexagon, r: number): Cells {
-  const most = Math.floor(((wordsY - top) / 2 - MARGIN_PX - r) / (1.5 * r));
-  const numbers = Array.from({ length: 2 * most + 1 }, (_, i) => i - most);
+  const maxRow = Math.floor(((wordsY - top) / 2 - MARGIN_PX - r) / (1.5 * r));
+  const numbers = Array.from({ length: 2 * maxRow + 1 }, (_, i) => i - maxRow);
   const clear = large.r * CLEAR + r;
   const gap = numbers.flatMap((n) => {
     const dy = Math.abs(1.5 * r * n);
@@ -96,27 +96,27 @@ export function honeycombIn(room: QuestionRoom, count: number): Honeycomb {
   if (known?.count === count) return known;
   const { widthPx, top, wordsY, narrow, k } = room;
   const large = { x: widthPx / 2, y: (top + wordsY) / 2, r: (narrow ? 76 : 116) * k };
-  let [least, most] = [0.5, large.r];
+  let [low, high] = [0.5, large.r];
   for (let i = 0; i < HALVINGS; i++) {
-    const r = (least + most) / 2;
-    if (cellCount(filled(room, large, r)) >= count) least = r;
-    else most = r;
+    const r = (low + high) / 2;
+    if (cellCount(filled(room, large, r)) >= count) low = r;
+    else high = r;
   }
-  const cells = filled(room, large, least);
+  const cells = filled(room, large, low);
   const rows = trimmed(cells, count);
-  const area = areaOf(rows, large.x, least);
-  const last = areaOf(rows.slice(-1), large.x, least);
+  const area = areaOf(rows, large.x, low);
+  const last = areaOf(rows.slice(-1), large.x, low);
   const comb = {
     large,
     freeR: large.r * CLEAR,
-    r: least,
+    r: low,
     count,
     area,
     over: [
       { ...last, x: area.x, w: last.x - area.x },
       { ...last, x: right(last), w: right(area) - right(last) },
     ],
-    gap: outlineOf(cells.gap, large.x, least),
+    gap: outlineOf(cells.gap, large.x, low),
   };
   made.set(room, comb);
   return comb;

@@ -28,7 +28,7 @@ interface Stretch extends Pick<LogRuler, 'y' | 'left' | 'right' | 'records' | 'a
 /** Left free for what comes next. */
 const NEXT = 2;
 /** Ticks that are closer are left out. */
-const LEAST_PX = 5;
+const MIN_TICK_GAP_PX = 5;
 
 /** A ruler that reaches back far enough; it grows in leaps, so that it seldom moves. */
 export function logRuler({ since, fits, ...log }: Stretch): LogRuler {
@@ -52,7 +52,7 @@ export const barOf = ({ step, k }: LogRuler): { readonly w: number; readonly h: 
 export function drawRuler(pen: Pen, ruler: LogRuler): void {
   const { ink } = pen;
   const { y, left, right, step, first, records, ahead, k } = ruler;
-  const every = Math.ceil(LEAST_PX / step);
+  const every = Math.ceil(MIN_TICK_GAP_PX / step);
   const held: number[] = [];
   const behindGap: number[] = [];
   const free: number[] = [];

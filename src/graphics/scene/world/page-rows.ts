@@ -30,14 +30,14 @@ export function outlineOf({ ink }: Pen, is: PageLook['is'], k: number): Stroke {
 }
 
 /** Letters get no smaller. */
-const LEAST_PITCH = 14;
-const MOST_LINES = 8;
+const MIN_ROW_HEIGHT_PX = 14;
+const MAX_ROWS = 8;
 
 const headOf = (box: Rect): number => Math.max(earOf(box), box.h * 0.165);
 
 /** So many rows can be read there. */
 export const linesIn = (box: Rect): number =>
-  Math.min(MOST_LINES, Math.floor((box.h * 0.96 - headOf(box)) / LEAST_PITCH));
+  Math.min(MAX_ROWS, Math.floor((box.h * 0.96 - headOf(box)) / MIN_ROW_HEIGHT_PX));
 
 /** Where the rows of a page are. */
 export function lineRects(box: Rect, count: number): readonly Rect[] {
@@ -63,8 +63,8 @@ export function drawPage(pen: Pen, box: Rect, { title, lines, is }: PageLook): v
     room: box.w * 0.84 - pad,
   });
   const places = lineRects(box, lines.length);
-  const most = Math.min(21 * (box.h / 340), 0.072 * box.w, (places[0]?.h ?? 0) * 0.6);
-  const letters = Math.max(13, Math.round(most));
+  const maxFontPx = Math.min(21 * (box.h / 340), 0.072 * box.w, (places[0]?.h ?? 0) * 0.6);
+  const letters = Math.max(13, Math.round(maxFontPx));
   const keys = lines.map(({ key }) => pen.measure(key, sized('mono', letters, 600).font));
   const widest = Math.max(0, ...keys);
   const keyWidth = widest && Math.min(widest, box.w * 0.5) + letters * 0.7;

@@ -19,7 +19,7 @@ export interface QuestionRoom {
 const NARROW_PX = 600;
 const LOW_PX = 800;
 /** Larger than drawn only up to here: a picture on a large screen keeps its lines together. */
-const MOST = 1.4;
+const MAX_SCALE = 1.4;
 
 /** In a lecture hall the sentence takes so much of the height. */
 const HALL_SHARE = 0.24;
@@ -48,7 +48,7 @@ export function questionRoom(
   const under = narrow ? 356 : isLow ? 246 : 266;
   const below = { below: under, hall: HALL_SHARE * heightPx, beside: 0 }[words];
   const wordsY = Math.max(top + 120, heightPx - below);
-  const k = Math.min(widthPx / drawn.w, (wordsY - 6 - top) / (drawn.bottom - drawn.top), MOST);
+  const k = Math.min(widthPx / drawn.w, (wordsY - 6 - top) / (drawn.bottom - drawn.top), MAX_SCALE);
   const left = (widthPx - drawn.w * k) / 2;
   // A picture that is bounded by its width stands in the middle of its height.
   const above = top + (wordsY - 6 - top - (drawn.bottom - drawn.top) * k) / 2;

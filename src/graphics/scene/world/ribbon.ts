@@ -17,8 +17,8 @@ const ribbonWidth = interpolateNumber(0.3, 1);
 const sheetScale = interpolateNumber(0.75, 1.25);
 
 /** From one side to another: it leaves and comes at right angles. */
-export function ribbonRoute(from: Side, to: Side, leastPx: number): Route {
-  const bow = Math.max(leastPx, BOW * Math.hypot(to.x - from.x, to.y - from.y));
+export function ribbonRoute(from: Side, to: Side, minPx: number): Route {
+  const bow = Math.max(minPx, BOW * Math.hypot(to.x - from.x, to.y - from.y));
   return new Tracer()
     .to(from.x, from.y)
     .curve(polar(from.facing, bow, from), polar(to.facing, bow, to), to.x, to.y)

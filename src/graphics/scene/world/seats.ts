@@ -8,7 +8,7 @@ import type { QuestionRoom } from './question-room.ts';
 const APART_PX = 44;
 /** Closer together where there are many groups. */
 const CLOSER = 0.85;
-const LEAST_PX = 2;
+const MIN_SPACING_PX = 2;
 
 /** A place on a hexagon that stands on a point: so many sides clockwise from its top. */
 function onHexagon(origin: Point, r: number, sides: number): Point {
@@ -21,7 +21,7 @@ function seatsApart(
   px: number,
   comb: Honeycomb,
   room: QuestionRoom,
-  most: number,
+  maxCount: number,
 ): readonly Hexagon[] {
   const { large, freeR } = comb;
   const half = { w: room.widthPx / 2 - px / 2, h: (room.wordsY - room.top) / 2 - px / 2 };
@@ -29,7 +29,7 @@ function seatsApart(
   const farthest = reachOf(half.w, half.h);
   for (
     let r = freeR + px * 0.6;
-    r < farthest && seats.length < most;
+    r < farthest && seats.length < maxCount;
     r += (px * 2) / Math.sqrt(3)
   ) {
     const aside = Math.max(1, Math.round(r / px));
@@ -48,7 +48,7 @@ function seatsApart(
 export function seatsIn(comb: Honeycomb, room: QuestionRoom, count: number): readonly Hexagon[] {
   let px = APART_PX;
   let seats = seatsApart(px, comb, room, count);
-  while (seats.length < count && px > LEAST_PX) {
+  while (seats.length < count && px > MIN_SPACING_PX) {
     px *= CLOSER;
     seats = seatsApart(px, comb, room, count);
   }

@@ -39,11 +39,11 @@ export interface VolumeParts {
   /** The group that is held large. */
   readonly large: GroupView;
   /** So many groups there may be. */
-  readonly most: number;
+  readonly maxGroups: number;
 }
 
-export function volumeIn({ view, large, most }: VolumeParts, room: QuestionRoom): Volume {
-  const comb = honeycombIn(room, most - 1);
+export function volumeIn({ view, large, maxGroups }: VolumeParts, room: QuestionRoom): Volume {
+  const comb = honeycombIn(room, maxGroups - 1);
   const others = view.groups.filter((group) => group !== large);
   const seats = seatsIn(comb, room, others.length + 1);
   return {

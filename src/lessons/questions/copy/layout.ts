@@ -57,9 +57,9 @@ export function layoutOf(moment: Moment, room: QuestionRoom, sight: Sight): Copy
   const rebuild =
     view.rebuilds.find((each) => each.segment === sight.segment && each.page === sight.page) ??
     null;
-  const most = sight.page === null ? ROWS : linesIn(place.sheet);
+  const maxLines = sight.page === null ? ROWS : linesIn(place.sheet);
   const pages = sight.page === null ? copy.pages : [sight.page];
-  const shown = pages.map((no) => pageWords(copy.page(no), rebuild !== null, most));
+  const shown = pages.map((no) => pageWords(copy.page(no), rebuild !== null, maxLines));
   const first = sight.page === null ? undefined : shown[0]?.changes[0];
   return {
     ...place,

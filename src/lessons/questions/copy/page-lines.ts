@@ -101,21 +101,21 @@ function writtenBy({ stored, later }: CopiedPage): readonly (string | null)[] {
 function chosen(
   lines: readonly Line[],
   written: readonly (string | null)[],
-  most: number,
+  maxLines: number,
 ): readonly Line[] {
-  if (lines.length <= most) return lines;
+  if (lines.length <= maxLines) return lines;
   const rank = (line: Line, i: number): number =>
     (written.includes(line.id) ? lines.length : 0) + i;
   const ranks = lines.map(rank).toSorted((a, b) => b - a);
-  return lines.filter((line, i) => rank(line, i) >= (ranks[most - 1] ?? 0));
+  return lines.filter((line, i) => rank(line, i) >= (ranks[maxLines - 1] ?? 0));
 }
 
-/** A page as it is to be read, with `most` lines. */
-export function pageWords(page: CopiedPage, isAsked: boolean, most: number): PageWords {
+/** A page as it is to be read, with `maxLines` lines. */
+export function pageWords(page: CopiedPage, isAsked: boolean, maxLines: number): PageWords {
   const { no, stored, later, made } = page;
   const before = new Map(linesOf(stored).map((line) => [line.id, line]));
   const written = writtenBy(page);
-  const lines = chosen(linesOf(made), written, most);
+  const lines = chosen(linesOf(made), written, maxLines);
   const changes = later.map(({ lsn }, i): Change => {
     const line = lines.findIndex(({ id }) => id === written[i]);
     return { lsn, line: line < 0 ? null : line, isApplied: lsn <= made.lsn };

@@ -47,7 +47,7 @@ const liveliestPage = (moment: Moment, segment: SegmentId): PageNo | null =>
     const changes = (no: PageNo): number => copy.page(no).later.length;
     const [first = null, ...others] = copy.pages;
     return others.reduce(
-      (most, no) => (most !== null && changes(no) > changes(most) ? no : most),
+      (busiest, no) => (busiest !== null && changes(no) > changes(busiest) ? no : busiest),
       first,
     );
   });

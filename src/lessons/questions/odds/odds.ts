@@ -1,5 +1,5 @@
 import {
-  MOST_YEARS,
+  MAX_REPORTED_YEARS,
   oftenText,
   roughText,
 } from '../../../graphics/scene/experiments/quorum-words.ts';
@@ -37,7 +37,7 @@ function assumptions(chosen: readonly number[]): string {
 /** How many times safer six copies are, at least: one digit means something. */
 function timesSafer(chosen: readonly number[]): string {
   const { three, six } = risksFor(chosen);
-  const times = Math.min(1 / six, MOST_YEARS) * three;
+  const times = Math.min(1 / six, MAX_REPORTED_YEARS) * three;
   const digit = 10 ** Math.floor(Math.log10(times));
   return roughText(Math.floor(times / digit) * digit);
 }

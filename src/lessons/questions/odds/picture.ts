@@ -5,7 +5,7 @@ import { outlinePath } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import {
   everyText,
-  MOST_YEARS,
+  MAX_REPORTED_YEARS,
   oftenText,
 } from '../../../graphics/scene/experiments/quorum-words.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
@@ -22,7 +22,7 @@ import type { DrawMoment, Moment } from '../question.ts';
 import { risksFor } from './risks.ts';
 
 /** Larger ones name their copies, and these are nobody's in particular. */
-const MOST_R = 83;
+const MAX_HEXAGON_RADIUS_PX = 83;
 const LANDMARKS: readonly (readonly [years: number, name: string])[] = [
   [1, '1 year'],
   [4_500, 'first pyramids'],
@@ -63,10 +63,10 @@ function layout(moment: Moment, room: QuestionRoom): Years {
   // `scaleLog` would load d3-array, which is bundled with the workbench's panels.
   const decadeX = interpolateNumber(at(from, 0).x, at(from + decade, 0).x);
   const x = (years: number): number => decadeX(Math.log10(years));
-  const r = Math.min(MOST_R, (narrow ? 52 : 100) * k);
+  const r = Math.min(MAX_HEXAGON_RADIUS_PX, (narrow ? 52 : 100) * k);
   const fate = (name: string, slots: string, perYear: number): Fate => {
     // What is rarer than the ruler is long stands just beyond its last name.
-    const on = x(Math.min(1 / perYear, 1.4 * MOST_YEARS));
+    const on = x(Math.min(1 / perYear, 1.4 * MAX_REPORTED_YEARS));
     const hexagon = { x: clamp(on, r + 16, widthPx - r - 16), y: at(0, top).y, r };
     return { name, copies: copiesOf(name, slots), perYear, hexagon, at: { x: on, y: at(0, y).y } };
   };
@@ -99,7 +99,7 @@ function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: Question
 }
 
 /** Closer than this, one stroke cannot be told from the next: from there on each stands for many. */
-const LEAST_PX = 3;
+const MIN_TICK_GAP_PX = 3;
 
 /** Each loss under the weaker rule until the stronger one has its first. */
 function drawLosses(pen: Pen, { fates: [three, six], x, k }: Years): void {
@@ -108,8 +108,8 @@ function drawLosses(pen: Pen, { fates: [three, six], x, k }: Years): void {
   const top = y - 30 * Math.max(0.7, k);
   const strokes: number[] = [];
   let at = three.at.x;
-  for (let count = 2; at < six.at.x - LEAST_PX; count++) {
-    at = Math.max(x(count / three.perYear), at + LEAST_PX);
+  for (let count = 2; at < six.at.x - MIN_TICK_GAP_PX; count++) {
+    at = Math.max(x(count / three.perYear), at + MIN_TICK_GAP_PX);
     strokes.push(at, y - 1, at, top);
   }
   pen.lines('losses', 'mark', strokes, { stroke: pen.ink.fail, width: 1.75 });

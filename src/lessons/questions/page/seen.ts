@@ -81,12 +81,12 @@ function nextIn(moment: Moment): Next | null {
   // The row that was changed last stands for its page.
   const rows = new Map([...lackedRows(replica, back())].reverse().map((row) => [row.page, row]));
   let best: Next | null = null;
-  let most = -1;
+  let maxPending = -1;
   for (const row of rows.values()) {
     if (row.page < group.firstPage || row.page > group.lastPage) continue;
     const page = see((world) => copyView(world, segment).page(row.page));
     const count = rowsToCome(page);
-    if (count > most) [best, most] = [{ row, changes: page.later.length }, count];
+    if (count > maxPending) [best, maxPending] = [{ row, changes: page.later.length }, count];
   }
   return best;
 }

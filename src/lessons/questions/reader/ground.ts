@@ -17,7 +17,7 @@ export interface LogGround {
   /** So many pixels are a millisecond. */
   readonly msPx: number;
   /** Nobody stands nearer to the end: there is somebody. */
-  readonly leastPx: number;
+  readonly minGapPx: number;
   /** Nobody stands further from the end: the log is drawn smaller instead. */
   readonly reachPx: number;
   /** How large words are, and the figure that answers. */
@@ -68,7 +68,7 @@ export function logGround({ narrow, k, at }: QuestionRoom): LogGround {
     capsuleY: at(0, drawn.capsuleY).y,
     capsuleH: Math.max(32, drawn.capsuleH * k),
     capsuleW,
-    leastPx: (capsuleW.writes + capsuleW.reads) / 2 + 12,
+    minGapPx: (capsuleW.writes + capsuleW.reads) / 2 + 12,
     endX: at(drawn.endX, 0).x,
     msPx: drawn.msPx * k,
     reachPx: drawn.reachPx * k,

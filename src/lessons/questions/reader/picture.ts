@@ -46,7 +46,7 @@ interface Shown {
 function shownAt({ ground, pursuit }: Stand, nowUs: number): Shown {
   const behind = pursuit ? seenBehindUs(pursuit, nowUs) : 0;
   const usPx = pxPerUs(ground, behind);
-  return { nowUs, usPx, readerX: ground.endX - Math.max(ground.leastPx, behind * usPx) };
+  return { nowUs, usPx, readerX: ground.endX - Math.max(ground.minGapPx, behind * usPx) };
 }
 
 const lookOf = (instance: InstanceView, writes: boolean) => ({

@@ -58,7 +58,7 @@ export function setsOf(moment: Moment, room: QuestionRoom): Sets {
   });
   const [now, next] = [hexagon(1), hexagon(-1)];
   const from = group.segments.slice(0, 6).find(({ host }) => host === first.source);
-  const leastPx = (narrow ? 56 : 90) * k;
-  const ribbon = from && ribbonRoute(sideAt(now, from.slot), sideAt(next, first.slot), leastPx);
+  const minPx = (narrow ? 56 : 90) * k;
+  const ribbon = from && ribbonRoute(sideAt(now, from.slot), sideAt(next, first.slot), minPx);
   return { now, next, ribbon: ribbon ?? null, spares: [], k };
 }

@@ -17,15 +17,15 @@ export const WHOLE_SHARD: Shard = { number: 1, of: 1 };
 /** Even a short question can be shared among so many. */
 const PIECES = 1_000;
 /** Some seconds of work. */
-const MOST_PARTS = 200;
-const MOST_SHARDS = 100_000;
+const MAX_PARTS_PER_PIECE = 200;
+const MAX_SHARDS = 100_000;
 
 export const printShard = ({ number, of }: Shard): string => `${number}/${of}`;
 
 export function shardFrom(text: string): Result<Shard> {
   const [, first, last] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
   const shard = { number: Number(first), of: Number(last) };
-  if (shard.number >= 1 && shard.number <= shard.of && shard.of <= MOST_SHARDS) return good(shard);
+  if (shard.number >= 1 && shard.number <= shard.of && shard.of <= MAX_SHARDS) return good(shard);
   return bad(`--shard takes a shard number and a total, like 3/100, not "${text}".`);
 }
 
@@ -37,7 +37,7 @@ export function* shardPieces(
   size: number,
   { number, of }: Shard = WHOLE_SHARD,
 ): Generator<ShardPiece> {
-  const length = Math.min(MOST_PARTS, Math.ceil(size / PIECES));
+  const length = Math.min(MAX_PARTS_PER_PIECE, Math.ceil(size / PIECES));
   const pieces = Math.ceil(size / length);
   const end = Math.floor((number * pieces) / of);
   for (let i = Math.floor(((number - 1) * pieces) / of); i < end; i++)

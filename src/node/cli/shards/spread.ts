@@ -26,13 +26,13 @@ export function spreadFrom({ workers, ...options }: Options): Result<Spread> {
   return share.ok ? good({ workers: count.value, share: share.value }) : share;
 }
 
-const MOST_WORKERS = 1_024;
+const MAX_WORKERS = 1_024;
 
 function workersFrom(text: string | undefined): Result<number | null> {
   if (text === undefined) return good(null);
   const count = Number(text);
-  if (/^\d{1,4}$/.test(text) && count >= 1 && count <= MOST_WORKERS) return good(count);
-  return bad(`--workers takes a whole number from 1 to ${MOST_WORKERS}, not "${text}".`);
+  if (/^\d{1,4}$/.test(text) && count >= 1 && count <= MAX_WORKERS) return good(count);
+  return bad(`--workers takes a whole number from 1 to ${MAX_WORKERS}, not "${text}".`);
 }
 
 function shareFrom({ shard, results, log, table }: Options): Result<Share | null> {

@@ -28,7 +28,7 @@ import {
 } from './control-work.ts';
 
 /** Changes of one group that go on together: expressions double with each (protocol choice). */
-const MOST_AT_ONCE = 2;
+const MAX_CONCURRENT_REPLACEMENTS = 2;
 
 /** What the control plane does next in a group. */
 interface Step {
@@ -58,7 +58,7 @@ export function recordedBy(
  * they refused everything older: whoever said nothing may have anything. Where single records count, what
  * lies beyond a gap counts too. Infinite while too few have been heard.
  */
-function durableAtMost({ repair }: Control, membership: Membership, { reports }: GroupWork): Lsn {
+function maxDurableLsn({ repair }: Control, membership: Membership, { reports }: GroupWork): Lsn {
   const counts = repair.settings.pgclRule === 'scl' ? 'scl' : 'highest';
   const heldBy = (id: SegmentId): Lsn =>
     reports.find(({ segment }) => segment === id)?.[counts] ?? Number.POSITIVE_INFINITY;
@@ -79,7 +79,7 @@ function surviving({ ranges, ends, settings }: Control, group: GroupId, lsn: Lsn
 
 /** Whoever is complete to here holds everything of the group that can be durable. */
 const neededOf = (control: Control, membership: Membership, work: GroupWork): Lsn =>
-  surviving(control, work.group, Math.max(work.bound, durableAtMost(control, membership, work)));
+  surviving(control, work.group, Math.max(work.bound, maxDurableLsn(control, membership, work)));
 
 /** The next step in a group, or null while there is nothing to do but wait. */
 export function nextStep(control: Control, work: GroupWork): Step | null {
@@ -99,7 +99,7 @@ export function nextStep(control: Control, work: GroupWork): Step | null {
 function boundKnown(control: Control, membership: Membership, work: GroupWork): Step | null {
   const { before } = work;
   if (before === null) return null;
-  const durable = durableAtMost(control, before, work);
+  const durable = maxDurableLsn(control, before, work);
   if (!Number.isFinite(durable)) return null;
   const bound = Math.max(work.bound, durable);
   const joining = membership.places.filter(
@@ -122,7 +122,7 @@ function stepFor(
   if (!wanted.added) {
     if (answered || isMistaken(control, work, wanted)) return dropped(membership, work, wanted);
     const others = work.wanted.filter((each) => each.added).length;
-    if (!joined || candidate === null || others >= MOST_AT_ONCE) return null;
+    if (!joined || candidate === null || others >= MAX_CONCURRENT_REPLACEMENTS) return null;
     const next = added(membership, slot, candidate, reason);
     const after = {
       ...begun(work, membership),

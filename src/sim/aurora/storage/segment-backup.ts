@@ -12,11 +12,11 @@ import { asWriterBids } from './segment-epochs.ts';
 import { foundBad } from './segment-scrub.ts';
 
 /** Records staged in one turn. */
-const MOST_RECORDS = 2_048;
+const MAX_RECORDS_PER_UPLOAD = 2_048;
 /** Moments closer together than this need not be told apart by a restore (protocol choice). */
 const MARK_EVERY_US = 10_000;
 /** While the store cannot be reached, every other moment is forgotten. */
-const MOST_MARKS = 256;
+const MAX_VDL_TIMESTAMPS = 256;
 
 /**
  * Step 6: log that is durable, and page versions written since, go to the object store; no instance has
@@ -30,7 +30,7 @@ export function backUp(segment: Segment, { atUs }: Delivery<DiskDone>): Outcome<
   const to = stageable(segment);
   const begin = log.firstIndex(({ lsn }) => lsn > backup.upTo);
   const end = log.firstIndex(({ lsn }) => lsn > to);
-  const records = log.slice(begin, Math.min(end, begin + MOST_RECORDS));
+  const records = log.slice(begin, Math.min(end, begin + MAX_RECORDS_PER_UPLOAD));
   const first = records[0];
   const last = records[records.length - 1];
   if (first === undefined || last === undefined) return inBackground(next, effects);
@@ -117,6 +117,6 @@ export function hear(
   const last = marks[marks.length - 1];
   if (segment.upkeep.backupEveryUs === 0) return;
   if (last !== undefined && vdlAtUs - last.atUs < MARK_EVERY_US) return;
-  const kept = marks.length < MOST_MARKS ? marks : marks.filter((_, i) => i % 2 === 1);
+  const kept = marks.length < MAX_VDL_TIMESTAMPS ? marks : marks.filter((_, i) => i % 2 === 1);
   segment.backup = { ...segment.backup, marks: [...kept, { vdl, atUs: vdlAtUs }] };
 }

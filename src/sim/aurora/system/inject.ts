@@ -19,7 +19,7 @@ import { hostIds, hostOfSegment, type SegmentId } from '../volume/topology.ts';
 import type { Doing, Server } from './server.ts';
 
 const MILLION = 1_000_000;
-const MOST_NAMED = 6;
+const MAX_NAMED_TARGETS = 6;
 
 /** Only `CRASH NODE` also crashes the buffer cache. The instance is back before a failover would start. */
 export function crashAsAsked(
@@ -59,7 +59,7 @@ export function simulate(
   };
   const placed = (id: ActorId): string =>
     isSegment(id) ? `${id} on ${hostOfSegment(server.settings.hostsPerZone, id)}` : id;
-  const names = targets.length > MOST_NAMED ? '' : ` (${formatList(targets.map(placed))})`;
+  const names = targets.length > MAX_NAMED_TARGETS ? '' : ` (${formatList(targets.map(placed))})`;
   const which = `${targets.length} of ${all.value.length} segments${names}`;
   const what = {
     'replica-failure': `${ppm / 10_000}% of the writer’s messages to ${formatList(targets)} are blocked`,

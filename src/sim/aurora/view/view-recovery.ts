@@ -2,7 +2,7 @@ import { each } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { failoverOrder } from '../control/failover-order.ts';
 import { readSet, writeSet } from '../volume/membership.ts';
-import { leastMembers, type Quorum, satisfies } from '../volume/quorum.ts';
+import { minQuorumSize, type Quorum, satisfies } from '../volume/quorum.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import type {
   ControlView,
@@ -67,7 +67,7 @@ function groupView(
   return {
     id: group.id,
     answered,
-    needed: leastMembers(quorum),
+    needed: minQuorumSize(quorum),
     complete: satisfies(quorum, (member) => answered.includes(member)),
   };
 }

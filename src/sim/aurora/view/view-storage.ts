@@ -3,7 +3,7 @@ import type { Write } from '../messages/messages.ts';
 import type { Segment } from '../storage/segment.ts';
 import { percentCopied } from '../storage/segment-hydrate.ts';
 import { type Membership, placeOf, placesHeld, readSet, writeSet } from '../volume/membership.ts';
-import { leastMembers, satisfies } from '../volume/quorum.ts';
+import { minQuorumSize, satisfies } from '../volume/quorum.ts';
 import type { GroupId, LogRecord, LsnRange } from '../volume/record.ts';
 import { type HostId, partsOf, type SegmentId, type Slot, zoneOfHost } from '../volume/topology.ts';
 import { lettered, quorumText } from '../volume/view-quorum.ts';
@@ -76,7 +76,7 @@ export function groupView(world: World, group: WriterGroup): GroupView {
     health: writesOk ? 'writes continue' : readsOk ? 'writes wait' : 'data at risk',
     firstPage: group.id * config.pagesPerGroup,
     lastPage: (group.id + 1) * config.pagesPerGroup - 1,
-    meter: meterOf(world, group, segments, firstLsn, leastMembers(write)),
+    meter: meterOf(world, group, segments, firstLsn, minQuorumSize(write)),
   };
 }
 

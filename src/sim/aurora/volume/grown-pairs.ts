@@ -25,10 +25,10 @@ export function grownPairs(groups: number, hostsPerZone: number): Uint16Array {
 function bestOf(loads: Uint32Array, group: GroupId, taken: number): number {
   const { length } = loads;
   // Loads of hosts never differ by more than one: whoever has no more than the least has the fewest.
-  const least = Math.floor((group * PER_ZONE) / length);
+  const minLoad = Math.floor((group * PER_ZONE) / length);
   let best = 0;
   let bestLoad = Number.POSITIVE_INFINITY;
-  for (let turn = 0; turn < length && bestLoad > least; turn++) {
+  for (let turn = 0; turn < length && bestLoad > minLoad; turn++) {
     const host = (turn + group) % length;
     const load = loads[host] ?? 0;
     if (host === taken || load >= bestLoad) continue;

@@ -28,7 +28,7 @@ const all = <M>(members: readonly Counted<M>[]): readonly M[] =>
   members.map(({ member }) => member);
 
 /** So many of all members, however many these are. */
-const least = (k: number, slots: readonly Slot[]): QuorumModel => ({
+const thresholdModel = (k: number, slots: readonly Slot[]): QuorumModel => ({
   slots,
   tails: [],
   write: (members) => ({ k, of: all(members) }),
@@ -50,12 +50,12 @@ const fullAndTail: QuorumModel = {
 };
 
 const MODELS: Readonly<Record<ModelName, QuorumModel>> = {
-  '4/6': least(4, SLOTS),
-  '3/4': least(3, ['a', 'b', 'c', 'd']),
-  '2/3': least(2, ['a', 'c', 'e']),
-  '6/6': least(6, SLOTS),
+  '4/6': thresholdModel(4, SLOTS),
+  '3/4': thresholdModel(3, ['a', 'b', 'c', 'd']),
+  '2/3': thresholdModel(2, ['a', 'c', 'e']),
+  '6/6': thresholdModel(6, SLOTS),
   'full-tail': fullAndTail,
-  '3/6': { ...least(3, SLOTS), read: (members) => ({ k: 3, of: all(members) }) },
+  '3/6': { ...thresholdModel(3, SLOTS), read: (members) => ({ k: 3, of: all(members) }) },
   'full-tail with 3 of any': {
     ...fullAndTail,
     read: (members) => ({ k: 3, of: all(members) }),

@@ -49,8 +49,8 @@ function countOf<M>(members: readonly M[], has: (member: M) => boolean): number 
 }
 
 /** How many members the smallest sets that satisfy the expression have, if members are not shared. */
-export function leastMembers<M>(quorum: Quorum<M>): number {
+export function minQuorumSize<M>(quorum: Quorum<M>): number {
   if ('k' in quorum) return quorum.k;
-  const parts = ('and' in quorum ? quorum.and : quorum.or).map(leastMembers);
+  const parts = ('and' in quorum ? quorum.and : quorum.or).map(minQuorumSize);
   return 'and' in quorum ? Math.max(...parts) : Math.min(...parts);
 }

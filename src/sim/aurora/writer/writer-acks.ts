@@ -10,7 +10,7 @@ import { withStatus } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { type MutationName, mutated } from '../settings/mutations.ts';
 import { acknowledged, advanced, type VolumePoints } from '../volume/points.ts';
-import { leastMembers } from '../volume/quorum.ts';
+import { minQuorumSize } from '../volume/quorum.ts';
 import type { GroupId } from '../volume/record.ts';
 import { LOAD } from '../volume/topology.ts';
 import { heardOf } from './lost-quorum.ts';
@@ -70,7 +70,7 @@ function ackNote(group: WriterGroup, scl: readonly number[], ack: Ack, at: numbe
     scl: ack.scl,
     copies,
     members: scl.length,
-    needed: leastMembers(group.quorum),
+    needed: minQuorumSize(group.quorum),
   });
 }
 
@@ -94,8 +94,8 @@ export function moveVolume(writer: Mutable<Writer>, atUs: Micros, effects: Effec
 function pgclsOf({ groups, settings }: Writer): (group: GroupId) => Lsn {
   if (!mutated(settings.mutations, 'vcl-is-least-pgcl'))
     return (group) => groups.at(group)?.points.pgcl ?? 0;
-  const least = Math.min(...[...groups].map(({ points }) => points.pgcl));
-  return () => least;
+  const minPgcl = Math.min(...[...groups].map(({ points }) => points.pgcl));
+  return () => minPgcl;
 }
 
 /** Under a mutation, VDL goes wherever VCL goes. */

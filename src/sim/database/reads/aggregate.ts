@@ -29,10 +29,10 @@ export function aggregated(
 }
 
 function outermost(values: readonly Key[], way: -1 | 1, collated: boolean): Value {
-  let [most = null]: readonly Value[] = values;
+  let [extreme = null]: readonly Value[] = values;
   for (const value of values)
-    if (compared(ranked(value, collated), ranked(most, collated)) === way) most = value;
-  return most;
+    if (compared(ranked(value, collated), ranked(extreme, collated)) === way) extreme = value;
+  return extreme;
 }
 
 const isWhole = (value: Key): boolean => Number.isSafeInteger(value);

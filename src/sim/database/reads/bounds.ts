@@ -15,19 +15,19 @@ const everything: KeyRange = { from: null, fromOpen: false, to: null, toOpen: fa
 export function rangeWithin(bounds: readonly Bound[]): KeyRange {
   let range = everything;
   for (const { is, value } of bounds) {
-    if (is === '=' || is === '>' || is === '>=') range = atLeast(range, value, is === '>');
-    if (is === '=' || is === '<' || is === '<=') range = atMost(range, value, is === '<');
+    if (is === '=' || is === '>' || is === '>=') range = withLowerBound(range, value, is === '>');
+    if (is === '=' || is === '<' || is === '<=') range = withUpperBound(range, value, is === '<');
   }
   return range;
 }
 
-export function atLeast(range: KeyRange, from: Key, fromOpen: boolean): KeyRange {
+export function withLowerBound(range: KeyRange, from: Key, fromOpen: boolean): KeyRange {
   if (range.from !== null && isBefore(from, range.from)) return range;
   const open = fromOpen || (range.from === from && range.fromOpen);
   return { ...range, from, fromOpen: open };
 }
 
-export function atMost(range: KeyRange, to: Key, toOpen: boolean): KeyRange {
+export function withUpperBound(range: KeyRange, to: Key, toOpen: boolean): KeyRange {
   if (range.to !== null && isBefore(range.to, to)) return range;
   const open = toOpen || (range.to === to && range.toOpen);
   return { ...range, to, toOpen: open };

@@ -1,5 +1,5 @@
 import { isBefore } from '../ids.ts';
-import { atLeast, atMost, type Bound, rangeWithin } from './bounds.ts';
+import { type Bound, rangeWithin, withLowerBound, withUpperBound } from './bounds.ts';
 import type { Check } from './check.ts';
 import type { KeyRange } from './tree.ts';
 
@@ -30,8 +30,8 @@ function rangesOf(key: number, checks: readonly Check[]): readonly KeyRange[] {
 }
 
 function common(range: KeyRange, { from, fromOpen, to, toOpen }: KeyRange): KeyRange {
-  const above = from === null ? range : atLeast(range, from, fromOpen);
-  return to === null ? above : atMost(above, to, toOpen);
+  const above = from === null ? range : withLowerBound(range, from, fromOpen);
+  return to === null ? above : withUpperBound(above, to, toOpen);
 }
 
 const hasRoom = ({ from, fromOpen, to, toOpen }: KeyRange): boolean =>

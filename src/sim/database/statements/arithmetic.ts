@@ -22,7 +22,7 @@ export type Operand = (of: Exclude<Term, Value | { readonly op: Operator }>) => 
 
 /** MySQL's `div_precision_increment`, and how many more digits of a quotient a column is given. */
 const QUOTIENT = { shown: 4, stored: 5 } as const;
-const MOST_SCALE = 30;
+const MAX_SCALE = 30;
 
 const tenTo = (power: number): bigint => BigInt(`1${'0'.repeat(power)}`);
 
@@ -112,5 +112,5 @@ export function calculated(
   const { value } = amount;
   if (value === null || typeof value === 'number') return good(value);
   const hasMore = use === 'stored' && (value.over * tenTo(value.scale)) % value.under !== 0n;
-  return good(rounded(value, Math.min(MOST_SCALE, value.scale + (hasMore ? QUOTIENT.stored : 0))));
+  return good(rounded(value, Math.min(MAX_SCALE, value.scale + (hasMore ? QUOTIENT.stored : 0))));
 }

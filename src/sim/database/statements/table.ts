@@ -77,7 +77,7 @@ export const sameName = (a: string, b: string): boolean =>
   a === b || a.toLowerCase() === b.toLowerCase();
 
 /** Of one table. */
-export const MOST_COLUMNS = 32;
+export const MAX_TABLE_COLUMNS = 32;
 
 /** What a catalogue page has room for: so many of each in the whole volume. */
 export const CATALOGUE_LIMITS = { databases: 16, tables: 32, columns: 200 } as const;

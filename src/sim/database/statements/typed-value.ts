@@ -86,10 +86,10 @@ function storedWhole(
   type: { readonly kind: WholeKind; readonly unsigned?: true },
   literal: Key,
 ): Result<number> {
-  const most = WHOLE[type.kind];
+  const max = WHOLE[type.kind];
   const isWidest = type.kind === 'bigint';
-  const highest = type.unsigned && !isWidest ? 2 * most + 1 : most;
-  const lowest = type.unsigned ? 0 : isWidest ? -most : -most - 1;
+  const highest = type.unsigned && !isWidest ? 2 * max + 1 : max;
+  const lowest = type.unsigned ? 0 : isWidest ? -max : -max - 1;
   const isNumber = typeof literal === 'number' || /^\s*[+-]?\d+(\.0*)?\s*$/.test(literal);
   const value = isNumber ? Number(literal) + 0 : Number.NaN;
   if (Number.isInteger(value) && value >= lowest && value <= highest) return good(value);
@@ -112,8 +112,8 @@ function storedDecimal(
     const rounded = kept + ((rest[scale] ?? '0') >= '5' ? 1 : 0);
     if (String(rounded).length <= digits) return good(sign === '-' ? 0 - rounded : rounded);
   }
-  const most = shownDecimal(Number('9'.repeat(digits)), scale);
-  return bad(`Column ${name} is ${typeText(type)}: give it a number from -${most} to ${most}.`);
+  const max = shownDecimal(Number('9'.repeat(digits)), scale);
+  return bad(`Column ${name} is ${typeText(type)}: give it a number from -${max} to ${max}.`);
 }
 
 /**

@@ -7,7 +7,7 @@ import type { Session } from '../session.ts';
 import { isNumberType, isTextType } from '../statements/column-type.ts';
 import type { AddedColumn, AlterTable } from '../statements/definition.ts';
 import { versionOf } from '../statements/schema.ts';
-import { type Column, MOST_COLUMNS, sameName, type Table } from '../statements/table.ts';
+import { type Column, MAX_TABLE_COLUMNS, sameName, type Table } from '../statements/table.ts';
 import { clockText, storedIn } from '../statements/typed-value.ts';
 import type { Step } from '../transactions/mini-transaction.ts';
 import { failed } from '../transactions/outcome.ts';
@@ -60,8 +60,8 @@ export function alterTable(
 function planAdded({ name, columns, collated }: Table, added: AddedColumn): Result<Column> {
   if (columns.some((each) => sameName(each.name, added.name)))
     return bad(`Table ${name} already has a column ${added.name}: choose another name.`);
-  if (columns.length >= MOST_COLUMNS)
-    return bad(`Too many columns: the limit is ${MOST_COLUMNS} per table.`);
+  if (columns.length >= MAX_TABLE_COLUMNS)
+    return bad(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
   const last = columns.at(-1)?.name ?? '';
   if (!sameName(added.after ?? last, last))
     return bad(`Columns can be added only at the end, after ${last}: remove AFTER ${added.after}.`);

@@ -92,9 +92,9 @@ function problemOfType(type: ColumnType, converts: boolean): string | null {
   switch (type.kind) {
     case 'varchar':
     case 'char': {
-      const most = converts ? TYPE_LIMITS[type.kind] : LONGEST_UNCONVERTED;
-      if (type.length >= 1 && type.length <= most) return null;
-      return `the length of a ${type.kind.toUpperCase()} must be from 1 to ${most}.`;
+      const maxLength = converts ? TYPE_LIMITS[type.kind] : LONGEST_UNCONVERTED;
+      if (type.length >= 1 && type.length <= maxLength) return null;
+      return `the length of a ${type.kind.toUpperCase()} must be from 1 to ${maxLength}.`;
     }
     case 'decimal': {
       const { digits, scale } = type;

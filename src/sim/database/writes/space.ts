@@ -144,13 +144,13 @@ function note(free: number[], group: number, count: number): void {
 
 function emptiest(layout: Layout, free: readonly number[], open: number): number | null {
   let best: number | null = null;
-  let most = 0;
+  let maxFree = 0;
   for (const [group, count] of free.entries()) {
-    if (count > most) [best, most] = [group, count];
+    if (count > maxFree) [best, maxFree] = [group, count];
   }
   if (open < layout.groups) {
     const fresh = freeIn(layout, initiallyUsed(open));
-    if (fresh > most) return open;
+    if (fresh > maxFree) return open;
   }
   return best;
 }

@@ -129,7 +129,7 @@ const guarded = setup({
   guards: {
     everyThird,
     odd: ({ context }) => context.n % 2 === 1,
-    above: ({ context }, least: number) => context.n > least,
+    above: ({ context }, min: number) => context.n > min,
     neither: not(or(['everyThird', 'odd'])),
   },
 }).createMachine({

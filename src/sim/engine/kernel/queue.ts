@@ -60,15 +60,15 @@ export class FlightQueue<T extends Timed> {
     let hole = 0;
     for (;;) {
       let child = 2 * hole + 1;
-      let least = items[child];
-      if (least === undefined) break;
+      let earliest = items[child];
+      if (earliest === undefined) break;
       const right = child + 1 < size ? items[child + 1] : undefined;
-      if (right !== undefined && before(right, least)) {
-        least = right;
+      if (right !== undefined && before(right, earliest)) {
+        earliest = right;
         child++;
       }
-      if (before(item, least)) break;
-      items[hole] = least;
+      if (before(item, earliest)) break;
+      items[hole] = earliest;
       hole = child;
     }
     items[hole] = item;

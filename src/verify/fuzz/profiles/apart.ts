@@ -46,8 +46,8 @@ class Script {
     this.#rng = rng;
   }
 
-  wait(least: number, most: number): this {
-    this.#atPermille += this.#rng.between(least, most);
+  wait(min: number, max: number): this {
+    this.#atPermille += this.#rng.between(min, max);
     return this;
   }
 

@@ -26,9 +26,9 @@ export interface Profile {
   /** What may go wrong, each as often as it stands here. */
   readonly faults: readonly Fault[];
   /** How many of them a schedule has. */
-  readonly count: readonly [least: number, most: number];
+  readonly count: readonly [min: number, max: number];
   /** How long the trouble lasts, in milliseconds. */
-  readonly lengthMs?: readonly [least: number, most: number];
+  readonly lengthMs?: readonly [min: number, max: number];
   /** What always happens, as a share of the time of trouble in thousandths. */
   readonly always?: (
     rng: SeededRng,

@@ -9,9 +9,9 @@ import { between, type Passage, type Sight } from '../../../graphics/scene/world
 const MOVE_MS = 760;
 /** What is new takes the first frames longer: the way begins when one comes as soon as this, or after a while. */
 const FLOWS_MS = 40;
-const MOST_WAIT_MS = 500;
+const MAX_START_DELAY_MS = 500;
 /** More pixels a side than this cost frames while everything moves. */
-const MOST_DENSITY = 2;
+const MAX_PIXEL_RATIO = 2;
 
 /** What moves need not be sharp: half as many pixels are painted twice as fast. */
 const SHARPNESS = 0.7;
@@ -51,11 +51,11 @@ export class Camera {
     cancelAnimationFrame(this.#frame);
     const sheet = this.#laid();
     const { clientWidth, clientHeight } = this.#drawing;
-    const density = Math.min(MOST_DENSITY, devicePixelRatio || 1) * SHARPNESS;
+    const density = Math.min(MAX_PIXEL_RATIO, devicePixelRatio || 1) * SHARPNESS;
     resizeSheet(sheet, Math.round(clientWidth * density), Math.round(clientHeight * density));
     const paint = (share: number): void =>
       this.#paint(sheet, between(from, to(), eased(share)), density);
-    const untilMs = performance.now() + MOST_WAIT_MS;
+    const untilMs = performance.now() + MAX_START_DELAY_MS;
     let lastMs: number | null = null;
     let beganMs: number | null = null;
     const next = (nowMs: number): void => {

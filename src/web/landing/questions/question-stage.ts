@@ -41,7 +41,7 @@ import { listenForZoom } from './zoom-input.ts';
 const SQL_GAP_PX = 12;
 
 /** A phone held sideways: words stand beside the picture. */
-const SIDEWAYS = { leastWidthPx: 600, mostHeightPx: 480 };
+const SIDEWAYS = { minWidthPx: 600, maxHeightPx: 480 };
 
 /** By then what the present question takes is there. */
 const PREPARE_MS = 1_000;
@@ -185,7 +185,7 @@ export class QuestionStage {
     // Another size is no way to go.
     this.#sight = from;
     const isSideways =
-      this.root.clientWidth >= SIDEWAYS.leastWidthPx && heightPx < SIDEWAYS.mostHeightPx;
+      this.root.clientWidth >= SIDEWAYS.minWidthPx && heightPx < SIDEWAYS.maxHeightPx;
     const words = this.#isInHall ? 'hall' : isSideways ? 'beside' : 'below';
     this.#room = questionRoom(widthPx, heightPx, words);
     const { narrow, wordsY } = this.#room;

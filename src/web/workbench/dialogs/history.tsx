@@ -122,7 +122,7 @@ function UndoHistory() {
 }
 
 /** More are not listed; older ones are on the track. */
-const MOST = 100;
+const MAX_INCIDENTS = 100;
 
 function Moments() {
   const { player, track: feed } = usePage();
@@ -134,7 +134,7 @@ function Moments() {
       nothing="None so far. Reads and writes have not been interrupted."
     >
       {moments
-        .slice(-MOST)
+        .slice(-MAX_INCIDENTS)
         .toReversed()
         .map(({ key, atUs, text }) => (
           <Entry

@@ -14,7 +14,7 @@ import { eventsBetween } from './happenings-between.ts';
 const STRETCH_US = millis(5);
 
 /** Far more than a diagram has room for. All of a long run would stop the page for as long as it took to compute. */
-const MOST_EVENTS = 40_000;
+const MAX_EVENTS = 40_000;
 /** Between a statement and its first change, which may wait for pages or locks. */
 const BEFORE_EVENTS = 5_000;
 
@@ -73,7 +73,7 @@ interface Read {
 const NOTHING: Read = { events: [], cutUs: null };
 
 function readFrom(player: SequenceSources['player'], first: number): Read {
-  const last = Math.min(player.count(), first + MOST_EVENTS);
+  const last = Math.min(player.count(), first + MAX_EVENTS);
   const events = eventsBetween(player, first, last);
   return { events, cutUs: last < player.count() ? (events.at(-1)?.timeUs ?? null) : null };
 }

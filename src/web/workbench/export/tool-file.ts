@@ -24,12 +24,12 @@ interface ToolFile {
  * nothing did.
  */
 export function toolFile(player: Shown, link: string, id: ToolId): ToolFile | null {
-  const { name, ending, most, write } = TOOLS[id];
+  const { name, ending, maxEvents, write } = TOOLS[id];
   const run = player.run();
-  const simEvents = shown(player, most);
+  const simEvents = shown(player, maxEvents);
   const [first] = simEvents;
   const writer = player.writerAt(first ? { ...first, n: first.n - 1 } : player.position());
-  const events = [...machineEvents(simEvents, run.scenario, 0, writer)].slice(-most);
+  const events = [...machineEvents(simEvents, run.scenario, 0, writer)].slice(-maxEvents);
   const [from, to] = [events[0], events.at(-1)];
   if (from === undefined || to === undefined) return null;
   const [begins, ends] = [from, to].map(({ event }) => clockText(event.timeUs));
@@ -37,11 +37,11 @@ export function toolFile(player: Shown, link: string, id: ToolId): ToolFile | nu
   return { ending, content: write(events, run, link), says };
 }
 
-function shown(player: Shown, most: number): readonly AuroraEvent[] {
+function shown(player: Shown, maxEvents: number): readonly AuroraEvent[] {
   const loop = player.loop();
   const begins = loop ? firstFrom(player, { timeUs: loop.fromUs, n: 0 }) : 1;
   const last = loop ? firstFrom(player, { timeUs: loop.toUs + 1, n: 0 }) - 1 : player.count();
   // Of a long run what is at hand, or as much as the tool takes where somebody has gone back further.
-  const first = Math.max(begins, Math.min(player.kept().from, last - most));
+  const first = Math.max(begins, Math.min(player.kept().from, last - maxEvents));
   return eventsBetween(player, first, last);
 }

@@ -2,7 +2,7 @@ import type { AppParts } from '../../../app/app.ts';
 import { describeOpened } from '../../../app/browser/description.ts';
 import { tellAdjusted } from '../../../app/url/link.ts';
 import { parseFile, printFile } from '../../../scenario/files/file.ts';
-import { fileText, MOST_BYTES } from '../../../scenario/files/file-text.ts';
+import { fileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
 import { engineNotice } from '../../../scenario/links/link.ts';
 import { downloadText } from '../export/download.ts';
 import { LINK_HEAD } from '../export/table-text.ts';
@@ -15,7 +15,7 @@ const TABLES = /\.(?:sql|csv|tsv)$/i;
 export async function openGiven(page: Around, file: File): Promise<void> {
   const { player, store } = page;
   const { toast, setLinkProblem } = store.getState();
-  const bytes = new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer());
+  const bytes = new Uint8Array(await file.slice(0, MAX_FILE_BYTES).arrayBuffer());
   const { text, adjusted } = fileText(bytes);
   // What Redoscope has saved as CSV carries its run.
   if (TABLES.test(file.name) && !text.includes(LINK_HEAD))
@@ -49,7 +49,7 @@ async function openTables(
   file: File,
   read: ReturnType<typeof fileText>,
 ): Promise<void> {
-  if (file.size >= MOST_BYTES) {
+  if (file.size >= MAX_FILE_BYTES) {
     page.store
       .getState()
       .toast('This file is too large to import (the limit is 4 MB).', { tone: 'problem' });

@@ -3,7 +3,7 @@ import { formatNumber } from '../../../text/format.ts';
 import { usePage, useSummary } from '../hooks/page.ts';
 import styles from './scenarios.module.css';
 
-const MOST = 4_294_967_295;
+const MAX_SEED = 4_294_967_295;
 
 /** The number every chance of the run comes from. Another one begins the run anew. */
 export function SeedField() {
@@ -14,8 +14,8 @@ export function SeedField() {
     event?.preventDefault();
     const text = field.current?.value.trim() ?? '';
     const next = Number(text);
-    if (text === '' || !Number.isInteger(next) || next < 0 || next > MOST) {
-      const problem = `The seed must be a whole number from 0 to ${formatNumber(MOST)}.`;
+    if (text === '' || !Number.isInteger(next) || next < 0 || next > MAX_SEED) {
+      const problem = `The seed must be a whole number from 0 to ${formatNumber(MAX_SEED)}.`;
       store.getState().toast(problem, { tone: 'problem' });
       if (field.current) field.current.value = String(seed);
     } else if (next !== seed) {

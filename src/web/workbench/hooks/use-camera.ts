@@ -8,7 +8,7 @@ interface Zooming {
   /** Of the picture; in other room the camera begins anew. */
   readonly room: PictureSize | null;
   /** How many times closer it may come, if not as many as usual; null for a picture that stays as it is. */
-  readonly most?: number | null;
+  readonly maxZoom?: number | null;
   /** Where the camera is to be had, once it is there. */
   readonly handle?: RefObject<Camera | null> | undefined;
   moved(transform: Transform): void;
@@ -16,19 +16,19 @@ interface Zooming {
 
 /** Zoom and pan over an element. */
 export function useCamera(element: RefObject<HTMLElement | null>, zooming: Zooming): void {
-  const { room, most, handle } = zooming;
+  const { room, maxZoom, handle } = zooming;
   const latest = useRef(zooming);
   latest.current = zooming;
   const size = room && `${room.widthPx} ${room.heightPx}`;
   useEffect(() => {
     const over = element.current;
-    if (!over || !size || most === null) return;
+    if (!over || !size || maxZoom === null) return;
     let camera: Camera | null = null;
     let gone = false;
     // Nobody zooms before the first picture is there.
     void import('../../../graphics/render/camera.ts').then(({ createCamera }) => {
       if (gone) return;
-      camera = createCamera(over, (transform) => latest.current.moved(transform), most);
+      camera = createCamera(over, (transform) => latest.current.moved(transform), maxZoom);
       camera.fit();
       if (handle) handle.current = camera;
     });
@@ -38,5 +38,5 @@ export function useCamera(element: RefObject<HTMLElement | null>, zooming: Zoomi
       camera?.destroy();
       if (handle) handle.current = null;
     };
-  }, [element, size, most, handle]);
+  }, [element, size, maxZoom, handle]);
 }

@@ -6,7 +6,7 @@ import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
 import styles from './network-tab.module.css';
 
 /** Beyond this many rows a table no longer helps; the caption says how many there are. */
-const MOST_ROWS = 40;
+const MAX_ROWS = 40;
 
 function concerns(flight: FlightView, { kind, id }: ThingRef, view: ClusterView): boolean {
   switch (kind) {
@@ -95,7 +95,7 @@ export function NetworkTab(props: { readonly view: ClusterView; readonly selecti
         </tr>
       </thead>
       <tbody>
-        {flights.slice(0, MOST_ROWS).map((flight) => (
+        {flights.slice(0, MAX_ROWS).map((flight) => (
           <tr key={flight.id}>
             <td>
               <span className={styles['kind']}>

@@ -8,15 +8,15 @@ export function PanelSplitter() {
   const { store } = usePage();
   const close = useCommand('panel');
   const size = useApp((state) => state.settings.panel.size);
-  const { least, most } = PANEL_SHARES;
+  const { min, max } = PANEL_SHARES;
   return (
     <div className={styles['edge']}>
       <Splitter
         label="Panel width"
         controls="panel"
         value={size}
-        min={least}
-        max={most}
+        min={min}
+        max={max}
         onResize={(share) => store.getState().setPanelSize(share)}
         // The key for it brings the same panel back.
         onToggle={() => void close.run()}

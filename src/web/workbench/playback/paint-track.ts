@@ -94,10 +94,10 @@ class Pen {
   }
 
   /** However short, it can be seen. */
-  fill({ top, height }: Lane, fromUs: number, toUs: number, colour: string, leastPx = 1): void {
+  fill({ top, height }: Lane, fromUs: number, toUs: number, colour: string, minPx = 1): void {
     const from = this.x(fromUs);
     this.context.fillStyle = colour;
-    this.context.fillRect(from, top, Math.max(leastPx, this.x(toUs) - from), height);
+    this.context.fillRect(from, top, Math.max(minPx, this.x(toUs) - from), height);
   }
 
   /** Lines at 45°. */
@@ -184,17 +184,17 @@ function paintCommits(pen: Pen, { commits }: Track, colours: Colours): void {
   const { context } = pen;
   const { top, height } = LANES.commits;
   const columns = new Map<number, number>();
-  let most = 0;
+  let maxCount = 0;
   for (const us of commits.times) {
     const px = Math.floor(pen.x(us) / 2) * 2;
     const many = (columns.get(px) ?? 0) + commits.stride;
     columns.set(px, many);
-    most = Math.max(most, many);
+    maxCount = Math.max(maxCount, many);
   }
   context.fillStyle = colours.ackText;
   for (const [px, many] of columns) {
     // By the root: where few return, one still sees that some do.
-    const tall = most <= 2 ? height : Math.max(2, height * Math.sqrt(many / most));
+    const tall = maxCount <= 2 ? height : Math.max(2, height * Math.sqrt(many / maxCount));
     context.fillRect(px, top + height - tall, 1.5, tall);
   }
 }

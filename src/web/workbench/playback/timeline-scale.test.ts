@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { ThinnedTimes } from '../../../analysis/history/track/thinned-times.ts';
 import { beatScale, linearScale, trackEnd } from './timeline-scale.ts';
 
-function beatsAt(times: readonly number[], most?: number): ThinnedTimes {
-  const beats = new ThinnedTimes(most);
+function beatsAt(times: readonly number[], max?: number): ThinnedTimes {
+  const beats = new ThinnedTimes(max);
   for (const timeUs of times) beats.add(timeUs);
   return beats;
 }

@@ -10,21 +10,21 @@ export interface TimeScale {
 
 const STEPS = [1, 2, 5] as const;
 /** The shortest stretch of time the track shows. */
-const LEAST_US: Micros = 20_000;
-const LEAST_BEATS = 20;
+const MIN_SPAN_US: Micros = 20_000;
+const MIN_KEY_EVENTS = 20;
 
 /** The least round number that leaves some room: 20, 50, 100, 200… */
-function roundEnd(value: number, least: number): number {
+function roundEnd(value: number, min: number): number {
   for (let unit = 10; ; unit *= 10) {
     for (const step of STEPS) {
       const end = step * unit;
-      if (end >= least && end >= value * 1.05) return end;
+      if (end >= min && end >= value * 1.05) return end;
     }
   }
 }
 
 /** The end of a track in time: 20 ms, 50 ms, 100 ms… */
-export const trackEnd = (edgeUs: Micros): Micros => roundEnd(edgeUs, LEAST_US);
+export const trackEnd = (edgeUs: Micros): Micros => roundEnd(edgeUs, MIN_SPAN_US);
 
 /** Each microsecond as wide as any other. */
 export const linearScale = (endUs: Micros): TimeScale => ({
@@ -43,7 +43,7 @@ export function beatScale(
 ): TimeScale {
   const { times, stride } = beats;
   const count = beats.count + 1;
-  const end = roundEnd(count, LEAST_BEATS);
+  const end = roundEnd(count, MIN_KEY_EVENTS);
   const beyondUs = farthestUs > edgeUs ? farthestUs - edgeUs : Number.POSITIVE_INFINITY;
   /** Between which two kept beats the k-th gap lies, by number and by time. */
   const gap = (k: number) => ({

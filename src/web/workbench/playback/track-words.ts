@@ -45,7 +45,7 @@ const covers = (us: number, { fromUs, toUs }: Stretch): boolean =>
   fromUs <= us && (toUs === null || us < toUs);
 
 /** More machines than this are counted rather than named. */
-const MOST_NAMED = 3;
+const MAX_NAMED_HOSTS = 3;
 
 /** What was down or under way at a moment: a zone rather than its machines. */
 export function stretchWords(track: Track, us: number): string {
@@ -56,7 +56,7 @@ export function stretchWords(track: Track, us: number): string {
   );
   const others = there.filter(({ kind }) => kind !== 'machine').map(stretchName);
   const named =
-    machines.length > MOST_NAMED
+    machines.length > MAX_NAMED_HOSTS
       ? [`${machines.length} nodes and instances down`]
       : machines.map(stretchName);
   return [...others, ...named].join(', ');

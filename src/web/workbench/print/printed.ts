@@ -12,9 +12,9 @@ import type { PageParts } from '../hooks/page.ts';
 /** The width of an A4 page within its margins in CSS pixels: letters of 12 are 9 points. */
 const ROOM = { width: 688, height: 470 };
 /** What fits on a sheet or two together with everything else. */
-const MOST_BEATS = 30;
+const MAX_KEY_EVENTS = 30;
 const SEARCHED_EVENTS = 3_000;
-const MOST_GROUPS = 12;
+const MAX_GROUPS = 12;
 
 /** Everything the sheet says, taken at one moment. */
 export interface PrintedSheet {
@@ -50,8 +50,8 @@ export function printedNow(page: PageParts): PrintedSheet {
     link: links.linkHere(),
     picture: scene && paintSvg(scene),
     view,
-    groups: worstFirst.slice(0, MOST_GROUPS),
-    otherGroups: Math.max(0, groups.length - MOST_GROUPS),
+    groups: worstFirst.slice(0, MAX_GROUPS),
+    otherGroups: Math.max(0, groups.length - MAX_GROUPS),
     beats: beatsBefore(page),
     // Without a picture there are no marks to explain.
     legend: scene ? legendOf(tab, theme, showing.own?.marks) : [],
@@ -63,12 +63,12 @@ function beatsBefore({ player }: PageParts): readonly ToldEvent[] {
   const teller = new EventTeller(narrate, player);
   const found: ToldEvent[] = [];
   const last = player.count();
-  const least = Math.max(1, player.kept().from, last - SEARCHED_EVENTS);
-  for (let count = last; count >= least && found.length < MOST_BEATS; count--) {
+  const oldest = Math.max(1, player.kept().from, last - SEARCHED_EVENTS);
+  for (let count = last; count >= oldest && found.length < MAX_KEY_EVENTS; count--) {
     const event = player.eventAt(count);
     if (!event) continue;
     const beats = teller.rows(event).filter(({ beat, minor }) => beat !== null && !minor);
     found.push(...beats.toReversed());
   }
-  return found.slice(0, MOST_BEATS).reverse();
+  return found.slice(0, MAX_KEY_EVENTS).reverse();
 }

@@ -36,12 +36,12 @@ describe('the switches of a scenario', () => {
 
   it.each(numbers.map((one) => [one.label, one] as const))(
     '%s: takes exactly what a link may hold',
-    (_, { write, least, most, read }) => {
-      expect(read(write(config, least))).toBe(least);
-      expect(adjusted(write(config, least))).toEqual([]);
-      expect(adjusted(write(config, most))).toEqual([]);
-      expect(adjusted(write(config, most + 1))).toHaveLength(1);
-      if (least > 0) expect(adjusted(write(config, least - 1))).toHaveLength(1);
+    (_, { write, min, max, read }) => {
+      expect(read(write(config, min))).toBe(min);
+      expect(adjusted(write(config, min))).toEqual([]);
+      expect(adjusted(write(config, max))).toEqual([]);
+      expect(adjusted(write(config, max + 1))).toHaveLength(1);
+      if (min > 0) expect(adjusted(write(config, min - 1))).toHaveLength(1);
     },
   );
 

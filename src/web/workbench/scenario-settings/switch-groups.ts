@@ -1,6 +1,6 @@
 import type { PgclRule, QuorumModelName } from '../../../sim/aurora/settings/config.ts';
 import { volumeLimitsText } from '../../../sim/aurora/settings/volume-limits.ts';
-import { LEAST_CACHE_PAGES } from '../../../sim/database/database.ts';
+import { MIN_CACHE_PAGES } from '../../../sim/database/database.ts';
 import {
   type ChoiceSwitch,
   GIGABYTES,
@@ -119,7 +119,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         label: 'Storage nodes per AZ',
         says: 'With spare nodes, a lost segment can be rebuilt on another node.',
       }),
-      number(own('cachePages'), [LEAST_CACHE_PAGES, 4_096], {
+      number(own('cachePages'), [MIN_CACHE_PAGES, 4_096], {
         label: 'Buffer cache pages per instance',
         says: 'Pages that are not cached are read from storage.',
       }),

@@ -15,8 +15,8 @@ interface Switch<T> {
 export interface NumberSwitch extends Switch<number> {
   readonly kind: 'number';
   readonly unit: string;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   /** Digits after the point that still mean something. */
   readonly digits: number;
 }
@@ -92,7 +92,7 @@ export const GIGABYTES: Measure = { unit: 'GB', per: 1_000_000_000, digits: 6 };
 /** A number between two others, all of them in the configuration's own unit. */
 export function number(
   place: Place<number>,
-  [least, most]: readonly [number, number],
+  [min, max]: readonly [number, number],
   { label, says }: Words,
   { unit, per, digits }: Measure = COUNT,
 ): NumberSwitch {
@@ -103,8 +103,8 @@ export function number(
     says,
     unit,
     digits,
-    least: least / per,
-    most: most / per,
+    min: min / per,
+    max: max / per,
     read: (config) => place.read(config) / per,
     write: (config, value) => place.write(config, Math.round(value * per)),
   };
@@ -112,16 +112,16 @@ export function number(
 
 /** What a text means for a number, or a sentence about what it should be. */
 export function readNumber(
-  { least, most, digits, unit }: Pick<NumberSwitch, 'least' | 'most' | 'digits' | 'unit'>,
+  { min, max, digits, unit }: Pick<NumberSwitch, 'min' | 'max' | 'digits' | 'unit'>,
   text: string,
 ): { readonly value: number } | { readonly problem: string } {
   const value = Number(text.trim().replace(',', '.'));
   const factor = 10 ** digits;
   const fits = Math.abs(value * factor - Math.round(value * factor)) < 1e-6;
-  if (text.trim() !== '' && value >= least && value <= most && fits) return { value };
+  if (text.trim() !== '' && value >= min && value <= max && fits) return { value };
   const kind = digits === 0 ? 'Enter a whole number' : 'Enter a number';
   const suffix = unit === '' || unit === '%' ? unit : ` ${unit}`;
   const shown = (end: number): string =>
     formatNumber(end, { maximumFractionDigits: digits }) + suffix;
-  return { problem: `${kind} from ${shown(least)} to ${shown(most)}.` };
+  return { problem: `${kind} from ${shown(min)} to ${shown(max)}.` };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { testApp } from '../../../app/app.testkit.ts';
-import { MOST_ROWS } from '../../../sql/import/tables.ts';
+import { MAX_IMPORT_ROWS } from '../../../sql/import/tables.ts';
 import { importTables, tablesIn } from './import-tables.ts';
 
 /** What the page says of a file, and what a question is answered afterwards. */
@@ -161,14 +161,14 @@ const sheetOf = (rows: number): string =>
   ['id,word', ...Array.from({ length: rows }, (_, i) => `${i + 1},word ${i}`)].join('\n');
 
 it('has room for as many rows as it says, and names the limit beyond', async () => {
-  const { said, rows } = await dropped('t.csv', sheetOf(MOST_ROWS), 'SELECT COUNT(*) FROM t');
+  const { said, rows } = await dropped('t.csv', sheetOf(MAX_IMPORT_ROWS), 'SELECT COUNT(*) FROM t');
   expect([said?.text, rows]).toEqual([
-    `t.csv: imported 1 table with ${MOST_ROWS} rows.`,
-    [[MOST_ROWS]],
+    `t.csv: imported 1 table with ${MAX_IMPORT_ROWS} rows.`,
+    [[MAX_IMPORT_ROWS]],
   ]);
-  expect(await tablesIn('t.csv', sheetOf(MOST_ROWS + 1))).toMatchObject({
+  expect(await tablesIn('t.csv', sheetOf(MAX_IMPORT_ROWS + 1))).toMatchObject({
     taken: [],
-    leftOut: [expect.stringContaining(`The limit is ${MOST_ROWS} rows per file`)],
+    leftOut: [expect.stringContaining(`The limit is ${MAX_IMPORT_ROWS} rows per file`)],
   });
 });
 

@@ -13,7 +13,7 @@ type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner'>;
 
 const STEP_US = 20_000;
 /** A script that is not answered in so many steps waits for somebody. */
-const MOST_STEPS = 100;
+const MAX_STEPS = 100;
 
 interface Failure {
   readonly message: string;
@@ -29,8 +29,8 @@ function sheetOf(text: string): readonly (readonly string[])[] {
   const [said = '', separator] = /^sep=(.)\r?\n/i.exec(text) ?? [];
   const rest = text.slice(said.length);
   const [head = ''] = rest.replace(/"[^"]*"/g, '').split(/[\r\n]/, 1);
-  const most = greatest([',', ';', '\t'], (each: string) => head.split(each).length);
-  return dsvFormat(separator ?? most ?? ',').parseRows(rest);
+  const likeliest = greatest([',', ';', '\t'], (each: string) => head.split(each).length);
+  return dsvFormat(separator ?? likeliest ?? ',').parseRows(rest);
 }
 
 const nameOf = (fileName: string): string =>
@@ -54,7 +54,7 @@ async function run(page: Around, id: number, script: string): Promise<Failure | 
   const { player, store, sqlRunner } = page;
   store.getState().setDraft(id, script);
   await sqlRunner.run(id);
-  for (let step = 0; step < MOST_STEPS && lastOutcome(page, id)?.kind === 'waiting'; step++) {
+  for (let step = 0; step < MAX_STEPS && lastOutcome(page, id)?.kind === 'waiting'; step++) {
     player.seek({ timeUs: player.position().timeUs + STEP_US, n: 0 });
     if (!(await player.settled())) return INTERRUPTED;
     sqlRunner.refresh();

@@ -168,10 +168,10 @@ interface ResultProps {
 }
 
 /** So many letters of two columns have room in the large type. */
-const MOST_LARGE = 24;
+const MAX_LARGE_TYPE_CHARS = 24;
 
 const isWide = (columns: ResultTable['columns'], rows: ResultTable['rows']): boolean =>
-  columns.length > 2 || rows.some((row) => row.join('').length > MOST_LARGE);
+  columns.length > 2 || rows.some((row) => row.join('').length > MAX_LARGE_TYPE_CHARS);
 
 function Result({ table: { columns, rows, sentence }, isLast }: ResultProps) {
   return (

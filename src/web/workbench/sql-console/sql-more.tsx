@@ -13,12 +13,12 @@ import { OpenedMenu } from '../kit/opened-menu.tsx';
 const RATES = [20, 100, 400, 1_000, 4_000];
 
 /** More sessions than this are more than anybody can watch. */
-const MOST_SESSIONS = 4;
+const MAX_SESSIONS = 4;
 
 /** Other traffic than one write, how much of it there is, and another session. */
 export function SqlMore({ trigger }: { readonly trigger: ReactElement }) {
   const { store } = usePage();
-  const canOpen = useApp(({ sessions }) => sessions.length < MOST_SESSIONS);
+  const canOpen = useApp(({ sessions }) => sessions.length < MAX_SESSIONS);
   return (
     <OpenedMenu trigger={trigger} label="Load and session options" region="panel">
       <Once id="read" />

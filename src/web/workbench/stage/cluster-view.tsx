@@ -16,7 +16,7 @@ import { useMessagePick } from './use-message-pick.ts';
 const OverlayGrid = loadedLater(async () => (await import('../panels.tsx')).OverlayGrid);
 
 /** A panel pulled up over the stage leaves a strip of it: in less than this nothing can be told. */
-const LEAST_PX = 96;
+const MIN_HEIGHT_PX = 96;
 
 /** The cluster's picture and the buttons over it. React only says where and how. */
 export function ClusterView() {
@@ -47,7 +47,7 @@ export function ClusterView() {
     <div
       ref={element}
       className={styles['room']}
-      data-slim={(room && room.heightPx < LEAST_PX) || undefined}
+      data-slim={(room && room.heightPx < MIN_HEIGHT_PX) || undefined}
       data-kill={killMode ? (hasKilled ? 'goes on' : 'invites') : undefined}
     >
       {layout ? <OverlayGrid spots={layout.spots} hexagon={layout.hexagon} sight={sight} /> : null}

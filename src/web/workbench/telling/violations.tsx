@@ -75,7 +75,7 @@ function Shown({ evidence }: { readonly evidence: Evidence }) {
   if (things.length === 0) return null;
   return (
     <ul className={styles['evidence']} aria-label="Evidence">
-      {things.slice(0, MOST_THINGS).map(([kind, id, words]) => (
+      {things.slice(0, MAX_EVIDENCE_ITEMS).map(([kind, id, words]) => (
         <li key={`${kind} ${id}`}>
           <button type="button" onClick={() => store.getState().select({ kind, id })}>
             {words}
@@ -86,7 +86,7 @@ function Shown({ evidence }: { readonly evidence: Evidence }) {
   );
 }
 
-const MOST_THINGS = 12;
+const MAX_EVIDENCE_ITEMS = 12;
 
 /** A rule that was broken on purpose is expected to be noticed; anything else is a bug of ours. */
 function Whose({ all }: { readonly all: readonly Violation[] }) {

@@ -6,7 +6,7 @@ export interface Cue {
 }
 
 /** Nobody reads a sentence in less. */
-const LEAST_S = 1.2;
+const MIN_CUE_DURATION_S = 1.2;
 
 /** Sentences as they can be read: one that would be gone too soon is passed over. */
 export class Captions {
@@ -15,7 +15,10 @@ export class Captions {
   /** What is read at a time, given what is true then. Times only grow. */
   at(timeS: number, sentence: string): string {
     const last = this.#cues.at(-1);
-    if (last === undefined || (last.text !== sentence && timeS - last.fromS >= LEAST_S)) {
+    if (
+      last === undefined ||
+      (last.text !== sentence && timeS - last.fromS >= MIN_CUE_DURATION_S)
+    ) {
       if (last !== undefined) this.#cues[this.#cues.length - 1] = { ...last, toS: timeS };
       this.#cues.push({ fromS: timeS, toS: timeS, text: sentence });
       return sentence;

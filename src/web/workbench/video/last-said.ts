@@ -19,8 +19,8 @@ export function lastSaid(player: RunPlayer): () => string {
   let [known, read] = ['', 0];
   return () => {
     const count = player.count();
-    const least = Math.max(1, read + 1, count - FARTHEST);
-    for (let at = count; at >= least; at--) {
+    const oldest = Math.max(1, read + 1, count - FARTHEST);
+    for (let at = count; at >= oldest; at--) {
       const event = player.eventAt(at);
       const row = event && teller.rows(event).findLast(({ beat }) => !ROUTINE.has(beat));
       if (!row) continue;

@@ -6,7 +6,7 @@ import { FRAMES_A_SECOND } from './film.ts';
 const KEY_FRAME_EVERY_S = 1;
 
 /** More frames than any encoder looks ahead at; each that waits takes megabytes. */
-const MOST_WAITING = 120;
+const MAX_PENDING_FRAMES = 120;
 
 /** What a file says about itself. */
 export interface FileLabel {
@@ -50,7 +50,7 @@ export async function record(
   return {
     add: async () => {
       await watch.during(source.add(frame++ / FRAMES_A_SECOND, 1 / FRAMES_A_SECOND));
-      await watch.reaches(frame - MOST_WAITING);
+      await watch.reaches(frame - MAX_PENDING_FRAMES);
     },
     finish: async () => {
       await watch.during(output.finalize());

@@ -25,12 +25,12 @@ export async function worthWatching(player: RunPlayer, second: RunPlayer): Promi
   const rateUs = player.rateUs();
   const now = player.position();
   const isFast = rateUs > FASTEST_US;
-  const leastUs = now.timeUs - MEMORY_S * rateUs;
+  const earliestUs = now.timeUs - MEMORY_S * rateUs;
   const act = player.run().interventions.findLast(({ at }) => comparePositions(at, now) <= 0);
   const write = isFast ? null : new LifecycleTracker(player).now().write;
   const isRecent = write !== null && !isPast(write, now.timeUs - rateUs);
-  const begunUs = isFast ? leastUs : isRecent ? write.sinceUs : now.timeUs;
-  const actUs = act && act.at.timeUs > leastUs ? act.at.timeUs : begunUs;
+  const begunUs = isFast ? earliestUs : isRecent ? write.sinceUs : now.timeUs;
+  const actUs = act && act.at.timeUs > earliestUs ? act.at.timeUs : begunUs;
   const isThere = isFast || (isRecent && isOver(write));
   const endUs = isThere ? now.timeUs : await nextCommit(second, player, COMMIT_TIMEOUT_S * rateUs);
   return {

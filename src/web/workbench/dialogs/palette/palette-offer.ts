@@ -196,7 +196,7 @@ const groupsLines = ({ store }: Around): readonly PaletteLine[] => [
   },
 ];
 
-const MOST_EVENTS = 3;
+const MAX_EVENT_RESULTS = 3;
 /** What happened counts less than what there is. */
 const HAPPENED = 0.7;
 
@@ -209,7 +209,7 @@ function eventLines(
   const words = text.toLowerCase().split(/\s+/);
   return told
     .filter(({ sentence }) => words.every((word) => sentence.toLowerCase().includes(word)))
-    .slice(-MOST_EVENTS)
+    .slice(-MAX_EVENT_RESULTS)
     .toReversed()
     .map(({ key, sentence, position }) => ({
       item: `event ${key}`,

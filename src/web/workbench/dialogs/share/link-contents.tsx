@@ -7,7 +7,7 @@ import { formatCount, formatList, formatNumber } from '../../../../text/format.t
 import { usePage } from '../../hooks/page.ts';
 import styles from './share.module.css';
 
-const MOST_ACTS = 12;
+const MAX_LISTED_ACTS = 12;
 
 interface LinkContentsProps {
   readonly link: string;
@@ -39,13 +39,13 @@ export function LinkContents({ link, run, title, at, also }: LinkContentsProps) 
         {formatCount(meter.characters, 'character')}. {meter.says}
       </p>
       <ol>
-        {interventions.slice(0, MOST_ACTS).map(({ at: done, act }) => (
+        {interventions.slice(0, MAX_LISTED_ACTS).map(({ at: done, act }) => (
           <li key={`${done.timeUs} ${done.n}`}>
             {actDone(act, done.timeUs, player.writerAt(done))}
           </li>
         ))}
-        {interventions.length > MOST_ACTS ? (
-          <li key="more">and {formatNumber(interventions.length - MOST_ACTS)} more</li>
+        {interventions.length > MAX_LISTED_ACTS ? (
+          <li key="more">and {formatNumber(interventions.length - MAX_LISTED_ACTS)} more</li>
         ) : null}
       </ol>
       <pre tabIndex={0}>

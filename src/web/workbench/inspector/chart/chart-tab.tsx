@@ -32,7 +32,7 @@ export function ChartTab({ view, selection, name }: ChartTabProps) {
           chart={chart}
           detail="here"
           label={`Statechart of ${name}`}
-          leastWidthPx={size?.width ?? 0}
+          minWidthPx={size?.width ?? 0}
           taken={taken}
         />
       </div>

@@ -4,7 +4,7 @@ import type { Action } from '../../actions/power-action.ts';
 import { foreseeable } from '../../foresight/foreseeable.ts';
 
 /** Events of one microsecond among which an act's own are looked for. */
-const MOST_EVENTS = 64;
+const MAX_DRY_RUN_EVENTS = 64;
 
 /** A thing a person can do that reaches an actor as this event. */
 export interface SendableEvent {
@@ -28,7 +28,7 @@ function eventOf(player: RunPlayer, actor: ActorId, action: Action): string | nu
   if (act === null) return null;
   const fork = player.fork(act);
   const { timeUs } = fork.position;
-  for (let i = 0; i < MOST_EVENTS && fork.nextUs() === timeUs; i++) {
+  for (let i = 0; i < MAX_DRY_RUN_EVENTS && fork.nextUs() === timeUs; i++) {
     const flight = fork.step()?.flight;
     if (flight?.from === 'outside' && flight.to === actor) return flight.type;
   }

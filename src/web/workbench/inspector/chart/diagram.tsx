@@ -17,13 +17,13 @@ interface ChartDiagramProps {
   readonly chart: ChartView;
   readonly detail: ChartDetail;
   readonly label: string;
-  readonly leastWidthPx?: number;
+  readonly minWidthPx?: number;
   readonly taken: TakenTransition | null;
 }
 
 /** A chart as a tree of states for those who go through it by key, and as boxes and arrows for those who see it. */
-export function ChartDiagram({ chart, detail, label, leastWidthPx = 0, taken }: ChartDiagramProps) {
-  const layout = useLayout(chart, detail, leastWidthPx, taken);
+export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: ChartDiagramProps) {
+  const layout = useLayout(chart, detail, minWidthPx, taken);
   const [looked, setLooked] = useState<string | null>(null);
   const tree = useRef<HTMLDivElement>(null);
   const { boxes, widthPx, heightPx } = layout;
@@ -85,15 +85,15 @@ export function ChartDiagram({ chart, detail, label, leastWidthPx = 0, taken }: 
 function useLayout(
   chart: ChartView,
   detail: ChartDetail,
-  leastWidthPx: number,
+  minWidthPx: number,
   taken: TakenTransition | null,
 ): ChartLayout {
   const [from, to] = [taken?.from, taken?.to];
   const stands = chart.active.join(' ');
   // biome-ignore lint/correctness/useExhaustiveDependencies: the same chart in the same states is the same.
   return useMemo(
-    () => layoutChart(chart, detail, leastWidthPx, taken),
-    [chart.chart, stands, detail, leastWidthPx, from, to],
+    () => layoutChart(chart, detail, minWidthPx, taken),
+    [chart.chart, stands, detail, minWidthPx, from, to],
   );
 }
 

@@ -11,8 +11,8 @@ import { ChartDiagram } from './diagram.tsx';
 import { useChart } from './use-chart.ts';
 
 const STEP = 1.25;
-const MOST = 2.5;
-const LEAST = 0.3;
+const MAX_ZOOM = 2.5;
+const MIN_ZOOM = 0.3;
 
 /** Every state and every transition of the selection's chart, to be moved about and enlarged. */
 export function WholeChart() {
@@ -29,7 +29,7 @@ function Whole({ view, selection }: { readonly view: ClusterView; readonly selec
   const drag = useDrag(pane);
   const name = factsOf(view, selection)?.name ?? selection.id;
   const by = (factor: number): void =>
-    setZoom((old) => Math.min(MOST, Math.max(LEAST, old * factor)));
+    setZoom((old) => Math.min(MAX_ZOOM, Math.max(MIN_ZOOM, old * factor)));
   const fit = (): void => {
     const drawing = pane.current?.querySelector('[role=tree]');
     if (!pane.current || !drawing) return;
@@ -37,7 +37,7 @@ function Whole({ view, selection }: { readonly view: ClusterView; readonly selec
     const { clientWidth, clientHeight } = pane.current;
     setZoom((old) => {
       const k = Math.min((clientWidth - 32) / (width / old), (clientHeight - 80) / (height / old));
-      return Math.min(MOST, Math.max(LEAST, k));
+      return Math.min(MAX_ZOOM, Math.max(MIN_ZOOM, k));
     });
   };
   return (

@@ -21,7 +21,7 @@ export interface LogMarks {
 /** What comes next has a place, too, and what is said of numbers that will not. */
 const NEXT = 1;
 const ANNULLED = 4;
-const LEAST_PLACES = 14;
+const MIN_SLOTS = 14;
 /** A letter on the narrowest panel. */
 const LETTER = 2.9;
 
@@ -43,7 +43,7 @@ const isApart = (a: LogWords, b: LogWords): boolean => {
 export function logMarks({ ticks, breaks, complete, safe }: CopyLog, title = ''): LogMarks {
   const endsAnnulled = breaks.some(({ after, annuls }) => annuls && after === ticks.length - 1);
   const ahead = endsAnnulled ? ANNULLED : NEXT;
-  const places = Math.max(LEAST_PLACES, ticks.length + breaks.length + ahead);
+  const places = Math.max(MIN_SLOTS, ticks.length + breaks.length + ahead);
   const step = 100 / places;
   const placeOf = (index: number): number =>
     (index + breaks.filter(({ after }) => after < index).length + 0.5) * step;

@@ -11,7 +11,7 @@ import { Published } from './published.tsx';
 import { shownWait, txnOf } from './shown.ts';
 import { useComparison } from './use-comparison.ts';
 
-const MOST_ROWS = 100;
+const MAX_ROWS = 100;
 
 /** Transactions that both systems have answered, newest first, and the same numbers as the picture has. */
 export function CompareTable() {
@@ -21,7 +21,7 @@ export function CompareTable() {
   const selected = useApp((state) => txnOf(state.selection));
   if (!view) return null;
   const known = both();
-  const pairs = pairsUpTo(known, nowUs).slice(-MOST_ROWS).reverse();
+  const pairs = pairsUpTo(known, nowUs).slice(-MAX_ROWS).reverse();
   const shown = (pair: Pair) => shownWait(pair, known, view, nowUs);
   const first = pairAt(known, nowUs, selected);
   const now = first && shown(first);

@@ -54,13 +54,13 @@ export function CompareTelling(props: WriteChoiceProps & { readonly comparison: 
   );
 }
 
-const MOST_LISTED = 20;
+const MAX_LISTED_TRANSACTIONS = 20;
 
 function WriteChoice({ both, picked, pick }: WriteChoiceProps) {
   const nowUs = usePage().player.shownUs();
   const newest = both()
     .aurora.all.filter(({ returned }) => returned.timeUs <= nowUs)
-    .slice(-MOST_LISTED)
+    .slice(-MAX_LISTED_TRANSACTIONS)
     .map(({ txn }) => txn);
   const listed = new Set([...newest.reverse(), ...(picked === null ? [] : [picked])]);
   return (

@@ -16,7 +16,7 @@ import {
   combFor,
   type FleetCursor,
   type FleetPlan,
-  mostZoom,
+  maxFleetZoom,
 } from '../../../../graphics/scene/fleet/plan.ts';
 import { partsOf, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
@@ -100,7 +100,7 @@ export function FleetView() {
       }}
       stamp={fleetNow}
       onPoint={(spot) => setUnder(spot ? cursorOf(spot.id) : null)}
-      mostZoom={(room) => (form === 'matrix' ? 1 : mostZoom(size, room))}
+      maxZoom={(room) => (form === 'matrix' ? 1 : maxFleetZoom(size, room))}
       draw={(room, sight) => {
         const hosts = shown?.hosts ?? hostsAt(fleetNow(), under ?? cursor);
         const look = { theme: room.theme, form, camera: sight, cursor, hosts, selected };

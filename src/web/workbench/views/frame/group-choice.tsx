@@ -2,7 +2,7 @@ import { useApp, usePage, useView } from '../../hooks/page.ts';
 import { Setting } from './panel.tsx';
 
 /** More are found by Search, or in the Fleet. */
-const MOST_LISTED = 64;
+const MAX_LISTED_GROUPS = 64;
 
 /** Which protection group a view tells of, where there are several. */
 export function GroupChoice() {
@@ -14,7 +14,7 @@ export function GroupChoice() {
     store
       .getState()
       .setFocusGroup(value === 'newest' ? null : value === 'all' ? 'all' : Number(value));
-  const listed = groups.filter(({ id }) => id < MOST_LISTED || id === focus);
+  const listed = groups.filter(({ id }) => id < MAX_LISTED_GROUPS || id === focus);
   return (
     <Setting name="Protection group">
       <select value={focus} onChange={({ target }) => choose(target.value)}>

@@ -27,7 +27,7 @@ export interface Drawing<P extends Picture> {
   /** What changes whenever the picture does, beside what `draw` closes over. */
   stamp?(): unknown;
   /** With it the picture can be moved and enlarged, so many times at most in that much room. */
-  mostZoom?(room: PictureSize): number;
+  maxZoom?(room: PictureSize): number;
   /** Where the camera is to be had, once it is there. */
   readonly camera?: RefObject<Camera | null>;
   /** Something was pressed; true when that was not meant to select it. */
@@ -87,7 +87,7 @@ export function useHost<P extends Picture>(
   const asked = useRef(0);
   useCamera(frame, {
     room: size,
-    most: (size && drawing.mostZoom?.(size)) ?? null,
+    maxZoom: (size && drawing.maxZoom?.(size)) ?? null,
     handle: drawing.camera,
     // The picture is drawn anew through it, once a frame.
     moved(transform) {

@@ -8,7 +8,7 @@ import { GroupChoice } from '../frame/group-choice.tsx';
 import styles from '../view.module.css';
 import { useLog } from './use-log.ts';
 
-const MOST_ROWS = 200;
+const MAX_ROWS = 200;
 
 function durability({ annulled, volumeUs, durableUs }: LogEntry): string {
   if (annulled) return 'truncated';
@@ -25,7 +25,7 @@ export function LogTable() {
   const rows = logRows(view, group);
   const entries = columnsOf(log().entries, group, view)
     .flatMap((column) => (column.kind === 'record' ? [column.entry] : []))
-    .slice(-MOST_ROWS)
+    .slice(-MAX_ROWS)
     .reverse();
   const of = group === 'all' ? 'all protection groups' : `protection group ${group}`;
   return (

@@ -14,7 +14,7 @@ import { Fold, Title, ViewPanel } from '../frame/panel.tsx';
 import { Says } from '../frame/says.ts';
 
 /** Further replicas are among the points that are folded away. */
-const MOST_READERS = 2;
+const MAX_LISTED_REPLICAS = 2;
 
 /** What the log says first, and its points in figures. */
 export function LogTelling({ picture: { says, plan } }: { readonly picture: LogPicture }) {
@@ -43,13 +43,13 @@ export function LogTelling({ picture: { says, plan } }: { readonly picture: LogP
           facts={[
             newestChange(view),
             safeUpTo(view),
-            ...readers.slice(0, MOST_READERS),
+            ...readers.slice(0, MAX_LISTED_REPLICAS),
             ...annulled,
           ]}
         />
         <GroupChoice />
         <Fold name="More">
-          <MorePoints plan={plan} readers={readers.slice(MOST_READERS)} />
+          <MorePoints plan={plan} readers={readers.slice(MAX_LISTED_REPLICAS)} />
           <Closer />
         </Fold>
       </ViewPanel>

@@ -4,10 +4,10 @@ import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import { type LogPicture, logPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import { cursorWords } from '../../../../graphics/scene/log/log-words.ts';
 import {
-  LEAST_COLUMN_PX,
   type LogLook,
   type LogPlan,
-  MOST_COLUMN_PX,
+  MAX_COLUMN_PX,
+  MIN_COLUMN_PX,
 } from '../../../../graphics/scene/log/plan.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import { useZoomable } from '../../hooks/use-zoomable.ts';
@@ -60,7 +60,7 @@ export function LogView() {
     return to !== undefined || key === 'Enter';
   };
   const widen = (direction: 1 | -1): void =>
-    setColumnPx(clamp(shownPx.current * ZOOM ** direction, LEAST_COLUMN_PX, MOST_COLUMN_PX));
+    setColumnPx(clamp(shownPx.current * ZOOM ** direction, MIN_COLUMN_PX, MAX_COLUMN_PX));
   useZoomable({ zoomIn: () => widen(1), zoomOut: () => widen(-1), fit: () => setColumnPx(null) });
   return (
     <ViewPicture<LogPicture>

@@ -14,7 +14,7 @@ import { useBill } from './use-bill.ts';
 import { useMetrics } from './use-metrics.ts';
 import { useSeeds } from './use-seeds.ts';
 
-const MOST_ROWS = 200;
+const MAX_ROWS = 200;
 const COPIES = [1, 2, 3, 4, 5, 6] as const;
 
 /** What the charts draw, at every commit up to the present moment: newest first. */
@@ -23,7 +23,7 @@ export function MetricsTable() {
   const { shown: seeds } = useSeeds();
   const known = useBill();
   const { nowUs } = present;
-  const shown = commitsIn(metrics.commits, { ...range, toUs: nowUs }).slice(-MOST_ROWS);
+  const shown = commitsIn(metrics.commits, { ...range, toUs: nowUs }).slice(-MAX_ROWS);
   const replicas = [...(metrics.frontier.at(-1)?.reads.keys() ?? [])].toSorted();
   const found = plotsOf(metrics, range, present).map(({ finding }) => finding);
   const rows = costsOf(metrics.commits, shown).map((cost) => {

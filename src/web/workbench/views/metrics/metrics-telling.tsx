@@ -1,4 +1,4 @@
-import { MOST_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
+import { MAX_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
 import type { KnownBill } from '../../../../app/reading/known-bill.ts';
 import type { ViewAction } from '../../../../app/store/look.ts';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
@@ -85,7 +85,7 @@ function useSeedRunsAction(range: TimeRange): ViewAction {
   const { state, begin, stop, forget } = useSeeds();
   if (state.isRunning) return { words: 'Stop running seeds', run: stop };
   if (state.result) return { words: 'Clear other seeds', run: forget };
-  return { words: `Run ${formatCount(MOST_SEEDS, 'seed')}`, run: () => begin(range) };
+  return { words: `Run ${formatCount(MAX_SEEDS, 'seed')}`, run: () => begin(range) };
 }
 
 interface FigureProps {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import {
   MANY_SEEDS,
-  MOST_SEEDS,
+  MAX_SEEDS,
   type SeedBatch,
   type SeedSetup,
 } from '../../../../analysis/experiments/seeds/seed-runs.ts';
@@ -29,8 +29,8 @@ function keepHonest(
     if (isRunning) say('The run changed, so the results for other seeds were discarded.');
   });
   whenOver(seeds, ({ done, problem }) => {
-    if (done === MOST_SEEDS)
-      say(`${formatNumber(MOST_SEEDS)} seeds have finished. The charts show the results.`);
+    if (done === MAX_SEEDS)
+      say(`${formatNumber(MAX_SEEDS)} seeds have finished. The charts show the results.`);
     if (problem !== null) say(problem);
   });
 }

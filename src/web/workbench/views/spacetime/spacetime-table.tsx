@@ -9,7 +9,7 @@ import { useView } from '../../hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import { useMessages } from './use-messages.ts';
 
-const MOST_ROWS = 200;
+const MAX_ROWS = 200;
 
 const inMillis = (us: number): string => (us / 1_000).toFixed(3);
 
@@ -20,7 +20,7 @@ export function SpacetimeTable() {
   if (!view) return null;
   const messages = history.messages
     .filter(({ kind }) => kind !== 'heartbeat')
-    .slice(-MOST_ROWS)
+    .slice(-MAX_ROWS)
     .reverse();
   return (
     <DataTable

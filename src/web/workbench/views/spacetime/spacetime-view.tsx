@@ -8,7 +8,7 @@ import {
 } from '../../../../graphics/scene/spacetime/cursor.ts';
 import { type Diagram, diagramOf } from '../../../../graphics/scene/spacetime/diagram.ts';
 import { runAt } from '../../../../graphics/scene/spacetime/opened.ts';
-import { LEAST_PX_PER_MS, MOST_PX_PER_MS } from '../../../../graphics/scene/spacetime/plan.ts';
+import { MAX_PX_PER_MS, MIN_PX_PER_MS } from '../../../../graphics/scene/spacetime/plan.ts';
 import type { SpacetimePlan } from '../../../../graphics/scene/spacetime/seen.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
 import { useZoomable } from '../../hooks/use-zoomable.ts';
@@ -114,7 +114,7 @@ function useScale() {
   const [pxPerMs, setPxPerMs] = useState<number | null>(null);
   const shown = useRef(0);
   const zoom = (direction: 1 | -1): void =>
-    setPxPerMs(clamp(shown.current * ZOOM ** direction, LEAST_PX_PER_MS, MOST_PX_PER_MS));
+    setPxPerMs(clamp(shown.current * ZOOM ** direction, MIN_PX_PER_MS, MAX_PX_PER_MS));
   useZoomable({ zoomIn: () => zoom(1), zoomOut: () => zoom(-1), fit: () => setPxPerMs(null) });
   return { pxPerMs, shown, zoom };
 }

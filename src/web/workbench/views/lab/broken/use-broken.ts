@@ -84,8 +84,8 @@ export function useBroken(): UsedBroken {
       const from = story.broken.interventions[0]?.at ?? START;
       open('broken', from);
       // Some show only after seconds in which little happens.
-      const leastUs = Math.max(SLOWEST_US, (at.timeUs - from.timeUs) / PLAYED_S);
-      player.setRate(RATES.findLast((rateUs) => rateUs <= 2 * leastUs) ?? leastUs);
+      const minRateUs = Math.max(SLOWEST_US, (at.timeUs - from.timeUs) / PLAYED_S);
+      player.setRate(RATES.findLast((rateUs) => rateUs <= 2 * minRateUs) ?? minRateUs);
       player.playFor({
         comes: (event) => event.count >= count,
         untilUs: () => at.timeUs,

@@ -24,11 +24,11 @@ export const SweepTable = (sheet: SweepSheet) => (
           ]}
           rows={report.curves.flatMap(({ name, points }) =>
             points.map((point) => {
-              const { simulated, least, most, calculated, published, why } = point;
+              const { simulated, min, max, calculated, published, why } = point;
               return [
                 pointName(report, name, point),
                 curveFigure(simulated),
-                `${curveFigure(least)} to ${curveFigure(most)}`,
+                `${curveFigure(min)} to ${curveFigure(max)}`,
                 curveFigure(calculated),
                 published ? `${curveFigure(published.value)} (${publishedAs(published)})` : '–',
                 why,

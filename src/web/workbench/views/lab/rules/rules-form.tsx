@@ -1,6 +1,6 @@
 import type { PropsWithChildren } from 'react';
 import { COMPARED_RULES } from '../../../../../analysis/experiments/rules/rule.ts';
-import { MOST_RULES } from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import { MAX_COMPARED_RULES } from '../../../../../analysis/experiments/rules/rules-settings.ts';
 import { durationText } from '../../../../../graphics/scene/drawing/amount-words.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
@@ -94,7 +94,7 @@ function RuleButtons({ asked: { rules }, change }: Changeable) {
     <Buttons name="Rules">
       {COMPARED_RULES.map(({ id, name, says }) => {
         const isOn = rules.includes(id);
-        const cannot = isOn ? rules.length === 1 : rules.length === MOST_RULES;
+        const cannot = isOn ? rules.length === 1 : rules.length === MAX_COMPARED_RULES;
         const next = isOn ? rules.filter((each) => each !== id) : [...rules, id];
         return (
           <Button

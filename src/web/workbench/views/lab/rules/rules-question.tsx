@@ -3,7 +3,7 @@ import { isApart } from '../../../../../analysis/experiments/rules/figures.ts';
 import type { RulesResult } from '../../../../../analysis/experiments/rules/rules-experiment.ts';
 import {
   conditionsOf,
-  MOST_RUNS,
+  MAX_RUNS,
   type RulesSetup,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
 import type { StudyState } from '../../../../../analysis/experiments/study.ts';
@@ -103,7 +103,7 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
   const isOfOther = state.setup !== null && state.setup.run !== run;
   // Whoever has seen as many as asked for may want to be surer.
   const runs =
-    isOfOther || state.done < asked.runs ? asked.runs : Math.min(MOST_RUNS, 3 * asked.runs);
+    isOfOther || state.done < asked.runs ? asked.runs : Math.min(MAX_RUNS, 3 * asked.runs);
   const more = (): void => {
     if (runs !== asked.runs) change({ runs: String(runs) });
     begin(runs);

@@ -20,7 +20,7 @@ import { figure, type Row, spreadOf, withSpread } from './table.ts';
 const LINKS = 5;
 const WATCH_MS = 5_000;
 const HEAP_MS = 30_000;
-const FLIGHTS = 400;
+const TARGET_IN_FLIGHT = 400;
 
 /** Builds the page as it is now into a folder, and serves it while something is measured. */
 export async function withPage<T>(
@@ -124,7 +124,7 @@ async function crowded(served: Served): Promise<readonly Row[]> {
     const reached = count();
     await api?.play(50);
     return reached;
-  }, FLIGHTS);
+  }, TARGET_IN_FLIGHT);
   await page.waitForTimeout(2_000);
   const seen = await watch(subject, WATCH_MS);
   const stats = await page.evaluate(() => window.redoscope?.frameStats());
@@ -135,7 +135,7 @@ async function crowded(served: Served): Promise<readonly Row[]> {
       what: `${flights} messages in flight: script per frame`,
       budget: 'p50 ≤ 3 ms, p95 ≤ 8 ms',
       measured: `p50 ${figure(p50)} ms, p95 ${figure(p95)} ms`,
-      passes: flights >= FLIGHTS ? p50 <= 3 && p95 <= 8 : null,
+      passes: flights >= TARGET_IN_FLIGHT ? p50 <= 3 && p95 <= 8 : null,
     },
     row(
       `${flights} messages in flight: frames`,

@@ -1,4 +1,4 @@
-import type { AuroraEvent, AuroraFlight } from '../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../sim/aurora/notes/notes.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
 import { LOAD, RESTORED, WRITER } from '../sim/aurora/volume/topology.ts';
@@ -56,14 +56,14 @@ export class Checker {
   see(event: AuroraEvent, world: World): void {
     const books = this.#books;
     books.turnTo(event, world);
-    const { flight, accepted } = event;
+    const { envelope, accepted } = event;
     this.#keeper.before(event);
     for (const note of event.notes) {
       this.#all(NOTES.get(note.type), note);
       this.#keeper.noted(note);
     }
-    if (accepted) this.#all(ARRIVED.get(flight.type), flight);
-    this.#actor(flight, accepted);
+    if (accepted) this.#all(ARRIVED.get(envelope.type), envelope);
+    this.#actor(envelope, accepted);
     for (const sent of event.sent) this.#all(SENT.get(sent.type), sent);
     this.#keeper.after(event);
     this.#clients(event);
@@ -109,9 +109,9 @@ export class Checker {
   }
 
   /** Passes on what clients can observe of an event, and nothing else. A restored volume has a history of its own. */
-  #clients({ flight, accepted, sent }: AuroraEvent): void {
-    if (accepted && flight.type === 'REPLY') {
-      const anomaly = this.#history.reply(flight.to, flight.from, flight.message);
+  #clients({ envelope, accepted, sent }: AuroraEvent): void {
+    if (accepted && envelope.type === 'REPLY') {
+      const anomaly = this.#history.reply(envelope.to, envelope.from, envelope.message);
       if (anomaly) {
         const { rule: id, says } = anomaly;
         this.#report({ id, ...HISTORY_RULES[id], checks: {} }, { says, evidence: {} });
@@ -127,7 +127,7 @@ export class Checker {
   }
 
   /** The actor that the event happened to. What its chart did not accept has not changed it. */
-  #actor({ to }: AuroraFlight, accepted: boolean): void {
+  #actor({ to }: AuroraEnvelope, accepted: boolean): void {
     const copy = this.#books.copyHere;
     if (copy !== null) this.#segment(copy);
     else if (accepted) this.#instance(to);
@@ -207,5 +207,5 @@ function byName<S>(kind: 'notes' | 'arrived' | 'sent'): Table<S> {
 }
 
 const NOTES = byName<NoteOf<AuroraNote['type']>>('notes');
-const ARRIVED = byName<AuroraFlight>('arrived');
-const SENT = byName<AuroraFlight>('sent');
+const ARRIVED = byName<AuroraEnvelope>('arrived');
+const SENT = byName<AuroraEnvelope>('sent');

@@ -30,9 +30,9 @@ export function pointsIn({ config, acts, seed, begins, ends }: Course): readonly
   const points: Position[] = [];
   let hasBegun = false;
   let isOver = false;
-  trial.watch(({ notes, flight }) => {
+  trial.watch(({ notes, envelope }) => {
     hasBegun ||= notes.some(begins);
-    if (hasBegun && !isOver && !IDLE.includes(flight.type)) points.push(trial.kernel.position);
+    if (hasBegun && !isOver && !IDLE.includes(envelope.type)) points.push(trial.kernel.position);
     isOver ||= hasBegun && notes.some(ends);
   });
   if (!trial.until(() => isOver, LONGEST_SECONDS)) throw new Error('It never ends by itself.');

@@ -126,7 +126,7 @@ export class Played {
       this.checker.see(event, this.trial.kernel);
       for (const note of event.notes)
         if (note.type === 'commit-returned')
-          this.commits.push({ by: event.flight.to, atUs: event.timeUs, lsn: note.lsn });
+          this.commits.push({ by: event.envelope.to, atUs: event.timeUs, lsn: note.lsn });
     });
     this.trial.to(quietMs);
     if (!row.isFinal) this.trial.until(() => this.#rests(), 30);

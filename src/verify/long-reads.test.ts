@@ -18,7 +18,7 @@ function longRead(endpoint: string, more: readonly Intervention[], changes: Chan
   const results: Reply['result'][] = [];
   const undoWaitsUs: number[] = [];
   trial.watch((event) => {
-    const { message } = event.flight;
+    const { message } = event.envelope;
     if (waitsForUndoSpace(event, trial.kernel)) undoWaitsUs.push(event.timeUs);
     if (message.type === 'REPLY' && message.session === SESSION && message.result?.kind === 'rows')
       results.push(message.result);

@@ -47,15 +47,15 @@ export class OlderEngineFaults {
     if (this.#acknowledgesLostCommit(event, world)) this.#found = 'lost-commit';
     else if (launchesInFailedZone(event, world)) this.#found = 'instance-in-failed-zone';
     else if (waitsForUndoSpace(event, world)) this.#found = 'undo-full';
-    else if (event.flight.type === 'RECOVERY_AGAIN')
-      this.#found = stuckRecovery(event.flight.to, world);
+    else if (event.envelope.type === 'RECOVERY_AGAIN')
+      this.#found = stuckRecovery(event.envelope.to, world);
   }
 
-  #acknowledgesLostCommit({ flight, sent }: AuroraEvent, world: World): boolean {
-    if (flight.type !== 'QUERY') return false;
-    const { session, statement } = flight.message;
+  #acknowledgesLostCommit({ envelope, sent }: AuroraEvent, world: World): boolean {
+    if (envelope.type !== 'QUERY') return false;
+    const { session, statement } = envelope.message;
     if (statement.kind !== 'begin' && statement.kind !== 'commit') return false;
-    const { role } = instanceIn(world, flight.to).context;
+    const { role } = instanceIn(world, envelope.to).context;
     if (statement.kind === 'begin') {
       this.#begunAtWriter[role === 'writer' ? 'add' : 'delete'](session);
       return false;
@@ -63,7 +63,7 @@ export class OlderEngineFaults {
     return (
       role === 'replica' &&
       this.#begunAtWriter.has(session) &&
-      clientIn(world, flight.from).context.inTransaction &&
+      clientIn(world, envelope.from).context.inTransaction &&
       sent.some(({ type, message }) => type === 'REPLY' && message.problem === null)
     );
   }

@@ -18,7 +18,7 @@ function played(cluster: ClusterConfig, ...acts: readonly Intervention[]) {
   const trial = new Trial(cluster, acts);
   const replies: Reply[] = [];
   checked(trial);
-  trial.watch(({ flight }) => flight.type === 'REPLY' && replies.push(flight.message));
+  trial.watch(({ envelope }) => envelope.type === 'REPLY' && replies.push(envelope.message));
   const view = () => viewOf(trial.kernel);
   return {
     trial,

@@ -15,9 +15,9 @@ const sessionOf = (event: AuroraEvent, lsn: Lsn): SessionId | null =>
       : [],
   )[0] ?? null;
 
-const queryOf = ({ flight }: AuroraEvent, session: SessionId): string | null => {
-  if (flight.type !== 'QUERY') return null;
-  const query = flight.message;
+const queryOf = ({ envelope }: AuroraEvent, session: SessionId): string | null => {
+  if (envelope.type !== 'QUERY') return null;
+  const query = envelope.message;
   return query.session === session ? query.text : null;
 };
 

@@ -30,14 +30,14 @@ const WRITES: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
 const isWrite = ({ statement }: Query): boolean => WRITES.includes(statement.kind);
 
-function begun({ flight, ...at }: AuroraEvent): WriteLifecycle | null {
-  if (flight.type !== 'QUERY') return null;
-  const query = flight.message;
+function begun({ envelope, ...at }: AuroraEvent): WriteLifecycle | null {
+  if (envelope.type !== 'QUERY') return null;
+  const query = envelope.message;
   if (!isWrite(query)) return null;
   return {
     session: query.session,
     text: query.text,
-    sinceUs: flight.sentUs,
+    sinceUs: envelope.sentUs,
     records: [],
     commit: null,
     sent: 0,
@@ -80,10 +80,10 @@ function noted(before: WriteLifecycle, note: AuroraNote, at: Position): WriteLif
   return { ...lifecycle, storedBy, passed: [...lifecycle.passed, placeOf(at)] };
 }
 
-const isAnswer = ({ session, passed }: WriteLifecycle, { flight }: AuroraEvent): boolean =>
+const isAnswer = ({ session, passed }: WriteLifecycle, { envelope }: AuroraEvent): boolean =>
   passed.length === WRITE_STAGES.length - 1 &&
-  flight.type === 'REPLY' &&
-  flight.message.session === session;
+  envelope.type === 'REPLY' &&
+  envelope.message.session === session;
 
 /** The newest write after one more event; null before the first. */
 export function afterEvent(

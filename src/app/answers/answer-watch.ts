@@ -45,17 +45,17 @@ export class AnswerWatch {
   waits = (client: ActorId): boolean => this.#asked.has(client);
 
   read(event: AuroraEvent): void {
-    const { flight, accepted, timeUs } = event;
+    const { envelope, accepted, timeUs } = event;
     this.#passedOn(event);
-    const others = this.#asked.get(flight.to);
-    if (flight.type !== 'REPLY' || !accepted || others === undefined) return;
+    const others = this.#asked.get(envelope.to);
+    if (envelope.type !== 'REPLY' || !accepted || others === undefined) return;
     this.#heardUs = timeUs;
-    const client = this.#view().clients.find(({ id }) => id === flight.to);
-    if (!client || unanswered(client) <= others) this.#asked.delete(flight.to);
+    const client = this.#view().clients.find(({ id }) => id === envelope.to);
+    if (!client || unanswered(client) <= others) this.#asked.delete(envelope.to);
   }
 
-  #passedOn({ flight, sent }: AuroraEvent): void {
-    const { type, message, order, to } = flight;
+  #passedOn({ envelope, sent }: AuroraEvent): void {
+    const { type, message, order, to } = envelope;
     // What an act asks for is put on its way just before the act itself is accounted for.
     if (type === 'INTERVENTION' && message.intervention.act === this.#act)
       this.#carriers.add(order - 1);

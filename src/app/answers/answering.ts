@@ -66,7 +66,7 @@ function listen(player: RunPlayer, store: AppStore, act: Act): void {
   player.playFor({
     comes: (event) => {
       watch.read(event);
-      return event.flight.type === 'REPLY' && watch.isOver && !othersWait(player);
+      return event.envelope.type === 'REPLY' && watch.isOver && !othersWait(player);
     },
     untilUs: () =>
       Math.max(fromUs, watch.heardUs) + slowness * (isHopeless() ? HOPELESS_US : REPLY_TIMEOUT_US),

@@ -24,8 +24,8 @@ export interface EventRow {
 /** A copy of its own, which nothing changes afterwards. */
 export const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
-export function rowOf({ flight, ...event }: AuroraEvent): EventRow {
-  const { type, from, to, sentUs, timer, lost, message } = flight;
+export function rowOf({ envelope, ...event }: AuroraEvent): EventRow {
+  const { type, from, to, sentUs, timer, lost, message } = envelope;
   const { count, timeUs, n, accepted, notes, sent } = event;
   return plain<EventRow>({
     count,
@@ -45,8 +45,8 @@ export function rowOf({ flight, ...event }: AuroraEvent): EventRow {
 }
 
 export const matchesQuery = (
-  { flight, notes }: AuroraEvent,
+  { envelope, notes }: AuroraEvent,
   { type, actor }: CheckedEventQuery,
 ): boolean =>
-  (type === null || flight.type === type || notes.some((note) => note.type === type)) &&
-  (actor === null || flight.from === actor || flight.to === actor);
+  (type === null || envelope.type === type || notes.some((note) => note.type === type)) &&
+  (actor === null || envelope.from === actor || envelope.to === actor);

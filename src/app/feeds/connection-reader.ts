@@ -43,8 +43,8 @@ export class ConnectionReader {
   readonly #connections = new Map<ActorId, Connection>();
   readonly #outcomes = new Map<Act, SqlOutcome>();
 
-  read({ accepted, flight, notes, sent, timeUs }: AuroraEvent): void {
-    const { message, from, to, type } = flight;
+  read({ accepted, envelope, notes, sent, timeUs }: AuroraEvent): void {
+    const { message, from, to, type } = envelope;
     if (type === 'INTERVENTION') this.#submitted(message.intervention.act, timeUs);
     if (type === 'REPLY' && accepted) this.#replied(to, from, message, timeUs);
     for (const note of notes) {

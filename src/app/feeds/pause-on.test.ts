@@ -14,7 +14,7 @@ async function pausedOn(moment: PauseReason, source: object): Promise<readonly s
   for (let passed = 0; passed < 400 && player.state() !== 'paused'; passed++) frames.pass(16);
   expect(player.state()).toBe('paused');
   const event = player.eventAt(player.count())!;
-  return [...event.notes.map(({ type }) => type), ...(event.flight.lost ? ['lost'] : [])];
+  return [...event.notes.map(({ type }) => type), ...(event.envelope.lost ? ['lost'] : [])];
 }
 
 const crash = { at: { timeUs: 3_000, n: 0 }, act: { op: 'crash', target: 'B2' } };

@@ -61,7 +61,7 @@ export function pauseTest(
       case 'gap':
         return notesOf(event).some(({ type }) => type === 'gap-found');
       case 'failure':
-        return event.flight.lost !== null || notesOf(event).some(isFailure);
+        return event.envelope.lost !== null || notesOf(event).some(isFailure);
       case 'filter':
         return judge.passesFilter(event);
       default:

@@ -11,7 +11,7 @@ const TURNS: readonly NoteType[] = [
 ];
 
 /** Whether an event changes how the cluster stands, or answers a statement that was typed. */
-export const happensByItself = ({ flight, notes }: AuroraEvent): boolean =>
+export const happensByItself = ({ envelope, notes }: AuroraEvent): boolean =>
   notes.some(
     (note) =>
       TURNS.includes(note.type) ||
@@ -19,6 +19,6 @@ export const happensByItself = ({ flight, notes }: AuroraEvent): boolean =>
       (note.type === 'segment-state' && note.state === 'complete'),
   ) ||
   // Whoever asks the wrong instance is told so, and asks the next.
-  (flight.type === 'REPLY' &&
-    (flight.message.session ?? 0) >= FIRST_CONSOLE_SESSION &&
-    (flight.message.refused === null || flight.message.refused === 'read-only'));
+  (envelope.type === 'REPLY' &&
+    (envelope.message.session ?? 0) >= FIRST_CONSOLE_SESSION &&
+    (envelope.message.refused === null || envelope.message.refused === 'read-only'));

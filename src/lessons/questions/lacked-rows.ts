@@ -36,11 +36,11 @@ export function* lackedRows(
     no !== null && !replica.cache.some((cached) => cached.page === no);
   let left = FARTHEST;
   let page: PageNo | null = null;
-  for (const { flight, notes } of back) {
+  for (const { envelope, notes } of back) {
     if (left-- === 0) return;
     page = notes.map(pageOf).find(isLacked) ?? page;
-    if (flight.type !== 'QUERY') continue;
-    const { statement } = flight.message;
+    if (envelope.type !== 'QUERY') continue;
+    const { statement } = envelope.message;
     if (page !== null && statement.kind === 'update') yield rowOf(statement, page, replica.id);
     page = null;
   }

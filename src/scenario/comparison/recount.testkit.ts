@@ -32,7 +32,7 @@ function recountMysql(run: Run, untilUs: Micros): Count {
   const { world } = openMirrored(run);
   const count = { ios: 0, transactions: 0 };
   for (let event = world.step(); event && event.timeUs <= untilUs; event = world.step()) {
-    const { message, to } = event.flight;
+    const { message, to } = event.envelope;
     if (message.type === 'REPLY') count.transactions++;
     if (message.type !== 'WRITE_BLOCK' || to !== VOLUMES.A) continue;
     const { block } = message;

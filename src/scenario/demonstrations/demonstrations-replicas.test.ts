@@ -17,8 +17,8 @@ describe('a replica that falls behind', () => {
     const after = shown.view.instances.find(({ id }) => id === 'R1');
     expect(after?.state).toBe('open');
     expect(shown.view.volume.vdl - (after?.readPoint ?? 0)).toBeLessThan(20);
-    const attached = shown.events.find(({ flight }) => flight.type === 'ATTACHED');
-    expect(Object.keys(attached?.flight.message ?? {})).not.toContain('pages');
+    const attached = shown.events.find(({ envelope }) => envelope.type === 'ATTACHED');
+    expect(Object.keys(attached?.envelope.message ?? {})).not.toContain('pages');
     const waits = shown.told('commit-returned').map(({ waitedUs }) => waitedUs);
     expect(waits.length).toBeGreaterThan(1_000);
     expect(Math.max(...waits)).toBeLessThan(5_000);

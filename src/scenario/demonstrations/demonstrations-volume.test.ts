@@ -51,8 +51,8 @@ describe('back to a point in time', () => {
   it('gives a volume of its own without what was committed later', () => {
     const [restored] = shown.told('volume-restored');
     expect(restored?.atUs).toBeGreaterThan(2_000_000);
-    const [answer] = shown.events.flatMap(({ flight }) =>
-      flight.type === 'REPLY' && flight.to === 'you2' ? [flight.message.result] : [],
+    const [answer] = shown.events.flatMap(({ envelope }) =>
+      envelope.type === 'REPLY' && envelope.to === 'you2' ? [envelope.message.result] : [],
     );
     expect(answer?.kind).toBe('rows');
     const rows = answer?.kind === 'rows' ? answer.rows : [];

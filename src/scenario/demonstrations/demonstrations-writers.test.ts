@@ -4,8 +4,10 @@ import { Shown } from './demonstration.testkit.ts';
 
 /** Answers that a connection of a person got, in order. */
 const answersTo = (shown: Shown, client: string): readonly Reply[] =>
-  shown.events.flatMap(({ flight }) =>
-    flight.type === 'REPLY' && flight.to === client && flight.lost === null ? [flight.message] : [],
+  shown.events.flatMap(({ envelope }) =>
+    envelope.type === 'REPLY' && envelope.to === client && envelope.lost === null
+      ? [envelope.message]
+      : [],
   );
 
 /** Keys of the rows that an answer has. */

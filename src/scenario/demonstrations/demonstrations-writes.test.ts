@@ -32,7 +32,7 @@ describe('a lost packet', () => {
   const shown = new Shown('lost-packet').to(900);
 
   it('costs the commit nothing, and gossip mends the copy', () => {
-    expect(shown.events.filter(({ flight }) => flight.lost !== null)).toHaveLength(1);
+    expect(shown.events.filter(({ envelope }) => envelope.lost !== null)).toHaveLength(1);
     expect(shown.told('commit-returned')).toHaveLength(2);
     expect(shown.told('gap-found').map(({ segment }) => segment)).toContain('1/c');
     expect(shown.told('gossip-filled').map(({ segment }) => segment)).toContain('1/c');

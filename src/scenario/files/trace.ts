@@ -1,4 +1,4 @@
-import type { AuroraEvent, AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { isRecord } from '../plain.ts';
 import type { Run } from '../run.ts';
 
@@ -21,20 +21,20 @@ export function traceHeader({ scenario, seed, interventions }: Run): string {
 
 /** One event as one line of JSON, complete enough to check every decision without our code. */
 export function traceLine(event: AuroraEvent): string {
-  const { count, timeUs, n, flight, accepted, notes, sent } = event;
+  const { count, timeUs, n, envelope, accepted, notes, sent } = event;
   const line = {
     i: count,
     t: timeUs,
     n,
-    id: flight.order,
-    type: flight.type,
-    from: flight.from,
-    to: flight.to,
-    sentAt: flight.sentUs,
-    ...(flight.timer === null ? {} : { timer: flight.timer }),
-    ...(flight.lost === null ? {} : { lost: flight.lost }),
+    id: envelope.order,
+    type: envelope.type,
+    from: envelope.from,
+    to: envelope.to,
+    sentAt: envelope.sentUs,
+    ...(envelope.timer === null ? {} : { timer: envelope.timer }),
+    ...(envelope.lost === null ? {} : { lost: envelope.lost }),
     accepted,
-    carries: carriedBy(flight),
+    carries: carriedBy(envelope),
     notes,
     sent: sent.map(sentLine),
   };
@@ -42,20 +42,20 @@ export function traceLine(event: AuroraEvent): string {
 }
 
 /** A message on its way, told where it is sent; its arrival is an event of its own with the same id. */
-const sentLine = (flight: AuroraFlight): object => ({
-  id: flight.order,
-  type: flight.type,
-  to: flight.to,
-  at: flight.atUs,
-  ...(flight.lost === null ? {} : { lost: flight.lost }),
-  carries: carriedBy(flight),
+const sentLine = (envelope: AuroraEnvelope): object => ({
+  id: envelope.order,
+  type: envelope.type,
+  to: envelope.to,
+  at: envelope.atUs,
+  ...(envelope.lost === null ? {} : { lost: envelope.lost }),
+  carries: carriedBy(envelope),
 });
 
 /**
  * A message without what the notes tell in full: its plain fields, and of records their LSNs only.
  * Every record stands once in the trace, in the `mtr-closed` note that issued it.
  */
-function carriedBy({ message }: AuroraFlight): object {
+function carriedBy({ message }: AuroraEnvelope): object {
   const fields: Readonly<Record<string, unknown>> = { ...message };
   const carried = Object.entries(fields).flatMap(([name, value]) => {
     if (name === 'type') return [];

@@ -1,4 +1,4 @@
-import type { AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
 import type { Ack, Reply, Stream } from '../../sim/aurora/messages/messages.ts';
 import type { Forwarded } from '../../sim/aurora/messages/messages-forwarding.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
@@ -8,7 +8,7 @@ import { messageName } from '../../text/message-names.ts';
 
 /** One message as a line of the diagram. */
 export interface Arrow {
-  readonly flight: AuroraFlight;
+  readonly envelope: AuroraEnvelope;
   readonly from: string;
   readonly to: string;
   readonly kind: FlightKind;
@@ -42,9 +42,11 @@ export const headOf = ({ kind, lost }: Arrow): string =>
 
 /** What a line says of its message. */
 export const sayOf = (arrow: Arrow): string =>
-  arrow.lost === null ? contentText(arrow.flight) : `${contentText(arrow.flight)} (${arrow.lost})`;
+  arrow.lost === null
+    ? contentText(arrow.envelope)
+    : `${contentText(arrow.envelope)} (${arrow.lost})`;
 
-function contentText({ message, type, from }: AuroraFlight): string {
+function contentText({ message, type, from }: AuroraEnvelope): string {
   const { label, group } = contentOf(message, from);
   switch (type) {
     case 'QUERY':
@@ -131,6 +133,6 @@ export function spanText(lsns: readonly number[]): string {
 }
 
 /** Whether anybody outside a host sees such a message; a lost one is always worth a line. */
-export function arrowKindOf({ type, lost }: AuroraFlight): FlightKind | null {
+export function arrowKindOf({ type, lost }: AuroraEnvelope): FlightKind | null {
   return flightKind(type) ?? (lost === null ? null : 'order');
 }

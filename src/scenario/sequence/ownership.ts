@@ -1,9 +1,9 @@
-import type { AuroraEvent, AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Ack, GossipFill, Stream, Write } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
-import type { Flight } from '../../sim/engine/happening.ts';
+import type { Envelope } from '../../sim/engine/happening.ts';
 
 /** What a transaction left behind in a run. */
 export interface Traces {
@@ -68,20 +68,20 @@ class Owner {
     this.#traces = traces;
   }
 
-  read({ count, flight, sent }: AuroraEvent): void {
+  read({ count, envelope, sent }: AuroraEvent): void {
     const { firstCount, answeredCount } = this.#traces;
     const isOpen = count >= firstCount && count <= (answeredCount ?? count);
-    this.#ask(flight, isOpen);
-    if (count === firstCount) this.#begin(flight);
+    this.#ask(envelope, isOpen);
+    if (count === firstCount) this.#begin(envelope);
     for (const each of sent) {
       const replied = isOpen && this.#isReply(each);
-      if (replied || this.#isPart(each, flight)) this.owned.add(each.order);
+      if (replied || this.#isPart(each, envelope)) this.owned.add(each.order);
       // Whoever told how far it is complete was answered with what it lacked.
-      if (each.type === 'GOSSIP_FILL' && this.owned.has(each.order)) this.owned.add(flight.order);
+      if (each.type === 'GOSSIP_FILL' && this.owned.has(each.order)) this.owned.add(envelope.order);
     }
   }
 
-  #ask({ type, message, order }: AuroraFlight, isOpen: boolean): void {
+  #ask({ type, message, order }: AuroraEnvelope, isOpen: boolean): void {
     const { session } = this.#traces;
     if ((type !== 'QUERY' && type !== 'FORWARD') || session === null || message.session !== session)
       return;
@@ -89,28 +89,28 @@ class Owner {
     if (isOpen) this.owned.add(order);
   }
 
-  #begin({ type, order }: AuroraFlight): void {
+  #begin({ type, order }: AuroraEnvelope): void {
     if (type === 'RAW') this.owned.add(order);
     for (const asked of this.#asked) this.owned.add(asked);
   }
 
-  #isReply({ type, message }: AuroraFlight): boolean {
+  #isReply({ type, message }: AuroraEnvelope): boolean {
     if (type === 'FORWARDED') return message.session === this.#traces.session;
     if (type !== 'REPLY') return false;
     const { session, txn } = this.#traces;
     return message.commit?.txn === txn || (session !== null && message.session === session);
   }
 
-  #isPart(flight: AuroraFlight, cause: AuroraFlight): boolean {
-    switch (flight.type) {
+  #isPart(envelope: AuroraEnvelope, cause: AuroraEnvelope): boolean {
+    switch (envelope.type) {
       case 'WRITE':
       case 'GOSSIP_FILL':
-        return this.#carries(flight);
+        return this.#carries(envelope);
       case 'STREAM':
         // Both, when one message carries the records and tells that they are durable.
-        return [this.#carries(flight), this.#tellsDurable(flight)].includes(true);
+        return [this.#carries(envelope), this.#tellsDurable(envelope)].includes(true);
       case 'ACK':
-        return this.#acknowledges(flight);
+        return this.#acknowledges(envelope);
       case 'REPLY':
         return cause.type === 'FORWARDED' && this.owned.has(cause.order);
       case 'REFUSED':
@@ -120,19 +120,19 @@ class Owner {
     }
   }
 
-  #carries({ message }: Flight<Write | Stream | GossipFill>): boolean {
+  #carries({ message }: Envelope<Write | Stream | GossipFill>): boolean {
     return message.records.some(({ lsn }) => this.#traces.lsns.has(lsn));
   }
 
   /** The first message to a replica that makes the transaction visible there. */
-  #tellsDurable({ message, to, lost }: Flight<Stream>): boolean {
+  #tellsDurable({ message, to, lost }: Envelope<Stream>): boolean {
     if (message.vdl < this.#traces.commitLsn || this.#told.has(to)) return false;
     if (lost === null) this.#told.add(to);
     return true;
   }
 
   /** Whether it says something new about the transaction's records. */
-  #acknowledges({ message, lost }: Flight<Ack>): boolean {
+  #acknowledges({ message, lost }: Envelope<Ack>): boolean {
     const { group, segment, scl, got } = message;
     const tail = this.#traces.tails.get(group);
     if (tail === undefined) return false;

@@ -64,10 +64,10 @@ export class Printer {
     const from = this.#cast.nameOf(arrow.from);
     const to = this.#cast.nameOf(arrow.to);
     if (from === null || to === null || from === to) return null;
-    const { flight, acked } = arrow;
-    if (flight.type === 'ACK' && acked !== null && arrow.lost === null) {
-      const { group, scl } = flight.message;
-      this.#count.add(flight.message, acked);
+    const { envelope, acked } = arrow;
+    if (envelope.type === 'ACK' && acked !== null && arrow.lost === null) {
+      const { group, scl } = envelope.message;
+      this.#count.add(envelope.message, acked);
       this.#latest = [group, Math.max(scl, acked.lsn)];
     }
     return `${from}${headOf(arrow)}${to}: ${mermaidText(sayOf(arrow))}`;

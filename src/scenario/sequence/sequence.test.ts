@@ -89,8 +89,8 @@ function expectEnoughAcks(items: readonly Item[], shown: Shown, own?: readonly R
 function losses(events: readonly AuroraEvent[], fromUs: number, toUs: number): readonly string[] {
   return events
     .filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs)
-    .flatMap(({ flight, sent }) => [
-      ...(flight.type === 'WRITE' ? [] : [flight]),
+    .flatMap(({ envelope, sent }) => [
+      ...(envelope.type === 'WRITE' ? [] : [envelope]),
       ...sent.filter(({ type }) => type === 'WRITE'),
     ])
     .flatMap(({ lost }) => lost ?? []);
@@ -230,10 +230,10 @@ describe('a sequence diagram', () => {
 
   it('has a head that never grows beyond it, whatever the run is called and whoever takes part', () => {
     const { shown, toUs } = played('first-write');
-    const asked = shown.events.find(({ flight }) => flight.type === 'QUERY')!;
+    const asked = shown.events.find(({ envelope }) => envelope.type === 'QUERY')!;
     const events = Array.from({ length: 2_000 }, (_, i) => ({
       ...asked,
-      flight: { ...asked.flight, order: i, from: `somebody${i}` },
+      envelope: { ...asked.envelope, order: i, from: `somebody${i}` },
     }));
     const scenario = { ...shown.run.scenario, title: 'long '.repeat(12_000) };
     const link = `#${'x'.repeat(60_000)}`;

@@ -1,4 +1,4 @@
-import type { AuroraEvent, AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -41,7 +41,7 @@ class Chooser {
     this.#choice = choice;
     this.#placeOf = placeOf;
     const refused = events.filter(({ accepted }) => !accepted);
-    this.#unheard = new Set(refused.map(({ flight }) => flight.order));
+    this.#unheard = new Set(refused.map(({ envelope }) => envelope.order));
   }
 
   /** Messages of the kinds that are left out. */
@@ -50,21 +50,21 @@ class Chooser {
   }
 
   /** The arrow of a message, if it is wanted, with what its receiver made of it. */
-  arrowOf(flight: AuroraFlight, notes: readonly AuroraNote[] = []): Arrow | null {
+  arrowOf(envelope: AuroraEnvelope, notes: readonly AuroraNote[] = []): Arrow | null {
     const { owned, without } = this.#choice;
-    if (flight.timer !== null || flight.from === 'outside') return null;
-    const kind = arrowKindOf(flight);
-    if (kind === null || (owned !== null && !owned.has(flight.order))) return null;
-    const from = this.#placeOf(flight.from);
-    const to = this.#placeOf(flight.to);
+    if (envelope.timer !== null || envelope.from === 'outside') return null;
+    const kind = arrowKindOf(envelope);
+    if (kind === null || (owned !== null && !owned.has(envelope.order))) return null;
+    const from = this.#placeOf(envelope.from);
+    const to = this.#placeOf(envelope.to);
     if (from === to) return null;
-    const lost = flight.lost ?? (this.#unheard.has(flight.order) ? UNHEARD : null);
+    const lost = envelope.lost ?? (this.#unheard.has(envelope.order) ? UNHEARD : null);
     if (lost === null && without.has(kind)) {
       this.#shed += 1;
       return null;
     }
     const acked = notes.find((note) => note.type === 'acked') ?? null;
-    return { flight, from, to, kind, lost, acked };
+    return { envelope, from, to, kind, lost, acked };
   }
 }
 
@@ -87,10 +87,10 @@ export function stepsOf(
   const { traces } = choice;
   const steps: DiagramStep[] = [];
   for (const event of events) {
-    const { timeUs: atUs, flight, notes } = event;
-    const arrow = flight.type === 'WRITE' ? null : chooser.arrowOf(flight, notes);
+    const { timeUs: atUs, envelope, notes } = event;
+    const arrow = envelope.type === 'WRITE' ? null : chooser.arrowOf(envelope, notes);
     if (arrow !== null) steps.push({ kind: 'arrow', atUs, arrow });
-    const over = placeOf(flight.to);
+    const over = placeOf(envelope.to);
     for (const note of notes) {
       const step = noteStep(note, traces, atUs, over);
       if (step !== null) steps.push(step);
@@ -117,11 +117,11 @@ const isCrossed = ({ from, to }: NoteOf<'vdl'>, traces: Traces | null): boolean 
 /** Redo for one group goes to its members together. */
 function fans({ sent }: AuroraEvent, chooser: Chooser, atUs: Micros): readonly DiagramStep[] {
   const groups = new Map<GroupId, Arrow[]>();
-  for (const flight of sent) {
-    if (flight.type !== 'WRITE') continue;
-    const arrow = chooser.arrowOf(flight);
+  for (const envelope of sent) {
+    if (envelope.type !== 'WRITE') continue;
+    const arrow = chooser.arrowOf(envelope);
     if (arrow === null) continue;
-    const { group } = flight.message;
+    const { group } = envelope.message;
     const arrows = groups.get(group) ?? [];
     groups.set(group, [...arrows, arrow]);
   }

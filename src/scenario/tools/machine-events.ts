@@ -1,4 +1,4 @@
-import type { AuroraEvent, AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { writerFrom } from '../../sim/aurora/narration/handover.ts';
 import { narrate } from '../../sim/aurora/narration/narrate.ts';
 import type { Lookups, Told } from '../../sim/aurora/narration/told.ts';
@@ -27,9 +27,9 @@ export interface MachineEvent {
   readonly machine: string;
   readonly lines: readonly EventSentence[];
   /** The message from another machine that arrived with it; null when none did. */
-  readonly received: AuroraFlight | null;
+  readonly received: AuroraEnvelope | null;
   /** Messages to other machines that left in consequence, those that get lost included. */
-  readonly sent: readonly AuroraFlight[];
+  readonly sent: readonly AuroraEnvelope[];
 }
 
 /**
@@ -43,18 +43,19 @@ export function* machineEvents(
   writer: ActorId = WRITER,
 ): Generator<MachineEvent> {
   const at = (id: ActorId): string => machineOfActor(config.hostsPerZone, id);
-  const travels = ({ from, to }: AuroraFlight): boolean => from !== OUTSIDE && at(from) !== at(to);
+  const travels = ({ from, to }: AuroraEnvelope): boolean =>
+    from !== OUTSIDE && at(from) !== at(to);
   const places: Omit<Lookups, 'writer'> = {
     hostOf: (segment) => hostOfSegment(config.hostsPerZone, segment),
     groupOf: (page) => groupOf(config, page),
   };
   let writes = writer;
   for (const event of events) {
-    const { timeUs, flight, accepted, notes } = event;
-    const received = travels(flight) ? flight : null;
+    const { timeUs, envelope, accepted, notes } = event;
+    const received = travels(envelope) ? envelope : null;
     const sent = event.sent.filter(travels);
     if (timeUs >= fromUs && (received !== null || sent.length > 0 || notes.length > 0)) {
-      const machine = received !== null && !accepted ? DROPPED : at(flight.to);
+      const machine = received !== null && !accepted ? DROPPED : at(envelope.to);
       const told = narrate(event, { ...places, writer: writes });
       yield { event, machine, lines: linesOf(told, notes), received, sent };
     }

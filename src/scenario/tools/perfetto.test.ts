@@ -72,10 +72,10 @@ describe('a trace for Perfetto', () => {
           return `${flow} at ${Math.floor(atNs / 1_000)} on ${nameOf.get(track)}`;
         }),
       );
-      const messages = shown.events.flatMap(({ flight, accepted, timeUs }) => {
-        const machine = arrivesOn(shown, flight);
+      const messages = shown.events.flatMap(({ envelope, accepted, timeUs }) => {
+        const machine = arrivesOn(shown, envelope);
         const on = accepted ? machine : 'dropped';
-        return machine === null ? [] : [`${flight.order} at ${timeUs} on ${on}`];
+        return machine === null ? [] : [`${envelope.order} at ${timeUs} on ${on}`];
       });
       expect(arrows.toSorted()).toEqual(messages.toSorted());
     });

@@ -35,7 +35,7 @@ function pastsOf(logged: readonly Logged[]): readonly (readonly number[])[] {
   const newest = new Map<string, number>();
   const sentIn = new Map<number, number>();
   for (const [index, { host, simEvent }] of logged.entries()) {
-    const causes = [newest.get(host), sentIn.get(simEvent.flight.order)];
+    const causes = [newest.get(host), sentIn.get(simEvent.envelope.order)];
     const past = causes.flatMap((cause) =>
       cause === undefined ? [] : [...(pasts[cause] ?? []), cause],
     );
@@ -79,8 +79,8 @@ describe('a log for ShiViz', () => {
     const property = fc.property(troubled, (shown) => {
       const logged = read(shivizLog(eventsOf(shown), shown.run, LINK), shown);
       const hosts = new Map(logged.map(({ host, simEvent }) => [simEvent.count, host]));
-      for (const { count, flight, accepted } of shown.events) {
-        const machine = arrivesOn(shown, flight);
+      for (const { count, envelope, accepted } of shown.events) {
+        const machine = arrivesOn(shown, envelope);
         if (machine !== null) expect(hosts.get(count)).toBe(accepted ? machine : 'dropped');
       }
     });

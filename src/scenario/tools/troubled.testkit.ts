@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { afterAll, type Micros, millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
@@ -36,7 +36,7 @@ export const eventsOf = ({ events, run }: Shown, fromUs: Micros = 0): readonly M
 ];
 
 /** The machine that a message arrives on, as the network sees it; null when it never left one. */
-export function arrivesOn({ timeline }: Shown, { from, to }: AuroraFlight): string | null {
+export function arrivesOn({ timeline }: Shown, { from, to }: AuroraEnvelope): string | null {
   const { placeOf } = timeline.world.network.cluster;
   const { host } = placeOf(to);
   return from === 'outside' || host === placeOf(from).host ? null : host;

@@ -1,5 +1,5 @@
 import type { EventFrom } from 'xstate';
-import type { Flight, SimEvent } from '../engine/happening.ts';
+import type { Envelope, SimEvent } from '../engine/happening.ts';
 import type { Intervened, System } from '../engine/model.ts';
 import type { objectStoreMachine } from './backup/object-store-chart.ts';
 import type { restoredVolumeMachine } from './backup/restored-chart.ts';
@@ -36,4 +36,4 @@ export interface Aurora extends System {
 }
 
 export type AuroraEvent = SimEvent<Aurora>;
-export type AuroraFlight = Flight<AuroraMessage>;
+export type AuroraEnvelope = Envelope<AuroraMessage>;

@@ -23,7 +23,7 @@ interface Carrying<M extends Message> {
  * the `Delivery` its receiver's rule is given: XState hands actions only a context and an event, but a rule needs the
  * time and may need luck. So delivery makes no object.
  */
-export type Flight<M extends Message> = M extends Message ? Carrying<M> : never;
+export type Envelope<M extends Message> = M extends Message ? Carrying<M> : never;
 
 /** One event of a system, as it really happened: what arrived, what the rule reported, what it sent. */
 export interface SimEvent<S extends System> {
@@ -32,10 +32,10 @@ export interface SimEvent<S extends System> {
   readonly timeUs: Micros;
   /** Number of this event within its microsecond, from 1: the position after it is (timeUs, n). */
   readonly n: number;
-  readonly flight: Flight<S['message']>;
+  readonly envelope: Envelope<S['message']>;
   /** False when the receiver's chart does not accept such an event in its present state. */
   readonly accepted: boolean;
   readonly notes: readonly S['note'][];
   /** Messages sent in consequence (timers are not listed). */
-  readonly sent: readonly Flight<S['message']>[];
+  readonly sent: readonly Envelope<S['message']>[];
 }

@@ -14,7 +14,7 @@ import {
   type Outcome,
   send,
 } from './effect.ts';
-import type { Flight, SimEvent } from './happening.ts';
+import type { Envelope, SimEvent } from './happening.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Birth, Model, Post, Scheduled, System } from './model.ts';
 import { below } from './random/chance.ts';
@@ -269,7 +269,7 @@ export function frozen(driver: Driver = compiled()): Driver {
   };
 }
 
-const byOrder = (a: Flight<Message>, b: Flight<Message>): number => a.order - b.order;
+const byOrder = (a: Envelope<Message>, b: Envelope<Message>): number => a.order - b.order;
 
 /** Everything that a moment of a run consists of. */
 export const digest = (kernel: Kernel<Toy>): string =>

@@ -13,6 +13,6 @@ it('what happened on one system is refused by readers of the other', () => {
   expectTypeOf<BaselineEvent>().not.toExtend<AuroraEvent>();
   expectTypeOf<AuroraEvent>().not.toExtend<BaselineEvent>();
   expectTypeOf<BaselineEvent['notes']>().not.toExtend<AuroraEvent['notes']>();
-  expectTypeOf<BaselineEvent['flight']>().not.toExtend<AuroraEvent['flight']>();
+  expectTypeOf<BaselineEvent['envelope']>().not.toExtend<AuroraEvent['envelope']>();
   expectTypeOf<SimEvent<System>>().not.toExtend<AuroraEvent>();
 });

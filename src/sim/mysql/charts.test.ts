@@ -110,7 +110,7 @@ function takenIn(timeline: BaselineTimeline, untilUs: number): ReadonlySet<strin
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
     const event = timeline.stepForward();
     if (event === null) break;
-    const { to, type } = event.flight;
+    const { to, type } = event.envelope;
     const actor = timeline.world.actor(to);
     if (actor === undefined) continue;
     const { machine, snapshot } = actor;

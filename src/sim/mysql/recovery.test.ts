@@ -37,8 +37,8 @@ function answersOf(
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
     const event = timeline.stepForward();
     if (event === null) break;
-    const { flight } = event;
-    if (flight.type === 'REPLY') out.push([flight.to, flight.message]);
+    const { envelope } = event;
+    if (envelope.type === 'REPLY') out.push([envelope.to, envelope.message]);
   }
   return out;
 }

@@ -40,7 +40,7 @@ it.each([
     ]);
     checked(trial);
     const answers: unknown[] = [];
-    trial.watch(({ flight: { message, to } }) => {
+    trial.watch(({ envelope: { message, to } }) => {
       if (message.type === 'REPLY' && to.startsWith('you') && message.result?.kind === 'rows')
         answers.push(message.result);
     });
@@ -75,7 +75,7 @@ it('mirrored MySQL adds it too, and writes the table’s metadata', () => {
   ]);
   timeline.seek(afterAll(millis(120)));
   const events = timeline.eventsBetween(START, timeline.position);
-  const answers = events.flatMap(({ flight: { message } }) =>
+  const answers = events.flatMap(({ envelope: { message } }) =>
     message.type === 'REPLY' && message.session === 101 ? [message.result] : [],
   );
   expect(answers).toMatchObject([{ kind: 'done' }, AFTER]);

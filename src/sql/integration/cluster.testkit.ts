@@ -17,7 +17,7 @@ export async function typedInto(steps: readonly Step[], changes: Changes = {}) {
   checked(trial);
   const said: unknown[] = [];
   const saidMs: number[] = [];
-  trial.watch(({ flight: { type, message, to }, timeUs }) => {
+  trial.watch(({ envelope: { type, message, to }, timeUs }) => {
     if (type !== 'REPLY' || !to.startsWith('you')) return;
     const { result, problem, refused } = message;
     if (refused !== null && refused !== 'read-only') return;

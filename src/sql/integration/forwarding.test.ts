@@ -39,7 +39,7 @@ async function played(
   const trial = new Trial(quiet(changes), await Promise.all(acts));
   const checker = checked(trial);
   const said: unknown[] = [];
-  trial.watch(({ flight: { type, message } }) => {
+  trial.watch(({ envelope: { type, message } }) => {
     if (type !== 'REPLY') return;
     const { result, problem } = message;
     said.push(result?.kind === 'rows' ? result.rows.flat() : (result?.says ?? problem));
@@ -180,7 +180,9 @@ describe('a session that forwards', () => {
     const events: AuroraEvent[] = [];
     trial.watch((each) => events.push(each)).to(30);
     const owned = messagesOf(tracesOf(trial.told('commit-returned')[0]!.txn, events)!, events);
-    const types = events.flatMap(({ flight }) => (owned.has(flight.order) ? [flight.type] : []));
+    const types = events.flatMap(({ envelope }) =>
+      owned.has(envelope.order) ? [envelope.type] : [],
+    );
     expect(types).toEqual(expect.arrayContaining(['QUERY', 'FORWARD', 'FORWARDED', 'REPLY']));
   });
 

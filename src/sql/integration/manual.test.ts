@@ -106,7 +106,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
     timeline.seek(afterAll(millis(1_200)));
     const replies = timeline
       .eventsBetween(START, timeline.position)
-      .flatMap(({ flight: { message } }) => (message.type === 'REPLY' ? [message.problem] : []));
+      .flatMap(({ envelope: { message } }) => (message.type === 'REPLY' ? [message.problem] : []));
     expect(replies.at(-1)).toEqual(TIMED_OUT);
   });
 });

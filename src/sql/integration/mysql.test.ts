@@ -44,7 +44,7 @@ async function answersHere(): Promise<readonly string[]> {
   const trial = new Trial(quiet({ groups: 8 }), acts);
   checked(trial);
   const replies: Reply[] = [];
-  trial.watch(({ flight: { message } }) => message.type === 'REPLY' && replies.push(message));
+  trial.watch(({ envelope: { message } }) => message.type === 'REPLY' && replies.push(message));
   trial.to(50 * read.length);
   return STATEMENTS.map((text, i) => (read[i]?.ok ? textOf(text, replies.shift()) : 'refused'));
 }

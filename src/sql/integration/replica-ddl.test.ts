@@ -27,7 +27,9 @@ describe('DDL on the writer', () => {
     const lost: boolean[] = [];
     trial.to(499);
     expect(lowestReadPoint(trial.writer)).toBe(trial.writer.volume.vdl);
-    trial.watch(({ flight }) => flight.type === 'REPLY' && lost.push(flight.message.lost)).to(700);
+    trial
+      .watch(({ envelope }) => envelope.type === 'REPLY' && lost.push(envelope.message.lost))
+      .to(700);
     expect(said.slice(-2)).toEqual([lostTo(name), [[1]]]);
     expect(lost).toEqual([true, false]);
     expect(trial.told('ddl-disconnect')).toMatchObject([{ replica: 'R1', session: 102 }]);

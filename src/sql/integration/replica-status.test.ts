@@ -94,7 +94,9 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
       [120, { op: 'crash', target: endpoint }],
     ]);
     const problems: unknown[] = [];
-    trial.watch(({ flight }) => flight.type === 'REPLY' && problems.push(flight.message.problem));
+    trial.watch(
+      ({ envelope }) => envelope.type === 'REPLY' && problems.push(envelope.message.problem),
+    );
     trial.to(1_000);
     expect(problems).toEqual([expect.stringContaining('was lost')]);
   });

@@ -31,7 +31,7 @@ export class StallMeter {
   #growthAskedUs = Number.NEGATIVE_INFINITY;
 
   /** Call after every event. */
-  see({ flight: { message, from, to }, timeUs, sent, notes }: AuroraEvent): void {
+  see({ envelope: { message, from, to }, timeUs, sent, notes }: AuroraEvent): void {
     if (message.type === 'QUERY' && isApplication(from) && isWrite(message.statement))
       this.#arrivedUs.set(message.session, timeUs);
     const isSubmitted =

@@ -58,7 +58,7 @@ export class ChartTally {
     this.#transition(event, world);
   }
 
-  #transition({ flight: { to, type, lost }, accepted }: AuroraEvent, world: World): void {
+  #transition({ envelope: { to, type, lost }, accepted }: AuroraEvent, world: World): void {
     const actor = world.actor(to);
     if (actor === undefined || lost !== null) return;
     const { machine, snapshot } = actor;

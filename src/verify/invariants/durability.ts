@@ -79,7 +79,7 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
 
 /** Rows that a transaction wrote, on the pages it changed. */
 function nothingLeft(books: Books, txn: number): Breach | null {
-  const line = books.lineOf(books.event?.flight.to ?? '');
+  const line = books.lineOf(books.event?.envelope.to ?? '');
   const found: Lsn[] = [];
   for (const no of line.pageNumbers()) {
     const { body, lsn } = line.page(no);

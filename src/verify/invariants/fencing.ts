@@ -1,7 +1,7 @@
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { DiskDone, GossipFill } from '../../sim/aurora/messages/messages.ts';
 import type { Segment } from '../../sim/aurora/storage/segment.ts';
-import type { Flight } from '../../sim/engine/happening.ts';
+import type { Envelope } from '../../sim/engine/happening.ts';
 import { isAnnulled } from '../ledger/annulled.ts';
 import type { Books } from '../ledger/books.ts';
 import type { SegmentDisk } from '../ledger/copies.ts';
@@ -9,7 +9,7 @@ import type { Incarnation } from '../ledger/incarnation.ts';
 import { type Breach, breach } from './invariant.ts';
 
 /** A segment acknowledges what an older epoch's writer sent, though it has promised a newer one. */
-export function storedForOld({ to, message }: Flight<DiskDone>, books: Books): Breach | null {
+export function storedForOld({ to, message }: Envelope<DiskDone>, books: Books): Breach | null {
   const { job } = message;
   if (job.kind !== 'write' || !isSegment(to)) return null;
   const promised = books.copy(to).epochs.volume;
@@ -27,7 +27,7 @@ export function storedForOld({ to, message }: Flight<DiskDone>, books: Books): B
 
 /** A writer that was replaced gets something durable that its successor does not have. */
 export function durableForOld(books: Books): Breach | null {
-  const writing = books.writing(books.event?.flight.to ?? '');
+  const writing = books.writing(books.event?.envelope.to ?? '');
   if (writing === undefined || writing.line === books.line) return null;
   const { vdl, instance, epoch } = writing;
   if (vdl <= books.cluster.firstLsn || books.line.isPoint(vdl)) return null;
@@ -72,7 +72,7 @@ export function keepsAnnulled(
 
 /** What a segment knows to be annulled it gives to no peer (SIGMOD'17 §4.3). */
 export function handsOnAnnulled(
-  { from, message }: Flight<GossipFill>,
+  { from, message }: Envelope<GossipFill>,
   books: Books,
 ): Breach | null {
   const { records } = message;

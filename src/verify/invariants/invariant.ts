@@ -5,7 +5,7 @@ import type { Segment } from '../../sim/aurora/storage/segment.ts';
 import type { Writer } from '../../sim/aurora/writer/writer.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Flight } from '../../sim/engine/happening.ts';
+import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { Books } from '../ledger/books.ts';
 import type { SegmentDisk } from '../ledger/copies.ts';
@@ -40,7 +40,7 @@ type Found = Breach | null;
 
 type ByMessage = {
   readonly [T in AuroraMessage['type']]?: (
-    flight: Flight<Extract<AuroraMessage, { readonly type: T }>>,
+    flight: Envelope<Extract<AuroraMessage, { readonly type: T }>>,
     books: Books,
   ) => Found;
 };

@@ -1,4 +1,4 @@
-import type { AuroraFlight } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import { partsOf, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -91,7 +91,7 @@ function unfilled(books: Books, segment: SegmentId, does: string): Breach | null
   );
 }
 
-function erasedEarly({ to }: AuroraFlight, { changes }: Books): Breach | null {
+function erasedEarly({ to }: AuroraEnvelope, { changes }: Books): Breach | null {
   if (!isSegment(to) || changes.isDispensable(to)) return null;
   return breach(`${to} was erased before a write quorum had recorded the new membership.`, {
     segments: [to],

@@ -3,14 +3,14 @@ import { satisfies } from '../../sim/aurora/volume/quorum.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { WriterGroup } from '../../sim/aurora/writer/writer.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { Flight } from '../../sim/engine/happening.ts';
+import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Books } from '../ledger/books.ts';
 import type { Incarnation } from '../ledger/incarnation.ts';
 import { type Breach, breach } from './invariant.ts';
 import { writeSetOf } from './quorums.ts';
 
 /** An acknowledgement says no more than is true (SIGMOD'18 §2.3: the writer's copies are lower bounds). */
-export function ackIsTrue({ message }: Flight<Ack>, books: Books): Breach | null {
+export function ackIsTrue({ message }: Envelope<Ack>, books: Books): Breach | null {
   const { segment, scl } = message;
   const copy = books.copy(segment);
   if (copy.line !== books.line || scl <= copy.scl || copy.isCompleteTo(scl)) return null;
@@ -25,7 +25,7 @@ export function ackIsTrue({ message }: Flight<Ack>, books: Books): Breach | null
 }
 
 /** PGCL has moved to a point that a write quorum is complete to, by what their disks have. */
-export function pgclIsSound({ to, message }: Flight<Ack>, books: Books): Breach | null {
+export function pgclIsSound({ to, message }: Envelope<Ack>, books: Books): Breach | null {
   const incarnation = books.writing(to);
   const writer = books.writerIn(to);
   const group = writer?.groups.at(message.group);
@@ -75,7 +75,7 @@ function firstShort(
 }
 
 /** PGCL never goes back while its writer lives. */
-export function pgclGrows({ to, message }: Flight<Ack>, books: Books): Breach | null {
+export function pgclGrows({ to, message }: Envelope<Ack>, books: Books): Breach | null {
   const group = books.writerIn(to)?.groups.at(message.group);
   const known = group && (books.writing(to)?.pgcl.get(group.id) ?? 0);
   if (group === undefined || known === undefined || group.points.pgcl >= known) return null;

@@ -3,7 +3,7 @@ import type { ReadPage, Reply } from '../../sim/aurora/messages/messages.ts';
 import { soundImage } from '../../sim/aurora/storage/rebuild-page.ts';
 import { partsOf } from '../../sim/aurora/volume/topology.ts';
 import { cached, pagesOf } from '../../sim/database/pages/page-cache.ts';
-import type { Flight } from '../../sim/engine/happening.ts';
+import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Books } from '../ledger/books.ts';
 import { isSame } from '../oracle/fold.ts';
 import { expected } from '../oracle/select.ts';
@@ -132,7 +132,7 @@ function storedTruly(books: Books): Breach | null {
 }
 
 /** A reader that knows less than the segment is told so, and not answered. */
-function answersOld({ to, from, message }: Flight<ReadPage>, books: Books): Breach | null {
+function answersOld({ to, from, message }: Envelope<ReadPage>, books: Books): Breach | null {
   const { epochs } = message;
   const known = isSegment(to) ? books.copy(to).epochs.volume : 0;
   if (epochs.volume >= known) return null;
@@ -208,7 +208,7 @@ function cachesAreCurrent(books: Books): Breach | null {
 }
 
 /** The answer to a SELECT is what the transactions committed at its snapshot made. */
-function answersTruly({ from, message }: Flight<Reply>, books: Books): Breach | null {
+function answersTruly({ from, message }: Envelope<Reply>, books: Books): Breach | null {
   const { session, result } = message;
   const asked = session === null ? undefined : books.askedAt(from).get(session);
   if (asked === undefined || result?.kind !== 'rows') return null;

@@ -1,6 +1,6 @@
 import type {
+  AuroraEnvelope,
   AuroraEvent,
-  AuroraFlight,
   AuroraMessage,
 } from '../../sim/aurora/aurora-happening.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
@@ -12,7 +12,7 @@ import type { TruncationRange } from '../../sim/aurora/volume/epochs.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import { zoneOfHost } from '../../sim/aurora/volume/topology.ts';
 import { lowestReadPoint } from '../../sim/aurora/writer/read-floor.ts';
-import type { Flight } from '../../sim/engine/happening.ts';
+import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Books } from './books.ts';
 import type { SegmentDisk } from './copies.ts';
 import type { Issue, Truncation } from './entries.ts';
@@ -44,22 +44,23 @@ export class Bookkeeper {
 
   /** What has to be known before the event is judged. */
   before(event: AuroraEvent): void {
-    const { flight, accepted } = event;
+    const { envelope, accepted } = event;
     this.#ranges(event);
-    this.#opened(flight.to);
+    this.#opened(envelope.to);
     for (const note of event.notes)
-      if (note.type === 'mtr-closed') this.#issued(flight.to, note);
+      if (note.type === 'mtr-closed') this.#issued(envelope.to, note);
       else if (note.type === 'segment-state') this.#filled(note);
     if (!accepted) return;
-    if (flight.type === 'DISK_DONE' && isSegment(flight.to))
-      this.#persisted(flight.to, flight, event.notes);
-    else if (flight.type === 'ATTACHED') this.#attached(flight);
-    this.#advance(flight.to);
-    if (flight.type === 'QUERY') this.#asked(flight);
-    else if (flight.type === 'RUN') rememberTurn(this.#books, flight.to, flight.message.session);
+    if (envelope.type === 'DISK_DONE' && isSegment(envelope.to))
+      this.#persisted(envelope.to, envelope, event.notes);
+    else if (envelope.type === 'ATTACHED') this.#attached(envelope);
+    this.#advance(envelope.to);
+    if (envelope.type === 'QUERY') this.#asked(envelope);
+    else if (envelope.type === 'RUN')
+      rememberTurn(this.#books, envelope.to, envelope.message.session);
   }
 
-  #asked(flight: Flight<Query>): void {
+  #asked(flight: Envelope<Query>): void {
     const books = this.#books;
     if (books.replicaIn(flight.to)) books.sessions.asked(flight, books.acknowledged);
     remember(books, flight.to, flight.message);
@@ -116,10 +117,10 @@ export class Bookkeeper {
   }
 
   /** After the event was judged. */
-  after({ flight, sent }: AuroraEvent): void {
+  after({ envelope, sent }: AuroraEvent): void {
     const copy = this.#books.copyHere;
     if (copy !== null) this.#seen(copy);
-    else this.#claimed(flight);
+    else this.#claimed(envelope);
     for (const each of sent) if (each.type === 'REPLY') this.#answered(each);
   }
 
@@ -173,7 +174,7 @@ export class Bookkeeper {
   }
 
   /** Whatever a disk has finished for a segment that is up is held from then on. */
-  #persisted(id: SegmentId, { message }: Flight<DiskDone>, notes: readonly AuroraNote[]): void {
+  #persisted(id: SegmentId, { message }: Envelope<DiskDone>, notes: readonly AuroraNote[]): void {
     const { job } = message;
     const copy = this.#books.copy(id);
     // A write that waited for the disk while a newer epoch was promised is refused, and not there.
@@ -200,7 +201,7 @@ export class Bookkeeper {
   }
 
   /** An attached replica begins at the writer's VDL, and may go on from there in the same event. */
-  #attached({ to, message }: Flight<Attached>): void {
+  #attached({ to, message }: Envelope<Attached>): void {
     const known = this.#books.replica(to);
     const { vdl, epoch } = message;
     known.line = this.#books.lineFrom(epoch) ?? this.#books.line;
@@ -228,7 +229,7 @@ export class Bookkeeper {
   }
 
   /** What a writer claimed with this event it may not take back. */
-  #claimed({ to, message }: AuroraFlight): void {
+  #claimed({ to, message }: AuroraEnvelope): void {
     const writer = this.#books.writerIn(to);
     const incarnation = this.#books.writing(to);
     if (writer === null || incarnation === undefined || !this.#books.isOpen(to)) return;
@@ -237,7 +238,7 @@ export class Bookkeeper {
     if (group !== undefined) incarnation.pgcl.set(group.id, group.points.pgcl);
   }
 
-  #answered(flight: Flight<Reply>): void {
+  #answered(flight: Envelope<Reply>): void {
     const books = this.#books;
     const { from, message } = flight;
     books.sessions.answered(flight);

@@ -264,7 +264,7 @@ export class Books {
   turnTo(event: AuroraEvent, world: World): void {
     this.event = event;
     this.world = world;
-    const { to } = event.flight;
+    const { to } = event.envelope;
     this.#here = to;
     this.copyHere = isSegment(to) ? this.copy(to) : null;
     this.#instanceHere = this.copyHere === null ? this.#lookUp(to) : null;

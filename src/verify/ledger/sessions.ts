@@ -2,7 +2,7 @@ import type { Query, Reply } from '../../sim/aurora/messages/messages.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 import type { ReadConsistency } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Flight } from '../../sim/engine/happening.ts';
+import type { Envelope } from '../../sim/engine/happening.ts';
 
 /** What a replica has promised a session, by what its client asked and was told. */
 interface Promised {
@@ -25,7 +25,7 @@ export class SessionBook {
     return session === null ? undefined : this.#promised.get(replica)?.get(session);
   }
 
-  asked({ to, message: query }: Flight<Query>, acknowledged: Lsn): void {
+  asked({ to, message: query }: Envelope<Query>, acknowledged: Lsn): void {
     const { session, statement } = query;
     const known = this.at(to, session);
     if (known) {
@@ -37,7 +37,7 @@ export class SessionBook {
     }
   }
 
-  answered({ from, message: { session, commit, result } }: Flight<Reply>): void {
+  answered({ from, message: { session, commit, result } }: Envelope<Reply>): void {
     const known = this.at(from, session);
     if (!known) return;
     const { statement } = known.query;

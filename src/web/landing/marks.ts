@@ -6,8 +6,8 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 export const silences = (act: Act): boolean =>
   /^(crash|isolate)/.test(act.op) && (!('on' in act) || act.on);
 
-const isFault = ({ flight }: AuroraEvent): boolean =>
-  flight.type === 'INTERVENTION' && silences(flight.message.intervention.act);
+const isFault = ({ envelope }: AuroraEvent): boolean =>
+  envelope.type === 'INTERVENTION' && silences(envelope.message.intervention.act);
 
 /** Which events of a run have a mark on the track, by their number. */
 export class TrackMarks {

@@ -62,8 +62,8 @@ function openedBy({ notes }: AuroraEvent): ActorId | null {
   return all.find((note) => note.type === 'volume-opened')?.instance ?? null;
 }
 
-const printOf = ({ flight, notes, sent }: AuroraEvent): string =>
-  JSON.stringify([flight.to, flight.type, notes, sent.map(({ to, type }) => [to, type])]);
+const printOf = ({ envelope, notes, sent }: AuroraEvent): string =>
+  JSON.stringify([envelope.to, envelope.type, notes, sent.map(({ to, type }) => [to, type])]);
 
 /** When two runs first differ; null when they do not, as far as they were played. */
 export function partedUs(a: ToldRun, b: ToldRun): Micros | null {

@@ -65,7 +65,7 @@ class Clients {
     return oldest === undefined || oldest.queuedUs > this.#untilUs;
   }
 
-  read({ timeUs, flight, notes }: AuroraEvent): void {
+  read({ timeUs, envelope, notes }: AuroraEvent): void {
     for (const note of notes) {
       switch (note.type) {
         case 'mtr-closed': {
@@ -74,7 +74,7 @@ class Clients {
           break;
         }
         case 'commit-queued':
-          this.#waiting.set(note.lsn, { queuedUs: timeUs, writer: flight.to });
+          this.#waiting.set(note.lsn, { queuedUs: timeUs, writer: envelope.to });
           break;
         case 'commit-returned':
           this.#answered(note.lsn, timeUs);

@@ -102,9 +102,9 @@ class Replies {
   readonly #accepted = new Map<Micros, boolean>();
   #acted: Micros | null = null;
 
-  read({ timeUs, flight, accepted }: AuroraEvent): void {
-    if (flight.type === 'INTERVENTION') this.#acted = timeUs;
-    else if (flight.from === 'outside' && flight.sentUs === this.#acted)
+  read({ timeUs, envelope, accepted }: AuroraEvent): void {
+    if (envelope.type === 'INTERVENTION') this.#acted = timeUs;
+    else if (envelope.from === 'outside' && envelope.sentUs === this.#acted)
       this.#accepted.set(timeUs, accepted || (this.#accepted.get(timeUs) ?? false));
   }
 

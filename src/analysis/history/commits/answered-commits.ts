@@ -1,4 +1,4 @@
-import type { AuroraEvent, AuroraFlight } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
@@ -49,12 +49,12 @@ export class AnsweredCommits {
     return this.#sent;
   }
 
-  read({ count, timeUs, n, flight, notes, sent }: AuroraEvent): void {
+  read({ count, timeUs, n, envelope, notes, sent }: AuroraEvent): void {
     const at: Position = { timeUs, n };
     if (sent.length > 0) this.#sent = withSent(this.#sent, sent);
     for (const note of notes) {
       if (note.type === 'persisted' || note.type === 'gossip-filled') this.#stored++;
-      const life = this.#lives.read(note, flight.to, at, count);
+      const life = this.#lives.read(note, envelope.to, at, count);
       if (life && note.type === 'commit-returned') this.#answered(life, at, note.waitedUs);
     }
   }
@@ -74,7 +74,7 @@ const KINDS: Readonly<Record<string, 'writes' | 'acks' | 'streams'>> = {
 };
 
 /** What had been sent before, and what is sent now. */
-function withSent(before: Traffic, sent: readonly AuroraFlight[]): Traffic {
+function withSent(before: Traffic, sent: readonly AuroraEnvelope[]): Traffic {
   const after = { ...before };
   // The copies of one boxcar share its records: they are weighed once.
   let weighed: readonly LogRecord[] | null = null;

@@ -45,9 +45,9 @@ function both(run: Run, untilUs: number) {
 
 /** What clients were given, and when. */
 const givenIn = (events: Iterable<AuroraEvent | BaselineEvent>): readonly string[] =>
-  [...events].flatMap(({ flight, timeUs }) =>
-    flight.type === 'SUBMIT'
-      ? [`${timeUs} ${flight.to} ${JSON.stringify(flight.message.statements)}`]
+  [...events].flatMap(({ envelope, timeUs }) =>
+    envelope.type === 'SUBMIT'
+      ? [`${timeUs} ${envelope.to} ${JSON.stringify(envelope.message.statements)}`]
       : [],
   );
 

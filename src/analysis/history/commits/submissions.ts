@@ -35,9 +35,9 @@ export class Submissions {
   #lastUs: Micros = -1;
   #inThisMicrosecond = 0;
 
-  read({ flight, accepted, timeUs, sent, notes }: AuroraEvent | BaselineEvent): void {
-    if (flight.type === 'SUBMIT' && accepted)
-      this.#given(flight.to, flight.message.statements, timeUs);
+  read({ envelope, accepted, timeUs, sent, notes }: AuroraEvent | BaselineEvent): void {
+    if (envelope.type === 'SUBMIT' && accepted)
+      this.#given(envelope.to, envelope.message.statements, timeUs);
     // What a patched writer hands to itself was asked before.
     for (const each of sent)
       if (each.type === 'QUERY' && each.from !== each.to) this.#asked(each.from, each.message);

@@ -1,4 +1,4 @@
-import type { AuroraEvent, AuroraFlight } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { LOST_REACH_PERMILLE } from '../../../sim/aurora/cluster/network.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { contentOf, flightKind } from '../../../sim/aurora/view/flight-content.ts';
@@ -93,13 +93,13 @@ export class MessageHistory {
     return cone;
   }
 
-  read({ count, timeUs, n, flight, accepted, notes, sent }: AuroraEvent): void {
+  read({ count, timeUs, n, envelope, accepted, notes, sent }: AuroraEvent): void {
     this.#count = count;
-    this.#ended(flight, accepted, count);
+    this.#ended(envelope, accepted, count);
     let i = 0;
     for (const note of notes) {
-      this.#noted(note, flight.to, timeUs, `${count}.${i++}`, count);
-      this.#commits.read(note, flight.to, { timeUs, n }, count);
+      this.#noted(note, envelope.to, timeUs, `${count}.${i++}`, count);
+      this.#commits.read(note, envelope.to, { timeUs, n }, count);
     }
     for (const each of sent) this.#sent(each, count);
     if (this.#events.length > SLACK * MAX_EVENTS) this.#events = this.#events.slice(-MAX_EVENTS);
@@ -107,12 +107,12 @@ export class MessageHistory {
       this.#messages = this.#messages.slice(-MAX_MESSAGES);
   }
 
-  #sent(flight: AuroraFlight, n: number): void {
-    const kind = flightKind(flight.type);
+  #sent(envelope: AuroraEnvelope, n: number): void {
+    const kind = flightKind(envelope.type);
     // What takes no time stays within a host.
-    if (kind === undefined || flight.atUs === flight.sentUs) return;
-    const { order, from, to, sentUs, atUs, lost } = flight;
-    const content = contentOf(flight.message, from);
+    if (kind === undefined || envelope.atUs === envelope.sentUs) return;
+    const { order, from, to, sentUs, atUs, lost } = envelope;
+    const content = contentOf(envelope.message, from);
     const message: Message = {
       ...content,
       order,
@@ -123,7 +123,7 @@ export class MessageHistory {
       sentN: n,
       dueUs: atUs,
       lost,
-      txns: this.#txnsOf(flight) ?? content.txns,
+      txns: this.#txnsOf(envelope) ?? content.txns,
       reach: lost === null ? 1 : LOST_REACH_PERMILLE / 1_000,
       arrivedN: null,
       unheard: false,
@@ -148,7 +148,7 @@ export class MessageHistory {
   }
 
   /** The transactions of a message that does not name them itself; null for the others. */
-  #txnsOf({ message }: AuroraFlight): readonly TxnId[] | null {
+  #txnsOf({ message }: AuroraEnvelope): readonly TxnId[] | null {
     if (message.type === 'REPLY') {
       const { commit } = message;
       return commit === null ? [] : [commit.txn];
@@ -158,7 +158,7 @@ export class MessageHistory {
     return [...new Set(txns)];
   }
 
-  #ended({ order, sentUs, atUs, lost }: AuroraFlight, accepted: boolean, n: number): void {
+  #ended({ order, sentUs, atUs, lost }: AuroraEnvelope, accepted: boolean, n: number): void {
     const message = this.#underWay.get(order);
     if (message === undefined) return;
     this.#underWay.delete(order);

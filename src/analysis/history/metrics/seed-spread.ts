@@ -72,10 +72,10 @@ export class SpreadReader {
     this.#spread = spread;
   }
 
-  read({ count: number, timeUs, n, flight, notes }: AuroraEvent): void {
+  read({ count: number, timeUs, n, envelope, notes }: AuroraEvent): void {
     const at: Position = { timeUs, n };
     for (const note of notes) {
-      const life = this.#lives.read(note, flight.to, at, number);
+      const life = this.#lives.read(note, envelope.to, at, number);
       if (life && note.type === 'commit-returned') {
         this.#count(this.#spread.waits, timeUs, note.waitedUs);
         if (this.#sliceAt(life.queuedUs) !== null) this.#answered.push(life);

@@ -119,11 +119,11 @@ function membershipIn({ id, membershipEpoch, places }: GroupView, shape: Shape):
 /** The standing after an event; the same object when the event changes nothing of it. */
 export function standingAfter(
   before: VolumeStanding,
-  { flight, notes }: AuroraEvent,
+  { envelope, notes }: AuroraEvent,
   shape: Shape,
 ) {
   let after = before;
-  if (flight.type === 'EXTENDED_LOSS') after = { ...after, awayZone: flight.message.az };
+  if (envelope.type === 'EXTENDED_LOSS') after = { ...after, awayZone: envelope.message.az };
   for (const note of notes) after = afterNote(after, note, shape);
   return after;
 }

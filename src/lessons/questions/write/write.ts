@@ -32,11 +32,11 @@ const opening = (): Opening => ({
 /** What the writer sent for a write, to each copy. */
 function bytesOf({ records: [first = 0] }: WriteLifecycle, { back }: Moment): number {
   let bytes = 0;
-  for (const { notes, flight } of back()) {
+  for (const { notes, envelope } of back()) {
     for (const note of notes) {
       if (note.type === 'batch-sent' && note.last >= first) bytes += note.bytes;
     }
-    if (flight.type === 'QUERY') break;
+    if (envelope.type === 'QUERY') break;
   }
   return bytes;
 }

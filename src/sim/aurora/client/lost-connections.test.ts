@@ -26,9 +26,9 @@ function repliesAt(times: readonly number[], interventions: readonly Interventio
   const trial = new Trial(quiet({ detection: FAST_DETECTION }), interventions);
   checked(trial);
   let last: (Reply & { from: string }) | undefined;
-  trial.watch(({ flight }) => {
-    if (flight.type === 'REPLY' && flight.to === 'you1')
-      last = { ...flight.message, from: flight.from };
+  trial.watch(({ envelope }) => {
+    if (envelope.type === 'REPLY' && envelope.to === 'you1')
+      last = { ...envelope.message, from: envelope.from };
   });
   return times.map((ms) => {
     trial.to(ms);

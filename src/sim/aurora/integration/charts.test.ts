@@ -128,8 +128,8 @@ class Coverage {
     return trial.watch((event) => this.#see(event, trial));
   }
 
-  #see({ flight, accepted }: AuroraEvent, trial: Trial): void {
-    const { to, type, lost } = flight;
+  #see({ envelope, accepted }: AuroraEvent, trial: Trial): void {
+    const { to, type, lost } = envelope;
     const { kernel } = trial;
     const actor = kernel.actor(to);
     if (actor === undefined || lost !== null) return;

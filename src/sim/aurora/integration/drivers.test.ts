@@ -56,8 +56,8 @@ describe('a run of the whole cluster', () => {
   it('never changes a context, a message or a note once it has been handed out', () => {
     const plain = new Trial(config(troubled(10_000)), acts).to(160);
     const frozen = new Trial(config(troubled(10_000)), acts);
-    frozen.watch(({ flight, notes, sent }) => {
-      freeze(frozen.kernel.actor(flight.to)?.context);
+    frozen.watch(({ envelope, notes, sent }) => {
+      freeze(frozen.kernel.actor(envelope.to)?.context);
       for (const part of [...notes, ...sent]) freeze(part);
     });
     frozen.to(160);

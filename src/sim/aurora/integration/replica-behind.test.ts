@@ -88,8 +88,9 @@ describe('a transaction on a replica that was cut off', () => {
 
   function answers(trial: Trial): readonly (string | null)[] {
     const problems: (string | null)[] = [];
-    trial.watch(({ flight }) => {
-      if (flight.type === 'REPLY' && flight.to === 'you1') problems.push(flight.message.problem);
+    trial.watch(({ envelope }) => {
+      if (envelope.type === 'REPLY' && envelope.to === 'you1')
+        problems.push(envelope.message.problem);
     });
     return problems;
   }
@@ -137,8 +138,8 @@ it('fifteen replicas attach, and come back after a crash, without a page being c
     ...names.map((target) => at(600, { op: 'restore', target })),
   ]);
   const attached: object[] = [];
-  trial.watch(({ flight }) => {
-    if (flight.type === 'ATTACHED') attached.push(flight.message);
+  trial.watch(({ envelope }) => {
+    if (envelope.type === 'ATTACHED') attached.push(envelope.message);
   });
   trial.to(599);
   const asked = trial.told('page-requested').length;

@@ -26,9 +26,9 @@ class Told {
     );
     this.trial = new Trial(quiet(changes), [...requests, ...acts]);
     checked(this.trial);
-    this.trial.watch(({ flight, accepted }) => {
-      if (flight.type !== 'REPLY' || !accepted) return;
-      const { session, result, problem } = flight.message;
+    this.trial.watch(({ envelope, accepted }) => {
+      if (envelope.type !== 'REPLY' || !accepted) return;
+      const { session, result, problem } = envelope.message;
       if (session === null) return;
       const answer = result?.kind === 'rows' ? result.rows : (problem ?? result?.says ?? '');
       this.#answers.set(session, [...this.of(session), answer]);

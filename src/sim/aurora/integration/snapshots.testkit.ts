@@ -43,10 +43,10 @@ export class Snapshots {
     trial.watch((event) => this.#see(event));
   }
 
-  #see({ flight, accepted, notes, sent }: AuroraEvent): void {
+  #see({ envelope, accepted, notes, sent }: AuroraEvent): void {
     for (const note of notes)
       if (note.type === 'mtr-closed') for (const record of note.records) this.#wrote(record);
-    if (flight.type === 'QUERY' && accepted) this.#ask(flight.to, flight.message);
+    if (envelope.type === 'QUERY' && accepted) this.#ask(envelope.to, envelope.message);
     for (const { type, message } of sent) if (type === 'REPLY') this.#told(message);
   }
 

@@ -135,8 +135,8 @@ export function levelOfNote(type: NoteType): Level {
  * The beat an event makes, or null: what the step grain "beat" stops at. Where one event makes several,
  * it is the furthest in the chain: an acknowledgement that returns a commit is that commit.
  */
-export function beatOf({ flight, notes }: AuroraEvent): BeatKind | null {
-  let beat: BeatKind | null = flight.lost === null ? null : 'lost';
+export function beatOf({ envelope, notes }: AuroraEvent): BeatKind | null {
+  let beat: BeatKind | null = envelope.lost === null ? null : 'lost';
   for (const note of notes) beat = beatOfNote(note.type) ?? beat;
   return beat;
 }

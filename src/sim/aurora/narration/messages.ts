@@ -1,5 +1,5 @@
 import { messageName } from '../../../text/message-names.ts';
-import type { AuroraEvent, AuroraFlight } from '../aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../aurora-happening.ts';
 import type { LsnRange } from '../volume/record.ts';
 import { CONTROL, RESTORED, type SegmentId } from '../volume/topology.ts';
 import type { Level } from './beats.ts';
@@ -35,71 +35,71 @@ const nameOf = (actor: string, { hostOf, writer }: Lookups): string =>
  * notes of the event say it all.
  */
 export function tellMessage(event: AuroraEvent, lookups: Lookups): Told | null {
-  const { flight, accepted, notes } = event;
-  const what = clip(whatOf(flight), 38);
-  const from = nameOf(flight.from, lookups);
-  const to = nameOf(flight.to, lookups);
-  if (flight.lost !== null) {
-    const why = `It never arrives: ${flight.lost}.`;
-    return told(flight, lookups, 'beat', `Network drops the ${what} from ${from} to ${to}`, why);
+  const { envelope, accepted, notes } = event;
+  const what = clip(whatOf(envelope), 38);
+  const from = nameOf(envelope.from, lookups);
+  const to = nameOf(envelope.to, lookups);
+  if (envelope.lost !== null) {
+    const why = `It never arrives: ${envelope.lost}.`;
+    return told(envelope, lookups, 'beat', `Network drops the ${what} from ${from} to ${to}`, why);
   }
-  if (!accepted && flight.timer === null && flight.from !== 'outside') {
+  if (!accepted && envelope.timer === null && envelope.from !== 'outside') {
     const why = `${to} does not accept this message in its current state.`;
-    return told(flight, lookups, 'event', `${to} ignores the ${what} from ${from}`, why);
+    return told(envelope, lookups, 'event', `${to} ignores the ${what} from ${from}`, why);
   }
   if (notes.length > 0) return null;
-  if (flight.type === 'INTERVENTION')
+  if (envelope.type === 'INTERVENTION')
     return told(
-      flight,
+      envelope,
       lookups,
       'trace',
       'The user acts on the cluster',
       'The next events show the effects.',
     );
-  const own = flight.timer !== null;
+  const own = envelope.timer !== null;
   const arrives =
-    flight.from === 'outside'
+    envelope.from === 'outside'
       ? `${to} receives a command: ${what}`
       : `${to} receives the ${what} from ${from}`;
   const sentence = own ? `Timer fires on ${to}: ${what}` : arrives;
   const why = own ? 'It set this timer earlier.' : 'The message causes no notable change.';
-  return told(flight, lookups, 'trace', clip(sentence, LONGEST), why);
+  return told(envelope, lookups, 'trace', clip(sentence, LONGEST), why);
 }
 
 /** A message's name, with the records it carries: "redo batch (LSNs 1040–1042)". */
-function whatOf(flight: AuroraFlight): string {
+function whatOf(envelope: AuroraEnvelope): string {
   // RESTORE restarts a node, but it also carries the backup to a restored volume.
-  const isBackup = flight.type === 'RESTORE' && flight.to === RESTORED;
-  const name = isBackup ? 'backup data' : messageName(flight.type);
-  const [records] = recordsIn(flight);
+  const isBackup = envelope.type === 'RESTORE' && envelope.to === RESTORED;
+  const name = isBackup ? 'backup data' : messageName(envelope.type);
+  const [records] = recordsIn(envelope);
   return records === undefined ? name : `${name} (${lsnRange(records.first, records.last)})`;
 }
 
-function recordsIn({ message }: AuroraFlight): readonly LsnRange[] {
+function recordsIn({ message }: AuroraEnvelope): readonly LsnRange[] {
   const records = 'records' in message ? message.records : undefined;
   const first = records?.[0]?.lsn;
   const last = records?.[records.length - 1]?.lsn;
   return first === undefined || last === undefined ? [] : [{ first, last }];
 }
 
-function refsOf(flight: AuroraFlight): Partial<Refs> {
-  const actors = [flight.from, flight.to];
+function refsOf(envelope: AuroraEnvelope): Partial<Refs> {
+  const actors = [envelope.from, envelope.to];
   return {
     segments: actors.filter(isSegment),
     hosts: actors.filter((actor) => /^[ABC]\d+$/.test(actor)),
     instances: actors.filter((actor) => /^[WR]\d*$/.test(actor)),
-    lsns: recordsIn(flight),
+    lsns: recordsIn(envelope),
   };
 }
 
 function told(
-  flight: AuroraFlight,
+  envelope: AuroraEnvelope,
   at: Lookups,
   level: Level,
   sentence: string,
   why: string,
 ): Told {
-  const published = flight.lost === null ? PUBLISHED[flight.type] : RULES.messages;
+  const published = envelope.lost === null ? PUBLISHED[envelope.type] : RULES.messages;
   const { says, source } = published ?? RULES.ownWay;
   return {
     beat: level === 'beat' ? 'lost' : null,
@@ -110,6 +110,6 @@ function told(
     why,
     rule: says,
     source,
-    refs: completeRefs(refsOf(flight), at),
+    refs: completeRefs(refsOf(envelope), at),
   };
 }

@@ -48,7 +48,7 @@ export function narrate(event: AuroraEvent, lookups: Lookups): readonly Told[] {
   const setting: Setting = {
     ...lookups,
     notes,
-    at: event.flight.to,
+    at: event.envelope.to,
     nameOf: (actor) => nameIn(actor, lookups.writer),
   };
   const facts = notes.map((note) => tellNote(note, setting));

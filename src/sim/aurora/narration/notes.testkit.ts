@@ -1,6 +1,6 @@
 import type { Message } from '../../engine/effect.ts';
-import type { Flight } from '../../engine/happening.ts';
-import type { AuroraEvent, AuroraFlight } from '../aurora-happening.ts';
+import type { Envelope } from '../../engine/happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../aurora-happening.ts';
 import type { AuroraNote, NoteOf, NoteType } from '../notes/notes.ts';
 import type { LogRecord } from '../volume/record.ts';
 import type { Lookups } from './told.ts';
@@ -32,12 +32,12 @@ export const record = (lsn: number, page = 7): LogRecord => ({
 /** An event with the given notes. */
 export const eventWithNotes = (
   notes: readonly AuroraNote[],
-  flight: Partial<Flight<Message>> = {},
+  flight: Partial<Envelope<Message>> = {},
 ): AuroraEvent => ({
   count: 1,
   timeUs: 12_850,
   n: 1,
-  flight: {
+  envelope: {
     order: 1,
     type: 'ACK',
     message: { type: 'ACK' },
@@ -49,7 +49,7 @@ export const eventWithNotes = (
     timer: null,
     lost: null,
     ...flight,
-  } as AuroraFlight,
+  } as AuroraEnvelope,
   accepted: true,
   notes,
   sent: [],

@@ -24,9 +24,9 @@ const level = (of: IsolationLevel): Statement => ({ kind: 'set-isolation', level
 /** What a console session was answered, in order: an item, a number of rows, or a sentence. */
 function answersTo(trial: Trial, client: string): readonly unknown[] {
   const answers: unknown[] = [];
-  trial.watch(({ flight }) => {
-    if (flight.type !== 'REPLY' || flight.to !== client) return;
-    const { result, problem } = flight.message;
+  trial.watch(({ envelope }) => {
+    if (envelope.type !== 'REPLY' || envelope.to !== client) return;
+    const { result, problem } = envelope.message;
     if (problem !== null) answers.push(problem);
     else if (result?.kind === 'rows') answers.push(result.rows[0]?.[1]);
     else if (result !== null) answers.push(result.says);

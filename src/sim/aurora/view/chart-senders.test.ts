@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { chartOf, statesOf } from '../../engine/charts/chart.ts';
-import type { AuroraEvent, AuroraFlight } from '../aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../aurora-happening.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
 import { clientMachine } from '../client/client.ts';
@@ -45,7 +45,7 @@ const NAMED: Readonly<Record<string, Sender>> = {
   [RESTORED]: 'restored',
 };
 
-function senderOf({ from, to, timer }: AuroraFlight): Sender {
+function senderOf({ from, to, timer }: AuroraEnvelope): Sender {
   if (timer !== null) return 'clock';
   if (from === to) return 'self';
   if (isSegment(from)) return 'segment';
@@ -57,12 +57,12 @@ it('nobody else sends it in runs in which everything happens', () => {
   const strangers = new Set<string>();
   for (const [ms, script] of [...SCRIPTS, ...LIVES, ...MEMBERSHIP_SCRIPTS]) {
     const trial = script();
-    trial.watch(({ flight, accepted }: AuroraEvent) => {
-      const machine = trial.kernel.actor(flight.to)?.machine.id;
+    trial.watch(({ envelope, accepted }: AuroraEvent) => {
+      const machine = trial.kernel.actor(envelope.to)?.machine.id;
       if (machine === undefined || !accepted) return;
-      const sender = senderOf(flight);
-      if (!sendersOf(machine, flight.type).includes(sender))
-        strangers.add(`${machine}: ${flight.type} from ${sender}`);
+      const sender = senderOf(envelope);
+      if (!sendersOf(machine, envelope.type).includes(sender))
+        strangers.add(`${machine}: ${envelope.type} from ${sender}`);
     });
     trial.to(ms);
   }

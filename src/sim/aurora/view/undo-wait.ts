@@ -7,9 +7,9 @@ import { instanceIn, type World } from './view-actors.ts';
  * True if this event happened at a writer where a write now waits for undo space; `world` is the state after it.
  * Only engines 2 to 6 have this wait. They report it in no note, and a new note would change their hashes.
  */
-export function waitsForUndoSpace({ flight }: AuroraEvent, world: World): boolean {
-  if (!isInstance(flight.to)) return false;
-  const { context } = instanceIn(world, flight.to);
+export function waitsForUndoSpace({ envelope }: AuroraEvent, world: World): boolean {
+  if (!isInstance(envelope.to)) return false;
+  const { context } = instanceIn(world, envelope.to);
   if (context.role !== 'writer') return false;
   const { waiting, sessions } = context.db;
   return waiting.some((id) => get(sessions, id)?.waiting?.wait.reason === 'undo-full');

@@ -1,4 +1,4 @@
-import type { AuroraFlight } from '../aurora-happening.ts';
+import type { AuroraEnvelope } from '../aurora-happening.ts';
 import { LOST_REACH_PERMILLE } from '../cluster/network.ts';
 import type { Ack } from '../messages/messages.ts';
 import { placesHeld } from '../volume/membership.ts';
@@ -12,38 +12,38 @@ import { type World, writerIn } from './view-actors.ts';
 export function flightViews(world: World): readonly FlightView[] {
   const { placeOf } = world.network.cluster;
   const out: FlightView[] = [];
-  for (const flight of world.waiting) {
-    const kind = flight.timer === null ? flightKind(flight.type) : undefined;
+  for (const envelope of world.waiting) {
+    const kind = envelope.timer === null ? flightKind(envelope.type) : undefined;
     if (kind === undefined) continue;
-    const fromHost = placeOf(flight.from).host;
-    const toHost = placeOf(flight.to).host;
-    if (fromHost !== toHost) out.push(flightView(world, flight, kind, fromHost, toHost));
+    const fromHost = placeOf(envelope.from).host;
+    const toHost = placeOf(envelope.to).host;
+    if (fromHost !== toHost) out.push(flightView(world, envelope, kind, fromHost, toHost));
   }
   return out.sort((a, b) => a.id - b.id);
 }
 
-const reachOf = (flight: AuroraFlight): number =>
-  flight.lost === null ? 1 : LOST_REACH_PERMILLE / 1000;
+const reachOf = (envelope: AuroraEnvelope): number =>
+  envelope.lost === null ? 1 : LOST_REACH_PERMILLE / 1000;
 
 function flightView(
   world: World,
-  flight: AuroraFlight,
+  envelope: AuroraEnvelope,
   kind: FlightKind,
   fromHost: string,
   toHost: string,
 ): FlightView {
   return {
-    id: flight.order,
+    id: envelope.order,
     kind,
-    from: flight.from,
-    to: flight.to,
+    from: envelope.from,
+    to: envelope.to,
     fromHost,
     toHost,
-    sentUs: flight.sentUs,
-    dueUs: flight.atUs,
-    lost: flight.lost,
-    reach: reachOf(flight),
-    ...contentIn(world, flight),
+    sentUs: envelope.sentUs,
+    dueUs: envelope.atUs,
+    lost: envelope.lost,
+    reach: reachOf(envelope),
+    ...contentIn(world, envelope),
   };
 }
 
@@ -61,7 +61,7 @@ function tallyOf(group: WriterGroup, { segment, scl }: Ack): string {
 }
 
 /** Of an acknowledgement, which one it would be and whose records it is for depends on the writer. */
-function contentIn(world: World, { message, from }: AuroraFlight): Content {
+function contentIn(world: World, { message, from }: AuroraEnvelope): Content {
   const content = contentOf(message, from);
   if (message.type !== 'ACK') return content;
   const group = writerIn(world).context.groups.at(message.group);

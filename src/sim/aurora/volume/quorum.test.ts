@@ -92,11 +92,11 @@ describe('a write batch', () => {
   it('goes to the six segments of its group and to nobody else', () => {
     const trial = new Trial(config());
     let batches = 0;
-    trial.watch(({ flight, sent }) => {
+    trial.watch(({ envelope, sent }) => {
       const written = sent.filter(({ type }) => type === 'WRITE');
-      if (flight.type !== 'FLUSH') expect(written).toEqual([]);
+      if (envelope.type !== 'FLUSH') expect(written).toEqual([]);
       else {
-        const { group } = flight.message;
+        const { group } = envelope.message;
         expect(sent.map(({ to }) => to)).toEqual(SLOTS.map((slot) => `${group}/${slot}`));
         expect(new Set(written.map(({ message }) => message)).size).toBe(1);
         batches++;
@@ -110,8 +110,8 @@ describe('a write batch', () => {
   it('takes along what is issued while it waits for the network, and nothing waits for company', () => {
     const trial = new Trial(writes({ workload: { perSecond: 4_000 } }));
     const waits: number[] = [];
-    trial.watch(({ timeUs, flight }) => {
-      if (flight.type === 'FLUSH') waits.push(timeUs - flight.sentUs);
+    trial.watch(({ timeUs, envelope }) => {
+      if (envelope.type === 'FLUSH') waits.push(timeUs - envelope.sentUs);
     });
     trial.to(100);
     const sent = trial.told('batch-sent');

@@ -10,7 +10,7 @@ describe('an action from outside', () => {
     const at = (n: number) => heard(scripted(three, [kill(5, n)]));
     expect(at(0)).toEqual(['GO 0', 'A 5', 'B 5', 'C 5', 'KILL 5']);
     const orderOf = (n: number) =>
-      played(scripted(three, [kill(5, n)]), 9).map(({ flight }) => flight.type);
+      played(scripted(three, [kill(5, n)]), 9).map(({ envelope }) => envelope.type);
     expect(orderOf(0)).toEqual(['GO', 'INTERVENTION', 'A', 'B', 'C', 'KILL']);
     expect(orderOf(1)).toEqual(['GO', 'A', 'INTERVENTION', 'B', 'C', 'KILL']);
     expect(orderOf(2)).toEqual(['GO', 'A', 'B', 'INTERVENTION', 'C', 'KILL']);
@@ -21,7 +21,7 @@ describe('an action from outside', () => {
   it('can share its microsecond with others, which keep their order', () => {
     const kernel = scripted(three, [kill(5, 1), kill(5, 1), kill(5, 1), kill(5, 2)]);
     const events = played(kernel, 20);
-    expect(events.map(({ flight, n }) => `${n} ${flight.type}`)).toEqual([
+    expect(events.map(({ envelope, n }) => `${n} ${envelope.type}`)).toEqual([
       '1 GO',
       '1 A',
       '2 INTERVENTION',
@@ -40,7 +40,7 @@ describe('an action from outside', () => {
 
   it('happens at its time when nothing else does, even after everything', () => {
     const kernel = scripted(three, [kill(3, 0), kill(50, 7)]);
-    const times = played(kernel, 20).map(({ timeUs, flight }) => `${timeUs} ${flight.type}`);
+    const times = played(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
     expect(times).toEqual([
       '0 GO',
       '3 INTERVENTION',
@@ -56,7 +56,7 @@ describe('an action from outside', () => {
 
   it('that is due earlier than the one before it waits for that one', () => {
     const kernel = scripted(three, [kill(4, 0), kill(2, 0)]);
-    const times = played(kernel, 20).map(({ timeUs, flight }) => `${timeUs} ${flight.type}`);
+    const times = played(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
     const late = scripted(three, [kill(4, 0), kill(2, 0)]);
     expect(played(late, 2).map(({ timeUs }) => timeUs)).toEqual([0, 4]);
     expect(late.nextUs()).toBe(4);
@@ -65,11 +65,11 @@ describe('an action from outside', () => {
 
   it('is told with its own facts', () => {
     const events = played(world(busy), 500);
-    const told = events.filter(({ flight }) => flight.type === 'INTERVENTION');
+    const told = events.filter(({ envelope }) => envelope.type === 'INTERVENTION');
     expect(told.slice(0, 2).map(({ notes, accepted }) => [notes, accepted])).toEqual([
       [[{ type: 'CHOKE' }], true],
       [[{ type: 'KILL' }], true],
     ]);
-    expect(told[0]?.flight.message).toEqual({ type: 'INTERVENTION', intervention: busy[0] });
+    expect(told[0]?.envelope.message).toEqual({ type: 'INTERVENTION', intervention: busy[0] });
   });
 });

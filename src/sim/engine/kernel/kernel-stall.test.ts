@@ -42,7 +42,10 @@ describe('a loop inside one event', () => {
     const kernel = scripted(loopsOnTimer);
     stallOf(kernel);
     kernel.reschedule([act(2, 0, 'KILL', 'it')]);
-    expect(played(kernel, 2).map(({ flight }) => flight.type)).toEqual(['INTERVENTION', 'KILL']);
+    expect(played(kernel, 2).map(({ envelope }) => envelope.type)).toEqual([
+      'INTERVENTION',
+      'KILL',
+    ]);
   });
 });
 

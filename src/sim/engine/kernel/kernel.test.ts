@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createMachine } from 'xstate';
 import { interpreted } from '../charts/driver.ts';
 import { arm, type Effect, type Message } from '../effect.ts';
-import type { Flight, SimEvent } from '../happening.ts';
+import type { Envelope, SimEvent } from '../happening.ts';
 import type { Model, System } from '../model.ts';
 import { comparePositions } from '../time.ts';
 import { digest, frozen, placeOf, toyModel } from '../toy.testkit.ts';
@@ -19,7 +19,7 @@ import {
 import { Kernel } from './kernel.ts';
 
 /** Whether a flight is the second copy of the one scheduled just before it. */
-const isRepeat = (before: Flight<Message> | undefined, flight: Flight<Message>): boolean =>
+const isRepeat = (before: Envelope<Message> | undefined, flight: Envelope<Message>): boolean =>
   before?.message === flight.message && before.to === flight.to;
 
 describe('a run', () => {
@@ -53,8 +53,8 @@ describe('a run', () => {
       if (before.timeUs !== event.timeUs) return;
       ties++;
       expect(event.n).toBe(before.n + 1);
-      if (event.flight.to !== 'outside' && before.flight.to !== 'outside')
-        expect(event.flight.order).toBeGreaterThan(before.flight.order);
+      if (event.envelope.to !== 'outside' && before.envelope.to !== 'outside')
+        expect(event.envelope.order).toBeGreaterThan(before.envelope.order);
     });
     expect(ties).toBeGreaterThan(500);
   });
@@ -76,23 +76,23 @@ describe('a delivery', () => {
   it('is marked where the chart does not accept it, and changes nothing there', () => {
     const kernel = world(busy);
     const known = new Map<string, unknown>();
-    const contextOf = ({ flight }: SimEvent<System>) => kernel.actor(flight.to)?.context;
+    const contextOf = ({ envelope }: SimEvent<System>) => kernel.actor(envelope.to)?.context;
     let refused = 0;
     for (const event of steps(kernel, 2_000)) {
-      const { flight, accepted, sent, notes } = event;
+      const { envelope, accepted, sent, notes } = event;
       if (!accepted) {
         refused++;
-        if (known.has(flight.to)) expect(contextOf(event)).toBe(known.get(flight.to));
+        if (known.has(envelope.to)) expect(contextOf(event)).toBe(known.get(envelope.to));
         expect([sent, notes]).toEqual([[], []]);
       }
-      known.set(flight.to, contextOf(event));
+      known.set(envelope.to, contextOf(event));
     }
     expect(refused).toBeGreaterThan(50);
     expect(refused).toBeLessThan(1_000);
   });
 
   it('of a lost message is an event that its receiver never sees', () => {
-    const lost = played(world(busy), 2_000).filter(({ flight }) => flight.lost !== null);
+    const lost = played(world(busy), 2_000).filter(({ envelope }) => envelope.lost !== null);
     expect(lost.length).toBeGreaterThan(20);
     expect(
       lost.every(({ accepted, sent, notes }) => !accepted && sent.length + notes.length === 0),
@@ -146,7 +146,7 @@ describe('a delivery', () => {
     const sent = happened.flatMap((event) => event.sent);
     const repeats = sent.filter((flight, i) => isRepeat(sent[i - 1], flight));
     expect(repeats.length).toBeGreaterThan(3);
-    const arrived = new Set(happened.map(({ flight }) => flight.order));
+    const arrived = new Set(happened.map(({ envelope }) => envelope.order));
     const twice = repeats.filter(({ order }) => arrived.has(order) && arrived.has(order - 1));
     expect(twice.length).toBeGreaterThan(0);
   });

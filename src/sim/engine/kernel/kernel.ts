@@ -2,7 +2,7 @@ import { assert } from '../assert.ts';
 import { begin, compiled, type Driver } from '../charts/driver.ts';
 import { CowArray } from '../containers/cow-array.ts';
 import type { ActorId, Delay, Effect, Message, Note } from '../effect.ts';
-import type { Flight, SimEvent } from '../happening.ts';
+import type { Envelope, SimEvent } from '../happening.ts';
 import type { Model, Reaction, System } from '../model.ts';
 import { below, draw, mix, redraw } from '../random/chance.ts';
 import { Directory, type Entry, type Link } from '../random/directory.ts';
@@ -12,7 +12,7 @@ import { type Armed, NO_TIMERS, without, withTimer } from './armed.ts';
 import { Gathered } from './gathered.ts';
 import type { Actor, Keyframe } from './keyframe.ts';
 import { mixNote } from './note-hash.ts';
-import { FlightQueue, type Queued } from './queue.ts';
+import { EnvelopeQueue, type Queued } from './queue.ts';
 
 const OUTSIDE: ActorId = 'outside';
 
@@ -31,7 +31,7 @@ export class Kernel<S extends System> {
   readonly #seed: number;
   readonly #directory: Directory;
   readonly #outside: Entry;
-  readonly #queue = new FlightQueue<Queued>();
+  readonly #queue = new EnvelopeQueue<Queued>();
   readonly #actors = new CowArray<Actor>();
   readonly #ordinals = new CowArray<number>();
   #interventions: readonly S['intervention'][];
@@ -46,7 +46,7 @@ export class Kernel<S extends System> {
   /** The next flight; undefined when it has to be looked up anew, null when there is none. */
   #next: Queued | null | undefined;
   /** Of the event being carried out: what it sent and told so far, the timers of its actor. */
-  readonly #sent = new Gathered<Flight<Message>>();
+  readonly #sent = new Gathered<Envelope<Message>>();
   readonly #notes = new Gathered<Note>();
   #timers: readonly Armed[] = NO_TIMERS;
   /** Who had the last event: whoever looks on asks for it by name, several times. */
@@ -81,9 +81,9 @@ export class Kernel<S extends System> {
     return this.#network;
   }
   /** Everything under way: messages and armed timers, in no particular order. */
-  get waiting(): readonly Flight<S['message']>[] {
+  get waiting(): readonly Envelope<S['message']>[] {
     const live = this.#queue.all.filter((queued) => this.#isLive(queued));
-    return live.map(({ flight }) => flight as Flight<S['message']>);
+    return live.map(({ envelope }) => envelope as Envelope<S['message']>);
   }
 
   /** An actor by name, or undefined before it is first heard of. */
@@ -105,11 +105,11 @@ export class Kernel<S extends System> {
 
   /** When the next event happens, or null when nothing is under way. */
   nextUs(): Micros | null {
-    const flight = this.#peek();
+    const envelope = this.#peek();
     const intervention = this.#interventions[this.#applied];
-    if (intervention === undefined) return flight === null ? null : flight.atUs;
+    if (intervention === undefined) return envelope === null ? null : envelope.atUs;
     const at = Math.max(intervention.at.timeUs, this.#nowUs);
-    return flight === null ? at : Math.min(at, flight.atUs);
+    return envelope === null ? at : Math.min(at, envelope.atUs);
   }
 
   /** Whether the next event lies at or before a position. */
@@ -128,35 +128,35 @@ export class Kernel<S extends System> {
 
   /** Carries out the next event; null when nothing is under way. Throws a `StallError` if the run cannot go on. */
   step(): SimEvent<S> | null {
-    const flight = this.#peek();
+    const envelope = this.#peek();
     const intervention = this.#interventions[this.#applied];
-    if (intervention !== undefined && this.#isDue(intervention, flight))
+    if (intervention !== undefined && this.#isDue(intervention, envelope))
       return this.#intervene(intervention);
-    if (flight === null) return null;
+    if (envelope === null) return null;
     const nowUs = this.#nowUs;
     const n = this.#n;
-    if (n >= MAX_EVENTS_PER_INSTANT && flight.atUs === nowUs) {
+    if (n >= MAX_EVENTS_PER_INSTANT && envelope.atUs === nowUs) {
       const reason = `${MAX_EVENTS_PER_INSTANT} events ran without any simulated time passing`;
       throw new StallError(reason, this.#seed, { timeUs: nowUs, n: n + 1 });
     }
     this.#queue.pop();
     try {
-      return this.#deliver(flight);
+      return this.#deliver(envelope);
     } catch (error) {
       if (!(error instanceof LoopLimitError)) throw error;
       const at = this.position;
       // Rules are pure, so putting the event back leaves a valid state to inspect, change or rewind.
-      this.#queue.push(flight);
+      this.#queue.push(envelope);
       this.#nowUs = nowUs;
       this.#n = n;
       this.#count--;
-      throw new StallError(`${error.message} on ${flight.flight.to}`, this.#seed, at);
+      throw new StallError(`${error.message} on ${envelope.envelope.to}`, this.#seed, at);
     }
   }
 
-  #isDue({ at }: S['intervention'], flight: Queued | null): boolean {
-    if (flight === null || at.timeUs < flight.atUs) return true;
-    if (at.timeUs > flight.atUs) return false;
+  #isDue({ at }: S['intervention'], envelope: Queued | null): boolean {
+    if (envelope === null || at.timeUs < envelope.atUs) return true;
+    if (at.timeUs > envelope.atUs) return false;
     return (this.#nowUs === at.timeUs ? this.#n : 0) >= at.n;
   }
 
@@ -176,8 +176,12 @@ export class Kernel<S extends System> {
     const isThere = (id: ActorId): boolean => this.actor(id) !== undefined;
     this.#react(this.#model.react(this.#network, intervention, isThere));
     const message = { type: 'INTERVENTION', intervention };
-    const flight = this.#flight(OUTSIDE, OUTSIDE, message, this.#nowUs, 0, null, null);
-    return this.#happened(flight, mix(this.#directory.hash(flight.type), this.#outside.hash), true);
+    const envelope = this.#createEnvelope(OUTSIDE, OUTSIDE, message, this.#nowUs, 0, null, null);
+    return this.#happened(
+      envelope,
+      mix(this.#directory.hash(envelope.type), this.#outside.hash),
+      true,
+    );
   }
 
   #react({ network, posts, notes }: Reaction<S>): void {
@@ -186,25 +190,25 @@ export class Kernel<S extends System> {
     for (const note of notes) this.#notes.add(note);
   }
 
-  #deliver({ flight, link }: Queued): SimEvent<S> {
-    this.#tick(flight.atUs);
-    const self = this.#directory.receiver(link, flight.to);
-    this.#lastId = flight.to;
+  #deliver({ envelope, link }: Queued): SimEvent<S> {
+    this.#tick(envelope.atUs);
+    const self = this.#directory.receiver(link, envelope.to);
+    this.#lastId = envelope.to;
     this.#lastIndex = self.index;
-    const what = this.#directory.arrival(link, flight.type, self);
-    if (flight.lost !== null) return this.#happened(flight, what, false);
-    const actor = this.#actors.get(self.index) ?? this.#bear(flight.to, self);
+    const what = this.#directory.arrival(link, envelope.type, self);
+    if (envelope.lost !== null) return this.#happened(envelope, what, false);
+    const actor = this.#actors.get(self.index) ?? this.#bear(envelope.to, self);
     const { machine, timers } = actor;
-    this.#timers = flight.timer === null ? timers : without(timers, flight.timer);
+    this.#timers = envelope.timer === null ? timers : without(timers, envelope.timer);
     const { snapshot, context, effects, accepted } = this.#driver(
       machine,
       actor.snapshot,
       actor.context,
-      flight,
+      envelope,
     );
-    this.#carryOut(flight.to, self, effects);
+    this.#carryOut(envelope.to, self, effects);
     this.#actors.set(self.index, { machine, snapshot, context, timers: this.#timers });
-    return this.#happened(flight, what, accepted);
+    return this.#happened(envelope, what, accepted);
   }
 
   #bear(id: ActorId, self: Entry): Actor {
@@ -237,8 +241,8 @@ export class Kernel<S extends System> {
     }
   }
 
-  #enqueue(flight: Flight<Message>, link: Link): void {
-    this.#queue.push({ atUs: flight.atUs, order: flight.order, flight, link });
+  #enqueue(envelope: Envelope<Message>, link: Link): void {
+    this.#queue.push({ atUs: envelope.atUs, order: envelope.order, envelope, link });
   }
 
   #nextRandom(link: Link): number {
@@ -258,11 +262,27 @@ export class Kernel<S extends System> {
       lossRandom: redraw(random, LOSS),
     });
     this.#network = network;
-    const flight = this.#flight(from, to, message, this.#nowUs + delayUs, random, null, lost);
-    this.#enqueue(flight, link);
-    this.#sent.add(flight);
+    const envelope = this.#createEnvelope(
+      from,
+      to,
+      message,
+      this.#nowUs + delayUs,
+      random,
+      null,
+      lost,
+    );
+    this.#enqueue(envelope, link);
+    this.#sent.add(envelope);
     if (againUs === null) return;
-    const again = this.#flight(from, to, message, this.#nowUs + againUs, random, null, lost);
+    const again = this.#createEnvelope(
+      from,
+      to,
+      message,
+      this.#nowUs + againUs,
+      random,
+      null,
+      lost,
+    );
     this.#enqueue(again, link);
     this.#sent.add(again);
   }
@@ -270,16 +290,19 @@ export class Kernel<S extends System> {
   #post(to: ActorId, message: Message): void {
     const link = this.#directory.link(this.#outside, to, message.type);
     const random = this.#nextRandom(link);
-    this.#enqueue(this.#flight(OUTSIDE, to, message, this.#nowUs, random, null, null), link);
+    this.#enqueue(
+      this.#createEnvelope(OUTSIDE, to, message, this.#nowUs, random, null, null),
+      link,
+    );
   }
 
   #arm(id: ActorId, self: Entry, timer: string, delay: Delay, message: Message): void {
     const link = this.#directory.timerLink(self, id, timer);
     const random = this.#nextRandom(link);
     const atUs = this.#nowUs + this.#delayUs(delay, id, random);
-    const flight = this.#flight(id, id, message, atUs, random, timer, null);
-    this.#enqueue(flight, link);
-    this.#timers = withTimer(this.#timers, { name: timer, order: flight.order });
+    const envelope = this.#createEnvelope(id, id, message, atUs, random, timer, null);
+    this.#enqueue(envelope, link);
+    this.#timers = withTimer(this.#timers, { name: timer, order: envelope.order });
   }
 
   #delayUs(delay: Delay, id: ActorId, random: number): Micros {
@@ -292,7 +315,7 @@ export class Kernel<S extends System> {
     return delay.fromUs + below(own, delay.toUs - delay.fromUs);
   }
 
-  #flight(
+  #createEnvelope(
     from: ActorId,
     to: ActorId,
     message: Message,
@@ -300,7 +323,7 @@ export class Kernel<S extends System> {
     random: number,
     timer: string | null,
     lost: string | null,
-  ): Flight<Message> {
+  ): Envelope<Message> {
     assert(Number.isInteger(atUs) && atUs >= this.#nowUs, 'a delay is a whole number from 0');
     return {
       order: this.#order++,
@@ -328,27 +351,27 @@ export class Kernel<S extends System> {
     return this.#next;
   }
 
-  #isLive({ flight, link, order }: Queued): boolean {
-    if (flight.timer === null) return true;
-    const { index } = this.#directory.receiver(link, flight.to);
+  #isLive({ envelope, link, order }: Queued): boolean {
+    if (envelope.timer === null) return true;
+    const { index } = this.#directory.receiver(link, envelope.to);
     const timers = this.#actors.get(index)?.timers ?? NO_TIMERS;
     for (const armed of timers) if (armed.order === order) return true;
     return false;
   }
 
-  #happened(flight: Flight<Message>, what: number, accepted: boolean): SimEvent<S> {
+  #happened(envelope: Envelope<Message>, what: number, accepted: boolean): SimEvent<S> {
     const notes = this.#notes.take();
     const sent = this.#sent.take();
     let a = mix(mix(mix(this.#hashA, this.#nowUs), what), accepted ? 1 : 0);
     for (const note of notes) a = mixNote(mix(a, this.#directory.hash(note.type)), note);
     this.#hashA = a;
-    this.#hashB = mix(mix(this.#hashB, flight.order), sent.length ^ flight.random);
+    this.#hashB = mix(mix(this.#hashB, envelope.order), sent.length ^ envelope.random);
     // Charts are untyped to the engine: that they send and tell what their system says is taken on trust here.
     return {
       count: this.#count,
       timeUs: this.#nowUs,
       n: this.#n,
-      flight,
+      envelope,
       accepted,
       notes,
       sent,

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Message } from '../effect.ts';
-import type { Flight } from '../happening.ts';
-import { FlightQueue } from './queue.ts';
+import type { Envelope } from '../happening.ts';
+import { EnvelopeQueue } from './queue.ts';
 
-const flight = (atUs: number, order: number): Flight<Message> => ({
+const flight = (atUs: number, order: number): Envelope<Message> => ({
   order,
   type: 'T',
   message: { type: 'T' },
@@ -17,11 +17,11 @@ const flight = (atUs: number, order: number): Flight<Message> => ({
   lost: null,
 });
 
-const sorted = (flights: readonly Flight<Message>[]): readonly Flight<Message>[] =>
+const sorted = (flights: readonly Envelope<Message>[]): readonly Envelope<Message>[] =>
   flights.toSorted((a, b) => a.atUs - b.atUs || a.order - b.order);
 
-const drained = (queue: FlightQueue<Flight<Message>>): readonly Flight<Message>[] => {
-  const out: Flight<Message>[] = [];
+const drained = (queue: EnvelopeQueue<Envelope<Message>>): readonly Envelope<Message>[] => {
+  const out: Envelope<Message>[] = [];
   for (let next = queue.pop(); next !== undefined; next = queue.pop()) out.push(next);
   return out;
 };
@@ -30,7 +30,7 @@ it('a queue gives the earliest first, and equal times in the order of scheduling
   fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 100, size: 'max' }), (times) => {
       const flights = times.map(flight);
-      const queue = new FlightQueue<Flight<Message>>();
+      const queue = new EnvelopeQueue<Envelope<Message>>();
       for (const each of flights) queue.push(each);
       expect(queue.size).toBe(flights.length);
       expect(drained(queue)).toEqual(sorted(flights));
@@ -47,9 +47,9 @@ it('a queue is a sorted list under any mix of pushing, popping, saving and resto
   );
   fc.assert(
     fc.property(fc.array(op, { maxLength: 100, size: 'max' }), (ops) => {
-      const queue = new FlightQueue<Flight<Message>>();
-      let list: readonly Flight<Message>[] = [];
-      let saved: readonly [readonly Flight<Message>[], readonly Flight<Message>[]] = [[], []];
+      const queue = new EnvelopeQueue<Envelope<Message>>();
+      let list: readonly Envelope<Message>[] = [];
+      let saved: readonly [readonly Envelope<Message>[], readonly Envelope<Message>[]] = [[], []];
       ops.forEach((op, order) => {
         if (op === 'save') saved = [queue.save(), list];
         else if (op === 'restore') {

@@ -1,5 +1,5 @@
 import type { Message } from '../effect.ts';
-import type { Flight } from '../happening.ts';
+import type { Envelope } from '../happening.ts';
 import type { Link } from '../random/directory.ts';
 import type { Micros } from '../time.ts';
 
@@ -11,12 +11,12 @@ interface Timed {
 
 /** A flight as it waits, with the link that it travels. */
 export interface Queued extends Timed {
-  readonly flight: Flight<Message>;
+  readonly envelope: Envelope<Message>;
   readonly link: Link;
 }
 
 /** A binary heap of flights, earliest first, ties in order of scheduling. */
-export class FlightQueue<T extends Timed> {
+export class EnvelopeQueue<T extends Timed> {
   #items: T[] = [];
 
   get size(): number {

@@ -39,7 +39,7 @@ export function eventsTable(player: Told, link: string): ExportedTable {
         count,
         event.timeUs,
         event.n,
-        event.flight.to,
+        event.envelope.to,
         told.beat,
         told.sentence,
         told.why,

@@ -22,7 +22,7 @@ it('is the write under way, from before its statement to after its commit', asyn
   const commit = (await import('../../../sim/aurora/narration/beats.ts')).isCommit;
   second.seek(afterAll(toUs));
   const within = second.events({ timeUs: fromUs, n: 0 }, afterAll(toUs));
-  expect(within.some(({ flight }) => flight.type === 'QUERY')).toBe(true);
+  expect(within.some(({ envelope }) => envelope.type === 'QUERY')).toBe(true);
   expect(within.some((event) => event.timeUs > millis(4.2) && commit(event))).toBe(true);
   expect(player.position().timeUs).toBe(millis(4.2));
 });

@@ -44,7 +44,7 @@ export function ChartTab({ view, selection, name }: ChartTabProps) {
         view={view}
         selection={selection}
         chart={chart}
-        lastEvent={last?.simEvent.flight.type ?? null}
+        lastEvent={last?.simEvent.envelope.type ?? null}
       />
       <Button
         icon={Maximize2}

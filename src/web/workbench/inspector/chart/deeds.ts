@@ -29,8 +29,8 @@ function eventOf(player: RunPlayer, actor: ActorId, action: Action): string | nu
   const fork = player.fork(act);
   const { timeUs } = fork.position;
   for (let i = 0; i < MAX_DRY_RUN_EVENTS && fork.nextUs() === timeUs; i++) {
-    const flight = fork.step()?.flight;
-    if (flight?.from === 'outside' && flight.to === actor) return flight.type;
+    const envelope = fork.step()?.envelope;
+    if (envelope?.from === 'outside' && envelope.to === actor) return envelope.type;
   }
   return null;
 }

@@ -57,11 +57,11 @@ function movesText({ moves, states }: ChartState): string {
 
 /** What came last, from whom, and whether it moved anything. */
 export function lastSentence({ simEvent, taken }: Last, writer: string): string {
-  const { flight, timeUs } = simEvent;
+  const { envelope, timeUs } = simEvent;
   const by =
-    flight.timer !== null || flight.from === flight.to
+    envelope.timer !== null || envelope.from === envelope.to
       ? ''
-      : ` from ${flight.from === 'outside' ? 'the user' : nameIn(flight.from, writer)}`;
+      : ` from ${envelope.from === 'outside' ? 'the user' : nameIn(envelope.from, writer)}`;
   const moved = taken ? `${nameOf(taken.from)} → ${nameOf(taken.to)}` : 'no state change';
-  return `${messageName(flight.type)}${by} at ${clockText(timeUs)}: ${moved}`;
+  return `${messageName(envelope.type)}${by} at ${clockText(timeUs)}: ${moved}`;
 }

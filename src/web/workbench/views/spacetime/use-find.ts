@@ -72,14 +72,14 @@ async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraEvent | nul
 /** Who completes a pattern, and how its mark in the diagram is called. */
 function endedBy(motif: Motif, event: AuroraEvent) {
   const note = endOf(motif, event);
-  const told = note && describeLocalEvent(note, event.flight.to);
+  const told = note && describeLocalEvent(note, event.envelope.to);
   if (!told) return null;
-  const { actor = event.flight.to, says } = told;
+  const { actor = event.envelope.to, says } = told;
   return { actor, says, mark: `e${event.count}.${event.notes.indexOf(note)}` };
 }
 
 /** The group whose copy completes a pattern, or has sent what does. */
-function groupOf({ flight }: AuroraEvent, actor: string): number | null {
-  const copy = [actor, flight.from].find((id) => id.includes('/'));
+function groupOf({ envelope }: AuroraEvent, actor: string): number | null {
+  const copy = [actor, envelope.from].find((id) => id.includes('/'));
   return copy === undefined ? null : Number.parseInt(copy, 10);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../scenario/run.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
-import { bad, good } from '../sim/engine/result.ts';
+import { err, ok } from '../sim/engine/result.ts';
 import { openedApp, testApp } from './app.testkit.ts';
 import type { AppParts } from './app.ts';
 
@@ -137,7 +137,7 @@ describe('pause on', () => {
 
 describe('SQL typed by a person', () => {
   it('shows in a session what a run came with, once that was asked, and what came of it', async () => {
-    const { app } = await testApp({ parse: async () => good([SELECT]) });
+    const { app } = await testApp({ parse: async () => ok([SELECT]) });
     app.player.seek({ timeUs: 5_000, n: 0 });
     const { activeSession, setDraft } = app.store.getState();
     setDraft(activeSession, 'SELECT COUNT(*) FROM orders');
@@ -154,7 +154,7 @@ describe('SQL typed by a person', () => {
   });
 
   it('is answered in the history of its session', async () => {
-    const { app, frames } = await testApp({ parse: async () => good([SELECT]) });
+    const { app, frames } = await testApp({ parse: async () => ok([SELECT]) });
     app.player.play();
     frames.pass(500);
     const { activeSession, setDraft } = app.store.getState();
@@ -196,7 +196,7 @@ describe('SQL typed by a person', () => {
   });
 
   it('goes back into the box when it cannot be read', async () => {
-    const { app } = await testApp({ parse: async () => bad('JOIN is not supported yet.') });
+    const { app } = await testApp({ parse: async () => err('JOIN is not supported yet.') });
     const { activeSession, setDraft } = app.store.getState();
     setDraft(activeSession, 'SELECT 1 JOIN');
     await app.sqlRunner.run(activeSession);

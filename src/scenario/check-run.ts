@@ -5,7 +5,7 @@ import { engineFor } from '../sim/aurora/settings/engine-version.ts';
 import { AZS, CLUSTER, hostIds, MAX_REPLICAS, RESTORED } from '../sim/aurora/volume/topology.ts';
 import { bootstrapVolume } from '../sim/database/volume.ts';
 import { InvariantError } from '../sim/engine/assert.ts';
-import { bad, good, type Result } from '../sim/engine/result.ts';
+import { err, ok, type Result } from '../sim/engine/result.ts';
 import { comparePositions, type Position } from '../sim/engine/time.ts';
 import { formatNumber } from '../text/format.ts';
 import { actSchema } from './act-schema.ts';
@@ -57,22 +57,22 @@ const aboutSchema = v.strictObject({
 
 /** The run that a description means, or the first thing that is wrong with it. */
 export function checkRun(raw: RawRun, actName?: string): Result<Checked<Run>> {
-  if (isTooDeep(raw)) return bad(tooDeep('The scenario'));
+  if (isTooDeep(raw)) return err(tooDeep('The scenario'));
   const preset = presetOf(raw.preset);
   if (preset === undefined) {
     const known = shortList(PRESETS.map(({ id }) => id));
-    return bad(`Unknown scenario ${quoted(raw.preset)}. Available scenarios: ${known}.`);
+    return err(`Unknown scenario ${quoted(raw.preset)}. Available scenarios: ${known}.`);
   }
   const scenario = checkScenario(preset, raw);
   if (!scenario.ok) return scenario;
   const acts = checkInterventions(raw.interventions, scenario.value.value.config, actName);
   if (!acts.ok) return acts;
-  if (Number.isNaN(raw.seed)) return bad('The seed must be a whole number.');
+  if (Number.isNaN(raw.seed)) return err('The seed must be a whole number.');
   const seed = Math.min(Math.max(Math.round(raw.seed), 0), 0xffff_ffff);
   const run: Run = { scenario: scenario.value.value, seed, interventions: acts.value.value };
   const reseeded = seed === raw.seed ? [] : [`The seed was adjusted from ${raw.seed} to ${seed}.`];
   const adjusted = [...scenario.value.adjusted, ...reseeded, ...acts.value.adjusted];
-  return good({ value: run, adjusted });
+  return ok({ value: run, adjusted });
 }
 
 function checkScenario(
@@ -86,8 +86,8 @@ function checkScenario(
   if (!read.ok) return read;
   const config = withKnownVolume(base, { ...read.value.value, engine: engineFor(madeWith) });
   const problem = problemOfVolume(base, config);
-  if (problem !== null) return bad(problem);
-  return good({
+  if (problem !== null) return err(problem);
+  return ok({
     value: { ...about.value.value, config },
     adjusted: [...about.value.adjusted, ...read.value.adjusted],
   });
@@ -119,7 +119,7 @@ function checkInterventions(
   actName: string | undefined,
 ): Result<Checked<readonly Intervention[]>> {
   if (raw.length > MAX_INTERVENTIONS) {
-    return bad(
+    return err(
       `The run has ${formatNumber(raw.length)} actions, and the limit is ${formatNumber(MAX_INTERVENTIONS)}.`,
     );
   }
@@ -133,25 +133,25 @@ function checkInterventions(
     const one = checkAct(act, grown, where);
     if (!one.ok) return one;
     if (at.timeUs > LONGEST_US)
-      return bad(`${where} is scheduled after the one-day limit of a run.`);
+      return err(`${where} is scheduled after the one-day limit of a run.`);
     interventions.push({ at, act: one.value.value });
     adjusted.push(...one.value.adjusted);
   }
   // Stable, so that those at one position stay in the order in which they were written.
   const value = interventions.toSorted((a, b) => comparePositions(a.at, b.at));
-  return good({ value, adjusted });
+  return ok({ value, adjusted });
 }
 
 function checkAct(act: unknown, config: ClusterConfig, where: string): Result<Checked<Act>> {
   const op = isRecord(act) ? act['op'] : undefined;
   if (!isOp(op)) {
     const what = op === undefined ? 'is missing "op"' : `has an unknown op, ${quoted(op)}`;
-    return bad(`${where} ${what}. Valid ops: ${OPS.join(', ')}.`);
+    return err(`${where} ${what}. Valid ops: ${OPS.join(', ')}.`);
   }
   const result = checked(actSchema(op), act, where);
   if (!result.ok) return result;
   const problem = problemOfTarget(result.value.value, config);
-  return problem === null ? result : bad(`${where}: ${problem}`);
+  return problem === null ? result : err(`${where}: ${problem}`);
 }
 
 const instancesOf = ({ replicas }: ClusterConfig): readonly string[] => [

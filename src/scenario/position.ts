@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../sim/engine/result.ts';
+import { err, ok, type Result } from '../sim/engine/result.ts';
 import { afterAll, type Micros, type Position } from '../sim/engine/time.ts';
 
 /** Decimals each unit can show: as many as it has microseconds' digits. */
@@ -31,17 +31,17 @@ export function parsePosition(text: string): Result<Position> {
   const [, whole = '', decimals = '', unit = '', n] = SHAPE.exec(text.trim()) ?? [];
   const digits = DIGITS[unit];
   if (digits === undefined) {
-    return bad(
+    return err(
       `"${text.slice(0, 40)}" is not a valid time. Use a form like 12.850ms, 1.5s, or 400us.`,
     );
   }
   if (decimals.length > digits) {
-    return bad(
+    return err(
       `"${text.slice(0, 40)}" is more precise than one microsecond. Use fewer decimal places.`,
     );
   }
   // Padded with zeros, the digits are whole microseconds: nothing is ever rounded.
   const timeUs = Number(whole + decimals.padEnd(digits, '0'));
-  if (!Number.isSafeInteger(timeUs)) return bad('That time is too large.');
-  return good(n === undefined ? afterAll(timeUs) : { timeUs, n: Number(n) });
+  if (!Number.isSafeInteger(timeUs)) return err('That time is too large.');
+  return ok(n === undefined ? afterAll(timeUs) : { timeUs, n: Number(n) });
 }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { bad, good, type Result } from '../sim/engine/result.ts';
+import { err, ok, type Result } from '../sim/engine/result.ts';
 import { plural } from '../text/format.ts';
 import { difference, isRecord, isTooDeep } from './plain.ts';
 import { clipped, quoted } from './quoted.ts';
@@ -22,11 +22,11 @@ export function checked<T>(
   value: unknown,
   where: string,
 ): Result<Checked<T>> {
-  if (isTooDeep(value)) return bad(tooDeep(where));
+  if (isTooDeep(value)) return err(tooDeep(where));
   // Only the first problem is told, and of the rest there may be a million.
   const result = v.safeParse(schema, value, { abortEarly: true });
-  if (!result.success) return bad(sentenceOf(result.issues[0], where));
-  return good({ value: result.output, adjusted: adjustments(value, result.output, where) });
+  if (!result.success) return err(sentenceOf(result.issues[0], where));
+  return ok({ value: result.output, adjusted: adjustments(value, result.output, where) });
 }
 
 function sentenceOf(issue: v.BaseIssue<unknown>, where: string): string {

@@ -1,5 +1,5 @@
 import type { Statement } from '../sim/database/statements/statement.ts';
-import { bad, good, type Result } from '../sim/engine/result.ts';
+import { err, ok, type Result } from '../sim/engine/result.ts';
 import { formatNumber } from '../text/format.ts';
 import { alterClauses } from './alter-clauses.ts';
 import { isNode, Refusal } from './ast.ts';
@@ -38,7 +38,7 @@ async function loadParser(): Promise<SqlParser> {
  */
 export async function parseSql(text: string): Promise<Result<readonly Statement[]>> {
   if (text.length > LONGEST_TEXT) {
-    return bad(
+    return err(
       `This SQL is too long (${formatNumber(text.length)} characters; the limit is ${formatNumber(LONGEST_TEXT)}). Split it, or drop it on the page as a .sql file.`,
     );
   }
@@ -46,15 +46,15 @@ export async function parseSql(text: string): Promise<Result<readonly Statement[
   const typed = asTyped(text);
   const parsed = eachAlone(parser, typed) ?? parse(parser, typed);
   const read = parsed.ok ? readAll(parsed.value) : parsed;
-  return read.ok ? read : bad(ofAnotherSystem(typed) ?? read.problem);
+  return read.ok ? read : err(ofAnotherSystem(typed) ?? read.problem);
 }
 
 function parse(parser: SqlParser, text: string): Result<readonly unknown[]> {
   try {
-    return good(treesOf(parser, text));
+    return ok(treesOf(parser, text));
   } catch (error) {
     return (
-      explainedChange(parser, text) ?? inOtherWords(parser, text) ?? bad(syntaxProblem(text, error))
+      explainedChange(parser, text) ?? inOtherWords(parser, text) ?? err(syntaxProblem(text, error))
     );
   }
 }
@@ -65,7 +65,7 @@ function eachAlone(parser: SqlParser, text: string): Result<readonly unknown[]> 
   const pieces = all.filter((piece) => !isNeedless(piece, all));
   const isAlone = ({ words, text: own }: SqlPiece) => isPlain(words) || alterClauses(own);
   if (pieces.length === all.length && !pieces.some(isAlone)) return null;
-  if (pieces.length === 0) return bad(NOTHING_NEEDED);
+  if (pieces.length === 0) return err(NOTHING_NEEDED);
   const trees: unknown[] = [];
   for (const piece of all) {
     if (!pieces.includes(piece)) {
@@ -73,12 +73,12 @@ function eachAlone(parser: SqlParser, text: string): Result<readonly unknown[]> 
       continue;
     }
     const parsed = isPlain(piece.words)
-      ? good([{ type: 'plain', words: piece.words }])
+      ? ok([{ type: 'plain', words: piece.words }])
       : (clauseByClause(parser, piece.text) ?? parse(parser, piece.text));
     if (!parsed.ok) return parsed;
     trees.push(...parsed.value);
   }
-  return good(trees);
+  return ok(trees);
 }
 
 /** The tree of an ALTER TABLE; null for any other statement. */
@@ -91,7 +91,7 @@ function clauseByClause(parser: SqlParser, text: string): Result<readonly unknow
     if (!parsed.ok) return parsed;
     additions.push(...parsed.value);
   }
-  return good([{ type: 'alter', additions, others: clauses.others }]);
+  return ok([{ type: 'alter', additions, others: clauses.others }]);
 }
 
 function treesOf(parser: SqlParser, text: string): readonly unknown[] {
@@ -105,9 +105,7 @@ function explainedChange(parser: SqlParser, text: string): Result<readonly unkno
   const change = withoutExplain(text);
   if (change === text) return null;
   const parsed = parse(parser, change);
-  return parsed.ok
-    ? good(parsed.value.map((tree, i) => (i === 0 ? explained(tree) : tree)))
-    : parsed;
+  return parsed.ok ? ok(parsed.value.map((tree, i) => (i === 0 ? explained(tree) : tree))) : parsed;
 }
 
 /** The text in words that the parser knows, if it has any that it does not; null when that is no help. */
@@ -115,36 +113,36 @@ function inOtherWords(parser: SqlParser, text: string): Result<readonly unknown[
   const other = rewritten(text);
   if (other === text) return null;
   try {
-    return good(treesOf(parser, other));
+    return ok(treesOf(parser, other));
   } catch (error) {
-    return bad(syntaxProblem(text, error, other));
+    return err(syntaxProblem(text, error, other));
   }
 }
 
 function readAll(trees: readonly unknown[]): Result<readonly Statement[]> {
   if (trees.length === 0)
-    return bad('No SQL statement found. Try INSERT INTO orders VALUES (123).');
+    return err('No SQL statement found. Try INSERT INTO orders VALUES (123).');
   const count = trees.filter((tree) => tree !== PASSED_OVER).length;
   if (count > MAX_STATEMENTS) {
-    return bad(`Too many statements (${count}): run at most ${MAX_STATEMENTS} at a time.`);
+    return err(`Too many statements (${count}): run at most ${MAX_STATEMENTS} at a time.`);
   }
   const statements: Statement[] = [];
   for (const [i, tree] of trees.entries()) {
     if (tree === PASSED_OVER) continue;
     const statement = readOne(tree);
     if (!statement.ok) {
-      return trees.length === 1 ? statement : bad(`Statement ${i + 1}: ${statement.problem}`);
+      return trees.length === 1 ? statement : err(`Statement ${i + 1}: ${statement.problem}`);
     }
     statements.push(statement.value);
   }
-  return good(statements);
+  return ok(statements);
 }
 
 function readOne(tree: unknown): Result<Statement> {
   try {
-    return good(readStatement(tree));
+    return ok(readStatement(tree));
   } catch (error) {
-    if (error instanceof Refusal) return bad(error.message);
-    return bad('This statement is too complex to parse. Simplify it.');
+    if (error instanceof Refusal) return err(error.message);
+    return err('This statement is too complex to parse. Simplify it.');
   }
 }

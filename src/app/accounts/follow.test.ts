@@ -207,11 +207,11 @@ describe('following a write', () => {
       above,
       upTo: 9_999,
     });
-    expect(follow(begun, closed(17, record(1_040)), rolledBack).badEnd).toBe('rolled back');
-    expect(follow(...WRITE, down).badEnd).toBe('unheard');
-    expect(follow(...WRITE, down, cut(1_041)).badEnd).toBe('lost');
+    expect(follow(begun, closed(17, record(1_040)), rolledBack).failure).toBe('rolled back');
+    expect(follow(...WRITE, down).failure).toBe('unheard');
+    expect(follow(...WRITE, down, cut(1_041)).failure).toBe('lost');
     // The volume has the commit, and nobody can say so to the client any more.
-    expect(follow(...WRITE, down, cut(1_042)).badEnd).toBe('unheard');
-    expect(follow(...WRITE, vdl(1_042), returned, down, cut(1_042)).badEnd).toBeNull();
+    expect(follow(...WRITE, down, cut(1_042)).failure).toBe('unheard');
+    expect(follow(...WRITE, vdl(1_042), returned, down, cut(1_042)).failure).toBeNull();
   });
 });

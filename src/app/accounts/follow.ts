@@ -15,13 +15,13 @@ import type { Position } from '../../sim/engine/time.ts';
 import { openReplicas } from '../../status/components/machines.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import {
-  type BadEnd,
   type CopyComplete,
   type Following,
   type FollowPoint,
   type FollowSubject,
   type StageKind,
   TITLES,
+  type TransactionFailure,
 } from './following.ts';
 
 const KINDS = Object.keys(TITLES) as readonly StageKind[];
@@ -50,7 +50,7 @@ export class Follower {
   #session: SessionId | null = null;
   #instance: ActorId = WRITER;
   #commitLsn: Lsn | null = null;
-  #badEnd: BadEnd | null = null;
+  #failure: TransactionFailure | null = null;
   /** The event with which it was answered, or ended badly. */
   #endedWith: number | null = null;
   #at: Position = { timeUs: 0, n: 0 };
@@ -92,7 +92,7 @@ export class Follower {
       answers: this.#answers,
       stages,
       present: stages.find(({ done }) => !done)?.kind ?? null,
-      badEnd: this.#badEnd,
+      failure: this.#failure,
     };
   }
 
@@ -262,15 +262,15 @@ export class Follower {
     if (this.#subject.replicas.length === 0) this.#finish('replicas');
   }
 
-  #ended(badEnd: BadEnd): void {
-    this.#badEnd = badEnd;
+  #ended(failure: TransactionFailure): void {
+    this.#failure = failure;
     this.#endedWith = this.#event;
   }
 
   /** Its writer is gone: whoever opens the volume next finds out what is left of it. */
   #cutOff(instance: ActorId): void {
     const isUnderWay = this.#records.length > 0 && this.#endedWith === null;
-    if (isUnderWay && instance === this.#instance) this.#badEnd = 'unheard';
+    if (isUnderWay && instance === this.#instance) this.#failure = 'unheard';
   }
 
   #annulled({ above, upTo }: NoteOf<'range-recorded'>): void {

@@ -44,7 +44,7 @@ export interface CopyComplete {
 }
 
 /** How a transaction ended that nobody was told of as committed. */
-export type BadEnd = 'rolled back' | 'lost' | 'unheard';
+export type TransactionFailure = 'rolled back' | 'lost' | 'unheard';
 
 /** One write on its way, as far as it has come. */
 export interface Following {
@@ -58,7 +58,7 @@ export interface Following {
   readonly stages: readonly FollowStage[];
   /** The first stage that is not done: where the eye belongs. Null when all is done. */
   readonly present: StageKind | null;
-  readonly badEnd: BadEnd | null;
+  readonly failure: TransactionFailure | null;
 }
 
 /** What has to be known beside the events. */

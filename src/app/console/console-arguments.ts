@@ -1,6 +1,6 @@
 import { isRecord } from '../../scenario/plain.ts';
 import { quoted } from '../../scenario/quoted.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { afterAll, type Position } from '../../sim/engine/time.ts';
 
 /**
@@ -22,12 +22,12 @@ const knows = (given: object, fields: readonly string[]): boolean =>
 
 /** A moment: microseconds, after every event of that microsecond, or an exact position. */
 export function readPosition(at: unknown): Result<Position> {
-  if (isWhole(at, 0)) return good(afterAll(at));
+  if (isWhole(at, 0)) return ok(afterAll(at));
   if (isRecord(at) && knows(at, ['timeUs', 'n'])) {
     const { timeUs, n } = at;
-    if (isWhole(timeUs, 0) && isWhole(n, 0)) return good({ timeUs, n });
+    if (isWhole(timeUs, 0) && isWhole(n, 0)) return ok({ timeUs, n });
   }
-  return bad(
+  return err(
     `${quoted(at)} is not a valid time. Pass whole microseconds, such as 12850, or {timeUs: 12850, n: 3}.`,
   );
 }
@@ -40,15 +40,15 @@ export function readStep(
 ): Result<readonly [(typeof grains)[number], 1 | -1]> {
   const known = grains.find((each) => each === grain);
   if (!known)
-    return bad(`${quoted(grain)} is not a valid step size. Use one of: ${grains.join(', ')}.`);
-  if (direction !== 1 && direction !== -1) return bad('The direction must be 1 or -1.');
-  return good([known, direction]);
+    return err(`${quoted(grain)} is not a valid step size. Use one of: ${grains.join(', ')}.`);
+  if (direction !== 1 && direction !== -1) return err('The direction must be 1 or -1.');
+  return ok([known, direction]);
 }
 
 export function readRate(rate: unknown): Result<number> {
   return typeof rate === 'number' && rate >= 1 && rate <= 1e9
-    ? good(rate)
-    : bad('The rate must be from 1 to 1,000,000,000 simulated microseconds per second.');
+    ? ok(rate)
+    : err('The rate must be from 1 to 1,000,000,000 simulated microseconds per second.');
 }
 
 export interface CheckedEventQuery {
@@ -67,18 +67,18 @@ const QUERY = ['from', 'to', 'type', 'actor', 'limit'];
 
 export function readQuery(given: unknown = {}): Result<CheckedEventQuery> {
   if (!isRecord(given))
-    return bad(`${quoted(given)} is not a valid filter. Pass {from, to, type, actor}.`);
+    return err(`${quoted(given)} is not a valid filter. Pass {from, to, type, actor}.`);
   const stranger = Object.keys(given).find((key) => !QUERY.includes(key));
   if (stranger)
-    return bad(`Unknown filter field ${quoted(stranger)}. Use one of: ${QUERY.join(', ')}.`);
+    return err(`Unknown filter field ${quoted(stranger)}. Use one of: ${QUERY.join(', ')}.`);
   const { from, to, type = null, actor = null, limit = DEFAULT_EVENT_LIMIT } = given;
-  if (!isName(type) || !isName(actor)) return bad('The type and actor must be strings.');
-  if (!isWhole(limit, 1)) return bad('The limit must be a positive integer.');
-  const start = from === undefined ? good(null) : readStart(from);
-  const end = to === undefined ? good(null) : readPosition(to);
+  if (!isName(type) || !isName(actor)) return err('The type and actor must be strings.');
+  if (!isWhole(limit, 1)) return err('The limit must be a positive integer.');
+  const start = from === undefined ? ok(null) : readStart(from);
+  const end = to === undefined ? ok(null) : readPosition(to);
   if (!start.ok) return start;
   if (!end.ok) return end;
-  return good({ from: start.value, to: end.value, type, actor, limit });
+  return ok({ from: start.value, to: end.value, type, actor, limit });
 }
 
 const isName = (value: unknown): value is string | null =>
@@ -87,5 +87,5 @@ const isName = (value: unknown): value is string | null =>
 /** As a beginning, a time alone means before every event of that microsecond. */
 function readStart(from: unknown): Result<Position> {
   const position = readPosition(from);
-  return position.ok && typeof from === 'number' ? good({ timeUs: from, n: 0 }) : position;
+  return position.ok && typeof from === 'number' ? ok({ timeUs: from, n: 0 }) : position;
 }

@@ -11,7 +11,7 @@ import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { settingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { afterAll, type Position } from '../../sim/engine/time.ts';
 import { readPosition } from './console-arguments.ts';
 
@@ -28,20 +28,20 @@ export interface Opened {
 export function readRun(given: unknown): Result<Opened> {
   if (typeof given === 'string') return fromText(given);
   const source = plainOf(given);
-  if (!isRecord(source)) return bad(`${quoted(given)} is not a preset, link, or scenario.`);
+  if (!isRecord(source)) return err(`${quoted(given)} is not a preset, link, or scenario.`);
   if (source['format'] === FILE_FORMAT) {
     return fromFile(JSON.stringify(source));
   }
   const raw = rawRun('scenario' in source ? source : { scenario: source });
   const run = raw.ok ? checkRun(raw.value) : raw;
-  return run.ok ? good({ run: run.value.value, at: null, remarks: run.value.adjusted }) : run;
+  return run.ok ? ok({ run: run.value.value, at: null, remarks: run.value.adjusted }) : run;
 }
 
 function fromFile(text: string): Result<Opened> {
   const file = parseFile(text);
   if (!file.ok) return file;
   const { run, at, adjusted, madeWith } = file.value;
-  return good({ run, at, remarks: remarksOf(adjusted, madeWith) });
+  return ok({ run, at, remarks: remarksOf(adjusted, madeWith) });
 }
 
 /** A value as data of its own; null for what is none, like an object that has itself in it. */
@@ -58,7 +58,7 @@ const IS_FILE = /^\s*(?:\{|<!doctype)/i;
 
 function fromText(text: string): Result<Opened> {
   const opening = openingOf(text);
-  if (opening) return good({ ...opening, remarks: [] });
+  if (opening) return ok({ ...opening, remarks: [] });
   if (IS_FILE.test(text)) {
     const file = fromFile(text.trimStart());
     // A link may stand in data of somebody else's.
@@ -66,19 +66,19 @@ function fromText(text: string): Result<Opened> {
   }
   if (!text.includes('#') && linkIn(text) === '') {
     const known = shortList(PRESETS.map(({ id }) => id));
-    return bad(`${quoted(text)} is not a link or a preset. Available presets: ${known}.`);
+    return err(`${quoted(text)} is not a link or a preset. Available presets: ${known}.`);
   }
   const link = decodeLink(text);
   if (!link.ok) return link;
   const { run, at } = link.value.link;
-  return good({ run, at, remarks: remarksOf(link.value.adjusted, link.value.madeWith) });
+  return ok({ run, at, remarks: remarksOf(link.value.adjusted, link.value.madeWith) });
 }
 
 /** A run as `run()` gives it, or parts of one, as a description to be checked. */
 function rawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   const { scenario, seed = DEFAULT_RUN.seed, interventions = [] } = source;
-  if (typeof seed !== 'number') return bad(`The seed ${quoted(seed)} is not a number.`);
-  if (!Array.isArray(interventions)) return bad('"interventions" must be an array.');
+  if (typeof seed !== 'number') return err(`The seed ${quoted(seed)} is not a number.`);
+  if (!Array.isArray(interventions)) return err('"interventions" must be an array.');
   const given = isRecord(scenario) ? scenario : { id: scenario };
   const { config, id, ...about } = given;
   const { madeWith, changes } = engineAndChanges(config);
@@ -86,7 +86,7 @@ function rawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   if (!acts.ok) return acts;
   const named = typeof id === 'string' ? id : '';
   const preset = presetOf(named);
-  return good({
+  return ok({
     preset: preset ? named : config === undefined ? named : DEFAULT_RUN.scenario.id,
     own: preset ? about : { ...about, ...(named === '' ? {} : { id: named }) },
     changes,
@@ -114,13 +114,13 @@ function rawInterventions(given: readonly unknown[]): Result<RawRun['interventio
     if (!placed.ok) return placed;
     acts.push(placed.value);
   }
-  return good(acts);
+  return ok(acts);
 }
 
 function rawIntervention(given: unknown): Result<RawRun['interventions'][number]> {
-  if (!isRecord(given)) return bad(`${quoted(given)} is not a valid intervention. Pass {at, act}.`);
+  if (!isRecord(given)) return err(`${quoted(given)} is not a valid intervention. Pass {at, act}.`);
   const position = readPosition(given['at']);
-  return position.ok ? good({ at: position.value, act: given['act'] }) : position;
+  return position.ok ? ok({ at: position.value, act: given['act'] }) : position;
 }
 
 /** One act, or an intervention with its place, for the run at hand. */
@@ -128,7 +128,7 @@ export function readIntervention(given: unknown, run: Run): Result<Intervening> 
   const plain = plainOf(given);
   const placed = isRecord(plain) && 'act' in plain ? plain : { act: plain };
   const { act, at } = placed as { readonly act: unknown; readonly at?: unknown };
-  const position = at === undefined ? good(null) : readPosition(at);
+  const position = at === undefined ? ok(null) : readPosition(at);
   if (!position.ok) return position;
   const { scenario, seed } = run;
   const interventions = [{ at: afterAll(0), act }];
@@ -137,7 +137,7 @@ export function readIntervention(given: unknown, run: Run): Result<Intervening> 
   const whole = checkRun({ ...raw.value, interventions }, 'The action');
   if (!whole.ok) return whole;
   const [first] = whole.value.value.interventions;
-  return first ? good({ act: first.act, at: position.value }) : bad('No action was given.');
+  return first ? ok({ act: first.act, at: position.value }) : err('No action was given.');
 }
 
 export interface Intervening {

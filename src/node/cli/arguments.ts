@@ -3,7 +3,7 @@
  * last value of each. The second gives them to the chosen command, which validates them.
  */
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { formatList } from '../../text/format.ts';
 import { fail, UsageError } from './option-values.ts';
 import { type CliCommand, COMMANDS, createProgram } from './program.ts';
@@ -16,18 +16,18 @@ export function commandFrom(words: readonly string[]): Result<CliCommand> {
   try {
     const { operands, options, wantsHelp } = scan(words);
     const [name, ...args] = operands;
-    if (name === 'help') return good({ name, topic: args[0] });
-    if (wantsHelp) return good({ name: 'help', topic: name });
-    if (name === undefined) return bad(`Missing command. ${USE_COMMAND} See --help.`);
+    if (name === 'help') return ok({ name, topic: args[0] });
+    if (wantsHelp) return ok({ name: 'help', topic: name });
+    if (name === undefined) return err(`Missing command. ${USE_COMMAND} See --help.`);
     const chosen = COMMANDS.find(({ command }) => command.name() === name);
-    if (chosen === undefined) return bad(`"${name}" is not a command. ${USE_COMMAND}`);
+    if (chosen === undefined) return err(`"${name}" is not a command. ${USE_COMMAND}`);
     checkUsage(chosen.command, [...options.keys()], args);
     const flags = [...options].map(([flag, value]) => (value === true ? flag : `${flag}=${value}`));
-    return good(chosen.read([...flags, '--', ...args]));
+    return ok(chosen.read([...flags, '--', ...args]));
   } catch (error) {
-    if (error instanceof UsageError) return bad(error.message);
+    if (error instanceof UsageError) return err(error.message);
     if (error instanceof CommanderError)
-      return bad(`${error.message.replace('error: option', 'Option')}. ${SEE_HELP}`);
+      return err(`${error.message.replace('error: option', 'Option')}. ${SEE_HELP}`);
     throw error;
   }
 }

@@ -7,7 +7,7 @@ import {
 } from '../../scenario/comparison/explained.ts';
 import { reportingStall } from '../../scenario/links/stall-link.ts';
 import type { Run } from '../../scenario/run.ts';
-import { good, type Result } from '../../sim/engine/result.ts';
+import { ok, type Result } from '../../sim/engine/result.ts';
 import { inputFrom } from './input.ts';
 import { progressTo } from './long/progress.ts';
 import type { CliCommand } from './program.ts';
@@ -51,5 +51,5 @@ export function compareCommand(command: CompareCommand): Result<Finished> {
     aboutIos: aboutIos(run.scenario.config.engine),
     calibration: calibrationOf(run.scenario.config.engine),
   };
-  return good({ report, remarks });
+  return ok({ report, remarks });
 }

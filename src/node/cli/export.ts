@@ -3,7 +3,7 @@ import { encodeLink } from '../../scenario/links/link.ts';
 import { printPosition } from '../../scenario/position.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type MachineEvent, machineEvents } from '../../scenario/tools/machine-events.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { afterAll, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { inputFrom } from './input.ts';
@@ -26,9 +26,9 @@ export function exportCommand(
   const run: Run = { ...opened.value.run, seed: seed ?? opened.value.run.seed };
   const fromUs = command.fromUs ?? 0;
   const toUs = command.toUs ?? run.scenario.lengthUs;
-  if (toUs < fromUs) return bad('The time range ends before it begins.');
+  if (toUs < fromUs) return err('The time range ends before it begins.');
   const { events, cutAt } = eventsOf(run, fromUs, toUs, tool.maxEvents);
-  if (events.length === 0) return bad('There are no events in that time range.');
+  if (events.length === 0) return err('There are no events in that time range.');
   const link = encodeLink({ run, at: afterAll(fromUs), play: false, title: '', ui: {} });
   const file = tool.write(events, run, link);
   const cut = `Truncated: a ${tool.name} export holds at most ${formatCount(tool.maxEvents, 'event')}. To export the rest, use --from ${cutAt}.`;
@@ -57,8 +57,8 @@ function eventsOf(
 export function savedExport(exported: Exported, out: string | null): Result<Exported> {
   try {
     if (out !== null) writeFileSync(out, exported.file);
-    return good(exported);
+    return ok(exported);
   } catch {
-    return bad(`The file "${out}" cannot be written.`);
+    return err(`The file "${out}" cannot be written.`);
   }
 }

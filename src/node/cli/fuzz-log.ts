@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, realpathSync, renameSync, writeFileSync } from 'node:fs';
 import { isRecord } from '../../scenario/plain.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { NO_RUNS, type Totals } from './fuzz-report.ts';
 
 /** How far fuzzing has come. */
@@ -60,12 +60,12 @@ export class FuzzLog {
       text = readFileSync(path, 'utf8');
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
-      return code === 'ENOENT' ? good(FRESH) : bad(`${path} cannot be read: ${message}.`);
+      return code === 'ENOENT' ? ok(FRESH) : err(`${path} cannot be read: ${message}.`);
     }
     const log = parsed(text);
-    if (log === null) return bad(`${path} is not a fuzz log: remove it, or choose another file.`);
-    if (this.#continues(log)) return good({ totals: log.totals, done: log.done });
-    return bad(
+    if (log === null) return err(`${path} is not a fuzz log: remove it, or choose another file.`);
+    if (this.#continues(log)) return ok({ totals: log.totals, done: log.done });
+    return err(
       `${path} was written with different options or by another version of Redoscope: choose another file.`,
     );
   }

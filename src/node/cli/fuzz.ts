@@ -1,7 +1,7 @@
 import { linkOf } from '../../analysis/experiments/broken/broken-run.ts';
 import type { PartsOrder } from '../../analysis/experiments/experiment.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
 import {
   type Batch,
@@ -64,13 +64,13 @@ export async function fuzzCommand(command: FuzzCommand): Promise<Result<FuzzRepo
   const begun = performance.now();
   const task = taskOf(command);
   const log = command.log === null ? null : new FuzzLog(command.log, task, STRETCH);
-  const known = log?.read() ?? good<FuzzProgress>({ totals: NO_RUNS, done: [] });
+  const known = log?.read() ?? ok<FuzzProgress>({ totals: NO_RUNS, done: [] });
   if (!known.ok) return known;
   let { totals } = known.value;
   const done = new Set(known.value.done);
   const written = (): string | null => log?.write({ totals, done: [...done] }) ?? null;
   let problem = written();
-  if (problem !== null) return bad(problem);
+  if (problem !== null) return err(problem);
   const stop = onStop();
   const died = await carriedOut(
     stretchesOf(task, new Set(done)),
@@ -91,11 +91,11 @@ export async function fuzzCommand(command: FuzzCommand): Promise<Result<FuzzRepo
     const [from, to] = [died.from, died.to].map((part) => task.from + part - 1);
     problem = `A worker process crashed while running seeds ${from} to ${to}.`;
   }
-  if (problem !== null) return bad(problem);
+  if (problem !== null) return err(problem);
   if (command.table) console.error(tableOf(totals));
   const { runs, events, violations, first, ...rest } = reportOf(task, totals);
   const wallMs = Math.round(performance.now() - begun);
-  return good({ runs, events, violations, first, wallMs, ...rest });
+  return ok({ runs, events, violations, first, wallMs, ...rest });
 }
 
 /** The same as something that many machines can share. */

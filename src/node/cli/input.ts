@@ -9,7 +9,7 @@ import { openingOf } from '../../scenario/openings.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import { shortList } from '../../scenario/quoted.ts';
 import type { Run } from '../../scenario/run.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 /** A run to carry out, and what has to be said about how it was read. */
 export interface Input extends Sight {
@@ -23,12 +23,12 @@ export interface Input extends Sight {
 export function inputFrom(word: string): Result<Input> {
   const opening = openingOf(word);
   if (opening !== undefined) {
-    return good({ ...opening, rateUs: null, page: null, lab: '', remarks: [] });
+    return ok({ ...opening, rateUs: null, page: null, lab: '', remarks: [] });
   }
   if (existsSync(word)) return fromFile(word);
   if (word.includes('#') || linkIn(word) !== '') return fromLink(word);
   if (/^https?:/.test(word))
-    return bad(`The link ${word} does not describe a run: the part after "#" is missing.`);
+    return err(`The link ${word} does not describe a run: the part after "#" is missing.`);
   return fromFile(word);
 }
 
@@ -42,21 +42,21 @@ function fromLink(word: string): Result<Input> {
   // A guard of mail puts its own address before it.
   const [address = ''] = /https?:\/\/(?:(?!https?:)[^#])*(?=#)/.exec(forwarded(word)) ?? [];
   const page = publishedIn(address);
-  return good({ run, at, rateUs, page, lab, remarks: remarksOf(adjusted, madeWith) });
+  return ok({ run, at, rateUs, page, lab, remarks: remarksOf(adjusted, madeWith) });
 }
 
 function fromFile(path: string): Result<Input> {
   if (!existsSync(path)) {
     const presets = shortList(PRESETS.map(({ id }) => id));
-    return bad(`No file or preset is named "${path}". Presets: ${presets}.`);
+    return err(`No file or preset is named "${path}". Presets: ${presets}.`);
   }
   const file = textOf(path);
   if (file === null)
-    return bad(`${path} cannot be read: it is a directory, or permission was denied.`);
+    return err(`${path} cannot be read: it is a directory, or permission was denied.`);
   const opened = parseFile(file.text);
-  if (!opened.ok) return bad(`${path}: ${opened.problem}`);
+  if (!opened.ok) return err(`${path}: ${opened.problem}`);
   const { adjusted, madeWith, ...input } = opened.value;
-  return good({ ...input, remarks: remarksOf([...file.adjusted, ...adjusted], madeWith) });
+  return ok({ ...input, remarks: remarksOf([...file.adjusted, ...adjusted], madeWith) });
 }
 
 /** No more of it than a scenario could be: a pipe may have no end. */

@@ -28,7 +28,7 @@ import { StalledRunError } from '../../scenario/links/stall-link.ts';
 import { openingOf } from '../../scenario/openings.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { inputFrom } from './input.ts';
 import type { CliCommand } from './program.ts';
 import { type Asking, type ShardedQuestion, shardedQuestion } from './shards/question.ts';
@@ -124,7 +124,7 @@ export async function labCommand(command: LabCommand): Promise<Result<unknown>> 
   const read = readLab(command);
   if (!read.ok) return read;
   const found = await read.value.answer(read.value.asked);
-  return found ? good(found) : bad('The worker processes failed.');
+  return found ? ok(found) : err('The worker processes failed.');
 }
 
 const playedBy = (run: Run, engine: EngineVersion): Run => ({
@@ -142,15 +142,14 @@ export function labQuestion(command: LabCommand, older?: EngineVersion): Result<
   const input = openingOf(command.input)
     ? command.input
     : encodeLink({ run, at: null, play: false, title: '', ui: {} });
-  if (isPart(input)) return bad('This run is too large to record in a results file.');
+  if (isPart(input)) return err('This run is too large to record in a results file.');
   const words = ['lab', input, '--ask', printAsked({ question, settings })];
   const meant = older && older < run.scenario.config.engine ? playedBy(run, older) : run;
-  if (question === 'rules')
-    return good(shardedQuestion(words, rulesAsked({ ...asked, run: meant })));
-  if (question === 'quorum') return good(shardedQuestion(words, quorumAsked(asked)));
+  if (question === 'rules') return ok(shardedQuestion(words, rulesAsked({ ...asked, run: meant })));
+  if (question === 'quorum') return ok(shardedQuestion(words, quorumAsked(asked)));
   const sweep = SWEEPS.find(({ id }) => id === question);
-  if (sweep) return good(shardedQuestion(words, sweepAsked(sweep, asked)));
-  return bad(
+  if (sweep) return ok(shardedQuestion(words, sweepAsked(sweep, asked)));
+  return err(
     `"${question}" stops as soon as it finds enough failures, so it cannot be used with --results or --shard.`,
   );
 }
@@ -171,6 +170,6 @@ function readLab({ input: word, ask, workers }: LabCommand, isAnswered = false):
   const { question, settings } = readAsked(text);
   const answer = Object.hasOwn(QUESTIONS, question) ? QUESTIONS[question] : undefined;
   const problems = askedProblems(text);
-  if (!answer || (problems.length > 0 && !isAnswered)) return bad(problems.join('\n'));
-  return good({ question, answer, asked: { run, settings, workers } });
+  if (!answer || (problems.length > 0 && !isAnswered)) return err(problems.join('\n'));
+  return ok({ question, answer, asked: { run, settings, workers } });
 }

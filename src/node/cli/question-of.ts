@@ -1,5 +1,5 @@
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { commandFrom } from './arguments.ts';
 import { fuzzQuestion } from './fuzz.ts';
 import { labQuestion } from './lab.ts';
@@ -8,9 +8,9 @@ import type { ShardedQuestion } from './shards/question.ts';
 
 /** What a command asks, as something that many machines can share. */
 export function questionOf(command: CliCommand, older?: EngineVersion): Result<ShardedQuestion> {
-  if (command.name === 'fuzz') return good(fuzzQuestion(command, older));
+  if (command.name === 'fuzz') return ok(fuzzQuestion(command, older));
   if (command.name === 'lab') return labQuestion(command, older);
-  return bad(`${command.name} cannot be split into shards.`);
+  return err(`${command.name} cannot be split into shards.`);
 }
 
 /** The same from the words of a command. */

@@ -7,7 +7,7 @@ import { type Run, withEngine } from '../../scenario/run.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
-import { good, type Result } from '../../sim/engine/result.ts';
+import { ok, type Result } from '../../sim/engine/result.ts';
 import { StallError } from '../../sim/engine/stall.ts';
 import { Checker } from '../../verify/checker.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
@@ -62,7 +62,7 @@ export function runCommand(command: RunCommand): Result<Finished> {
   const played = command.engine === undefined ? given : withEngine(given, command.engine);
   const run: Run = { ...played, seed: command.seed ?? given.seed };
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
-  const trace = command.trace === null ? good(null) : openTrace(command.trace, run);
+  const trace = command.trace === null ? ok(null) : openTrace(command.trace, run);
   if (!trace.ok) return trace;
   const { report, stall, fault } = carriedOut(run, untilUs, trace.value, command.engineOnly);
   trace.value?.close();
@@ -71,9 +71,9 @@ export function runCommand(command: RunCommand): Result<Finished> {
     ...input.value.remarks,
     ...(fault ? [`${olderEngineNotice(fault)} ${offer}`] : []),
   ];
-  if (stall === null) return good({ report, remarks });
+  if (stall === null) return ok({ report, remarks });
   const { message, link } = stallReport(stall, run);
-  return good({ report, remarks: [...remarks, message, link] });
+  return ok({ report, remarks: [...remarks, message, link] });
 }
 
 function carriedOut(

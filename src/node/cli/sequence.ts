@@ -2,7 +2,7 @@ import { encodeLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type SequenceSubject, sequenceDiagram } from '../../scenario/sequence/sequence.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { good, type Result } from '../../sim/engine/result.ts';
+import { ok, type Result } from '../../sim/engine/result.ts';
 import { afterAll, millis, type Position, START } from '../../sim/engine/time.ts';
 import { inputFrom } from './input.ts';
 import { playedUntil } from './played.ts';
@@ -28,7 +28,7 @@ export function sequenceCommand({ input, seed, subject }: SequenceCommand): Resu
   const { events, at } = played(run, subject);
   const link = encodeLink({ run, at, play: false, title: '', ui: {} });
   const diagram = sequenceDiagram(events, run, link, subject);
-  return diagram.ok ? good({ diagram: diagram.value, remarks }) : diagram;
+  return diagram.ok ? ok({ diagram: diagram.value, remarks }) : diagram;
 }
 
 /** The events that a diagram may need, and the moment that its link opens at. */

@@ -18,7 +18,7 @@ import { joinCommand } from './shards/join.ts';
 import { type Share, shareCommand } from './shards/share.ts';
 import { work } from './shards/workers.ts';
 
-const GOOD = 0;
+const EXIT_OK = 0;
 const VIOLATED = 1;
 const REFUSED = 2;
 
@@ -47,10 +47,10 @@ function carriedOut(command: CliCommand): number | Promise<number> {
   switch (command.name) {
     case 'help':
       printHelp(command.topic);
-      return GOOD;
+      return EXIT_OK;
     case 'list':
       print(list());
-      return GOOD;
+      return EXIT_OK;
     case 'open':
       return open(command);
     case 'compare': {
@@ -58,11 +58,11 @@ function carriedOut(command: CliCommand): number | Promise<number> {
       if (!compared.ok) return refuse(compared.problem);
       for (const remark of compared.value.remarks) console.error(remark);
       print(compared.value.report);
-      return GOOD;
+      return EXIT_OK;
     }
     case 'worker':
       work();
-      return GOOD;
+      return EXIT_OK;
     case 'lab':
       return lab(command);
     case 'fuzz':
@@ -80,7 +80,7 @@ function carriedOut(command: CliCommand): number | Promise<number> {
       if (!finished.ok) return refuse(finished.problem);
       for (const remark of finished.value.remarks) console.error(remark);
       print(finished.value.report);
-      return finished.value.report.violations.length > 0 ? VIOLATED : GOOD;
+      return finished.value.report.violations.length > 0 ? VIOLATED : EXIT_OK;
     }
   }
 }
@@ -89,7 +89,7 @@ async function open(command: Extract<CliCommand, { readonly name: 'open' }>): Pr
   const address = await openCommand(command);
   if (!address.ok) return refuse(address.problem);
   console.log(address.value);
-  return GOOD;
+  return EXIT_OK;
 }
 
 function sequence(command: Extract<CliCommand, { readonly name: 'sequence' }>): number {
@@ -97,7 +97,7 @@ function sequence(command: Extract<CliCommand, { readonly name: 'sequence' }>): 
   if (!drawn.ok) return refuse(drawn.problem);
   for (const remark of drawn.value.remarks) console.error(remark);
   process.stdout.write(drawn.value.diagram);
-  return GOOD;
+  return EXIT_OK;
 }
 
 /** Prints what is not in a file already. */
@@ -105,11 +105,11 @@ function handOver(made: ReturnType<typeof exportCommand>, out: string | null): n
   if (!made.ok) return refuse(made.problem);
   const { file, remarks } = made.value;
   for (const remark of remarks) console.error(remark);
-  if (out !== null) return GOOD;
+  if (out !== null) return EXIT_OK;
   if (typeof file !== 'string' && process.stdout.isTTY)
     return refuse('The output is binary: write it to a file with --out.');
   process.stdout.write(file);
-  return GOOD;
+  return EXIT_OK;
 }
 
 async function lab(command: Extract<CliCommand, { readonly name: 'lab' }>): Promise<number> {
@@ -117,7 +117,7 @@ async function lab(command: Extract<CliCommand, { readonly name: 'lab' }>): Prom
   const answer = await labCommand(command);
   if (!answer.ok) return refuse(answer.problem);
   print(answer.value);
-  return GOOD;
+  return EXIT_OK;
 }
 
 async function fuzz(command: Extract<CliCommand, { readonly name: 'fuzz' }>): Promise<number> {
@@ -125,7 +125,7 @@ async function fuzz(command: Extract<CliCommand, { readonly name: 'fuzz' }>): Pr
   const report = await fuzzCommand(command);
   if (!report.ok) return refuse(report.problem);
   print(report.value);
-  return report.value.violations > 0 ? VIOLATED : GOOD;
+  return report.value.violations > 0 ? VIOLATED : EXIT_OK;
 }
 
 type Shareable = Extract<CliCommand, { readonly name: 'lab' | 'fuzz' }>;
@@ -134,7 +134,7 @@ async function share(command: Shareable, part: Share): Promise<number> {
   const question = questionOf(command);
   if (!question.ok) return refuse(question.problem);
   const shared = await shareCommand(question.value, part, command.workers);
-  return shared.ok ? GOOD : refuse(shared.problem);
+  return shared.ok ? EXIT_OK : refuse(shared.problem);
 }
 
 async function joined({ files }: Extract<CliCommand, { readonly name: 'join' }>): Promise<number> {
@@ -144,7 +144,7 @@ async function joined({ files }: Extract<CliCommand, { readonly name: 'join' }>)
   for (const remark of remarks) console.error(remark);
   print(report);
   if ((report as { readonly violations?: number }).violations) return VIOLATED;
-  return isWhole ? GOOD : REFUSED;
+  return isWhole ? EXIT_OK : REFUSED;
 }
 
 /** Of a line that repeats a long word, so much is told at either end. */

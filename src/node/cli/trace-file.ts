@@ -2,7 +2,7 @@ import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { traceHeader, traceLine } from '../../scenario/files/trace.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 /** Lines gathered before they are written: one system call for each would take most of the time. */
 const GATHERED = 1_000;
@@ -16,14 +16,14 @@ export interface TraceFile {
 /** Begins a trace file, replacing what is there. */
 export function openTrace(path: string, run: Run): Result<TraceFile> {
   const file = opened(path);
-  if (file === null) return bad(`The trace file "${path}" cannot be written.`);
+  if (file === null) return err(`The trace file "${path}" cannot be written.`);
   let lines = [traceHeader(run)];
   const flush = (): void => {
     // All of it, however often the system takes only a part.
     if (lines.length > 0) writeFileSync(file, `${lines.join('\n')}\n`);
     lines = [];
   };
-  return good({
+  return ok({
     add(event) {
       lines.push(traceLine(event));
       if (lines.length >= GATHERED) flush();

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import { checkRun, type RawIntervention } from '../check-run.ts';
 import { decodeLink } from '../links/link.ts';
@@ -95,36 +95,36 @@ export function parseFile(given: string): Result<OpenedFile> {
   const text = isPage ? fileInPage(given) : given;
   const exported = text.includes(FILE_FORMAT) ? null : fromExport(given);
   if (exported) return exported;
-  if (isPage && text === '') return bad(NO_RUN);
+  if (isPage && text === '') return err(NO_RUN);
   return fromScenario(text);
 }
 
 /** The run that a trace begins with, or that of the link in any other file; null where there is neither. */
 function fromExport(text: string): Result<OpenedFile> | null {
   const traced = tracedRun(text);
-  if (traced) return traced.ok ? good({ ...traced.value, ...NO_SIGHT, lab: '' }) : traced;
+  if (traced) return traced.ok ? ok({ ...traced.value, ...NO_SIGHT, lab: '' }) : traced;
   const [link] = /#v\d+\.[a-z]\.(?:&amp;|[^\s"',;<>])+/.exec(text) ?? [];
   if (link === undefined) return null;
   const opened = decodeLink(link);
   if (!opened.ok) return opened;
   const { link: content, ...remarks } = opened.value;
   const lab = String(content.ui['lab'] ?? '');
-  return good({ ...remarks, ...NO_SIGHT, run: content.run, at: content.at, lab });
+  return ok({ ...remarks, ...NO_SIGHT, run: content.run, at: content.at, lab });
 }
 
 function fromScenario(text: string): Result<OpenedFile> {
-  if (text.length > MAX_FILE_CHARACTERS) return bad('This file is too large to be a scenario.');
+  if (text.length > MAX_FILE_CHARACTERS) return err('This file is too large to be a scenario.');
   const current = presentVersion(text);
   if (!current.ok) return current;
   const shape = checked(fileSchema, current.value, 'The file');
   if (!shape.ok) return shape;
   const { preset, about, seed, config, engine, interventions, lab, ...sight } = shape.value.value;
-  const opensAt = sight.at === undefined ? good(null) : parsePosition(sight.at);
+  const opensAt = sight.at === undefined ? ok(null) : parsePosition(sight.at);
   if (!opensAt.ok) return opensAt;
   const acts: RawIntervention[] = [];
   for (const [index, { at: moment, ...act }] of interventions.entries()) {
     const at = parsePosition(moment);
-    if (!at.ok) return bad(`Action ${index + 1}: ${at.problem}`);
+    if (!at.ok) return err(`Action ${index + 1}: ${at.problem}`);
     acts.push({ at: at.value, act });
   }
   const run = checkRun({
@@ -139,26 +139,26 @@ function fromScenario(text: string): Result<OpenedFile> {
   const adjusted = [...shape.value.adjusted, ...run.value.adjusted];
   const { rateUs = null, page = null } = sight;
   const at = opensAt.value;
-  return good({ run: run.value.value, adjusted, madeWith: engine, lab, at, rateUs, page });
+  return ok({ run: run.value.value, adjusted, madeWith: engine, lab, at, rateUs, page });
 }
 
 /** An empty page with a run in it; or why it could not open that run again. */
 export function printPage(empty: string, run: Run, sight: Sight): Result<string> {
   const page = pageWith(empty, printFile(run, '', sight));
   const opened = parseFile(page);
-  return opened.ok ? good(page) : opened;
+  return opened.ok ? ok(page) : opened;
 }
 
 /** The file's data as the present version has them. */
 function presentVersion(text: string): Result<unknown> {
   const read = lenientJson(text);
   if (!read.ok && text.includes(FILE_FORMAT))
-    return bad(
+    return err(
       `This scenario file has invalid JSON at ${read.problem}. Check the commas and quotes there.`,
     );
   const data = read.ok ? read.value : null;
   if (!isRecord(data) || data['format'] !== FILE_FORMAT) {
-    return bad(`This is not a scenario file: it must be JSON with "format": "${FILE_FORMAT}".`);
+    return err(`This is not a scenario file: it must be JSON with "format": "${FILE_FORMAT}".`);
   }
   return upgraded(FILE, Number(data['version']), data);
 }

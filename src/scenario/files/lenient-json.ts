@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 const TEXT = String.raw`"(?:[^"\\\n]|\\.)*"`;
 // A text that is not closed ends with its line: else it would be searched anew from each quote in it.
@@ -11,9 +11,9 @@ const blank = (part: string): string => (part.startsWith('"') ? part : part.repl
 export function lenientJson(text: string): Result<unknown> {
   const plain = text.replace(COMMENTS, blank).replace(LAST_COMMAS, blank);
   try {
-    return good(JSON.parse(plain));
+    return ok(JSON.parse(plain));
   } catch {
-    return bad(`line ${plain.slice(0, readableUpTo(plain)).trimEnd().split('\n').length}`);
+    return err(`line ${plain.slice(0, readableUpTo(plain)).trimEnd().split('\n').length}`);
   }
 }
 

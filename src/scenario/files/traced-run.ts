@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { good, type Result } from '../../sim/engine/result.ts';
+import { ok, type Result } from '../../sim/engine/result.ts';
 import { checkRun } from '../check-run.ts';
 import { DEFAULT_RUN, presetOf } from '../presets.ts';
 import { checked } from '../problems.ts';
@@ -34,5 +34,5 @@ export function tracedRun(text: string): Result<Traced> | null {
   const { engine: _, ...changes } = config;
   const preset = presetOf(own.id) ? own.id : DEFAULT_RUN.scenario.id;
   const run = checkRun({ preset, own, changes, madeWith, seed, interventions });
-  return run.ok ? good({ run: run.value.value, adjusted: run.value.adjusted, madeWith }) : run;
+  return run.ok ? ok({ run: run.value.value, adjusted: run.value.adjusted, madeWith }) : run;
 }

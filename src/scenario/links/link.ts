@@ -1,5 +1,5 @@
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import { CUT, DAMAGED, pack, TOO_LARGE, unpack } from '../packing/pack.ts';
 import { parsePosition, printPosition } from '../position.ts';
@@ -69,9 +69,9 @@ export const linkIn = (text: string): string => linksIn(text)[0] ?? '';
  * it on its way. Nothing in it is trusted.
  */
 export function decodeLink(text: string): Result<OpenedLink> {
-  if (text.length > MAX_LINK_TEXT_LENGTH) return bad(TOO_LARGE);
+  if (text.length > MAX_LINK_TEXT_LENGTH) return err(TOO_LARGE);
   if (/^([^#]*#)?$/.test(text)) {
-    return good({ link: DEFAULT_LINK, adjusted: [], madeWith: ENGINE_VERSION });
+    return ok({ link: DEFAULT_LINK, adjusted: [], madeWith: ENGINE_VERSION });
   }
   let likeliest: Result<OpenedLink> | null = null;
   for (const fragment of linksIn(text)) {
@@ -79,7 +79,7 @@ export function decodeLink(text: string): Result<OpenedLink> {
     if (isWhole) return opened;
     likeliest ??= opened;
   }
-  return likeliest ?? bad(NO_LINK);
+  return likeliest ?? err(NO_LINK);
 }
 
 interface Reading {
@@ -89,7 +89,7 @@ interface Reading {
 }
 
 const broken = (problem: string): Reading => ({
-  opened: bad(problem),
+  opened: err(problem),
   isWhole: problem !== CUT && problem !== DAMAGED,
 });
 
@@ -103,7 +103,7 @@ function fromFragment(fragment: string): Reading {
   if (!read.ok) return broken(read.problem);
   const place = placeOf(parameters);
   const { run, title, ui, adjusted, madeWith } = read.value;
-  const opened = good({
+  const opened = ok({
     link: { run, title, ui, at: place.at, play: place.play },
     adjusted: [...adjusted, ...place.adjusted, ...(parameters.includes(PART) ? [ONLY_A_PART] : [])],
     madeWith,
@@ -134,7 +134,7 @@ export function linkMeter(link: string): { readonly characters: number; readonly
 function payloadOf(body: string): Result<unknown> {
   const [, version, codec = '', characters = ''] =
     /^v(\d{1,6})\.([a-z])\.([\w-]*)$/.exec(body) ?? [];
-  if (version === undefined) return bad(problemOfShape(body));
+  if (version === undefined) return err(problemOfShape(body));
   const current = upgraded(LINK, Number(version), null);
   if (!current.ok) return current;
   const text = unpack(codec, characters);
@@ -153,9 +153,9 @@ function problemOfShape(body: string): string {
 
 function parsed(text: string): Result<unknown> {
   try {
-    return good(JSON.parse(text));
+    return ok(JSON.parse(text));
   } catch {
-    return bad(text.trimEnd().endsWith('}') ? DAMAGED : CUT);
+    return err(text.trimEnd().endsWith('}') ? DAMAGED : CUT);
   }
 }
 

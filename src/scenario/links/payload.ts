@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { type ClusterConfig, settingsOf } from '../../sim/aurora/settings/config.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { afterAll, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { isOp, takesOf } from '../acts/acts.ts';
@@ -110,7 +110,7 @@ export function fromPayload(payload: unknown): Result<OpenedPayload> {
   const run = checkRun({ preset: sc, own, seed, changes: cfg, madeWith: ev, interventions });
   if (!run.ok) return run;
   const adjusted = [...shape.value.adjusted, ...run.value.adjusted];
-  return good({ run: run.value.value, title, ui, adjusted, madeWith: ev });
+  return ok({ run: run.value.value, title, ui, adjusted, madeWith: ev });
 }
 
 /** An intervention as [µs, n, op, …its fields in order]. */
@@ -123,12 +123,12 @@ function rowOf({ at, act }: Intervention): Row {
 function interventionOf([timeUs, n, op, ...values]: Row, index: number): Result<RawIntervention> {
   const at: Position = n === AFTER_ALL ? afterAll(timeUs) : { timeUs, n };
   // An unknown op is refused by name, with all others that are there, when the act is checked.
-  if (!isOp(op)) return good({ at, act: { op } });
+  if (!isOp(op)) return ok({ at, act: { op } });
   const fields = Object.keys(takesOf(op));
   if (values.length !== fields.length) {
     const takes = formatCount(fields.length, 'value');
-    return bad(`Action ${index + 1}: "${op}" takes ${takes}, but got ${values.length}.`);
+    return err(`Action ${index + 1}: "${op}" takes ${takes}, but got ${values.length}.`);
   }
   const named = fields.map((field, i) => [field, values[i]] as const);
-  return good({ at, act: { op, ...Object.fromEntries(named) } });
+  return ok({ at, act: { op, ...Object.fromEntries(named) } });
 }

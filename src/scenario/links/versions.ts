@@ -1,5 +1,5 @@
 import { assert } from '../../sim/engine/assert.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 /** Makes the next version's value out of one version's. Kept for ever: old links stay good. */
 type Upgrade = (value: unknown) => unknown;
@@ -27,11 +27,11 @@ export const FILE = formatOf({ called: 'file', version: 1, upgrades: [] });
 export function upgraded(format: Format, version: number, value: unknown): Result<unknown> {
   const { called, version: present, upgrades } = format;
   if (!Number.isInteger(version) || version < 1) {
-    return bad(`This ${called} has no valid version number. It may be damaged.`);
+    return err(`This ${called} has no valid version number. It may be damaged.`);
   }
   if (version > present) {
     const what = `This ${called} was made by a newer version of Redoscope (format v${version}; this version reads v${present}).`;
-    return bad(`${what} Reload the page to update, then open it again.`);
+    return err(`${what} Reload the page to update, then open it again.`);
   }
-  return good(upgrades.slice(version - 1).reduce((old, upgrade) => upgrade(old), value));
+  return ok(upgrades.slice(version - 1).reduce((old, upgrade) => upgrade(old), value));
 }

@@ -1,5 +1,5 @@
 import { deflateSync, FlateErrorCode, Inflate, strFromU8, strToU8 } from 'fflate';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 import { DICTIONARY } from './dictionary.ts';
 
@@ -27,7 +27,7 @@ export const TOO_LARGE =
 const dictionary = strToU8(DICTIONARY);
 
 const PACKINGS: readonly Packing[] = [
-  { codec: 'j', pack: (bytes) => bytes, unpack: good },
+  { codec: 'j', pack: (bytes) => bytes, unpack: ok },
   {
     codec: 'z',
     pack: (bytes) => deflateSync(bytes, { level: 9 }),
@@ -52,13 +52,13 @@ export function pack(text: string): string | null {
 /** The text that a codec's characters stand for. Never inflates further than the cap. */
 export function unpack(codec: string, characters: string): Result<string> {
   const packing = PACKINGS.find((each) => each.codec === codec);
-  if (packing === undefined) return bad(DAMAGED);
-  if (characters.length > MAX_PACKED_CHARACTERS) return bad(TOO_LARGE);
+  if (packing === undefined) return err(DAMAGED);
+  if (characters.length > MAX_PACKED_CHARACTERS) return err(TOO_LARGE);
   const bytes = fromBase64Url(characters);
   // Its characters were checked before, so what does not come out even has lost its end.
-  if (bytes === null) return bad(CUT);
+  if (bytes === null) return err(CUT);
   const unpacked = packing.unpack(bytes);
-  return unpacked.ok ? good(strFromU8(unpacked.value)) : unpacked;
+  return unpacked.ok ? ok(strFromU8(unpacked.value)) : unpacked;
 }
 
 function inflated(bytes: Uint8Array, dictionary: Uint8Array): Result<Uint8Array> {
@@ -71,12 +71,12 @@ function inflated(bytes: Uint8Array, dictionary: Uint8Array): Result<Uint8Array>
   try {
     for (let i = 0; i < bytes.length; i += BITE) {
       inflate.push(bytes.subarray(i, i + BITE), i + BITE >= bytes.length);
-      if (size > MAX_UNPACKED_BYTES) return bad(TOO_LARGE);
+      if (size > MAX_UNPACKED_BYTES) return err(TOO_LARGE);
     }
   } catch (error) {
-    return bad(isCut(error) ? CUT : DAMAGED);
+    return err(isCut(error) ? CUT : DAMAGED);
   }
-  return good(joined(parts, size));
+  return ok(joined(parts, size));
 }
 
 const isCut = (error: unknown): boolean =>

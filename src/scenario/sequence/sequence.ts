@@ -1,7 +1,7 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
-import { bad, good, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { afterAll, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { printPosition } from '../position.ts';
@@ -45,12 +45,12 @@ export function sequenceDiagram(
   if (subject.kind === 'transaction') {
     const traces = tracesOf(subject.txn, events);
     if (traces === null)
-      return bad(`Transaction ${subject.txn} has no writes in the recorded events.`);
+      return err(`Transaction ${subject.txn} has no writes in the recorded events.`);
     const owned = messagesOf(traces, events);
-    return good(new Diagram(run, link, titleOf(traces), traces, owned).of(events, []));
+    return ok(new Diagram(run, link, titleOf(traces), traces, owned).of(events, []));
   }
   const { fromUs, toUs } = subject;
-  if (toUs < fromUs) return bad('The time range ends before it begins.');
+  if (toUs < fromUs) return err('The time range ends before it begins.');
   const within = events.filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs);
   const title = `From ${printPosition(afterAll(fromUs))} to ${printPosition(afterAll(toUs))}`;
   const diagram = new Diagram(run, link, title, null, null);
@@ -59,7 +59,7 @@ export function sequenceDiagram(
     text = diagram.of(within, without);
     if (!diagram.wasCut) break;
   }
-  return good(text);
+  return ok(text);
 }
 
 const titleOf = ({ txn, lsns }: Traces): string =>

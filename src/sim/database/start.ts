@@ -1,5 +1,5 @@
 import { Lazy } from '../engine/lazy.ts';
-import { bad, good, type Result } from '../engine/result.ts';
+import { err, ok, type Result } from '../engine/result.ts';
 import { type Database, inPhase, withSession, withTransaction } from './database.ts';
 import { SYSTEM_TXN } from './ids.ts';
 import { goesByManual } from './manual.ts';
@@ -200,7 +200,7 @@ function insert(
   const planned = planInsert(table, statement.columns, statement.rows, when);
   if (!planned.ok) return failed(db, session, planned.problem);
   const { onDuplicate: mode } = statement;
-  const setters = typeof mode === 'string' ? good(mode) : planSet(table, mode, when);
+  const setters = typeof mode === 'string' ? ok(mode) : planSet(table, mode, when);
   if (!setters.ok) return failed(db, session, setters.problem);
   const { rows, next, firstId } = planned.value;
   const onDuplicate = setters.value;
@@ -232,9 +232,9 @@ function planChange(
   const where = select(table, statement.where);
   if (!where.ok) return where;
   const { checks, range: rest } = where.value;
-  const set = statement.kind === 'delete' ? good(null) : planSet(table, statement.set, when);
+  const set = statement.kind === 'delete' ? ok(null) : planSet(table, statement.set, when);
   if (!set.ok) return set;
-  if (set.value?.length === 0) return bad('SET is empty: name a column and its new value.');
+  if (set.value?.length === 0) return err('SET is empty: name a column and its new value.');
   const change = {
     kind: 'change',
     table,
@@ -245,8 +245,8 @@ function planChange(
     same: 0,
   } as const;
   const { order: by = [], limit = null } = statement;
-  if (by.length === 0 && limit === null) return good(change);
+  if (by.length === 0 && limit === null) return ok(change);
   const order = lazyQueries.module.planOrder(table, by);
   if (!order.ok) return order;
-  return good({ kind: 'pick', order: order.value, limit, found: [], rest, onward: change });
+  return ok({ kind: 'pick', order: order.value, limit, found: [], rest, onward: change });
 }

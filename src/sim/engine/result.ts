@@ -4,10 +4,10 @@ export type Result<T> =
   | { readonly ok: false; readonly problem: string };
 
 /** It worked, and this came of it. */
-export const good = <T>(value: T): Result<T> => ({ ok: true, value });
+export const ok = <T>(value: T): Result<T> => ({ ok: true, value });
 
 /** It did not, for a reason that its reader can act on. */
-export const bad = (problem: string): { readonly ok: false; readonly problem: string } => ({
+export const err = (problem: string): { readonly ok: false; readonly problem: string } => ({
   ok: false,
   problem,
 });

@@ -228,13 +228,13 @@ function ofRecovery(note: AuroraNote): Told | null {
   }
 }
 
-const GOOD: readonly string[] = ['up', 'normal speed', 'connected'];
+const HEALTHY_NODE_STATES: readonly string[] = ['up', 'normal speed', 'connected'];
 
 function ofFault(note: AuroraNote, at: ActorId): Told | null {
   switch (note.type) {
     case 'node':
       return {
-        action: GOOD.includes(note.state) ? 'up' : 'down',
+        action: HEALTHY_NODE_STATES.includes(note.state) ? 'up' : 'down',
         actor: note.host,
         says: `is ${NODE_STATES[note.state]}`,
       };

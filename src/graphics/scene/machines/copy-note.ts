@@ -6,9 +6,9 @@ import { faces } from '../theme/fonts.ts';
 
 /** How a copy stands, in as few words as there are; its sign says the rest. */
 function wordsOf({ percent, damage, state }: SegmentView): string {
-  const [bad] = damage;
+  const [damaged] = damage;
   if (state === 'hydrating' && percent !== null) return `${percent}%`;
-  return bad ? `page ${bad.page}` : '';
+  return damaged ? `page ${damaged.page}` : '';
 }
 
 const ICON_PX = 13;

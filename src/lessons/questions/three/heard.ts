@@ -26,10 +26,10 @@ export function drawHeard(
 ): void {
   const [colour, sign, label] = TOLD[heard];
   const { fill, stroke, text, on } = tint(pen.ink, colour);
-  const isGood = colour === 'ack';
-  const inside = isGood ? fill : pen.ink.surface;
+  const isSuccess = colour === 'ack';
+  const inside = isSuccess ? fill : pen.ink.surface;
   pen.circle('client', 'port', x, y, DOT_PX, { fill: inside, stroke, width: 2.5 });
-  if (sign) pen.path('sign', 'mark', sign, [x, y, 1], { stroke: isGood ? on : text, width: 2 });
+  if (sign) pen.path('sign', 'mark', sign, [x, y, 1], { stroke: isSuccess ? on : text, width: 2 });
   pen.text('heard', label, x + side * 18, y + sizePx * 0.36, {
     face: sized('ui', sizePx, 650),
     fill: text,

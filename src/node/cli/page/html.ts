@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { printPage } from '../../../scenario/files/file.ts';
-import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { type Exported, savedExport } from '../export.ts';
 import { inputFrom } from '../input.ts';
 import type { CliCommand } from '../program.ts';
@@ -27,8 +27,8 @@ function emptyPage(): Result<string> {
   const folder = pageFolder();
   if (!folder.ok) return folder;
   try {
-    return good(readFileSync(join(folder.value, 'standalone.html'), 'utf8'));
+    return ok(readFileSync(join(folder.value, 'standalone.html'), 'utf8'));
   } catch {
-    return bad('The build is out of date. In the checkout, run: npm run build');
+    return err('The build is out of date. In the checkout, run: npm run build');
   }
 }

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
-import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { CliCommand } from '../program.ts';
 import { pageFolder } from './page-folder.ts';
 
@@ -31,8 +31,8 @@ export async function openCommand({ port }: OpenCommand): Promise<Result<string>
     (await listening(server, port ?? USUAL_PORT)) ??
     (port === null && (await listening(server, 0)));
   return found
-    ? good(`http://${HOST}:${found}/`)
-    : bad(`Port ${port ?? USUAL_PORT} cannot be used: choose another one with --port.`);
+    ? ok(`http://${HOST}:${found}/`)
+    : err(`Port ${port ?? USUAL_PORT} cannot be used: choose another one with --port.`);
 }
 
 /** The port that a server then listens on; null when it cannot. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 
 /** Where the built page is: beside this program, whether that is installed or runs in a checkout. */
 export function pageFolder(): Result<string> {
@@ -9,6 +9,6 @@ export function pageFolder(): Result<string> {
   while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root);
   const folder = join(root, 'dist');
   return existsSync(join(folder, 'index.html'))
-    ? good(folder)
-    : bad('The app has not been built yet. In the checkout, run: npm run build');
+    ? ok(folder)
+    : err('The app has not been built yet. In the checkout, run: npm run build');
 }

@@ -6,7 +6,7 @@ import {
   type EngineVersion,
   engineFor,
 } from '../../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { formatNumber } from '../../../text/format.ts';
 import type { ShardedQuestion } from './question.ts';
 import { headerOf, type ResultsHeader, type ResultsLine, readResults } from './results-file.ts';
@@ -57,7 +57,7 @@ export async function joinCommand(
   const question = asked(first.header.asked, engine);
   const now = question.ok && headerOf(question.value.words, WHOLE_SHARD);
   if (!question.ok || !now || !isSame({ ...now, engine }, first.header))
-    return bad(
+    return err(
       `${first.path} was made by another version of Redoscope: use that version to join it.`,
     );
   const { size, answer, remarks } = question.value;
@@ -67,7 +67,7 @@ export async function joinCommand(
     ([shard, file]) => `  ${commandOf(question.value, shard, file)}`,
   );
   const by = engine === ENGINE_VERSION ? '' : ` with a Redoscope release that has engine ${engine}`;
-  return good({
+  return ok({
     report: answer(batches),
     remarks: [
       ...batches.flatMap(remarks),
@@ -87,19 +87,19 @@ async function gather(paths: readonly string[]): Promise<Result<Gathered>> {
     const results = await readResults(path);
     if (!results.ok) return results;
     const { headers, isUtf16 } = results.value;
-    if (headers.length === 0) return bad(`${path} is not a file written by --results.`);
+    if (headers.length === 0) return err(`${path} is not a file written by --results.`);
     const isOwn = !isUtf16 && new Set(headers.map(({ shard }) => shard)).size === 1;
     for (const header of headers) sources.push({ path, header, isOwn });
     for (const line of results.value.lines) lines.set(line.from, line);
   }
   const [first] = sources;
-  if (!first) return bad('Specify the results files to join.');
+  if (!first) return err('Specify the results files to join.');
   const other = sources.find(({ header }) => !isSame(header, first.header));
-  if (other) return bad(differText(first, other));
+  if (other) return err(differText(first, other));
   const files = new Map(
     sources.map(({ path, header, isOwn }) => [header.shard, isOwn ? path : null]),
   );
-  return good({ first, lines, files });
+  return ok({ first, lines, files });
 }
 
 /** Shells of Windows leave it to the program to find the files that a name with a star means. */

@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
-import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { printShard, type Shard, type ShardPiece } from './shard.ts';
 
 const FORMAT = 'redoscope-results';
@@ -85,8 +85,8 @@ export async function readResults(path: string): Promise<Result<Results>> {
       texts.forEach(read);
     }
   } catch (error) {
-    return bad(`${path} cannot be read: ${(error as Error).message}.`);
+    return err(`${path} cannot be read: ${(error as Error).message}.`);
   }
   read(rest);
-  return good({ headers, lines, isUtf16: decoder?.encoding === 'utf-16le' });
+  return ok({ headers, lines, isUtf16: decoder?.encoding === 'utf-16le' });
 }

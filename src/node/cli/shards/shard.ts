@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 
 /** One of several machines that share the parts of a question. */
 export interface Shard {
@@ -25,8 +25,8 @@ export const printShard = ({ number, of }: Shard): string => `${number}/${of}`;
 export function shardFrom(text: string): Result<Shard> {
   const [, first, last] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
   const shard = { number: Number(first), of: Number(last) };
-  if (shard.number >= 1 && shard.number <= shard.of && shard.of <= MAX_SHARDS) return good(shard);
-  return bad(`--shard takes a shard number and a total, like 3/100, not "${text}".`);
+  if (shard.number >= 1 && shard.number <= shard.of && shard.of <= MAX_SHARDS) return ok(shard);
+  return err(`--shard takes a shard number and a total, like 3/100, not "${text}".`);
 }
 
 /**

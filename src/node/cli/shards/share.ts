@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync } from 'node:fs';
 import { isStalled, type PartsOrder } from '../../../analysis/experiments/experiment.ts';
 import { StalledRunError, type StallReport } from '../../../scenario/links/stall-link.ts';
-import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { ShardedQuestion } from './question.ts';
 import { headerOf, printLine, readResults } from './results-file.ts';
 import { partsIn, type Shard, type ShardPiece, shardPieces } from './shard.ts';
@@ -46,7 +46,7 @@ export async function shareCommand(
   if (stalls[0]) throw new StalledRunError(stalls[0]);
   if (died !== null)
     problem = `A worker process crashed while running parts ${died.from} to ${died.to}.`;
-  return problem === null ? good(null) : bad(problem);
+  return problem === null ? ok(null) : err(problem);
 }
 
 /** Whoever asks next is given the next piece. */
@@ -63,24 +63,24 @@ const NEWLINE = 0x0a;
 /** What a file has; begins it where there is none. */
 async function begun(path: string, header: string): Promise<Result<Known>> {
   const cannot = written(path, '');
-  if (cannot !== null) return bad(cannot);
+  if (cannot !== null) return err(cannot);
   const known = await readResults(path);
   if (!known.ok) return known;
   const { headers, lines, isUtf16 } = known.value;
   if (isUtf16)
-    return bad(
+    return err(
       `${path} is UTF-16, so results cannot be appended to it: choose another file, then join both.`,
     );
   if (headers.some((each) => printLine(each) !== header))
-    return bad(`${path} has the results of a different command: choose another file.`);
+    return err(`${path} has the results of a different command: choose another file.`);
   const bytes = readFileSync(path);
   // Of a file that was just begun, even the first line may be cut.
   const isNew = headers.length === 0 && header.startsWith(bytes.toString());
   if (headers.length === 0 && !isNew)
-    return bad(`${path} is not a results file: choose another file.`);
+    return err(`${path} is not a results file: choose another file.`);
   const isCut = bytes.length > 0 && bytes.at(-1) !== NEWLINE;
   const problem = written(path, `${isCut ? '\n' : ''}${isNew ? header : ''}`);
-  return problem === null ? good(new Map(lines.map((line) => [line.from, line]))) : bad(problem);
+  return problem === null ? ok(new Map(lines.map((line) => [line.from, line]))) : err(problem);
 }
 
 /** Adds to a file; answers with the sentence that says why not, or null. */

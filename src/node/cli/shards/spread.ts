@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { shardFrom, WHOLE_SHARD } from './shard.ts';
 import type { Share } from './share.ts';
 
@@ -23,24 +23,24 @@ export function spreadFrom({ workers, ...options }: Options): Result<Spread> {
   const count = workersFrom(workers);
   if (!count.ok) return count;
   const share = shareFrom(options);
-  return share.ok ? good({ workers: count.value, share: share.value }) : share;
+  return share.ok ? ok({ workers: count.value, share: share.value }) : share;
 }
 
 const MAX_WORKERS = 1_024;
 
 function workersFrom(text: string | undefined): Result<number | null> {
-  if (text === undefined) return good(null);
+  if (text === undefined) return ok(null);
   const count = Number(text);
-  if (/^\d{1,4}$/.test(text) && count >= 1 && count <= MAX_WORKERS) return good(count);
-  return bad(`--workers takes a whole number from 1 to ${MAX_WORKERS}, not "${text}".`);
+  if (/^\d{1,4}$/.test(text) && count >= 1 && count <= MAX_WORKERS) return ok(count);
+  return err(`--workers takes a whole number from 1 to ${MAX_WORKERS}, not "${text}".`);
 }
 
 function shareFrom({ shard, results, log, table }: Options): Result<Share | null> {
-  if (results === undefined && shard === undefined) return good(null);
-  const own = shard === undefined ? good(WHOLE_SHARD) : shardFrom(shard);
+  if (results === undefined && shard === undefined) return ok(null);
+  const own = shard === undefined ? ok(WHOLE_SHARD) : shardFrom(shard);
   if (!own.ok) return own;
-  if (!results) return bad('Specify a results file, like --results 3.jsonl.');
+  if (!results) return err('Specify a results file, like --results 3.jsonl.');
   if (log !== undefined || table)
-    return bad('--log and --table cannot be combined with --results. Use join to get a report.');
-  return good({ shard: own.value, results });
+    return err('--log and --table cannot be combined with --results. Use join to get a report.');
+  return ok({ shard: own.value, results });
 }

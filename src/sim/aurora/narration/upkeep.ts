@@ -41,7 +41,7 @@ export const UPKEEP: Tellers<UpkeepNote['type']> = {
     rule: RULES.ownFault,
     refs: { segments: [segment], pages: [page], lsns: [only(lsn)] },
   }),
-  'block-bad': blockBad,
+  'block-bad': describeCorruptBlock,
   'block-repaired': ({ segment, peer, page, lsn, tookUs }, { hostOf }) => ({
     glyph: 'heal',
     sentence: `${hostOf(peer)} sends page ${page} (LSN ${lsn}) to ${hostOf(segment)} to replace the corrupted copy`,
@@ -119,7 +119,7 @@ export const UPKEEP: Tellers<UpkeepNote['type']> = {
   }),
 };
 
-function blockBad(note: NoteOf<'block-bad'>, { hostOf }: Setting): NoteDescription {
+function describeCorruptBlock(note: NoteOf<'block-bad'>, { hostOf }: Setting): NoteDescription {
   const { segment, page, lsn, sum, expected, found } = note;
   const hex = (word: number): string => word.toString(16).padStart(8, '0');
   return {

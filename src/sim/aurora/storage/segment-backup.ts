@@ -9,7 +9,7 @@ import { isSound } from './rebuild-page.ts';
 import { copyOf, counted, type Segment, STEP } from './segment.ts';
 import { ackOf, inBackground, stageable } from './segment-background.ts';
 import { asWriterBids } from './segment-epochs.ts';
-import { foundBad } from './segment-scrub.ts';
+import { startBlockRepair } from './segment-scrub.ts';
 
 /** Records staged in one turn. */
 const MAX_RECORDS_PER_UPLOAD = 2_048;
@@ -67,7 +67,7 @@ function newBlocks(
     const newest = stored.versions[at];
     if (newest === undefined || newest.lsn <= segment.backup.blocksTo || newest.lsn > to) return;
     if (isSound(stored, at)) found.push(newest);
-    else foundBad(segment, index, newest.lsn, 'back-up', atUs, effects);
+    else startBlockRepair(segment, index, newest.lsn, 'back-up', atUs, effects);
   });
   return found;
 }

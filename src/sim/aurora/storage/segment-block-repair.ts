@@ -51,7 +51,7 @@ export function damageInService(segment: Segment, delivery: Delivery<Corrupt>): 
  * A version that fails its check is used for nothing any more, least of all for an answer; a peer is
  * asked for it (SIGMOD'17 §3.3).
  */
-export function foundBad(
+export function startBlockRepair(
   segment: Mutable<Segment>,
   pageIndex: number,
   upTo: number,

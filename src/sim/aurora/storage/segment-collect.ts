@@ -13,7 +13,7 @@ import { countAbove, isOnlyNewer, soundImage, withVersion } from './rebuild-page
 import { copyOf, counted, type Segment, STEP } from './segment.ts';
 import { COLLECT_EVERY_US } from './segment-background.ts';
 import { question } from './segment-gossip.ts';
-import { foundBad } from './segment-scrub.ts';
+import { startBlockRepair } from './segment-scrub.ts';
 import type { StoredPage } from './stored-page.ts';
 
 /** How long log is kept for a member that lacks it; after that the member gets base pages instead. */
@@ -40,7 +40,7 @@ export function coalesce(segment: Segment, { atUs }: Delivery<DiskDone>): Outcom
   if (index === undefined || stored === undefined || stored.chain === 0) return [next, effects];
   const image = soundImage(segment, index, segment.scl);
   if (image === null) {
-    foundBad(next, index, segment.scl, 'coalesce', atUs, effects);
+    startBlockRepair(next, index, segment.scl, 'coalesce', atUs, effects);
     return [next, effects];
   }
   effects.push(
@@ -122,7 +122,7 @@ function foldTo(segment: Mutable<Segment>, target: Lsn, atUs: Micros, effects: E
   const pages: StoredPage[] = [];
   for (const [index, stored] of segment.pages.entries()) {
     const page = folded(segment, stored, index, target);
-    if (page === null) foundBad(segment, index, target, 'collect', atUs, effects);
+    if (page === null) startBlockRepair(segment, index, target, 'collect', atUs, effects);
     else pages.push(page);
   }
   if (pages.length < segment.pages.length) return;

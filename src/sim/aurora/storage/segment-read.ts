@@ -14,7 +14,7 @@ import { copyOf, isKnownBad, type Rebuild, type Segment } from './segment.ts';
 import { diskJob } from './segment-background.ts';
 import { learnt, staleness } from './segment-epochs.ts';
 import { askIfNewer } from './segment-membership.ts';
-import { foundBad } from './segment-scrub.ts';
+import { startBlockRepair } from './segment-scrub.ts';
 
 /** "Apply the next record of this read", one timer for each read under way. */
 export interface ApplyNext {
@@ -124,19 +124,20 @@ export function baseRead(
   const read = job.kind === 'read' ? segment.reads.find(({ id }) => id === job.read) : undefined;
   if (read === undefined) return [segment, []];
   const isSound = read.written === null || isAsWritten(read.base, read.written);
-  if (!isSound && !mutated(segment.mutations, 'no-checksum')) return badBase(segment, read, atUs);
+  if (!isSound && !mutated(segment.mutations, 'no-checksum'))
+    return refuseCorruptBase(segment, read, atUs);
   if (read.readPoint < segment.floor) return goneMeanwhile(segment, read);
   const applying = rebuildOf(read);
   applying.phase = 'applying';
   return proceed(replaced(segment, applying), applying, [baseNote(segment, applying)]);
 }
 
-function badBase(segment: Segment, read: Rebuild, atUs: Micros): Outcome<Segment> {
+function refuseCorruptBase(segment: Segment, read: Rebuild, atUs: Micros): Outcome<Segment> {
   const next = copyOf(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
   const effects: Effect[] = [];
   const index = read.base.no - segment.firstPage;
-  foundBad(next, index, read.base.lsn, 'read', atUs, effects);
+  startBlockRepair(next, index, read.base.lsn, 'read', atUs, effects);
   const asked = { request: read.request, page: read.base.no };
   return [next, [...effects, ...refusal(segment, asked, read.instance, 'corrupt')]];
 }

@@ -9,7 +9,7 @@ import { inBackground } from './segment-background.ts';
 /** No block goes bad unless the user corrupts one, so the repair rules load after the first picture. */
 export const lazyBlockRepair = new Lazy<typeof import('./segment-block-repair.ts')>();
 
-export const foundBad = lazyBlockRepair.forward('foundBad');
+export const startBlockRepair = lazyBlockRepair.forward('startBlockRepair');
 
 /** Step 8: every stored version is read and its sum computed and compared (SIGMOD'17 §3.3). */
 export function scrub(segment: Segment, { atUs }: Delivery<DiskDone>): Outcome<Segment> {
@@ -22,7 +22,7 @@ export function scrub(segment: Segment, { atUs }: Delivery<DiskDone>): Outcome<S
       blocks++;
       if (isSound(stored, i)) continue;
       bad++;
-      foundBad(next, index, stored.versions[i]?.lsn ?? 0, 'scrub', atUs, effects);
+      startBlockRepair(next, index, stored.versions[i]?.lsn ?? 0, 'scrub', atUs, effects);
     }
   });
   next.steps = counted(segment.steps, STEP.scrub);

@@ -7,7 +7,7 @@ import type { Disks } from '../../database/statements/system.ts';
 import { told } from '../../database/transactions/outcome.ts';
 import { type ActorId, type Effect, send } from '../../engine/effect.ts';
 import { redraw } from '../../engine/random/chance.ts';
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import { signal } from '../../engine/signal.ts';
 import { millis, seconds } from '../../engine/time.ts';
 import { isSegment } from '../cluster/cluster.ts';
@@ -28,14 +28,14 @@ export function crashAsAsked(
   { what }: Doing<'crash'>,
 ): Result<readonly Effect[]> {
   if (what === 'dispatcher' && role === 'replica')
-    return bad(
+    return err(
       'Only the writer has a dispatcher (the component that writes to the volume): send this statement to the writer.',
     );
   const says = `The connection was lost: ${id} crashed as requested and will restart automatically.`;
   const engineOnly =
     what !== 'node' && playsBy(settings.engine, 'cache survives an engine restart');
   const crash: Crash = { type: 'CRASH', ...(engineOnly && { engineOnly }) };
-  return good([disconnected(session, says), send(id, crash), send(id, signal('RESTORE'))]);
+  return ok([disconnected(session, says), send(id, crash), send(id, signal('RESTORE'))]);
 }
 
 /** The instance chooses whom a fault meets; its client has the network do it. */
@@ -74,7 +74,7 @@ export function simulate(
           result: told('No fault was injected, because the failure rate is 0%.'),
         }
       : { ...NOTHING, session, result: told(`For ${forS} s, ${what}.`), fault };
-  return good([send(clientOf(session), reply)]);
+  return ok([send(clientOf(session), reply)]);
 }
 
 function replicasNamed(server: Server, name: string | null): Result<readonly ActorId[]> {
@@ -82,29 +82,29 @@ function replicasNamed(server: Server, name: string | null): Result<readonly Act
     server.role === 'writer'
       ? server.replicas.map(({ id }) => id).toSorted()
       : server.settings.instances.filter((id) => id !== server.writer);
-  if (all.length === 0) return bad('This cluster has no read replicas.');
+  if (all.length === 0) return err('This cluster has no read replicas.');
   const named = all.filter((id) => name === null || id === name.toUpperCase());
-  if (named.length > 0) return good(named);
-  return bad(`Replica ${name} does not exist. Available replicas: ${all.join(', ')}.`);
+  if (named.length > 0) return ok(named);
+  return err(`Replica ${name} does not exist. Available replicas: ${all.join(', ')}.`);
 }
 
 function segmentsIn({ groups, settings }: Server, disks: Disks): Result<readonly SegmentId[]> {
   const members = [...groups].map((group) => group.members);
-  if (disks === null) return good(members.flat());
+  if (disks === null) return ok(members.flat());
   const { of, index } = disks;
   const hosts = hostIds(settings.hostsPerZone);
   const count = of === 'disk' ? members.length : hosts.length;
   if (index >= count)
-    return bad(
+    return err(
       `There is no ${of} ${index}: the highest index is ${count - 1}. See SHOW VOLUME STATUS.`,
     );
-  if (of === 'disk') return good(members[index] ?? []);
+  if (of === 'disk') return ok(members[index] ?? []);
   const own = members
     .flat()
     .filter((id) => hostOfSegment(settings.hostsPerZone, id) === hosts[index]);
   return own.length > 0
-    ? good(own)
-    : bad(`Storage node ${index} (${hosts[index]}) holds no segments.`);
+    ? ok(own)
+    : err(`Storage node ${index} (${hosts[index]}) holds no segments.`);
 }
 
 /** So many in a million of them, at random and at least one, in their order. */

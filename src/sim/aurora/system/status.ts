@@ -8,7 +8,7 @@ import type { Select } from '../../database/statements/select.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import type { Table } from '../../database/statements/table.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import { good, type Result } from '../../engine/result.ts';
+import { ok, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { StatusQuery } from '../access/status-query.ts';
 import { hostIds } from '../volume/topology.ts';
@@ -111,12 +111,12 @@ export function replicaStatus(
   const answer = planAnswer(REPLICA_HOST_STATUS, select);
   if (!answer.ok) return answer;
   const rows = hostsKnownTo(server, atUs, pending).filter((row) => satisfies(row, checks.value));
-  return good(answerOf(answer.value, rows));
+  return ok(answerOf(answer.value, rows));
 }
 
 /** What a fault can be aimed at: a disk is a protection group there. */
 export const volumeStatus = ({ groups, settings }: Server): Result<QueryResult> =>
-  good({
+  ok({
     kind: 'rows',
     columns: ['Variable_name', 'Value'],
     rows: [

@@ -3,7 +3,7 @@ import { get } from '../../database/sorted-map.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import type { SystemStatement } from '../../database/statements/system.ts';
 import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
-import { good, type Result } from '../../engine/result.ts';
+import { ok, type Result } from '../../engine/result.ts';
 import { refusal } from '../forwarding/forwarder.ts';
 import type { Query } from '../messages/messages.ts';
 import { answered } from '../messages/reply.ts';
@@ -55,7 +55,7 @@ function done(
     if (!result.ok) return result;
     const rows = result.value.kind === 'rows' ? result.value.rows.length : 0;
     const replied = note({ type: 'replied', instance: server.id, session, rows });
-    return good([replied, answered(session, result.value)]);
+    return ok([replied, answered(session, result.value)]);
   };
   switch (statement.does) {
     case 'select-variables':

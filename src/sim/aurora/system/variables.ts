@@ -7,7 +7,7 @@ import { get } from '../../database/sorted-map.ts';
 import type { QueryResult, Values } from '../../database/statements/statement.ts';
 import type { Variable } from '../../database/statements/system.ts';
 import { LOCK_WAIT_S } from '../../database/transactions/lock-wait.ts';
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import type { Doing, Server } from './server.ts';
@@ -62,8 +62,8 @@ function variableIn(server: Server, id: SessionId, { name, global }: Variable): 
   // MySQL 5.7 called it so.
   const today = name === 'tx_isolation' ? 'transaction_isolation' : name;
   const found = variablesOf(server, global ? null : id).get(today);
-  if (found !== undefined) return good(typeof found === 'boolean' ? Number(found) : found);
-  return bad(
+  if (found !== undefined) return ok(typeof found === 'boolean' ? Number(found) : found);
+  return err(
     `Variable ${name} is not simulated. Run SHOW VARIABLES to list the simulated variables.`,
   );
 }
@@ -79,12 +79,12 @@ export function selectVariables(
     const known =
       typeof value === 'object' && value?.is === 'variable'
         ? variableIn(server, id, value)
-        : good(value);
+        : ok(value);
     if (!known.ok) return known;
     columns.push({ value: known.value, as });
   }
   const { database, lastId } = sessionAt(server, id);
-  return good(valuesOf(settled({ kind: 'values', columns }, database, { atUs, lastId })));
+  return ok(valuesOf(settled({ kind: 'values', columns }, database, { atUs, lastId })));
 }
 
 export function showVariables(
@@ -97,6 +97,6 @@ export function showVariables(
     .map(([name, value]) => [name, typeof value === 'boolean' ? (value ? 'ON' : 'OFF') : value]);
   // No rows would say that MySQL has none.
   if (rows.length === 0)
-    return bad(`No simulated variable matches '${like}'. Run SHOW VARIABLES to list them all.`);
-  return good({ kind: 'rows', columns: ['Variable_name', 'Value'], rows });
+    return err(`No simulated variable matches '${like}'. Run SHOW VARIABLES to list them all.`);
+  return ok({ kind: 'rows', columns: ['Variable_name', 'Value'], rows });
 }

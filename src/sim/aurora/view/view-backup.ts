@@ -33,8 +33,8 @@ export function restoredView(world: World): RestoredView | null {
 export function damageOf({ pages, scrub, firstPage }: Segment): readonly DamageView[] {
   if (scrub.soundAt > 0 && scrub.bad.length === 0) return NONE;
   return pages.flatMap((stored, index) => {
-    const bad = stored.versions.some((_, i) => !isSound(stored, i));
-    if (!bad) return [];
+    const isCorrupt = stored.versions.some((_, i) => !isSound(stored, i));
+    if (!isCorrupt) return [];
     const page = firstPage + index;
     const isFound = scrub.bad.some((each) => each.page === page);
     return [{ page, state: isFound ? 'repairing' : 'unnoticed' } as const];

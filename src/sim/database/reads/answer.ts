@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import { type ColumnType, isNumberType } from '../statements/column-type.ts';
 import type { Aggregate, AggregateName, Order, Output, Select } from '../statements/select.ts';
@@ -45,18 +45,18 @@ export interface Answer {
 
 export function planAnswer(table: Table, select: Select): Result<Answer> {
   const { columns, limit, offset = 0, distinct = false } = select;
-  const parts = columns === 'count' ? good([COUNT]) : planParts(table, columns);
+  const parts = columns === 'count' ? ok([COUNT]) : planParts(table, columns);
   if (!parts.ok) return parts;
   const order = planOrder(table, select.order ?? []);
   if (!order.ok) return order;
   const sums = parts.value.some((part) => 'of' in part);
   const single = parts.value.find((part) => 'column' in part);
   if (sums && single !== undefined) {
-    return bad(
+    return err(
       `Cannot select column ${single.title} together with an aggregate: select one or the other.`,
     );
   }
-  return good({
+  return ok({
     parts: parts.value,
     sums,
     order: order.value,
@@ -81,15 +81,15 @@ function planParts(table: Table, columns: 'all' | readonly Output[]): Result<rea
     if (!planned.ok) return planned;
     parts.push(...planned.value);
   }
-  return good(parts);
+  return ok(parts);
 }
 
 function planPart(table: Table, output: Output): Result<readonly Part[]> {
   if (typeof output === 'string') return planColumn(table, output, null);
   if ('all' in output)
-    return good(table.columns.flatMap((_, column) => partFor(table, column, null)));
+    return ok(table.columns.flatMap((_, column) => partFor(table, column, null)));
   if ('value' in output)
-    return good([{ title: output.as ?? String(output.value ?? 'NULL'), value: output.value }]);
+    return ok([{ title: output.as ?? String(output.value ?? 'NULL'), value: output.value }]);
   return 'of' in output
     ? planAggregate(table, output)
     : planColumn(table, output.column, output.as);
@@ -98,7 +98,7 @@ function planPart(table: Table, output: Output): Result<readonly Part[]> {
 function planColumn(table: Table, name: string, as: string | null): Result<readonly Part[]> {
   const at = columnIndex(table, name);
   if (!at.ok) return at;
-  return good(partFor(table, at.value, as));
+  return ok(partFor(table, at.value, as));
 }
 
 function partFor(table: Table, at: number, as: string | null): readonly Part[] {
@@ -111,15 +111,15 @@ function partFor(table: Table, at: number, as: string | null): readonly Part[] {
 function planAggregate(table: Table, aggregate: Aggregate): Result<readonly Part[]> {
   const { of, column: name, distinct = false } = aggregate;
   const title = aggregate.as ?? `${of}(${distinct ? 'distinct ' : ''}${name ?? '*'})`;
-  if (name === null) return good([{ title, of, over: null, distinct, collated: false }]);
+  if (name === null) return ok([{ title, of, over: null, distinct, collated: false }]);
   const at = columnIndex(table, name);
   if (!at.ok) return at;
   const type = table.columns[at.value]?.type;
   if (type && !isNumberType(type) && (of === 'sum' || of === 'avg')) {
-    return bad(`${of.toUpperCase()} needs a numeric column, but ${name} is ${typeText(type)}.`);
+    return err(`${of.toUpperCase()} needs a numeric column, but ${name} is ${typeText(type)}.`);
   }
   const collated = isCollated(table, at.value);
-  return good([{ title, of, over: at.value, distinct, collated, ...(type ? { type } : {}) }]);
+  return ok([{ title, of, over: at.value, distinct, collated, ...(type ? { type } : {}) }]);
 }
 
 /** Rows come in key order, so that what stands after the key makes no difference, nor does the key itself. */
@@ -131,8 +131,8 @@ export function planOrder(table: Table, order: readonly Order[]): Result<readonl
     sortings.push({ column: at.value, descending, collated: isCollated(table, at.value) });
   }
   const key = sortings.findIndex(({ column }) => column === table.key);
-  if (key < 0) return good(sortings);
-  return good(sortings.slice(0, sortings[key]?.descending ? key + 1 : key));
+  if (key < 0) return ok(sortings);
+  return ok(sortings.slice(0, sortings[key]?.descending ? key + 1 : key));
 }
 
 /** After so many rows the scan may end; null when all have to be seen. */

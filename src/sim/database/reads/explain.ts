@@ -1,4 +1,4 @@
-import { good, type Result } from '../../engine/result.ts';
+import { ok, type Result } from '../../engine/result.ts';
 import type { PageNo, Row, TxnId, Value } from '../ids.ts';
 import type { CatalogueBody } from '../pages/page.ts';
 import type { Explain, QueryResult } from '../statements/statement.ts';
@@ -42,7 +42,7 @@ export function startSurvey(
   if (!table.ok) return table;
   const where = planWhere(table.value, of.where);
   if (!where.ok) return where;
-  return good({ table: table.value, rest: where.value.range, pages: [], fetched: [] });
+  return ok({ table: table.value, rest: where.value.range, pages: [], fetched: [] });
 }
 
 /** A survey after one leaf more, or stopped at a page that is not at hand. */

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../text/format.ts';
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import { storedIn } from '../statements/column-value.ts';
 import type { Given } from '../statements/statement.ts';
@@ -30,7 +30,7 @@ export function planInsert(
   let firstId: number | null = null;
   for (const row of rows) {
     const problem = problemOfLength(table, places.value.length, row.length, names !== null);
-    if (problem !== null) return bad(problem);
+    if (problem !== null) return err(problem);
     const given = table.columns.map((column, i) =>
       givenTo(column, row[places.value.indexOf(i)], when),
     );
@@ -41,7 +41,7 @@ export function planInsert(
     full.push(filled.value);
     next = next && Math.max(next, Number(keyOf(table, filled.value)) + 1);
   }
-  return good({ rows: full, next, firstId });
+  return ok({ rows: full, next, firstId });
 }
 
 type GivenRow = readonly (Value | undefined)[];
@@ -51,15 +51,15 @@ const withNumber = ({ key }: Table, given: GivenRow, next: number | undefined): 
   next === undefined || (given[key] ?? 0) !== 0 ? given : given.with(key, next);
 
 function planColumns(table: Table, names: readonly string[] | null): Result<readonly number[]> {
-  if (names === null) return good(table.columns.map((_, i) => i));
+  if (names === null) return ok(table.columns.map((_, i) => i));
   const places: number[] = [];
   for (const name of names) {
     const at = columnIndex(table, name);
     if (!at.ok) return at;
-    if (places.includes(at.value)) return bad(`Column ${name} is listed twice: remove one.`);
+    if (places.includes(at.value)) return err(`Column ${name} is listed twice: remove one.`);
     places.push(at.value);
   }
-  return good(places);
+  return ok(places);
 }
 
 function problemOfLength(
@@ -78,12 +78,12 @@ function filledRow(table: Table, given: GivenRow): Result<readonly Value[]> {
   for (const [i, column] of table.columns.entries()) {
     const value = given[i];
     if (value === undefined && column.required) {
-      return bad(`Column ${column.name} of ${table.name} has no default: give it a value.`);
+      return err(`Column ${column.name} of ${table.name} has no default: give it a value.`);
     }
     const stored =
-      value === undefined ? good(column.default) : storedIn(column, value, table.collated === true);
+      value === undefined ? ok(column.default) : storedIn(column, value, table.collated === true);
     if (!stored.ok) return stored;
     values.push(stored.value);
   }
-  return good(values);
+  return ok(values);
 }

@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Row, Value } from '../ids.ts';
 import { isNumberType } from '../statements/column-type.ts';
 import { converted, lazyValueConversion, shownOf, storedIn } from '../statements/column-value.ts';
@@ -34,7 +34,7 @@ export function planSet(
     if (!setter.ok) return setter;
     setters.push(setter.value);
   }
-  return good(setters.length === 0 ? setters : [...setters, ...renewing(table, setters, when)]);
+  return ok(setters.length === 0 ? setters : [...setters, ...renewing(table, setters, when)]);
 }
 
 /** Columns with ON UPDATE CURRENT_TIMESTAMP, where SET leaves them out. */
@@ -58,12 +58,12 @@ function planAssignment(table: Table, assignment: Assignment, when: Circumstance
   const isKept =
     'of' in assignment && assignment.plus === 0 && sameName(assignment.of, assignment.column);
   if (column === undefined || (at.value === table.key && !(when.byManual && isKept))) {
-    return bad(`The primary key cannot be changed: delete the row and insert a new one.`);
+    return err(`The primary key cannot be changed: delete the row and insert a new one.`);
   }
   if ('term' in assignment) {
     const { term } = assignment;
     const found = lazyQueries.module.checkTerm(table, term);
-    return found.ok ? good({ column: at.value, of: null, value: null, term }) : found;
+    return found.ok ? ok({ column: at.value, of: null, value: null, term }) : found;
   }
   if (!('value' in assignment)) return planCopy(table, assignment, at.value, column);
   const given = givenTo(column, assignment.value, when);
@@ -72,7 +72,7 @@ function planAssignment(table: Table, assignment: Assignment, when: Circumstance
     given === undefined ? shownOf(column.type, column.default) : given,
     table.collated === true,
   );
-  return value.ok ? good({ column: at.value, of: null, value: value.value }) : value;
+  return value.ok ? ok({ column: at.value, of: null, value: value.value }) : value;
 }
 
 /** What begins from another column, or from the same one. */
@@ -86,17 +86,16 @@ function planCopy(
   const name = isInserted ? assignment.inserted : assignment.of;
   const of = columnIndex(table, name);
   if (!of.ok) return of;
-  if (isInserted) return good({ column: at, of: of.value, value: 0, inserted: true });
+  if (isInserted) return ok({ column: at, of: of.value, value: 0, inserted: true });
   const { plus } = assignment;
   const source = table.columns[of.value] ?? column;
   const problem = table.collated
     ? null
     : lazyValueConversion.module.problemOfCopied(column, source, name);
-  if (problem !== null) return bad(problem);
+  if (problem !== null) return err(problem);
   const types = [column.type, source.type];
-  if (plus === 0 || types.every(isNumberType))
-    return good({ column: at, of: of.value, value: plus });
-  return bad(`Only numbers can be added: ${column.name} and ${name} must be numeric columns.`);
+  if (plus === 0 || types.every(isNumberType)) return ok({ column: at, of: of.value, value: plus });
+  return err(`Only numbers can be added: ${column.name} and ${name} must be numeric columns.`);
 }
 
 /**
@@ -117,7 +116,7 @@ export function afterSet(
     values[setter.column] = next.value;
   }
   const isSame = ({ column, renews }: Setter) => renews || values[column] === row.values[column];
-  return good(byManual && setters.every(isSame) ? null : values);
+  return ok(byManual && setters.every(isSame) ? null : values);
 }
 
 function setOne(
@@ -129,10 +128,10 @@ function setOne(
 ): Result<Value> {
   const { column: at, of, value, term } = setter;
   const column = table.columns[at];
-  if (column === undefined || (of === null && term === undefined)) return good(value);
+  if (column === undefined || (of === null && term === undefined)) return ok(value);
   const given =
     term === undefined
-      ? good(copied(table, setter, setter.inserted ? inserted : row))
+      ? ok(copied(table, setter, setter.inserted ? inserted : row))
       : lazyQueries.module.termIn(table, term, row, inserted);
   if (!given.ok) return given;
   return storedIn(column, byManual ? converted(column, given.value) : given.value);

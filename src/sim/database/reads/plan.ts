@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { CatalogueBody } from '../pages/page.ts';
 import type { TableName } from '../statements/table.ts';
 import { type Comparing, type DatabaseEntry, sameName, type Table } from '../statements/table.ts';
@@ -8,9 +8,9 @@ const list = (names: readonly string[]): string => names.join(', ') || 'none';
 /** The catalogue's entry of a database, or a sentence that names those there are. */
 export function findDatabase(catalogue: CatalogueBody, name: string): Result<DatabaseEntry> {
   const found = catalogue.databases.find((each) => sameName(each.name, name));
-  if (found !== undefined) return good(found);
+  if (found !== undefined) return ok(found);
   const names = catalogue.databases.map((each) => each.name);
-  return bad(`Database ${name} does not exist. Available databases: ${list(names)}.`);
+  return err(`Database ${name} does not exist. Available databases: ${list(names)}.`);
 }
 
 /** The database a statement means: the one it names, or the session's. */
@@ -20,7 +20,7 @@ export function databaseOf(
   current: string | null,
 ): Result<DatabaseEntry> {
   const name = named ?? current;
-  if (name === null) return bad('No database selected: run USE with a database name first.');
+  if (name === null) return err('No database selected: run USE with a database name first.');
   return findDatabase(catalogue, name);
 }
 
@@ -33,9 +33,9 @@ export function findTable(
   const database = databaseOf(catalogue, name.database, current);
   if (!database.ok) return database;
   const found = database.value.tables.find((each) => sameName(each.name, name.table));
-  if (found !== undefined) return good(catalogue.collated ? asCollated(found, catalogue) : found);
+  if (found !== undefined) return ok(catalogue.collated ? asCollated(found, catalogue) : found);
   const names = list(database.value.tables.map((each) => each.name));
-  return bad(
+  return err(
     `Table ${name.table} does not exist in database ${database.value.name}. Available tables: ${names}.`,
   );
 }
@@ -56,7 +56,7 @@ function asCollated(table: Table, { exactTimes }: Comparing): Table {
 /** Where a column stands in a table's rows, or a sentence that names those there are. */
 export function columnIndex(table: Table, name: string): Result<number> {
   const at = table.columns.findIndex((column) => sameName(column.name, name));
-  if (at >= 0) return good(at);
+  if (at >= 0) return ok(at);
   const names = list(table.columns.map((column) => column.name));
-  return bad(`Table ${table.name} has no column ${name}. Available columns: ${names}.`);
+  return err(`Table ${table.name} has no column ${name}. Available columns: ${names}.`);
 }

@@ -1,5 +1,5 @@
 import { Lazy } from '../../engine/lazy.ts';
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import { guardLoop } from '../../engine/stall.ts';
 import type { Row, Value } from '../ids.ts';
 import { CATALOGUE } from '../pages/layout.ts';
@@ -93,14 +93,14 @@ export function startSelect(
   database: string | null,
   when: Circumstances,
 ): Result<ReadWork> {
-  if (statement.kind === 'system') return bad(ONLY_INSTANCES);
+  if (statement.kind === 'system') return err(ONLY_INSTANCES);
   if (!isRead(statement)) {
-    return bad('This is a read replica: send writes to the writer endpoint.');
+    return err('This is a read replica: send writes to the writer endpoint.');
   }
   if (statement.kind === 'select' && statement.lock) {
-    return bad('Only the writer can lock rows: send this statement to the writer endpoint.');
+    return err('Only the writer can lock rows: send this statement to the writer endpoint.');
   }
-  return good(startRead(statement, database, when));
+  return ok(startRead(statement, database, when));
 }
 
 /** A statement that reads only, with nothing of it read yet. */
@@ -135,7 +135,7 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
   if (work.scan !== null) return scanOn(work, work.scan, getPage, view);
   if (work.survey) return goThrough(work, work.survey, getPage);
   const { statement, database } = work;
-  if (statement.kind === 'values') return answered(good(lazyQueries.module.valuesOf(statement)));
+  if (statement.kind === 'values') return answered(ok(lazyQueries.module.valuesOf(statement)));
   const page = getPage(CATALOGUE);
   if (page === undefined) return { kind: 'miss', page: CATALOGUE, work };
   const catalogue = catalogueOf(page);
@@ -168,7 +168,7 @@ function answered(result: Result<QueryResult>): ReadProgress {
 function chosenDatabase(catalogue: CatalogueBody, name: string): Result<QueryResult> {
   const found = findDatabase(catalogue, name);
   if (!found.ok) return found;
-  return good({ kind: 'done', changed: 0, says: `Now using database ${found.value.name}.` });
+  return ok({ kind: 'done', changed: 0, says: `Now using database ${found.value.name}.` });
 }
 
 function scanOn(work: ReadWork, scan: Scan, getPage: GetPage, view: ReadView): ReadStep {
@@ -233,9 +233,9 @@ function startScan(
   if (!where.ok) return where;
   const { columns, order, offset, distinct, limit } = statement;
   const asTheyAre = columns === 'all' && !order && !offset && !distinct;
-  const answer = asTheyAre ? good(null) : lazyQueries.module.planAnswer(table.value, statement);
+  const answer = asTheyAre ? ok(null) : lazyQueries.module.planAnswer(table.value, statement);
   if (!answer.ok) return answer;
-  return good({
+  return ok({
     table: table.value,
     checks: where.value.checks,
     answer: answer.value,

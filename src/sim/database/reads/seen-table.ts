@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Table } from '../statements/table.ts';
 import { type ReadView, sees } from './read-view.ts';
 
@@ -8,11 +8,11 @@ export function seenTable(table: Table, view: ReadView): Result<Table> {
   const isSeen = ({ since }: Pick<Table, 'since'>): boolean =>
     since === undefined || sees(view, since);
   if (!isSeen(table))
-    return bad(
+    return err(
       `Table ${name} was created or truncated after this transaction took its snapshot: start a new transaction.`,
     );
-  if (table.columns.every(isSeen)) return good(table);
+  if (table.columns.every(isSeen)) return ok(table);
   // A reader needs the name only to say what the table lacks.
   const called = `${name}, as of this transaction’s snapshot,`;
-  return good({ ...table, name: called, columns: table.columns.filter(isSeen) });
+  return ok({ ...table, name: called, columns: table.columns.filter(isSeen) });
 }

@@ -1,5 +1,5 @@
 import { Lazy } from '../../engine/lazy.ts';
-import { good, type Result } from '../../engine/result.ts';
+import { ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import type { Condition } from '../statements/select.ts';
 import type { Table } from '../statements/table.ts';
@@ -13,9 +13,7 @@ export const lazyConditions = new Lazy<typeof import('./where.ts') & typeof impo
 /** The keys to scan for a WHERE, and what their rows must satisfy. */
 export function select(table: Table, where: readonly Condition[]): Result<Selection> {
   const range = plainRange(table, where);
-  return range === null
-    ? lazyConditions.module.planWhere(table, where)
-    : good({ range, checks: [] });
+  return range === null ? lazyConditions.module.planWhere(table, where) : ok({ range, checks: [] });
 }
 
 /** Whether a row is one that the WHERE selects among those of its keys. */

@@ -1,4 +1,4 @@
-import { good, type Result } from '../../engine/result.ts';
+import { ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import { calculated } from '../statements/arithmetic.ts';
 import type { Term } from '../statements/statement.ts';
@@ -8,7 +8,7 @@ import { columnIndex } from './plan.ts';
 
 /** Finds the columns that a term of SET speaks of, or says which is missing. */
 export function checkTerm(table: Table, term: Term): Result<unknown> {
-  if (typeof term !== 'object' || term === null) return good(null);
+  if (typeof term !== 'object' || term === null) return ok(null);
   if (!('op' in term)) return columnIndex(table, 'of' in term ? term.of : term.inserted);
   const left = checkTerm(table, term.left);
   return left.ok ? checkTerm(table, term.right) : left;

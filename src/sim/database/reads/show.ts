@@ -1,4 +1,4 @@
-import { good, type Result } from '../../engine/result.ts';
+import { ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import type { CatalogueBody } from '../pages/page.ts';
 import type { Show } from '../statements/definition.ts';
@@ -18,21 +18,21 @@ export function shown(
 ): Result<QueryResult> {
   switch (statement.kind) {
     case 'show-databases':
-      return good(names('Database', catalogue.databases, statement.like));
+      return ok(names('Database', catalogue.databases, statement.like));
     case 'show-tables': {
       const database = databaseOf(catalogue, statement.database ?? null, current);
-      return database.ok ? good(names('Table', database.value.tables, statement.like)) : database;
+      return database.ok ? ok(names('Table', database.value.tables, statement.like)) : database;
     }
     case 'describe': {
       const table = findTable(catalogue, statement.table, current);
-      return table.ok ? good(described(table.value)) : table;
+      return table.ok ? ok(described(table.value)) : table;
     }
     case 'show-create-table': {
       const table = findTable(catalogue, statement.table, current);
       if (!table.ok) return table;
       const { name } = table.value;
       const text = printDefinition(definitionOf(table.value));
-      return good({ kind: 'rows', columns: ['Table', 'Create Table'], rows: [[name, text]] });
+      return ok({ kind: 'rows', columns: ['Table', 'Create Table'], rows: [[name, text]] });
     }
   }
 }

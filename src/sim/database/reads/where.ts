@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Key, Value } from '../ids.ts';
 import type { ColumnType } from '../statements/column-type.ts';
 import { comparableIn } from '../statements/column-value.ts';
@@ -23,7 +23,7 @@ export interface Selection {
 export function planWhere(table: Table, where: readonly Condition[]): Result<Selection> {
   const checks = planChecks(table, where);
   if (!checks.ok) return checks;
-  return good({
+  return ok({
     range: rangeOf(table.key, checks.value),
     checks: checks.value.filter((check) => !isBound(table.key, check)),
   });
@@ -39,7 +39,7 @@ export function planChecks(
     if (!check.ok) return check;
     checks.push(check.value);
   }
-  return good(checks);
+  return ok(checks);
 }
 
 function planOne(table: Table, condition: Condition): Result<Check> {
@@ -50,7 +50,7 @@ function planOne(table: Table, condition: Condition): Result<Check> {
       if (!checks.ok) return checks;
       of.push(checks.value);
     }
-    return good({ is: 'any', of });
+    return ok({ is: 'any', of });
   }
   const at = columnIndex(table, condition.column);
   if (!at.ok) return at;
@@ -59,7 +59,7 @@ function planOne(table: Table, condition: Condition): Result<Check> {
   if (!value.ok) return value;
   const collated = isCollated(table, at.value);
   const isPattern = is === 'like' || is === 'not-like';
-  return good({
+  return ok({
     column: at.value,
     is,
     value: isPattern ? value.value : ranked(value.value, collated),
@@ -82,12 +82,12 @@ function comparedWith(
   condition: Exclude<Condition, { readonly is: 'any' }>,
 ): Result<Value> {
   const column = columns[at];
-  if (column === undefined || !('value' in condition)) return good(null);
+  if (column === undefined || !('value' in condition)) return ok(null);
   const { is, value } = condition;
   if (is !== 'like' && is !== 'not-like') {
     const moment = exactTimes ? momentIn(column.type, value) : null;
-    return moment === null ? comparableIn(column, value, collated === true) : good(moment);
+    return moment === null ? comparableIn(column, value, collated === true) : ok(moment);
   }
-  if (column.type.kind !== 'decimal') return good(value);
-  return bad(`Column ${column.name} is ${typeText(column.type)}: compare it with =, < or >.`);
+  if (column.type.kind !== 'decimal') return ok(value);
+  return err(`Column ${column.name} is ${typeText(column.type)}: compare it with =, < or >.`);
 }

@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import type { Operator, Term } from './statement.ts';
 import { shownDecimal } from './typed-value.ts';
@@ -71,18 +71,18 @@ function amountOf(term: Term, operand: Operand): Result<Amount | null> {
 }
 
 function amountIn({ value, isDouble }: ReturnType<Operand>): Result<Amount | null> {
-  if (value === null) return good(null);
+  if (value === null) return ok(null);
   const amount = isDouble ? Number(value) : exactOf(value);
   return amount === null
-    ? bad(`'${value}' is not a number, so it cannot be used in arithmetic.`)
-    : good(amount);
+    ? err(`'${value}' is not a number, so it cannot be used in arithmetic.`)
+    : ok(amount);
 }
 
 function combined(a: Amount | null, op: Operator, b: Amount | null): Result<Amount | null> {
-  if (a === null || b === null) return good(null);
-  if (op === '/' && doubleOf(b) === 0) return bad('Division by 0: use a nonzero divisor.');
+  if (a === null || b === null) return ok(null);
+  if (op === '/' && doubleOf(b) === 0) return err('Division by 0: use a nonzero divisor.');
   const isExact = typeof a !== 'number' && typeof b !== 'number';
-  return good(isExact ? exactly(a, op, b) : roughly(doubleOf(a), op, doubleOf(b)));
+  return ok(isExact ? exactly(a, op, b) : roughly(doubleOf(a), op, doubleOf(b)));
 }
 
 /** Halves go away from zero. */
@@ -110,7 +110,7 @@ export function calculated(
   const amount = amountOf(term, operand);
   if (!amount.ok) return amount;
   const { value } = amount;
-  if (value === null || typeof value === 'number') return good(value);
+  if (value === null || typeof value === 'number') return ok(value);
   const hasMore = use === 'stored' && (value.over * tenTo(value.scale)) % value.under !== 0n;
-  return good(rounded(value, Math.min(MAX_SCALE, value.scale + (hasMore ? QUOTIENT.stored : 0))));
+  return ok(rounded(value, Math.min(MAX_SCALE, value.scale + (hasMore ? QUOTIENT.stored : 0))));
 }

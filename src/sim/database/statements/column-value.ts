@@ -1,5 +1,5 @@
 import { Lazy } from '../../engine/lazy.ts';
-import { good, type Result } from '../../engine/result.ts';
+import { ok, type Result } from '../../engine/result.ts';
 import type { Key, Value } from '../ids.ts';
 import type { Column } from './table.ts';
 
@@ -13,7 +13,7 @@ export const lazyValueConversion = new Lazy<
 /** What a row keeps for a value as SQL writes it, or why the column cannot hold it. */
 export const storedIn = (column: Column, literal: Value, converts = true): Result<Value> =>
   isKeptAsIs(column, literal)
-    ? good(literal)
+    ? ok(literal)
     : lazyValueConversion.module.storedIn(column, literal, converts);
 
 /** What MySQL makes of a value before it looks whether the column can hold it. */
@@ -28,7 +28,7 @@ function isKeptAsIs({ type }: Column, literal: Value): boolean {
 /** What a column's values are compared with for a value in a WHERE, or why there is nothing to compare. */
 export const comparableIn = (column: Column, literal: Key, converts: boolean): Result<Key> =>
   isKeptAsIs(column, literal)
-    ? good(literal)
+    ? ok(literal)
     : lazyValueConversion.module.comparableIn(column, literal, converts);
 
 /** What people see of what a row keeps. */

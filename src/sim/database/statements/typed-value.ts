@@ -1,5 +1,5 @@
 import { formatCount, formatNumber } from '../../../text/format.ts';
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Key, Value } from '../ids.ts';
 import {
   type ColumnType,
@@ -25,9 +25,9 @@ export function storedIn(column: Column, literal: Value, converts: boolean): Res
   const { name, type, nullable } = column;
   if (literal !== null) {
     const problem = converts ? null : problemOfStored(column, literal);
-    return problem === null ? stored(name, type, literal) : bad(problem);
+    return problem === null ? stored(name, type, literal) : err(problem);
   }
-  return nullable ? good(null) : bad(`Column ${name} cannot be NULL: give it a value.`);
+  return nullable ? ok(null) : err(`Column ${name} cannot be NULL: give it a value.`);
 }
 
 /** What is kept for a value that is not NULL. */
@@ -46,8 +46,8 @@ function stored(name: string, type: ColumnType, literal: Key): Result<Key> {
       return storedDecimal(name, type, String(literal));
     case 'double': {
       const number = literal === '' ? Number.NaN : Number(literal);
-      if (Number.isFinite(number)) return good(number + 0);
-      return bad(`Column ${name} is DOUBLE: give it a number.`);
+      if (Number.isFinite(number)) return ok(number + 0);
+      return err(`Column ${name} is DOUBLE: give it a number.`);
     }
     case 'boolean':
       return storedWhole(name, { kind: 'tinyint' }, literal);
@@ -65,18 +65,18 @@ function storedText(
   // MySQL gives back a CHAR without the spaces at its end.
   const text = type.kind === 'char' ? given.replace(/ +$/, '') : given;
   // No text has more characters than code units, and most are short.
-  if (text.length <= limit) return good(text);
+  if (text.length <= limit) return ok(text);
   const length = [...text].length;
-  if (length <= limit) return good(text);
-  return bad(
+  if (length <= limit) return ok(text);
+  return err(
     `Column ${name} holds at most ${formatCount(limit, 'character')}, but this value has ${formatNumber(length)}.`,
   );
 }
 
 function dated(name: string, type: ColumnType, text: string | null): Result<string> {
-  if (text !== null) return good(text);
+  if (text !== null) return ok(text);
   const example = type.kind === 'date' ? '2024-12-31' : '2024-12-31 23:59:59';
-  return bad(
+  return err(
     `Column ${name} is ${typeText(type)}: give it a valid value in the format '${example}'.`,
   );
 }
@@ -92,8 +92,8 @@ function storedWhole(
   const lowest = type.unsigned ? 0 : isWidest ? -max : -max - 1;
   const isNumber = typeof literal === 'number' || /^\s*[+-]?\d+(\.0*)?\s*$/.test(literal);
   const value = isNumber ? Number(literal) + 0 : Number.NaN;
-  if (Number.isInteger(value) && value >= lowest && value <= highest) return good(value);
-  return bad(
+  if (Number.isInteger(value) && value >= lowest && value <= highest) return ok(value);
+  return err(
     `Column ${name} is ${typeText(type)}: give it a whole number from ${lowest} to ${highest}.`,
   );
 }
@@ -110,10 +110,10 @@ function storedDecimal(
   if (whole + rest !== '' && before.length <= digits - scale) {
     const kept = Number(`0${before}${rest.padEnd(scale, '0').slice(0, scale)}`);
     const rounded = kept + ((rest[scale] ?? '0') >= '5' ? 1 : 0);
-    if (String(rounded).length <= digits) return good(sign === '-' ? 0 - rounded : rounded);
+    if (String(rounded).length <= digits) return ok(sign === '-' ? 0 - rounded : rounded);
   }
   const max = shownDecimal(Number('9'.repeat(digits)), scale);
-  return bad(`Column ${name} is ${typeText(type)}: give it a number from -${max} to ${max}.`);
+  return err(`Column ${name} is ${typeText(type)}: give it a number from -${max} to ${max}.`);
 }
 
 /**
@@ -123,15 +123,15 @@ function storedDecimal(
 export function comparableIn(column: Column, literal: Key, converts: boolean): Result<Key> {
   const { name, type } = column;
   const problem = converts ? null : problemOfCompared(column, literal);
-  if (problem !== null) return bad(problem);
+  if (problem !== null) return err(problem);
   const value = comparable(type, literal);
-  if (value !== null) return good(value);
+  if (value !== null) return ok(value);
   const hint = isTextType(type)
     ? 'text in quotes'
     : isNumberType(type)
       ? 'a number'
       : `a date such as '2024-12-31'`;
-  return bad(`Column ${name} is ${typeText(type)}: compare it with ${hint}.`);
+  return err(`Column ${name} is ${typeText(type)}: compare it with ${hint}.`);
 }
 
 function comparable(type: ColumnType, literal: Key): Key | null {

@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Database } from '../database.ts';
 import type { Value } from '../ids.ts';
 import type { CatalogueBody } from '../pages/page.ts';
@@ -59,20 +59,20 @@ export function alterTable(
 
 function planAdded({ name, columns, collated }: Table, added: AddedColumn): Result<Column> {
   if (columns.some((each) => sameName(each.name, added.name)))
-    return bad(`Table ${name} already has a column ${added.name}: choose another name.`);
+    return err(`Table ${name} already has a column ${added.name}: choose another name.`);
   if (columns.length >= MAX_TABLE_COLUMNS)
-    return bad(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
+    return err(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
   const last = columns.at(-1)?.name ?? '';
   if (!sameName(added.after ?? last, last))
-    return bad(`Columns can be added only at the end, after ${last}: remove AFTER ${added.after}.`);
+    return err(`Columns can be added only at the end, after ${last}: remove AFTER ${added.after}.`);
   return planColumn(added, false, collated === true);
 }
 
 /** Without a default and without NULL it is what MySQL gives a type by itself; its day zero is no date. */
 function inOlderRows(column: Column, atUs: number): Result<Value> {
   if (column.stamps) return storedIn(column, clockText(atUs), true);
-  if (!column.required) return good(column.default);
-  if (isTextType(column.type)) return good('');
-  if (isNumberType(column.type)) return good(0);
-  return bad(`Column ${column.name} is NOT NULL, so existing rows need a date: give it a DEFAULT.`);
+  if (!column.required) return ok(column.default);
+  if (isTextType(column.type)) return ok('');
+  if (isNumberType(column.type)) return ok(0);
+  return err(`Column ${column.name} is NOT NULL, so existing rows need a date: give it a DEFAULT.`);
 }

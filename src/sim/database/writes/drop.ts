@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import { type Database, databaseWith, inPhase, withSession, withTransaction } from '../database.ts';
 import { SYSTEM_TXN } from '../ids.ts';
 import type { Delta, Draft } from '../pages/delta.ts';
@@ -62,7 +62,7 @@ function planRemoval(
     case 'truncate-table': {
       const table = findTable(catalogue, statement.name, current);
       if (!table.ok) return table;
-      return good({
+      return ok({
         tables: [table.value],
         database: null,
         says: `Table ${table.value.name} truncated.`,
@@ -73,7 +73,7 @@ function planRemoval(
       const found = findDatabase(catalogue, name);
       if (!found.ok) {
         return ifThere
-          ? good({
+          ? ok({
               tables: [],
               database: null,
               says: `Database ${name} does not exist, so it was skipped.`,
@@ -81,7 +81,7 @@ function planRemoval(
           : found;
       }
       const { tables } = found.value;
-      return good({ tables, database: found.value.name, says: `Database ${name} dropped.` });
+      return ok({ tables, database: found.value.name, says: `Database ${name} dropped.` });
     }
     case 'drop-table':
       return planDrop(catalogue, statement, current);
@@ -100,14 +100,14 @@ function planDrop(
     if (!table.ok && !ifThere) return table;
     if (!table.ok) missing.push(name.table);
     else if (tables.some(({ root }) => root === table.value.root))
-      return bad(`Table ${name.table} is listed twice: remove one.`);
+      return err(`Table ${name.table} is listed twice: remove one.`);
     else tables.push(table.value);
   }
   const says = [
     ...tables.map(({ name }) => `Table ${name} dropped.`),
     ...missing.map((name) => `Table ${name} does not exist, so it was skipped.`),
   ];
-  return good({ tables, database: null, says: says.join(' ') });
+  return ok({ tables, database: null, says: says.join(' ') });
 }
 
 /** The table gets a new, empty root, and the old tree is dropped. */

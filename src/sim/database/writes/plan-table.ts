@@ -1,4 +1,4 @@
-import { bad, good, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import { type ColumnType, TYPE_LIMITS, WHOLE } from '../statements/column-type.ts';
 import type { ColumnDefinition, CreateTable } from '../statements/definition.ts';
 import { type Column, sameName, type Table } from '../statements/table.ts';
@@ -20,19 +20,19 @@ export function planTable(statement: CreateTable, converts: boolean): Result<Omi
   const columns: Column[] = [];
   for (const definition of statement.columns) {
     if (columns.some((each) => sameName(each.name, definition.name))) {
-      return bad(`Column ${definition.name} is defined twice: rename one of them.`);
+      return err(`Column ${definition.name} is defined twice: rename one of them.`);
     }
     const column = planColumn(definition, sameName(definition.name, primaryKey), converts);
     if (!column.ok) return column;
     columns.push(column.value);
   }
   const key = columns.findIndex((column) => sameName(column.name, primaryKey));
-  if (key < 0) return bad(`Primary key column ${primaryKey} does not exist in this table.`);
+  if (key < 0) return err(`Primary key column ${primaryKey} does not exist in this table.`);
   const missing = indexes
     .flat()
     .find((each) => !columns.some((column) => sameName(column.name, each)));
-  if (missing !== undefined) return bad(`Key column ${missing} does not exist in this table.`);
-  return good({
+  if (missing !== undefined) return err(`Key column ${missing} does not exist in this table.`);
+  return ok({
     name: name.table,
     columns,
     key,
@@ -48,7 +48,7 @@ export function planColumn(
 ): Result<Column> {
   const { name, type, default: given = null, counts, renews, comment } = definition;
   const problem = problemOfName(name) ?? problemOfColumn(definition, isKey, converts);
-  if (problem !== null) return bad(problem);
+  if (problem !== null) return err(problem);
   const nullable = !definition.notNull && !isKey;
   const stamps = typeof given === 'object' && given !== null;
   const column: Column = {
@@ -62,10 +62,10 @@ export function planColumn(
     ...(counts ? { counts } : {}),
     ...(comment === undefined ? {} : { comment }),
   };
-  if (given === null || stamps) return good(column);
+  if (given === null || stamps) return ok(column);
   const value = storedIn(column, given, converts);
-  if (value.ok) return good({ ...column, default: value.value });
-  return bad(`Invalid DEFAULT. ${value.problem}`);
+  if (value.ok) return ok({ ...column, default: value.value });
+  return err(`Invalid DEFAULT. ${value.problem}`);
 }
 
 function problemOfColumn(

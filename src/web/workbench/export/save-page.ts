@@ -2,7 +2,7 @@ import type { AppParts } from '../../../app/app.ts';
 import { printPage } from '../../../scenario/files/file.ts';
 import { publishedIn } from '../../../scenario/files/run-page.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
-import { bad } from '../../../sim/engine/result.ts';
+import { err } from '../../../sim/engine/result.ts';
 import { versionOnScreen } from '../offline/keep-offline.ts';
 import { downloadText, fileName } from './download.ts';
 
@@ -26,7 +26,7 @@ export async function savePage({
   const sight = { at, rateUs: player.rateUs(), page: publishedIn(location.href) };
   const page = await emptyPage().then(
     (empty) => printPage(empty, run, sight),
-    () => bad(NOT_LOADED),
+    () => err(NOT_LOADED),
   );
   if (!page.ok) {
     toast(page.problem, { tone: 'problem' });

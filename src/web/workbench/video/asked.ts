@@ -1,7 +1,7 @@
 import { typedMomentUs } from '../../../app/clock/destination.ts';
 import type { Loop } from '../../../app/run/course.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
-import { bad, good, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
 import { type Form, lengthS } from './film.ts';
@@ -37,15 +37,15 @@ export const writtenMoment = (timeUs: Micros): string =>
 export function stretchIn({ from, to, rateUs }: WrittenStretch): Result<Loop> {
   const [fromUs, toUs] = [typedMomentUs(from), typedMomentUs(to)];
   if (fromUs === null || toUs === null)
-    return bad(
+    return err(
       `“${fromUs === null ? from : to}” is not a valid time. Enter a time such as 12.85 ms or 1.2 s.`,
     );
   if (toUs <= fromUs)
-    return bad(`The end time must be later than the start time, ${clockText(fromUs)}.`);
+    return err(`The end time must be later than the start time, ${clockText(fromUs)}.`);
   const seconds = lengthS({ fromUs, toUs, rateUs });
-  if (seconds <= LONGEST_S) return good({ fromUs, toUs });
+  if (seconds <= LONGEST_S) return ok({ fromUs, toUs });
   const length = formatCount(Math.ceil(seconds), 'second');
-  return bad(
+  return err(
     `The video would be ${length} long, and the limit is ${LONGEST_S}. Choose a higher speed or a shorter time range.`,
   );
 }

@@ -1,11 +1,11 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import {
-  type BadEnd,
   type CopyComplete,
   type Following,
   type StageKind,
   TITLES,
+  type TransactionFailure,
 } from '../../../app/accounts/following.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { partsOf } from '../../../sim/aurora/volume/topology.ts';
@@ -41,14 +41,14 @@ export function TransactionWay({ txn }: { readonly txn: TxnId }) {
   }
 }
 
-const BAD_ENDS: Readonly<Record<BadEnd, string>> = {
+const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
   'rolled back': 'Rolled back: later redo records undo its changes',
   lost: 'Lost when the writer failed, and never reported as committed',
   unheard: 'The writer failed before it could reply to the client',
 };
 
 function Told({ following }: { readonly following: Following }) {
-  const { txn, session, records, answers, stages, badEnd } = following;
+  const { txn, session, records, answers, stages, failure } = following;
   const groups = [...new Set(records.map(({ group }) => group))];
   const startUs = stages[0]?.doneAt?.timeUs ?? null;
   const [statement] = stages;
@@ -77,7 +77,7 @@ function Told({ following }: { readonly following: Following }) {
         {session === null ? null : <p>to {clientOf(session)}</p>}
       </Stage>
       <Stage kind="replicas" of={following} />
-      {badEnd ? <WayStop title={BAD_ENDS[badEnd]} failed /> : null}
+      {failure ? <WayStop title={FAILURE_LABELS[failure]} failed /> : null}
     </WayList>
   );
 }
@@ -89,9 +89,9 @@ interface StageProps {
 }
 
 /** What a way that ended badly did not come to is left out. */
-function Stage({ kind, of: { stages, badEnd }, children }: StageProps) {
+function Stage({ kind, of: { stages, failure }, children }: StageProps) {
   const at = stages.find((stage) => stage.kind === kind)?.doneAt ?? null;
-  if (at === null && badEnd !== null) return null;
+  if (at === null && failure !== null) return null;
   const sinceUs = kind === 'statement' ? null : (stages[0]?.doneAt?.timeUs ?? null);
   return (
     <WayStop

@@ -46,7 +46,7 @@ export const onStage = (page: Page, name: RegExp) =>
   page.getByRole('grid', { name: 'Cluster' }).getByRole('button', { name });
 
 /** The sentence below the picture, with the button that helps. */
-export const telling = (page: Page) => page.getByRole('region', { name: 'Caption' });
+export const captionRegion = (page: Page) => page.getByRole('region', { name: 'Caption' });
 
 /** Waits until the view asked for is the one on the page, built whole, and at rest. */
 export async function expectViewBuilt(page: Page): Promise<void> {
@@ -86,14 +86,14 @@ export async function press(page: Page, target: RegExp, key: string): Promise<vo
 }
 
 /** What the Events panel tells, filtered by a word: these sentences among others, in this order. */
-export async function expectTold(
+export async function expectEventsListed(
   page: Page,
-  word: string,
+  query: string,
   sentences: readonly RegExp[],
 ): Promise<void> {
   await openPanel(page, 'Events');
   const filter = page.getByRole('searchbox', { name: 'Filter events' });
-  await filter.fill(word);
+  await filter.fill(query);
   const rows = page.getByRole('group', { name: 'Event list' }).getByRole('listitem');
   await expect(rows).toContainText([...sentences]);
   await filter.fill('');

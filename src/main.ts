@@ -14,7 +14,7 @@ import type { Playing } from './app/player/begin-playing.ts';
 import { storedSettings } from './app/store/stored.ts';
 import type { RestOfPage } from './web/landing/header.ts';
 import { beginSimply, type FirstStage, playFirst } from './web/landing/start.ts';
-import { sayIncomplete } from './web/workbench/notices/incomplete.ts';
+import { showLoadFailure } from './web/workbench/notices/incomplete.ts';
 import type { WholePage } from './web/workbench/start.ts';
 
 const found = document.getElementById('root');
@@ -44,7 +44,7 @@ async function begin(first?: FirstStage): Promise<WholePage> {
     if (window.redoscope) setThere(window.redoscope.ready);
     return around;
   } catch (error) {
-    sayIncomplete(root);
+    showLoadFailure(root);
     throw error;
   }
 }
@@ -95,7 +95,7 @@ async function beginEmbedded(): Promise<void> {
 
 if (/([#&;]|%26)embed/i.test(location.hash)) {
   beginEmbedded().catch((error) => {
-    sayIncomplete(root);
+    showLoadFailure(root);
     throw error;
   });
 } else if (simple === true && fragmentNow() === '') setTimeout(beginInParts);

@@ -36,7 +36,7 @@ function listen(): readonly string[] {
   addEventListener('error', ({ message }) => heard.push(message));
   addEventListener('unhandledrejection', ({ reason }) => heard.push(String(reason)));
   addEventListener('securitypolicyviolation', ({ blockedURI }) => heard.push(blockedURI));
-  console.error = (...words) => heard.push(words.join(' '));
+  console.error = (...args) => heard.push(args.join(' '));
   return [];
 }
 

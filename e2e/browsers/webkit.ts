@@ -7,8 +7,8 @@ import { BROWSER_TIMEOUT_MS, type Tab } from './tab.ts';
 
 /** A screen that nobody sees, on whichever display is free. */
 async function openScreen() {
-  const words = ['-displayfd', '1', '-screen', '0', '1600x1200x24', '-nolisten', 'tcp'];
-  const screen = spawn('Xvfb', words, { stdio: ['ignore', 'pipe', 'ignore'] });
+  const args = ['-displayfd', '1', '-screen', '0', '1600x1200x24', '-nolisten', 'tcp'];
+  const screen = spawn('Xvfb', args, { stdio: ['ignore', 'pipe', 'ignore'] });
   process.once('exit', () => screen.kill());
   const [number] = await once(screen.stdout, 'data', {
     signal: AbortSignal.timeout(BROWSER_TIMEOUT_MS),

@@ -2,13 +2,13 @@ import { expect, test } from '../fixtures.ts';
 import { stateOf } from '../in-page.ts';
 import {
   begin,
+  captionRegion,
   choose,
   commitsOf,
   expectRulesHold,
   go,
   onStage,
   press,
-  telling,
 } from '../journey.ts';
 
 test('a zone gone leaves writes going, one node more makes them wait, and they go on when it is back', async ({
@@ -22,7 +22,7 @@ test('a zone gone leaves writes going, one node more makes them wait, and they g
   expect(await commitsOf(page)).toBeGreaterThan(zoneGone);
 
   await press(page, /^Storage node B1, healthy/, 'x');
-  const waits = telling(page).getByText(
+  const waits = captionRegion(page).getByText(
     /^Writes are blocked: the write quorum needs one more segment/,
   );
   await expect(waits).toBeVisible();
@@ -33,7 +33,7 @@ test('a zone gone leaves writes going, one node more makes them wait, and they g
   expect(still.counters.commits).toBe(waiting.counters.commits);
   expect(still.volume.vdl).toBe(waiting.volume.vdl);
 
-  await telling(page).getByRole('button', { name: 'Restart B1' }).click();
+  await captionRegion(page).getByRole('button', { name: 'Restart B1' }).click();
   await go(page, 300);
   await expect(waits).toBeHidden();
   await go(page, 500);
@@ -47,11 +47,11 @@ test('with the zone still gone, a repair from the three copies left brings a fou
   await begin(page);
   await press(page, /^Availability Zone C, up/, 'x');
   await choose(page, /^Storage node B1, healthy/, /^Destroy B1/);
-  const waits = telling(page).getByText(/^Writes are blocked/);
+  const waits = captionRegion(page).getByText(/^Writes are blocked/);
   await expect(waits).toBeVisible();
   await expect(onStage(page, /^PG \d, writes blocked$/).first()).toBeVisible();
   await go(page, 2_000);
-  await expect(telling(page)).toContainText(/Repair is rebuilding a segment: \d+% copied\./);
+  await expect(captionRegion(page)).toContainText(/Repair is rebuilding a segment: \d+% copied\./);
   const waiting = await stateOf(page);
   expect(waiting.groups.some(({ writesOk }) => !writesOk)).toBe(true);
   // A new copy is being filled: it does not count as one that is there.

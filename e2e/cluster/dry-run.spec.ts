@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { atRest } from '../in-page.ts';
-import { begin, go, onStage, telling } from '../journey.ts';
+import { begin, captionRegion, go, onStage } from '../journey.ts';
 
 const tell = /would have 5 of 6 segments: writes would continue\./;
 
@@ -23,7 +23,7 @@ test('a power button says what it would do, before, and nothing is done by that'
 test('in kill mode the sentence says it of whatever is pointed at', async ({ page }) => {
   await begin(page);
   await page.keyboard.press('x');
-  await expect(telling(page)).toContainText('Click a node, instance, or AZ to kill it.');
+  await expect(captionRegion(page)).toContainText('Click a node, instance, or AZ to kill it.');
   await onStage(page, /^Availability Zone B/).hover({ position: { x: 8, y: 8 } });
   await expect(
     page.getByText('Every protection group would have 4 of 6 segments: writes would continue.'),

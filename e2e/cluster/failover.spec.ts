@@ -4,8 +4,8 @@ import {
   begin,
   choose,
   commitsOf,
+  expectEventsListed,
   expectRulesHold,
-  expectTold,
   go,
   goUntilServed,
   onStage,
@@ -25,7 +25,7 @@ test('a writer that stays away is noticed and replaced: a replica opens the volu
   await expect(onStage(page, /^Writer R1, healthy/)).toBeVisible();
   await expect(onStage(page, /^Replica W, down/)).toBeVisible();
   await expect(onStage(page, /^Replica R1/)).toHaveCount(0);
-  await expectTold(page, 'Control plane', [
+  await expectEventsListed(page, 'Control plane', [
     /considers Writer down and starts a failover/,
     /promotes R1 to replace/,
     /raises the volume epoch to 2 for R1/,
@@ -36,7 +36,7 @@ test('a writer that stays away is noticed and replaced: a replica opens the volu
   await go(page, 1_000);
   expect(await commitsOf(page)).toBeGreaterThan(over.counters.commits);
   // From now on it is R1 that sentences call the writer.
-  await expectTold(page, 'commit', [/Writer R1 acknowledges the commit/]);
+  await expectEventsListed(page, 'commit', [/Writer R1 acknowledges the commit/]);
   await expectRulesHold(page);
 });
 

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
 import { letPass, momentOf, openPage, openRun, pressInTurn, stateOf } from '../in-page.ts';
-import { telling } from '../journey.ts';
+import { captionRegion } from '../journey.ts';
 
 const node = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^Storage node ${name},`) });
@@ -78,10 +78,10 @@ test.describe('killing a node', () => {
       const before = await momentOf(page);
       const link = await page.evaluate(() => window.redoscope!.url());
       await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
-      await expect(telling(page).getByText('B2 killed at 6.000 ms')).toBeVisible();
+      await expect(captionRegion(page).getByText('B2 killed at 6.000 ms')).toBeVisible();
       expect((await momentOf(page)).hash).not.toBe(before.hash);
       if (way === 'Ctrl+Z') await page.keyboard.press('Control+z');
-      else await telling(page).getByRole('button', { name: 'Undo' }).click();
+      else await captionRegion(page).getByRole('button', { name: 'Undo' }).click();
       await expect(page.getByRole('button', { name: /^Storage node B2, healthy/ })).toBeVisible();
       expect(await momentOf(page)).toEqual(before);
       await expect(page).toHaveURL(link);
@@ -114,7 +114,7 @@ test('an Availability Zone down: writes continue; one node more: they wait; rest
   expect((await stateOf(page)).counters.commits).toBeGreaterThan(withoutZone.counters.commits);
 
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
-  const waits = telling(page).getByText(
+  const waits = captionRegion(page).getByText(
     'Writes are blocked: the write quorum needs one more segment.',
   );
   await expect(waits).toBeVisible();
@@ -128,7 +128,7 @@ test('an Availability Zone down: writes continue; one node more: they wait; rest
   const held = waiting.transactions.map(({ txn }) => txn);
   expect(held.length).toBeGreaterThan(0);
 
-  await telling(page).getByRole('button', { name: 'Restart B2' }).click();
+  await captionRegion(page).getByRole('button', { name: 'Restart B2' }).click();
   // A node takes 50 ms to come back.
   await letPass(page, 80_000);
   await expect(waits).toHaveCount(0);

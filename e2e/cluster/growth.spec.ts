@@ -4,8 +4,8 @@ import {
   begin,
   choose,
   commitsOf,
+  expectEventsListed,
   expectRulesHold,
-  expectTold,
   find,
   go,
   onStage,
@@ -23,7 +23,7 @@ test('the volume takes another group while commits go on, under a new geometry e
   await choose(page, /^Control plane/, /^Grow the volume by one PG/);
   await go(page, 100);
   await expect(fifth).toBeVisible();
-  await expectTold(page, 'geometry epoch', [
+  await expectEventsListed(page, 'geometry epoch', [
     /PG 4 is created with 6 segments, in geometry epoch 2/,
   ]);
   const grown = await stateOf(page);
@@ -40,7 +40,7 @@ test('a volume that may not grow says so, and what it holds goes on', async ({ p
   await find(page, 'Control plane');
   await choose(page, /^Control plane/, /^Grow the volume by one PG/);
   await go(page, 100);
-  await expectTold(page, 'grow', [/refuses to grow the volume beyond 4 protection groups/]);
+  await expectEventsListed(page, 'grow', [/refuses to grow the volume beyond 4 protection groups/]);
   const refused = await stateOf(page);
   expect(refused.groups).toHaveLength(4);
   await go(page, 500);

@@ -3,7 +3,7 @@ import { encodeLink } from '../../src/scenario/links/link.ts';
 import { presetOf } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
-import { begin, go, telling } from '../journey.ts';
+import { begin, captionRegion, go } from '../journey.ts';
 import { answer, runSql } from '../sql.ts';
 
 const intervene = (page: Page, act: object) =>
@@ -27,9 +27,9 @@ test('a cluster whose only AZ is down offers to create an instance elsewhere', a
   await begin(page, { id: 'quiet', config: { replicas: 0 } });
   await intervene(page, { op: 'crash-zone', az: 'A' });
   await go(page, 10_000);
-  await expect(telling(page)).toContainText('No writer: Availability Zone A is down.');
-  await telling(page).getByRole('button', { name: 'Create an instance in AZ B' }).click();
-  await expect(telling(page)).toContainText('R1 is starting.');
+  await expect(captionRegion(page)).toContainText('No writer: Availability Zone A is down.');
+  await captionRegion(page).getByRole('button', { name: 'Create an instance in AZ B' }).click();
+  await expect(captionRegion(page)).toContainText('R1 is starting.');
   await go(page, 130_000);
   await runSql(page, "INSERT INTO orders VALUES (7,'tea')");
   await expect(answer(page, 'INSERT')).toContainText('1 row inserted');

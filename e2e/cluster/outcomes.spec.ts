@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun, seek } from '../in-page.ts';
-import { begin, columnOf, expectTold, expectViewBuilt, go } from '../journey.ts';
+import { begin, columnOf, expectEventsListed, expectViewBuilt, go } from '../journey.ts';
 
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;
@@ -43,7 +43,7 @@ test('a page that is not in memory is asked of one copy, which rebuilds it up to
   await go(page, 200);
   const reads = await page.evaluate(() => window.redoscope!.events({ type: 'READ_PAGE' }));
   expect(reads.length).toBeGreaterThan(0);
-  await expectTold(page, 'reconstructs', [
+  await expectEventsListed(page, 'reconstructs', [
     /reconstructs page \d+ from its version at LSN \d+ and \d+ redo record/,
   ]);
 });

@@ -1,5 +1,13 @@
 import { expect, test } from '../fixtures.ts';
-import { begin, choose, expectRulesHold, expectTold, go, onStage, telling } from '../journey.ts';
+import {
+  begin,
+  captionRegion,
+  choose,
+  expectEventsListed,
+  expectRulesHold,
+  go,
+  onStage,
+} from '../journey.ts';
 import { runSql } from '../sql.ts';
 
 test("the writer's patch waits for an open transaction, and keeps the sessions", async ({
@@ -9,13 +17,19 @@ test("the writer's patch waits for an open transaction, and keeps the sessions",
   await runSql(page, 'BEGIN');
   await choose(page, /^Writer/, /^Patch the writer/);
   await go(page, 20);
-  await expect(telling(page)).toContainText('The patch is waiting until no transaction is open.');
+  await expect(captionRegion(page)).toContainText(
+    'The patch is waiting until no transaction is open.',
+  );
   await runSql(page, 'COMMIT');
   await go(page, 20);
-  await expect(telling(page)).toContainText('The writer is restarting for its patch.');
+  await expect(captionRegion(page)).toContainText('The writer is restarting for its patch.');
   await expect(onStage(page, /^Writer/)).toHaveAccessibleName(/patching/);
   await go(page, 150);
-  await expectTold(page, 'patch', [/waits to patch/, /restarts for its patch/, /is patched after/]);
+  await expectEventsListed(page, 'patch', [
+    /waits to patch/,
+    /restarts for its patch/,
+    /is patched after/,
+  ]);
   await expectRulesHold(page);
 });
 
@@ -26,5 +40,5 @@ test('a patch from the console is in the link', async ({ page }) => {
   const url = await page.evaluate(() => window.redoscope!.url());
   await page.goto('about:blank');
   await page.goto(url);
-  await expect(telling(page)).toContainText('The writer is restarting for its patch.');
+  await expect(captionRegion(page)).toContainText('The writer is restarting for its patch.');
 });

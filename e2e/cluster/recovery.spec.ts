@@ -1,6 +1,14 @@
 import { expect, test } from '../fixtures.ts';
 import { stateOf } from '../in-page.ts';
-import { begin, commitsOf, expectRulesHold, expectTold, go, onStage, press } from '../journey.ts';
+import {
+  begin,
+  commitsOf,
+  expectEventsListed,
+  expectRulesHold,
+  go,
+  onStage,
+  press,
+} from '../journey.ts';
 
 test('a crashed writer recovers the volume by itself, loses nothing durable, and commits go on', async ({
   page,
@@ -17,7 +25,7 @@ test('a crashed writer recovers the volume by itself, loses nothing durable, and
   await expect(onStage(page, /^Writer, restarting/)).toBeVisible();
   await go(page, 300);
   await expect(onStage(page, /^Writer, healthy/)).toBeVisible();
-  await expectTold(page, 'epoch', [
+  await expectEventsListed(page, 'epoch', [
     /raises the volume epoch to 2 for Writer/,
     /Writer opens the volume in epoch 2 after/,
   ]);

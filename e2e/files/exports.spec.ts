@@ -98,7 +98,7 @@ const readSvg = (page: Page, text: string): Promise<ReadSvg> =>
 test('every view is saved as PNG and as SVG, with time, link and legend', async ({ page }) => {
   test.slow();
   await begin(page);
-  for (const { id, title, says } of VIEWS) {
+  for (const { id, title, description } of VIEWS) {
     await test.step(title, async () => {
       await viewTab(page, title).click();
       await expectViewBuilt(page);
@@ -111,7 +111,7 @@ test('every view is saved as PNG and as SVG, with time, link and legend', async 
       expect(svg.root).toBe('svg');
       expect(svg.title).toContain(title);
       expect(svg.source).toBe(link);
-      const caption = id === 'lab' ? 'Would another quorum do better?' : says;
+      const caption = id === 'lab' ? 'Would another quorum do better?' : description;
       expect(svg.words).toContain(`${caption.split(' ').slice(0, 2).join(' ')}`);
       expect(svg.words).toMatch(/simulated/i);
       expect(svg.words).toContain('scenario “');

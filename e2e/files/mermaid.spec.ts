@@ -39,7 +39,7 @@ const HOSTILE = diagramOf(hostileRun(), { kind: 'range', fromUs: 0, toUs: 20_000
 function diagrams(): readonly string[] {
   const ordinary = RUN_IDS.map((id, i) => {
     const { shown, fromUs, toUs } = played(id);
-    const last = shown.told('commit-returned').findLast(({ session }) => session !== null);
+    const last = shown.notesOfType('commit-returned').findLast(({ session }) => session !== null);
     return diagramOf(
       shown,
       last && i % 2 === 0

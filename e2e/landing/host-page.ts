@@ -13,20 +13,20 @@ const RIGHT: Spot = { ...LEFT, id: 'right', name: 'Right', x: 290, comesLater: t
 const picture = ({ widthPx: width, heightPx: height }: Room) => ({
   scene: { width, height, background: 'white', ground: [], actors: [], front: [] },
   spots: [LEFT, RIGHT],
-  says: `Two boxes on ${width} by ${height}`,
+  description: `Two boxes on ${width} by ${height}`,
 });
 
 const container = document.createElement('main');
 container.style.cssText = 'position:relative;width:400px;height:300px';
 document.body.style.margin = '0';
 document.body.append(container);
-const tell = (what: string): void => {
+const reportInTitle = (what: string): void => {
   document.title = what;
 };
 const host = new PictureHost(container, {
   changed: () => host.show(picture),
-  press: ({ name }) => tell(`pressed ${name}`),
-  openMenu: ({ kind, id }) => tell(`menu of ${kind} ${id}`),
+  press: ({ name }) => reportInTitle(`pressed ${name}`),
+  openMenu: ({ kind, id }) => reportInTitle(`menu of ${kind} ${id}`),
 });
 host.show(picture);
 const camera = createCamera(container, (through) => host.look(through));

@@ -2,7 +2,14 @@ import type { Locator } from '@playwright/test';
 import type { CaptionTerm } from '../../src/text/terms.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { rest } from '../in-page.ts';
-import { actionButton, BUDGET, countControls, countWords, onward, says } from './question-page.ts';
+import {
+  actionButton,
+  BUDGET,
+  countControls,
+  countWords,
+  onward,
+  questionCaption,
+} from './question-page.ts';
 
 test.use(FIRST_VISIT);
 
@@ -51,7 +58,7 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
   /** Reads the screen on which playback has stopped, and returns the key terms that are new on it. */
   const read = async (): Promise<readonly string[]> => {
     await rest(page);
-    const caption = says(page).locator('..');
+    const caption = questionCaption(page).locator('..');
     captions.push((await caption.locator('> *').allTextContents()).join(' '));
     const marked = await caption
       .locator('[data-term]:visible')

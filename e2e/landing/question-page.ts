@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 /** The most that one question may show. Glossary terms are not counted as controls. */
 export const BUDGET = { controls: 14, words: 70 } as const;
 
-export const says = (page: Page) => page.locator('#says');
+export const questionCaption = (page: Page) => page.locator('#says');
 export const actionButton = (page: Page) => page.locator('[data-is=deed]');
 export const onward = (page: Page) => page.locator('#playback button').last();
 

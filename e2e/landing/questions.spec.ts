@@ -1,7 +1,14 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';
 import { openPage, rest } from '../in-page.ts';
-import { actionButton, BUDGET, countControls, countWords, onward, says } from './question-page.ts';
+import {
+  actionButton,
+  BUDGET,
+  countControls,
+  countWords,
+  onward,
+  questionCaption,
+} from './question-page.ts';
 
 test.use(FIRST_VISIT);
 
@@ -30,7 +37,7 @@ async function answer(page: Page, press: () => Promise<void>): Promise<readonly 
   const told: string[] = [];
   for (let i = 0; i < MAX_ACTIONS; i++) {
     await rest(page);
-    told.push((await says(page).textContent()) ?? '');
+    told.push((await questionCaption(page).textContent()) ?? '');
     if ((await onward(page).getAttribute('data-answered')) === 'true') return told;
     await press();
   }
@@ -62,7 +69,7 @@ test('a cluster of one’s own takes 20 controls at most, also while something w
     await page.getByRole('button', { name: `Kill ${name}` }).click();
     await rest(page);
   }
-  await expect(says(page)).toHaveText(
+  await expect(questionCaption(page)).toHaveText(
     'Writes are blocked: the write quorum needs one more segment.',
   );
   expect(await controls.count()).toBeLessThanOrEqual(20);
@@ -76,7 +83,7 @@ test('a lecturer’s keys lead from the first question into the second, and Esca
   await page.keyboard.press('p');
   await expect(page.locator('[data-presenting]')).toBeVisible();
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown');
-  await expect(says(page)).toContainText('Three nodes left');
+  await expect(questionCaption(page)).toContainText('Three nodes left');
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-hall]')).toBeVisible();
   await page.keyboard.press('Escape');

@@ -11,9 +11,9 @@ export const env = { ...Object.fromEntries(inherited), FORCE_COLOR: '0' };
 /** What a program prints; it has to succeed. */
 export async function run(
   program: string,
-  words: readonly string[],
+  args: readonly string[],
   options: ExecFileOptions = {},
 ): Promise<string> {
   const settings = { env, shell: process.platform === 'win32', ...options };
-  return String((await promisify(execFile)(program, words, settings)).stdout);
+  return String((await promisify(execFile)(program, args, settings)).stdout);
 }

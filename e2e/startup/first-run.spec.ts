@@ -1,6 +1,6 @@
 import { expect, soon, test } from '../fixtures.ts';
 import { openPage, stateWhilePlaying } from '../in-page.ts';
-import { telling } from '../journey.ts';
+import { captionRegion } from '../journey.ts';
 
 test('the workbench opens with six copies that take commits at once, and nothing in the way', async ({
   page,
@@ -8,7 +8,7 @@ test('the workbench opens with six copies that take commits at once, and nothing
   await openPage(page);
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
-  await expect(telling(page)).toContainText(/six (storage nodes|segments)/);
+  await expect(captionRegion(page)).toContainText(/six (storage nodes|segments)/);
   const { groups } = await stateWhilePlaying(page);
   expect(groups).toHaveLength(1);
   await soon.poll(async () => (await stateWhilePlaying(page)).counters.commits).toBeGreaterThan(0);
@@ -18,24 +18,24 @@ test('one press kills a node, writes go on, and it can be taken back', async ({ 
   await openPage(page);
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Storage node B2, down/ })).toBeVisible();
-  await expect(telling(page)).toContainText('Writes continue with five segments.');
-  await expect(telling(page)).toContainText(/B2 killed at/);
-  await telling(page).getByRole('button', { name: 'Undo' }).click();
+  await expect(captionRegion(page)).toContainText('Writes continue with five segments.');
+  await expect(captionRegion(page)).toContainText(/B2 killed at/);
+  await captionRegion(page).getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByRole('button', { name: /^Storage node B2, healthy/ })).toBeVisible();
 });
 
 test('in kill mode a click anywhere kills, until somebody is done', async ({ page }) => {
   await openPage(page);
   await page.keyboard.press('x');
-  await expect(telling(page)).toContainText('Click a node, instance, or AZ to kill it.');
+  await expect(captionRegion(page)).toContainText('Click a node, instance, or AZ to kill it.');
   await page
     .getByRole('button', { name: /^Storage node C1, healthy/ })
     .click({ position: { x: 20, y: 10 } });
   await expect(page.getByRole('button', { name: /^Storage node C1, down/ })).toBeVisible();
-  const done = telling(page).getByRole('button', { name: 'Done' });
+  const done = captionRegion(page).getByRole('button', { name: 'Done' });
   await expect(done).toContainText('Esc');
   await done.click();
-  await expect(telling(page)).toContainText('Writes continue with five segments.');
+  await expect(captionRegion(page)).toContainText('Writes continue with five segments.');
 });
 
 test('a power button crashes and restores', async ({ page }) => {

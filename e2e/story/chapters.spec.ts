@@ -44,7 +44,7 @@ for (const chapter of READ) {
       await expect(here).toBeVisible();
       if (step.predict) {
         const right = step.predict.choices.find((choice) => choice.right)!;
-        await tabTo(page, here.getByRole('button', { name: right.says }));
+        await tabTo(page, here.getByRole('button', { name: right.text }));
         await page.keyboard.press('Enter');
         await expect(here.getByText(filled(right.feedback))).toBeVisible();
       }
@@ -72,7 +72,7 @@ test('the story plays by itself from its first step to its last, at the pace of 
       const here = article(page, chapter, step);
       await expect(here).toBeVisible();
       await expect(here.getByRole('button', { name: 'Show me' })).toBeVisible();
-      await page.clock.fastForward(readingMs(step.say));
+      await page.clock.fastForward(readingMs(step.intro));
       await expect(here.getByText(filled(step.out))).toBeVisible();
       await page.clock.fastForward(readingMs(step.out));
     }

@@ -125,7 +125,7 @@ test.describe('on a first visit', () => {
     const first = page.getByRole('article', { name: /^Failover: / });
     await first.getByText('Terms from earlier chapters').click();
     await expect(first.getByRole('term').getByText('Volume durable LSN (VDL)')).toBeVisible();
-    await expect(first.getByText(GLOSSARY.VDL.says)).toBeVisible();
+    await expect(first.getByText(GLOSSARY.VDL.definition)).toBeVisible();
     await expectAccessible(page);
     await first.getByRole('button', { name: 'Next' }).click();
     // This step does not mark "writer" explicitly.
@@ -139,7 +139,7 @@ test.describe('on a first visit', () => {
     await page.getByRole('button', { name: 'Simple view' }).click();
     const first = page.getByRole('article', { name: 'Repairing a segment: Destroy a node' });
     await first.getByRole('button', { name: /^Terms from earlier chapters/ }).click();
-    await expect(first.getByText(GLOSSARY.segment.says)).toBeVisible();
+    await expect(first.getByText(GLOSSARY.segment.definition)).toBeVisible();
     await expectAccessible(page);
     await first.getByRole('button', { name: 'Back to the step' }).click();
     await expect(first.getByText('Does a repair start?')).toBeVisible();

@@ -11,7 +11,7 @@ import {
   stateOf,
   stateWhilePlaying,
 } from '../in-page.ts';
-import { openPanel, telling } from '../journey.ts';
+import { captionRegion, openPanel } from '../journey.ts';
 
 /** Nothing happens by itself. */
 const QUIET = { scenario: 'quiet', seed: 41, interventions: [] };
@@ -82,7 +82,7 @@ test('the next commit is exactly when one is returned, with four acknowledgement
   await page.keyboard.press('}');
   expect((await stateOf(page)).counters.commits).toBe(counters.commits + 1);
   expect(await words(page)).toMatch(/acknowledges the commit/);
-  await expect(telling(page)).toContainText('acknowledges the commit');
+  await expect(captionRegion(page)).toContainText('acknowledges the commit');
   await page.keyboard.press(',');
   expect((await stateOf(page)).counters.commits).toBe(counters.commits);
 });

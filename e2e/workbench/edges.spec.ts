@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, soon, test } from '../fixtures.ts';
 import { momentOf, openPage, openRun, rest, seek, stateWhilePlaying } from '../in-page.ts';
-import { begin, expectViewBuilt, find, go, openPanel, telling } from '../journey.ts';
+import { begin, captionRegion, expectViewBuilt, find, go, openPanel } from '../journey.ts';
 
 // What the page says where there is nothing, too little or too much to show. Bad links, storage and clipboard: bad-input.spec.ts; too new a link
 // and offline: offline.spec.ts; print: print.spec.ts.
@@ -47,12 +47,12 @@ test('writes that wait say what they wait for, with a way out', async ({ page })
   await begin(page);
   await crash(page, 'A1', 'B1', 'C1');
   await go(page, 5);
-  const waits = telling(page).getByText(
+  const waits = captionRegion(page).getByText(
     /^Writes are blocked: the write quorum needs one more segment in PG \d\.$/,
   );
   await expect(waits).toBeVisible();
   await expectAccessible(page);
-  await telling(page)
+  await captionRegion(page)
     .getByRole('button', { name: /^Restart [ABC]1/ })
     .click();
   await go(page, 2_000);
@@ -62,15 +62,17 @@ test('writes that wait say what they wait for, with a way out', async ({ page })
 test('fewer than three copies: how many records could be lost', async ({ page }) => {
   await begin(page);
   await crash(page, 'A1', 'A2', 'B1', 'B2');
-  await expect(telling(page)).toContainText(/^Writes are blocked: .* needs two more segments/);
-  await expect(telling(page)).toContainText(/\d+ redo records? (is|are) not backed up yet\./);
+  await expect(captionRegion(page)).toContainText(
+    /^Writes are blocked: .* needs two more segments/,
+  );
+  await expect(captionRegion(page)).toContainText(/\d+ redo records? (is|are) not backed up yet\./);
   await expectAccessible(page);
 });
 
 test('without any replica it says what failover would mean', async ({ page }) => {
   await begin(page);
   await crash(page, 'R1', 'R2');
-  await expect(telling(page)).toContainText(
+  await expect(captionRegion(page)).toContainText(
     'Writes continue. No read replica is left.A failover would have to create a new instance, which takes longer.',
   );
 });

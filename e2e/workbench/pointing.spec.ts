@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { VIEWS } from '../../src/app/store/views.ts';
 import { expect, test } from '../fixtures.ts';
 import { atRest, openPage, openRun, pressInTurn, rest, stateOf } from '../in-page.ts';
-import { begin, expectViewBuilt, find, onStage, openPanel, telling } from '../journey.ts';
+import { begin, captionRegion, expectViewBuilt, find, onStage, openPanel } from '../journey.ts';
 
 /** What can be pressed and is smaller than it should be. */
 const smallerThan = (page: Page, minPx: number) =>
@@ -144,7 +144,7 @@ test('keys bring what is selected close, and show all again', async ({ page }) =
 
 test('kill mode shows itself, kills by a click, and Esc leaves it', async ({ page }) => {
   await begin(page);
-  const invitation = telling(page).getByText('Click a node, instance, or AZ to kill it.');
+  const invitation = captionRegion(page).getByText('Click a node, instance, or AZ to kill it.');
   await page.keyboard.press('x');
   await expect(invitation).toBeVisible();
   // It is about the picture in sight, and brings that one back.

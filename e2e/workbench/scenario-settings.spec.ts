@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { atRest, openPage, seek, stateOf } from '../in-page.ts';
-import { find, telling } from '../journey.ts';
+import { captionRegion, find } from '../journey.ts';
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Scenario settings' });
 const applyButton = (page: Page) => dialog(page).getByRole('button', { name: 'Apply and restart' });
@@ -50,7 +50,7 @@ test('what is changed begins the run anew, travels by link, and can be taken bac
   await expect(dialog(page)).toBeHidden();
 
   // A notice that is pointed at stays.
-  const undo = telling(page).getByRole('button', { name: 'Undo' });
+  const undo = captionRegion(page).getByRole('button', { name: 'Undo' });
   await undo.hover();
 
   const { run, time, url } = await atRest(page, () => {

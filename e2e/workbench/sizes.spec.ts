@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures.ts';
 import { atRest, openPage, rest } from '../in-page.ts';
-import { begin, go, openPanel, telling } from '../journey.ts';
+import { begin, captionRegion, go, openPanel } from '../journey.ts';
 import { SIZES } from '../sizes.ts';
 
 for (const [width, height] of SIZES) {
@@ -17,7 +17,7 @@ for (const [width, height] of SIZES) {
         const button = page.getByRole('button', { name, exact: true });
         await expect(button).toBeInViewport({ ratio: 1 });
       }
-      await expect(telling(page)).toBeInViewport({ ratio: 1 });
+      await expect(captionRegion(page)).toBeInViewport({ ratio: 1 });
       await expect(page.getByRole('grid', { name: 'Cluster' })).toBeInViewport();
     });
   }
@@ -45,10 +45,10 @@ test('a phone gives its stage the room', async ({ page }) => {
   await openPanel(page, 'Inspect');
   await rest(page);
   expect((await drawing.boundingBox())!.height).toBeGreaterThan(360);
-  await expect(telling(page)).toBeInViewport({ ratio: 1 });
+  await expect(captionRegion(page)).toBeInViewport({ ratio: 1 });
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B1' }));
   await go(page, 100);
-  const helps = telling(page).getByRole('button', { name: 'Restart B1' });
+  const helps = captionRegion(page).getByRole('button', { name: 'Restart B1' });
   await expect(helps).toBeInViewport({ ratio: 1 });
   await helps.click({ trial: true });
 });
@@ -97,13 +97,13 @@ for (const [width, height] of [
         await window.redoscope!.intervene({ op: 'crash', target });
     });
     await go(page, 200);
-    const restore = telling(page).getByRole('button', { name: 'Restart A1' });
+    const restore = captionRegion(page).getByRole('button', { name: 'Restart A1' });
     await expect(restore).toBeVisible();
     await rest(page);
     const own = await restore.boundingBox();
-    const words = telling(page).getByText(/^Writes are blocked: .* needs one more segment/);
+    const words = captionRegion(page).getByText(/^Writes are blocked: .* needs one more segment/);
     const line = await words.boundingBox();
-    const room = await telling(page).boundingBox();
+    const room = await captionRegion(page).boundingBox();
     expect(line!.y).toBeGreaterThanOrEqual(room!.y);
     expect(line!.y + line!.height).toBeLessThanOrEqual(room!.y + room!.height);
     expect(line!.x + line!.width).toBeLessThanOrEqual(own!.x);
@@ -131,7 +131,7 @@ for (const [width, height] of [
     });
     // The failover has begun, and the repair is not finished.
     await go(page, 8_000);
-    await expect(telling(page)).toContainText(/^R1 cannot recover yet: .* in PG \d/);
+    await expect(captionRegion(page)).toContainText(/^R1 cannot recover yet: .* in PG \d/);
     await rest(page);
     expect(await drawing.boundingBox()).toEqual(before);
   });

@@ -1,5 +1,5 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { telling } from '../journey.ts';
+import { captionRegion } from '../journey.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -50,9 +50,9 @@ test('an Availability Zone and one node more stop writes; restoring one lets the
   await page.getByRole('button', { name: 'Kill Availability Zone C' }).click();
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
   await page.getByRole('button', { name: 'Kill B1', exact: true }).click();
-  const blocked = telling(page).getByText('the write quorum needs two more segments.');
+  const blocked = captionRegion(page).getByText('the write quorum needs two more segments.');
   await expect(blocked).toBeVisible();
-  await telling(page)
+  await captionRegion(page)
     .getByRole('button', { name: /^Restart AZ [BC]$/ })
     .click();
   // Machines take 50 ms to restart.

@@ -36,13 +36,13 @@ async function figures(folder: string, minutes: number): Promise<EngineFigures> 
     const child = spawn(process.execPath, ['--expose-gc', file, String(minutes)], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
-    let said = '';
+    let stdout = '';
     child.stdout.on('data', (part: Buffer) => {
-      said += part.toString();
+      stdout += part.toString();
     });
     child.on('error', reject);
     child.on('close', (code) => {
-      if (code === 0) resolve(JSON.parse(said) as EngineFigures);
+      if (code === 0) resolve(JSON.parse(stdout) as EngineFigures);
       else reject(new Error(`the engine's process ended with ${code}`));
     });
   });

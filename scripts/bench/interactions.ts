@@ -27,11 +27,14 @@ export async function interactions(
     await work(i);
     await page.waitForTimeout(250);
   }
-  const told = await page.evaluate(() => [
+  const reported = await page.evaluate(() => [
     ...(
       window as unknown as { readonly benchInteractions: Map<number, number> }
     ).benchInteractions.values(),
   ]);
-  const untold = Array.from({ length: Math.max(0, TIMES - told.length) }, () => MIN_REPORTED_MS);
-  return [...told, ...untold];
+  const untold = Array.from(
+    { length: Math.max(0, TIMES - reported.length) },
+    () => MIN_REPORTED_MS,
+  );
+  return [...reported, ...untold];
 }

@@ -11,13 +11,13 @@ export const linkPreview: Plugin = {
   transformIndexHtml(html, { path }) {
     const [, title = ''] = /<title>(.*?)<\/title>/s.exec(html) ?? [];
     const [, description = ''] = /name="description"\s+content="(.*?)"/s.exec(html) ?? [];
-    const told = {
+    const tags = {
       'og:title': title,
       'og:description': description,
       'og:type': 'website',
       ...whereabouts(path),
     };
-    return Object.entries(told).map(([name, content]) => ({
+    return Object.entries(tags).map(([name, content]) => ({
       tag: 'meta',
       attrs: { [name.startsWith('og:') ? 'property' : 'name']: name, content },
     }));

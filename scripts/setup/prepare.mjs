@@ -17,8 +17,8 @@ function isIn(path, folder) {
   return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }
 
-/** @param {string} program @param {string[]} words */
-function run(program, words) {
+/** @param {string} program @param {string[]} args */
+function run(program, args) {
   // Wherever Redoscope goes, what builds it belongs here.
   const env = {
     ...process.env,
@@ -27,7 +27,7 @@ function run(program, words) {
     // npm takes it for a global install alone.
     npm_config_allow_scripts: undefined,
   };
-  const { status } = spawnSync(program, words, {
+  const { status } = spawnSync(program, args, {
     cwd: root,
     env,
     stdio: 'inherit',

@@ -27,11 +27,11 @@ export function run([program = '', ...rest]) {
 }
 
 /**
- * @param {string[]} words
+ * @param {string[]} args
  * @param {string[]} asRoot a command prefix that gains root, if the process lacks it
  */
-export function aptInstall(words, asRoot = []) {
-  if (run([...asRoot, 'apt-get', 'update'])) run([...asRoot, 'apt-get', 'install', '-y', ...words]);
+export function aptInstall(args, asRoot = []) {
+  if (run([...asRoot, 'apt-get', 'update'])) run([...asRoot, 'apt-get', 'install', '-y', ...args]);
 }
 
 /**

@@ -24,7 +24,7 @@ describe('a cold open', () => {
       'first-write',
     ]);
     expect(summary.view?.counters.commits).toBeGreaterThan(0);
-    expect(summary.told.length).toBeGreaterThan(10);
+    expect(summary.eventRows.length).toBeGreaterThan(10);
     expect(summary.sentence).not.toBe('');
   });
 
@@ -65,18 +65,18 @@ describe('the summary', () => {
     const { app, frames } = await openedApp();
     frames.pass(4_000);
     app.player.seek({ timeUs: 1_500, n: 0 });
-    const { told } = app.store.getState().summary;
-    expect(told.some(({ future }) => future)).toBe(true);
-    for (const { future, position } of told) expect(future).toBe(position.timeUs >= 1_500);
+    const { eventRows } = app.store.getState().summary;
+    expect(eventRows.some(({ future }) => future)).toBe(true);
+    for (const { future, position } of eventRows) expect(future).toBe(position.timeUs >= 1_500);
   });
 
   it('shows only what passes the filter', async () => {
     const { app, frames } = await openedApp();
     frames.pass(4_000);
     app.store.getState().setFilter({ text: 'commit' });
-    const { told } = app.store.getState().summary;
-    expect(told.length).toBeGreaterThan(0);
-    for (const { sentence } of told) expect(sentence.toLowerCase()).toContain('commit');
+    const { eventRows } = app.store.getState().summary;
+    expect(eventRows.length).toBeGreaterThan(0);
+    for (const { sentence } of eventRows) expect(sentence.toLowerCase()).toContain('commit');
   });
 });
 
@@ -85,7 +85,7 @@ describe('who the writer is', () => {
     const { app, api } = await testApp();
     await api.open('failover');
     await api.seek(2_000_000);
-    const told = () => app.store.getState().summary.told.map(({ sentence }) => sentence);
+    const told = () => app.store.getState().summary.eventRows.map(({ sentence }) => sentence);
     expect(app.player.view().endpoint.writer).toBe('R1');
     expect(told().some((sentence) => sentence.startsWith('Writer R1 '))).toBe(true);
     // Of what happened long before there is only what changed the cluster, by the names of that time.
@@ -222,19 +222,20 @@ describe('SQL typed by a person', () => {
 
 describe('screen readers', () => {
   it('hear at most one sentence in four seconds while it plays', async () => {
-    const { app, frames, said } = await testApp();
+    const { app, frames, announcements } = await testApp();
     app.player.setRate(5_000);
     app.player.play();
     frames.pass(20_000);
-    expect(said.length).toBeGreaterThan(2);
-    expect(said.length).toBeLessThanOrEqual(6);
-    for (const sentence of said) expect(sentence).toMatch(/^Simulation: \d+ commits?\. PG \d/);
+    expect(announcements.length).toBeGreaterThan(2);
+    expect(announcements.length).toBeLessThanOrEqual(6);
+    for (const sentence of announcements)
+      expect(sentence).toMatch(/^Simulation: \d+ commits?\. PG \d/);
   });
 
   it('hear a step at once', async () => {
-    const { app, said } = await testApp();
+    const { app, announcements } = await testApp();
     app.player.step('beat', 1);
     app.player.finishStep();
-    expect(said).toHaveLength(1);
+    expect(announcements).toHaveLength(1);
   });
 });

@@ -59,7 +59,7 @@ interface TestApp {
   readonly api: ConsoleApi;
   readonly frames: HandFrames;
   readonly address: HandAddress;
-  readonly said: string[];
+  readonly announcements: string[];
   readonly focused: string[];
 }
 
@@ -94,7 +94,7 @@ export async function openedApp({
   address.hash = hash;
   address.run = run;
   const focused: string[] = [];
-  const said: string[] = [];
+  const announcements: string[] = [];
   const kept = new Map<string, string>();
   const app = createApp({
     frames,
@@ -114,10 +114,10 @@ export async function openedApp({
     target: {},
     version: '0.0.0',
   });
-  app.listen((sentence) => said.push(sentence));
+  app.listen((sentence) => announcements.push(sentence));
   early?.(app);
   await app.start();
   // It is fetched behind the page's back, and no test may be over before it is there.
   await import('./reading/run-checker.ts');
-  return { app, api: app.api.api, frames, address, said, focused };
+  return { app, api: app.api.api, frames, address, announcements, focused };
 }

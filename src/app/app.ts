@@ -6,7 +6,7 @@ import { dropStaleDescription } from './browser/description.ts';
 import { leadFocus } from './browser/focus.ts';
 import { inspectSelected } from './browser/inspect-selected.ts';
 import { openToolsWhenNeeded } from './browser/needs-tools.ts';
-import { tellNotKept } from './browser/not-kept.ts';
+import { warnWhenSettingsNotSaved } from './browser/not-kept.ts';
 import type { Frames } from './clock/frames.ts';
 import type { Command, Shell } from './commands/command.ts';
 import { createCommands } from './commands/commands.ts';
@@ -67,7 +67,7 @@ export interface AppParts {
   /** Calls back with each sentence for the status region; returns what stops it. */
   listen(listener: (sentence: string) => void): () => void;
   /** A sentence for the status region. */
-  say(sentence: string): void;
+  announce(sentence: string): void;
   reducedMotion(): boolean;
   /** Opens what the address says. Comes true when links and words are there, which the first picture does without. */
   start(): Promise<void>;
@@ -87,7 +87,7 @@ const NOTHING_AHEAD: Readonly<Record<Grain, string>> = {
 /** Sentences for screen readers, from whoever has one to whoever shows it. */
 class Voice {
   readonly #listeners = new Set<(sentence: string) => void>();
-  readonly say = (sentence: string): void => {
+  readonly announce = (sentence: string): void => {
     for (const listener of this.#listeners) listener(sentence);
   };
   readonly listen = (listener: (sentence: string) => void): (() => void) => {
@@ -111,7 +111,7 @@ export function createApp(
   const store = createAppStore(settingsStorage(platform.storage));
   openToolsWhenNeeded(store);
   inspectSelected(store);
-  tellNotKept(store);
+  warnWhenSettingsNotSaved(store);
   const { player, frames, stats } = playing;
   const voice = new Voice();
   const reducedMotion = (): boolean => {
@@ -128,25 +128,25 @@ export function createApp(
     frames,
     verdict,
     reducedMotion,
-    say: voice.say,
+    announce: voice.announce,
   });
   const asking = new Asking({ player, store, reducedMotion });
   const links = new LinkSync({ player, store, frames, story, asking, address: platform.address });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseLater });
-  const foresight = new Foresight({ player, store, frames, say: voice.say });
+  const foresight = new Foresight({ player, store, frames, announce: voice.announce });
   playing.surround({
     scenarios: () => PRESETS,
     reducedMotion,
     pauseAt: () => any(pauseAt(player, store, feed), story.pauseTest()),
     guided: () => !asking.isPaced() && isGuided(store, player),
     computed: () => track.track(),
-    say: actDone,
+    describeAct: actDone,
     nothingAhead: (grain) => store.getState().toast(NOTHING_AHEAD[grain], { tone: 'problem' }),
   });
   feed.onRefresh(() => sqlRunner.refresh());
   feed.onRefresh(() => leadFocus(player, store));
   feed.onRefresh(() => dropStaleDescription(player, store));
-  feed.onRefresh(announcer({ player, store, frames, feed, say: voice.say }));
+  feed.onRefresh(announcer({ player, store, frames, feed, say: voice.announce }));
   // What came of a step is more than the event that it came with, and the last word is what is heard.
   feed.onRefresh(() => story.refresh());
   let setLoaded = (): void => {};
@@ -156,7 +156,7 @@ export function createApp(
   const shell: Shell = {
     ...platform.focus,
     ...platform.page,
-    say: voice.say,
+    announce: voice.announce,
     copyLink: () => links.copyLinkHere(),
   };
   const { target, version } = platform;
@@ -175,7 +175,7 @@ export function createApp(
     frames,
     reducedMotion,
     listen: voice.listen,
-    say: voice.say,
+    announce: voice.announce,
     commands: createCommands({ player, store, shell, story }),
     api,
     start: async () => {
@@ -232,7 +232,7 @@ function pauseAt(
   const passes = passing(filter, { selection, followedTxn });
   return pauseTest(pauseOn, {
     view: () => player.view(),
-    passesFilter: (event) => !isOpenFilter(filter) && feed.teller.rows(event).some(passes),
+    passesFilter: (event) => !isOpenFilter(filter) && feed.narrator.rows(event).some(passes),
   });
 }
 
@@ -256,21 +256,21 @@ interface AnnouncerParts {
 /** Says what the announcer finds worth saying, at each refresh of the summary. */
 function announcer({ player, store, frames, feed, say }: AnnouncerParts): () => void {
   const present = (): AnnouncedMoment => {
-    const told = feed.teller.present(player);
+    const caption = feed.narrator.present(player);
     return {
       nowMs: frames.now(),
       state: player.state(),
       count: player.count(),
       view: player.view(),
-      sentence: told?.sentence ?? '',
-      beat: told !== null && told.beat !== null,
+      sentence: caption?.sentence ?? '',
+      beat: caption !== null && caption.beat !== null,
     };
   };
   let memory = freshMemory(present());
   return () => {
     const { verbosity } = store.getState().settings;
-    const said = announce(memory, present(), verbosity);
-    memory = said.memory;
-    if (said.say !== null) say(said.say);
+    const result = announce(memory, present(), verbosity);
+    memory = result.memory;
+    if (result.message !== null) say(result.message);
   };
 }

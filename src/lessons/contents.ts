@@ -31,4 +31,4 @@ export const LIST_TITLES = {
 } as const;
 
 /** Introduces the list of misconceptions. */
-export const CORRECTIONS_SAY = `${CORRECTIONS.length} claims about Aurora that are false or only partly true, each with the facts and a run that shows them.`;
+export const MISCONCEPTIONS_INTRO = `${CORRECTIONS.length} claims about Aurora that are false or only partly true, each with the facts and a run that shows them.`;

@@ -3,7 +3,7 @@ import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { beatOf } from '../sim/aurora/narration/beats.ts';
 import { narrate } from '../sim/aurora/narration/narrate.ts';
-import type { Lookups, Told } from '../sim/aurora/narration/told.ts';
+import type { Lookups, NarrationLine } from '../sim/aurora/narration/told.ts';
 import { hostOfSegment, WRITER } from '../sim/aurora/volume/topology.ts';
 import { groupOf } from '../sim/database/pages/layout.ts';
 import { millis, START, afterAll as wholeMicrosecond } from '../sim/engine/time.ts';
@@ -44,7 +44,7 @@ function simEvents(): readonly AuroraEvent[] {
 describe('the story of a run with every kind of fault', () => {
   const events = simEvents();
   const stories = events.map((event) => narrate(event, lookups));
-  const told: readonly Told[] = stories.flat();
+  const told: readonly NarrationLine[] = stories.flat();
 
   it('has a line for every event, each short enough and each complete', () => {
     expect(stories.filter((story) => story.length === 0)).toEqual([]);

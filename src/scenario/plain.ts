@@ -27,7 +27,7 @@ const FORBIDDEN: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'pro
  */
 export function difference(base: unknown, value: unknown): unknown {
   if (!isRecord(base) || !isRecord(value)) {
-    return saysSame(base, value) ? undefined : value;
+    return deepEqual(base, value) ? undefined : value;
   }
   const changed = Object.keys(value)
     .map((key) => [key, difference(base[key], value[key])] as const)
@@ -36,12 +36,12 @@ export function difference(base: unknown, value: unknown): unknown {
 }
 
 /** Whether two plain values say the same, in whatever order their fields were written. */
-export function saysSame(one: unknown, other: unknown): boolean {
+export function deepEqual(one: unknown, other: unknown): boolean {
   if (Array.isArray(one) && Array.isArray(other))
-    return one.length === other.length && one.every((each, i) => saysSame(each, other[i]));
+    return one.length === other.length && one.every((each, i) => deepEqual(each, other[i]));
   if (!isRecord(one) || !isRecord(other)) return one === other;
   const keys = new Set([...Object.keys(one), ...Object.keys(other)]);
-  return [...keys].every((key) => saysSame(one[key], other[key]));
+  return [...keys].every((key) => deepEqual(one[key], other[key]));
 }
 
 /** `base` with the changes that `difference` found. The result has no key that could reach a prototype. */

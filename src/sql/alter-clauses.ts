@@ -24,9 +24,9 @@ export function alterClauses(text: string): Clauses | null {
     const verb = ADD.exec(mask.slice(from, to))?.[0] ?? '';
     const start = from + verb.length;
     for (const part of listed(mask, [start, to])) {
-      const words = mask.slice(...part);
-      if (verb === '' || NO_COLUMN.test(words))
-        others.push(`${verb} ${words}`.replace(/\s+/g, ' ').trim());
+      const clause = mask.slice(...part);
+      if (verb === '' || NO_COLUMN.test(clause))
+        others.push(`${verb} ${clause}`.replace(/\s+/g, ' ').trim());
       else additions.push(only(text, [[0, head], [from, start], part]));
     }
   }

@@ -90,7 +90,7 @@ const FEATURES: Readonly<Record<string, readonly [feature: string, instead: stri
  */
 export function onlyFields(node: Node, understood: readonly string[]): void {
   for (const [field, value] of Object.entries(node)) {
-    if (field === 'parentheses' || understood.includes(field) || saysNothing(value)) continue;
+    if (field === 'parentheses' || understood.includes(field) || isEmptyValue(value)) continue;
     const [feature, instead] = FEATURES[field] ?? [plainName(field), 'leave it out'];
     unsupported(feature, instead);
   }
@@ -98,8 +98,8 @@ export function onlyFields(node: Node, understood: readonly string[]): void {
 
 const plainName = (field: string): string => field.replaceAll('_', ' ').trim().toUpperCase();
 
-function saysNothing(value: unknown): boolean {
+function isEmptyValue(value: unknown): boolean {
   if (value === null || value === undefined || value === '' || value === false) return true;
-  if (Array.isArray(value)) return value.every(saysNothing);
-  return isNode(value) && Object.entries(value).every(([, part]) => saysNothing(part));
+  if (Array.isArray(value)) return value.every(isEmptyValue);
+  return isNode(value) && Object.entries(value).every(([, part]) => isEmptyValue(part));
 }

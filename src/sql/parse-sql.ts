@@ -54,7 +54,9 @@ function parse(parser: SqlParser, text: string): Result<readonly unknown[]> {
     return ok(treesOf(parser, text));
   } catch (error) {
     return (
-      explainedChange(parser, text) ?? inOtherWords(parser, text) ?? err(syntaxProblem(text, error))
+      explainedChange(parser, text) ??
+      parseRewritten(parser, text) ??
+      err(syntaxProblem(text, error))
     );
   }
 }
@@ -63,7 +65,7 @@ function parse(parser: SqlParser, text: string): Result<readonly unknown[]> {
 function eachAlone(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
   const all = sqlPieces(text);
   const pieces = all.filter((piece) => !isNeedless(piece, all));
-  const isAlone = ({ words, text: own }: SqlPiece) => isPlain(words) || alterClauses(own);
+  const isAlone = ({ normalized, text: own }: SqlPiece) => isPlain(normalized) || alterClauses(own);
   if (pieces.length === all.length && !pieces.some(isAlone)) return null;
   if (pieces.length === 0) return err(NOTHING_NEEDED);
   const trees: unknown[] = [];
@@ -72,8 +74,8 @@ function eachAlone(parser: SqlParser, text: string): Result<readonly unknown[]> 
       trees.push(PASSED_OVER);
       continue;
     }
-    const parsed = isPlain(piece.words)
-      ? ok([{ type: 'plain', words: piece.words }])
+    const parsed = isPlain(piece.normalized)
+      ? ok([{ type: 'plain', words: piece.normalized }])
       : (clauseByClause(parser, piece.text) ?? parse(parser, piece.text));
     if (!parsed.ok) return parsed;
     trees.push(...parsed.value);
@@ -109,7 +111,7 @@ function explainedChange(parser: SqlParser, text: string): Result<readonly unkno
 }
 
 /** The text in words that the parser knows, if it has any that it does not; null when that is no help. */
-function inOtherWords(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
+function parseRewritten(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
   const other = rewritten(text);
   if (other === text) return null;
   try {

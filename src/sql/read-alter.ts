@@ -38,7 +38,7 @@ const CAUSES: readonly (readonly [begins: RegExp, cause: string])[] = [
 /** ALTER TABLE, of which each added column has been parsed alone: see `alterClauses`. */
 export function readAlter(node: Node): AlterTable {
   const others = Array.isArray(node['others']) ? node['others'].map(String) : [];
-  const refused = others.find((words) => !GRANTED.test(words));
+  const refused = others.find((clause) => !GRANTED.test(clause));
   if (refused !== undefined) return refuseClause(refused);
   const additions = childrenIn(node, 'additions');
   const [first] = additions;
@@ -49,12 +49,12 @@ export function readAlter(node: Node): AlterTable {
   return { kind: 'alter-table', name: readTable(first, 'table'), add };
 }
 
-function refuseClause(words: string): never {
+function refuseClause(clause: string): never {
   for (const [begins, cause] of CAUSES) {
-    const what = begins.exec(words)?.[0];
+    const what = begins.exec(clause)?.[0];
     if (what !== undefined) unsupported(`ALTER TABLE … ${what.toUpperCase()}`, cause);
   }
-  const word = /^\w+/.exec(words)?.[0];
+  const word = /^\w+/.exec(clause)?.[0];
   return refuseSql(
     `ALTER TABLE expects ADD after the table’s name and after each comma${word ? `, not “${word}”` : ''}: write ADD COLUMN with a name and a type.`,
   );

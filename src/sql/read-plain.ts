@@ -72,7 +72,7 @@ const PLAIN: readonly (readonly [pattern: string, read: (found: Groups) => State
   ],
 ];
 
-const READERS = PLAIN.map(([words, read]) => ({ words: new RegExp(`^${words}$`, 'is'), read }));
+const READERS = PLAIN.map(([words, read]) => ({ regex: new RegExp(`^${words}$`, 'is'), read }));
 
 const tableName = (database: string | undefined, table: string | undefined): TableName => ({
   database: database === undefined ? null : plainName(database),
@@ -116,16 +116,16 @@ const REFUSED = INSTEAD.map(([begins, instead]) => ({
 }));
 
 /** Whether a statement is read by its words, or refused by them, without the parser. */
-export const isPlain = (words: string): boolean =>
-  READERS.some((reader) => reader.words.test(words)) ||
-  REFUSED.some(({ begins }) => begins.test(words));
+export const isPlain = (sql: string): boolean =>
+  READERS.some((reader) => reader.regex.test(sql)) ||
+  REFUSED.some(({ begins }) => begins.test(sql));
 
-export function readPlain(words: string): Statement {
+export function readPlain(sql: string): Statement {
   for (const reader of READERS) {
-    const found = reader.words.exec(words);
+    const found = reader.regex.exec(sql);
     if (found !== null) return reader.read(found.slice(1));
   }
-  const refused = REFUSED.find(({ begins }) => begins.test(words));
-  const what = refused?.begins.exec(words)?.[0].toUpperCase() ?? 'This statement';
+  const refused = REFUSED.find(({ begins }) => begins.test(sql));
+  const what = refused?.begins.exec(sql)?.[0].toUpperCase() ?? 'This statement';
   return unsupported(what, refused?.instead ?? 'leave it out');
 }

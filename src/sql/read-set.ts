@@ -17,16 +17,16 @@ const ASSIGNMENT =
   /^(@@)?(?:(session|local|global|persist)[ .])?([\w$]+) ?:?= ?(?:(['"])([^'"]*)\4|([\w.+-]+))$/i;
 
 /** What follows SET. */
-export function readSet(words: string): Statement {
-  const [, of, level, mode] = TRANSACTION.exec(words) ?? [];
+export function readSet(sql: string): Statement {
+  const [, of, level, mode] = TRANSACTION.exec(sql) ?? [];
   if (mode)
     return unsupported(
       `SET TRANSACTION ${mode.toUpperCase()}`,
       'use START TRANSACTION with READ ONLY or READ WRITE',
     );
   if (level) return readIsolation(/session|local/i.test(of ?? ''), level.replace(' ', '-'));
-  if (/^@[^@]/.test(words)) return unsupported('A user variable', 'use a literal value');
-  return readAssignment(ASSIGNMENT.exec(words) ?? []);
+  if (/^@[^@]/.test(sql)) return unsupported('A user variable', 'use a literal value');
+  return readAssignment(ASSIGNMENT.exec(sql) ?? []);
 }
 
 /** What DEFAULT stands for. */

@@ -25,13 +25,13 @@ const SECONDS: Readonly<Record<string, number>> = {
 };
 
 /** What follows ALTER SYSTEM: Aurora's fault injection queries. */
-export function readAlterSystem(words: string): Statement {
-  const crash = CRASH.exec(words);
+export function readAlterSystem(sql: string): Statement {
+  const crash = CRASH.exec(sql);
   if (crash) {
     const what = (['dispatcher', 'node'] as const).find((each) => each === crash[1]?.toLowerCase());
     return { kind: 'system', does: 'crash', what: what ?? 'instance' };
   }
-  const [, percent, what = '', quantity, unit = ''] = SIMULATE.exec(words) ?? [];
+  const [, percent, what = '', quantity, unit = ''] = SIMULATE.exec(sql) ?? [];
   const fault =
     readFault(what) ?? refuseSql(`This is not an Aurora fault injection query. ${FAULTS}.`);
   if (Number(percent) > 100) return refuseSql('The failure rate cannot exceed 100 PERCENT.');
@@ -42,17 +42,17 @@ export function readAlterSystem(words: string): Statement {
   return { kind: 'system', does: 'simulate', fault, ppm, seconds };
 }
 
-function readFault(words: string): Simulated | null {
-  const replica = REPLICA.exec(words);
+function readFault(sql: string): Simulated | null {
+  const replica = REPLICA.exec(sql);
   if (replica)
     return { is: 'replica-failure', replica: replica[2] ? readName(replica[2], 'replica') : null };
-  return readDiskFault(words);
+  return readDiskFault(sql);
 }
 
-function readDiskFault(words: string): Simulated | null {
-  const [where = '', of, index] = IN.exec(words) ?? [];
+function readDiskFault(sql: string): Simulated | null {
+  const [where = '', of, index] = IN.exec(sql) ?? [];
   const disks: Disks = of ? { of: /disk/i.test(of) ? 'disk' : 'node', index: Number(index) } : null;
-  const rest = words.replace(where, '');
+  const rest = sql.replace(where, '');
   if (/^disk failure$/i.test(rest)) return { is: 'disk-failure', in: disks };
   const [fromMs, toMs] = CONGESTION.exec(rest)?.slice(1).map(Number) ?? [];
   if (fromMs === undefined || toMs === undefined) return null;

@@ -4,7 +4,7 @@ import { blanked, masked } from './text/pieces.ts';
 export const SAME_AS = '<@';
 
 /** Quoted text and comments, which stay as they are, and what is looked for. */
-const WORDS =
+const REWRITE_PATTERN =
   /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`|--[^\n]*|#[^\n]*|\/\*.*?\*\/|<=>|(?<![\w`.])\.\d|(?<=\)\s*|\b(?:into|insert)\s+(?!into\b)\S+\s+)value(?=\s*\()|(?:\(\s*\)\s*)?\bvalues\s*\(\s*\)|\b(?:for\s+share\b|default(?=\s*(?:[,);]|$|where\b))|(?:bool|serial)(?=\s*(?:[,)]|$)|\s+[a-z]))/gis;
 
 /** Stands for DEFAULT where a value may stand. */
@@ -19,10 +19,10 @@ const OTHERWISE: Readonly<Record<string, string>> = {
   serial: 'bigint unsigned not null auto_increment unique',
 };
 
-function otherwise(word: string): string {
-  if (word.startsWith('.')) return `0${word}`;
-  if (/^[(v].*\)$/is.test(word)) return `values (\`${DEFAULT_VALUE}\`)`;
-  return OTHERWISE[word.toLowerCase().replace(/\s+/, ' ')] ?? word;
+function otherwise(token: string): string {
+  if (token.startsWith('.')) return `0${token}`;
+  if (/^[(v].*\)$/is.test(token)) return `values (\`${DEFAULT_VALUE}\`)`;
+  return OTHERWISE[token.toLowerCase().replace(/\s+/, ' ')] ?? token;
 }
 
 /** `VALUES (…) AS new ON DUPLICATE KEY UPDATE n = new.n` as it was written before MySQL 8.0.19. */
@@ -43,4 +43,5 @@ function withoutRowAlias(text: string): string {
  * The text in words that the parser knows, where MySQL has others. Where it can be it is as long as before, so that
  * problems are found at their places.
  */
-export const rewritten = (text: string): string => withoutRowAlias(text).replace(WORDS, otherwise);
+export const rewritten = (text: string): string =>
+  withoutRowAlias(text).replace(REWRITE_PATTERN, otherwise);

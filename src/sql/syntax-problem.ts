@@ -20,7 +20,7 @@ export function syntaxProblem(text: string, error: unknown, parsed = text): stri
   const stop = offsetOf(parsed, error);
   // What follows the place is mostly as it was typed.
   const offset = stop === null ? null : Math.max(0, stop + text.length - parsed.length);
-  const verb = firstWord(text, offset ?? 0);
+  const verb = statementVerbAt(text, offset ?? 0);
   if (OTHER_VERBS.has(verb.toLowerCase())) {
     return `${verb.toUpperCase()} is not supported in Redoscope: use ${SUPPORTED}.`;
   }
@@ -60,7 +60,7 @@ function problemWithoutPlace(error: unknown): string {
 }
 
 /** The word that the statement around an offset begins with. */
-function firstWord(text: string, offset: number): string {
+function statementVerbAt(text: string, offset: number): string {
   const statement = text.slice(text.slice(0, offset).lastIndexOf(';') + 1);
   return /^\s*([a-z_]+)/i.exec(statement)?.[1] ?? '';
 }

@@ -13,11 +13,12 @@ import {
 import { waitsForReplicas } from './invariants/twin.ts';
 
 /** When an instance had the volume open in the epoch after the first; in milliseconds. */
-const openedMs = ({ trial }: Played): number => (trial.told('volume-opened')[0]?.atUs ?? 0) / 1_000;
+const openedMs = ({ trial }: Played): number =>
+  (trial.notesOf('volume-opened')[0]?.atUs ?? 0) / 1_000;
 
 /** Nobody but the writer of the newest epoch commits what the recovery did not find. */
 function onlyNewest(played: Played): void {
-  const [points] = played.trial.told('recovery-points');
+  const [points] = played.trial.notesOf('recovery-points');
   const late = played.commits.filter(({ by, lsn }) => by === 'W' && lsn > (points?.vdl ?? 0));
   expect(points?.instance).toBe('R1');
   expect(late).toEqual([]);
@@ -62,11 +63,11 @@ export const INSTANCE_ROWS: readonly Row[] = [
     untilMs: 250,
     claims: {
       'replicas go on at the VDL that they had': ({ trial }) => {
-        const views = within(trial.told('read-view'), BROKEN + 20, 250);
+        const views = within(trial.notesOf('read-view'), BROKEN + 20, 250);
         expect(views).toEqual([]);
       },
       'everything acknowledged is found by each recovery': ({ trial, commits }) => {
-        const found = trial.told('recovery-points');
+        const found = trial.notesOf('recovery-points');
         expect(found.length).toBeGreaterThan(0);
         for (const { atUs, vdl } of found)
           for (const commit of commits.filter((each) => each.atUs < atUs))
@@ -90,7 +91,7 @@ export const INSTANCE_ROWS: readonly Row[] = [
     untilMs: 300,
     claims: {
       'it is fenced when another takes over, and commits nothing more': (played) => {
-        expect(played.trial.told('fenced').map(({ instance }) => instance)).toEqual(['W']);
+        expect(played.trial.notesOf('fenced').map(({ instance }) => instance)).toEqual(['W']);
         onlyNewest(played);
       },
     },
@@ -116,11 +117,11 @@ export const INSTANCE_ROWS: readonly Row[] = [
     claims: {
       'only the newest epoch commits, and the other is shut out': (played) => {
         onlyNewest(played);
-        expect(played.trial.told('fenced').map(({ instance }) => instance)).toEqual(['W']);
+        expect(played.trial.notesOf('fenced').map(({ instance }) => instance)).toEqual(['W']);
       },
       'one that hears nobody goes on issuing, in vain': ({ trial }, seed) => {
         if (seed % 3 !== 0) return;
-        expect(trial.told('refused').some(({ sender }) => sender === 'W')).toBe(true);
+        expect(trial.notesOf('refused').some(({ sender }) => sender === 'W')).toBe(true);
       },
     },
   },
@@ -171,8 +172,8 @@ export const INSTANCE_ROWS: readonly Row[] = [
     reads: 'go on',
     claims: {
       'no membership changes and nothing grows meanwhile, and both do afterwards': ({ trial }) => {
-        expect(within(trial.told('membership'), 0, FAULT_END_MS)).toEqual([]);
-        expect(within(trial.told('group-founded'), 0, FAULT_END_MS)).toEqual([]);
+        expect(within(trial.notesOf('membership'), 0, FAULT_END_MS)).toEqual([]);
+        expect(within(trial.notesOf('group-founded'), 0, FAULT_END_MS)).toEqual([]);
       },
     },
   },

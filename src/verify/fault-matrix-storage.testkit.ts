@@ -57,8 +57,8 @@ export const STORAGE_ROWS: readonly Row[] = [
     reads: 'go on',
     claims: {
       'gossip fills the holes': ({ trial }) => {
-        expect(trial.told('gap-found').length).toBeGreaterThan(5);
-        expect(trial.told('gossip-filled').length).toBeGreaterThan(5);
+        expect(trial.notesOf('gap-found').length).toBeGreaterThan(5);
+        expect(trial.notesOf('gossip-filled').length).toBeGreaterThan(5);
       },
     },
   },
@@ -74,10 +74,10 @@ export const STORAGE_ROWS: readonly Row[] = [
     claims: {
       'what was acknowledged is on disk when they are back': ({ trial }, seed) => {
         const [slot = 'a'] = ['a', 'b', 'd'][seed % 3] ?? 'a';
-        const acked = trial.told('acked').filter(({ segment }) => segment === `0/${slot}`);
+        const acked = trial.notesOf('acked').filter(({ segment }) => segment === `0/${slot}`);
         const promised = within(acked, 0, FAULT_END_MS).at(-1)?.scl ?? 0;
         const first = trial
-          .told('persisted')
+          .notesOf('persisted')
           .find(({ segment, atUs }) => segment === `0/${slot}` && atUs > FAULT_END_MS * 1_000);
         expect(promised).toBeGreaterThan(1_000);
         expect(first?.sclFrom).toBeGreaterThanOrEqual(promised);
@@ -104,9 +104,9 @@ export const STORAGE_ROWS: readonly Row[] = [
     claims: {
       'each is replaced by a filled one': ({ trial }, seed) => {
         const lost = [...(['c', 'cf', 'ab'][seed % 3] ?? 'c')].map((slot) => `0/${slot}`);
-        const taken = trial.told('membership').filter(({ step }) => step === 'forward');
+        const taken = trial.notesOf('membership').filter(({ step }) => step === 'forward');
         expect(taken.map(({ instead }) => instead).toSorted()).toEqual(lost);
-        expect(trial.told('hydrated')).toHaveLength(lost.length);
+        expect(trial.notesOf('hydrated')).toHaveLength(lost.length);
         const { members = [] } = trial.writer.groups.at(0) ?? {};
         expect(members).toHaveLength(6);
         expect(members.filter((segment) => lost.includes(segment))).toEqual([]);
@@ -124,7 +124,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     reads: 'go on',
     claims: {
       'each commit has the acknowledgement of all four that are left': (played) => {
-        const acked = played.trial.told('acked');
+        const acked = played.trial.notesOf('acked');
         for (const { lsn, atUs } of played.committed()) {
           const by = acked.filter((ack) => ack.scl >= lsn && ack.atUs <= atUs);
           expect([...new Set(by.map(({ segment }) => segment))].toSorted()).toEqual(
@@ -149,7 +149,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     quietMs: 2_200,
     claims: {
       'repair brings writes back before anything else does': (played) => {
-        const [filled] = played.trial.told('hydrated');
+        const [filled] = played.trial.notesOf('hydrated');
         expect(filled?.segment).toMatch(/^0\/[g-z]@A/);
         const filledMs = (filled?.atUs ?? 0) / 1_000;
         expect(played.committed(BROKEN + 20, filledMs)).toEqual([]);
@@ -175,7 +175,7 @@ export const STORAGE_ROWS: readonly Row[] = [
       'commits that were answered are lost': (played) => expectLost(played, 'bdf'),
       'nobody pretends to have them': ({ trial }) => {
         expect(trial.stateOf('W')).toBe('recovering › polling');
-        expect(trial.told('volume-opened')).toEqual([]);
+        expect(trial.notesOf('volume-opened')).toEqual([]);
       },
     },
   },
@@ -198,11 +198,11 @@ export const STORAGE_ROWS: readonly Row[] = [
       'commits that were answered are lost': (played) => expectLost(played, 'ef'),
       'nobody pretends to have them': ({ trial }) => {
         expect(trial.stateOf('W')).toBe('recovering › polling');
-        expect(trial.told('volume-opened')).toEqual([]);
+        expect(trial.notesOf('volume-opened')).toEqual([]);
       },
       'the backup has the volume as of a moment before': ({ trial, commits, checker }) => {
         trial.to(2_000);
-        const [restored] = trial.told('volume-restored');
+        const [restored] = trial.notesOf('volume-restored');
         expect(restored?.lsn).toBeGreaterThan(1_020);
         expect(restored?.lsn).toBeLessThanOrEqual(commits.at(-1)?.lsn ?? 0);
         expect(checker.violations).toEqual([]);
@@ -225,7 +225,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     fromMs: 230,
     claims: {
       'nobody can recover until they are back': ({ trial }) => {
-        const [opened] = trial.told('volume-opened');
+        const [opened] = trial.notesOf('volume-opened');
         expect(opened?.atUs).toBeGreaterThan(FAULT_END_MS * 1_000);
       },
     },
@@ -254,10 +254,10 @@ export const STORAGE_ROWS: readonly Row[] = [
     claims: {
       'each is found by its sum and made good from a peer': ({ trial }) => {
         const name = ({ segment, page }: { segment: string; page: number }) => `${segment} ${page}`;
-        const damaged = trial.told('block-damaged').map(name);
+        const damaged = trial.notesOf('block-damaged').map(name);
         expect(damaged.length).toBeGreaterThan(10);
-        const found = new Set(trial.told('block-bad').map(name));
-        const repaired = new Set(trial.told('block-repaired').map(name));
+        const found = new Set(trial.notesOf('block-bad').map(name));
+        const repaired = new Set(trial.notesOf('block-repaired').map(name));
         expect([...found].filter((each) => !repaired.has(each))).toEqual([]);
         expect(found.size).toBeGreaterThan(damaged.length / 2);
       },

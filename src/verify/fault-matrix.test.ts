@@ -27,9 +27,9 @@ function expectWrites({ writes, isFinal }: Row, played: Played): void {
 }
 
 function expectReads({ reads }: Row, played: Played): void {
-  const { asked, told } = played.answered;
-  if (reads === 'go on') expect(told).toBe(asked);
-  if (reads === 'from caches') expect(told).toBeGreaterThan(0);
+  const { asked, succeeded } = played.answered;
+  if (reads === 'go on') expect(succeeded).toBe(asked);
+  if (reads === 'from caches') expect(succeeded).toBeGreaterThan(0);
   expect(played.admitted.length > 0).toBe(reads === 'go on');
 }
 

@@ -4,7 +4,7 @@ import {
   type Changes,
   config,
   sql,
-  type Told,
+  type TimestampedNote,
   Trial,
 } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
@@ -156,24 +156,24 @@ export class Played {
   }
 
   /** How many SELECTs were sent while it was broken, and how many of them had their rows before the end. */
-  get answered(): { readonly asked: number; readonly told: number } {
-    const told = within(this.trial.told('replied'), this.fromMs, this.untilMs);
-    const sessions = new Set(told.filter(({ rows }) => rows >= 2).map(({ session }) => session));
+  get answered(): { readonly asked: number; readonly succeeded: number } {
+    const replies = within(this.trial.notesOf('replied'), this.fromMs, this.untilMs);
+    const sessions = new Set(replies.filter(({ rows }) => rows >= 2).map(({ session }) => session));
     const asked = reads(['W']).flatMap(({ at: { timeUs } }, n) => {
       const isIn = timeUs >= millis(this.fromMs) && timeUs < millis(this.untilMs - READ_EVERY);
       return isIn ? [FIRST_READER + n] : [];
     });
-    return { asked: asked.length, told: asked.filter((each) => sessions.has(each)).length };
+    return { asked: asked.length, succeeded: asked.filter((each) => sessions.has(each)).length };
   }
 
   /** Pages that came from storage while it was broken. */
-  get admitted(): readonly Told<'page-admitted'>[] {
-    return within(this.trial.told('page-admitted'), this.fromMs, this.untilMs);
+  get admitted(): readonly TimestampedNote<'page-admitted'>[] {
+    return within(this.trial.notesOf('page-admitted'), this.fromMs, this.untilMs);
   }
 }
 
 export const within = <T extends { readonly atUs: Micros }>(
-  told: readonly T[],
+  items: readonly T[],
   fromMs: number,
   toMs: number,
-): readonly T[] => told.filter(({ atUs }) => atUs > millis(fromMs) && atUs <= millis(toMs));
+): readonly T[] => items.filter(({ atUs }) => atUs > millis(fromMs) && atUs <= millis(toMs));

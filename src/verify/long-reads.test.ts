@@ -27,7 +27,7 @@ function longRead(endpoint: string, more: readonly Intervention[], changes: Chan
 }
 
 const commitsAfter = (trial: Trial, ms: number): number =>
-  trial.told('commit-returned').filter(({ atUs }) => atUs > millis(ms)).length;
+  trial.notesOf('commit-returned').filter(({ atUs }) => atUs > millis(ms)).length;
 
 describe.each(['W', 'R1'])('a long read on %s', (endpoint) => {
   it('keeps its snapshot while commits go on, and purge catches up in an idle cluster', () => {
@@ -55,7 +55,7 @@ describe('undo that has grown', () => {
   it('is recovered and purged by a new writer', () => {
     const { trial } = longRead('R1', [at(800, { op: 'promote', target: 'R1' })]);
     expect(trial.to(800).writer.db.undoOverflow).toBeGreaterThan(100);
-    expect(trial.until(() => trial.told('volume-opened').length > 0, 5)).toBe(true);
+    expect(trial.until(() => trial.notesOf('volume-opened').length > 0, 5)).toBe(true);
     expect(trial.until(() => trial.writer.db.undoOverflow === 0, 1)).toBe(true);
   });
 
@@ -66,8 +66,10 @@ describe('undo that has grown', () => {
     const upkeep = { backupEveryUs: millis(50), scrubEveryUs: millis(50), segmentBytes: 1_000_000 };
     const { trial } = longRead('R1', [...corrupt, restore, read], upkeep);
     trial.to(1_200);
-    expect(trial.told('block-repaired')).toHaveLength(3);
-    expect(trial.told('replied').filter(({ instance }) => instance === 'restored')).toHaveLength(1);
+    expect(trial.notesOf('block-repaired')).toHaveLength(3);
+    expect(trial.notesOf('replied').filter(({ instance }) => instance === 'restored')).toHaveLength(
+      1,
+    );
   });
 
   it('does not make page versions pile up in storage', () => {
@@ -75,7 +77,7 @@ describe('undo that has grown', () => {
     const { trial, results } = longRead('R1', [at(2_500, sql(SESSION, [select()], 'R1'))], load);
     trial.to(2_600);
     const { pages } = trial.segment('0/a');
-    const coalesced = trial.told('coalesced').filter(({ segment }) => segment === '0/a');
+    const coalesced = trial.notesOf('coalesced').filter(({ segment }) => segment === '0/a');
     const busiest = Math.max(
       ...pages.map((_, no) => coalesced.filter((c) => c.page === no).length),
     );

@@ -35,7 +35,7 @@ describe('what a replica may fail to show (I25)', () => {
       }
     });
     trial.to(40);
-    expect(trial.told('commit-returned')).toHaveLength(1);
+    expect(trial.notesOf('commit-returned')).toHaveLength(1);
     expect(answers).toEqual([
       ['R1', 0],
       ['W', 1],

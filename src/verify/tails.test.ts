@@ -32,11 +32,11 @@ describe('a tail', () => {
     const { trial, checker } = played([]);
     trial.to(6_000);
     expect(checker.violations).toEqual([]);
-    const dropped = trial.told('collected').filter(({ segment }) => !FULL.includes(segment));
+    const dropped = trial.notesOf('collected').filter(({ segment }) => !FULL.includes(segment));
     expect(new Set(dropped.map(({ segment }) => segment))).toEqual(new Set(['0/b', '0/d', '0/f']));
     for (const { atUs, floor } of dropped) {
       const made = trial
-        .told('collected')
+        .notesOf('collected')
         .filter((each) => FULL.includes(each.segment) && each.atUs < atUs)
         .map((each) => each.floor);
       expect(floor).toBeLessThanOrEqual(Math.max(...made));

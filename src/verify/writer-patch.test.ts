@@ -25,8 +25,8 @@ function played(cluster: ClusterConfig, ...acts: readonly Intervention[]) {
     replies,
     view,
     problems: () => replies.flatMap(({ problem }) => problem ?? []),
-    states: () => trial.told('writer-patch').map(({ state }) => state),
-    saysAt: (ms: number) => trial.to(ms) && situationOf(view(), FAST)?.says,
+    states: () => trial.notesOf('writer-patch').map(({ state }) => state),
+    saysAt: (ms: number) => trial.to(ms) && situationOf(view(), FAST)?.headline,
   };
 }
 
@@ -49,7 +49,7 @@ describe("a writer's patch", () => {
     expect(states()).toEqual(['waiting', 'restarting', 'done']);
     expect(replies[4]?.result).toMatchObject({ rows: [[7, 'bell']] });
     expect(get(trial.writer.db.sessions, 101)?.isolation).toBe('read-committed');
-    expect([trial.writer.epoch, problems(), trial.told('failover')]).toEqual([2, [], []]);
+    expect([trial.writer.epoch, problems(), trial.notesOf('failover')]).toEqual([2, [], []]);
   });
 
   it('answers as much of a load as a run without it, and fails nothing', () => {
@@ -57,7 +57,7 @@ describe("a writer's patch", () => {
     const stop = at(300, { op: 'workload', workload: { ...cluster.workload, on: false } });
     const [patched, plain] = [played(cluster, at(50, PATCH), stop), played(cluster, stop)];
     expect(patched.saysAt(400)).toBe(plain.saysAt(400));
-    expect(patched.trial.told('writer-patch').at(-1)).toMatchObject({ state: 'done', held: 4 });
+    expect(patched.trial.notesOf('writer-patch').at(-1)).toMatchObject({ state: 'done', held: 4 });
     expect(patched.problems()).toEqual([]);
     expect(patched.replies).toHaveLength(plain.replies.length);
   });
@@ -94,7 +94,7 @@ describe("a writer's patch", () => {
       trial.to(2_500);
       expect(states()).toEqual(['restarting', 'abandoned']);
       // A client that hears nothing cannot know that it may ask again.
-      expect(trial.told('commit-returned')).toHaveLength(op === 'isolate' ? 0 : 1);
+      expect(trial.notesOf('commit-returned')).toHaveLength(op === 'isolate' ? 0 : 1);
       expect(view().clients.map(({ waitingSinceUs }) => waitingSinceUs)).toEqual([null]);
     },
   );

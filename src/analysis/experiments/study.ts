@@ -48,13 +48,13 @@ export function studyAnswer<Setup, Batch, Result>(
   experiment: Experiment<Setup, Batch, Result>,
   setup: Setup,
   threads: Threads,
-  tell: (state: StudyState<Setup, Result>) => void = () => {},
+  onProgress: (state: StudyState<Setup, Result>) => void = () => {},
 ): Promise<StudyState<Setup, Result>> {
   const study = new Study(experiment, threads);
   return new Promise((resolve) => {
     study.subscribe(() => {
       const state = study.state();
-      tell(state);
+      onProgress(state);
       if (!state.isRunning) resolve(state);
     });
     study.begin(setup);
@@ -103,9 +103,9 @@ export class Study<Setup, Batch, Result> {
         done = due.to;
         isOver = done === size || (experiment.isEnough?.(result) ?? false);
       }
-      tell(!isOver);
+      publishProgress(!isOver);
     };
-    const tell = (isRunning: boolean): void => {
+    const publishProgress = (isRunning: boolean): void => {
       if (!isRunning) this.#end();
       const spentMs = now() - begunMs;
       const doneNow = done - known.done;
@@ -138,7 +138,7 @@ export class Study<Setup, Batch, Result> {
       thread.postMessage({ experiment: experiment.id, setup, from, to } satisfies PartsOrder);
     };
     if (done >= size) {
-      tell(false);
+      publishProgress(false);
       return;
     }
     this.#become({ ...NOTHING, isRunning: true, setup, size, ...known });

@@ -76,7 +76,8 @@ export const pageAfterEvent = (
   event: AuroraEvent,
 ): PageReadLifecycle | null =>
   event.notes.reduce<PageReadLifecycle | null>(
-    (told, note) =>
-      begun(note, event) ?? (told && isAbout(told, note) ? noted(told, note, event) : told),
+    (current, note) =>
+      begun(note, event) ??
+      (current && isAbout(current, note) ? noted(current, note, event) : current),
     lifecycle,
   );

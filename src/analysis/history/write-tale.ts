@@ -94,5 +94,5 @@ export function afterEvent(
   const now = fresh ?? lifecycle;
   if (now === null) return null;
   if (isAnswer(now, event)) return { ...now, passed: [...now.passed, placeOf(event)] };
-  return event.notes.reduce((told, note) => noted(told, note, event), now);
+  return event.notes.reduce((updated, note) => noted(updated, note, event), now);
 }

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { createAppStore } from '../store/app-store.ts';
 import { settingsStorage } from '../store/storage.ts';
-import { tellNotKept } from './not-kept.ts';
+import { warnWhenSettingsNotSaved } from './not-kept.ts';
 
 function toldAfterTwoThemes(setItem: () => void): readonly string[] {
   const store = createAppStore(settingsStorage(() => ({ getItem: () => null, setItem })));
-  tellNotKept(store);
+  warnWhenSettingsNotSaved(store);
   store.getState().change({ theme: 'dark' });
   store.getState().change({ theme: 'light' });
   return store.getState().toasts.map(({ text }) => text);
@@ -18,7 +18,7 @@ it.each([
   [{ simple: false }, 0],
 ] as const)('says so of all that somebody chooses, and of nothing else: %j', (change, told) => {
   const store = createAppStore(settingsStorage(() => null));
-  tellNotKept(store);
+  warnWhenSettingsNotSaved(store);
   store.getState().change(change);
   expect(store.getState().toasts).toHaveLength(told);
 });

@@ -10,7 +10,7 @@ const CHOSEN = [
 ];
 
 /** Says once that how somebody wants the page cannot be kept. */
-export function tellNotKept(store: AppStore): void {
+export function warnWhenSettingsNotSaved(store: AppStore): void {
   const stop = store.subscribe(({ settings, storageBlocked, toast }, { settings: before }) => {
     const isChosen = CHOSEN.some((name) => settings[name] !== before[name]);
     if (!storageBlocked || !isChosen) return;

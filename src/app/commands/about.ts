@@ -88,7 +88,7 @@ const statusCommand = ({ player, shell }: CommandContext): Command => ({
   keys: ['N'],
   enabled: always,
   run: () =>
-    shell.say(
+    shell.announce(
       statusNow(player.view(), {
         shownUs: player.shownUs(),
         state: player.state(),

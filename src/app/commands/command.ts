@@ -43,7 +43,7 @@ export interface Shell {
   /** What keyboard focus is on, of all that can be selected; null when it is elsewhere. */
   focused(): ThingRef | null;
   /** Says a sentence through the page's status region at once. */
-  say(sentence: string): void;
+  announce(sentence: string): void;
   /** Prints the present moment as a page of its own. */
   print(): void;
   /** Loads the page anew, at the address it has. */

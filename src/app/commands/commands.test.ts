@@ -257,17 +257,19 @@ describe('the page', () => {
   });
 
   it('says the status: time, workload, durability, health and what is down', async () => {
-    const { api, command, said } = await desk();
+    const { api, command, announcements } = await desk();
     await api.intervene({ op: 'crash', target: 'B2' });
     await api.intervene({ op: 'crash-zone', az: 'C' });
     await api.seek(3_000);
-    said.length = 0;
+    announcements.length = 0;
     void command('say-status').run();
-    expect(said[0]).toMatch(
+    expect(announcements[0]).toMatch(
       /^3\.000 milliseconds, paused\. Workload: 400 transactions per second\./,
     );
-    expect(said[0]).toMatch(/Durable up to LSN \d+\. PG \d has 3 of 6 segments available: /);
-    expect(said[0]).toMatch(/Down: Availability Zone C and B2\./);
+    expect(announcements[0]).toMatch(
+      /Durable up to LSN \d+\. PG \d has 3 of 6 segments available: /,
+    );
+    expect(announcements[0]).toMatch(/Down: Availability Zone C and B2\./);
   });
 
   it('moves focus, filters, cycles the theme and hides the console', async () => {

@@ -97,8 +97,10 @@ function followCommand({ store }: CommandContext): Command {
   const wanted = (): TxnId | null => {
     const { selection, summary } = store.getState();
     if (selection?.kind === 'transaction') return Number(selection.id);
-    const told = summary.told.findLast(({ future, refs }) => !future && refs.txns.length > 0);
-    return summary.view?.transactions.at(-1)?.txn ?? told?.refs.txns.at(-1) ?? null;
+    const lastTxnRow = summary.eventRows.findLast(
+      ({ future, refs }) => !future && refs.txns.length > 0,
+    );
+    return summary.view?.transactions.at(-1)?.txn ?? lastTxnRow?.refs.txns.at(-1) ?? null;
   };
   return {
     id: 'follow',

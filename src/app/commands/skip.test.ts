@@ -78,7 +78,7 @@ describe('skipping to what happens next', () => {
       await press();
     }
     expect(situation()).toMatchObject({
-      says: 'R1 cannot recover yet: it needs a fourth segment.',
+      headline: 'R1 cannot recover yet: it needs a fourth segment.',
       awaited: 'B1',
     });
     expect(player.position().timeUs).toBeLessThan(10_000_000);

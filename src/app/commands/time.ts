@@ -50,7 +50,7 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
   enabled: () => {
     const { awaits, awaited, action } = store.getState().summary.situation;
     if (awaits || hasControlMessageInFlight(player)) return true;
-    if (awaited && action) return `The cluster cannot recover on its own. ${action.words} first.`;
+    if (awaited && action) return `The cluster cannot recover on its own. ${action.label} first.`;
     const comes = workloadOf(player).on || player.view().clients.some(isWaiting);
     return comes || 'No events are pending. Send a write or a read first.';
   },

@@ -120,10 +120,10 @@ export function commandsOf({ player }: Pick<ApiParts, 'player'>) {
 export async function carriedOut(player: RunPlayer, { act, at }: Intervening): Promise<string> {
   if (at) player.seek(at);
   if (!(await player.settled())) throw new Error(NOT_REACHED);
-  const says = player.carryOut(act);
+  const description = player.carryOut(act);
   await player.settled();
   await nextTask();
-  return says;
+  return description;
 }
 
 const NOT_REACHED =

@@ -50,7 +50,7 @@ export interface DryRunReading {
 }
 
 /** After these, a cluster may stand otherwise than before. */
-const TELLING: ReadonlySet<string> = new Set<NoteType>([
+const STATUS_CHANGE_NOTES: ReadonlySet<string> = new Set<NoteType>([
   ...(['node', 'instance', 'zone', 'partition', 'control', 'segment-state', 'patch'] as const),
   'writer-patch',
   ...(['failover', 'endpoint', 'volume-opened', 'fenced', 'recovery', 'reconnect'] as const),
@@ -105,13 +105,13 @@ export class DryRun {
   }
 
   #hears({ notes }: AuroraEvent): boolean {
-    let telling = false;
+    let statusChanged = false;
     for (const fact of notes) {
       if (fact.type === 'commit-returned')
         this.commits.push({ afterUs: this.afterUs, waitedUs: fact.waitedUs });
-      telling ||= TELLING.has(fact.type);
+      statusChanged ||= STATUS_CHANGE_NOTES.has(fact.type);
     }
-    return telling;
+    return statusChanged;
   }
 
   look(): void {

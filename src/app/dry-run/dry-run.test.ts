@@ -28,7 +28,7 @@ async function go(player: RunPlayer, us: number): Promise<void> {
 /** Everything told on the way, the end last. */
 function told(player: RunPlayer, act: Act): readonly Foreseen[] {
   const all: Foreseen[] = [];
-  const task = dryRun(player, act, { late: () => true, tell: (one) => all.push(one) });
+  const task = dryRun(player, act, { late: () => true, onPreview: (one) => all.push(one) });
   while (!task.next().done);
   return all;
 }
@@ -190,7 +190,7 @@ it('a dry run changes nothing, however far it went: neither the run nor what com
       fc.integer({ min: 0, max: 400 }),
       async (act, pieces) => {
         const [run, hash, position, edge] = [one.run(), one.hash(), one.position(), one.edge()];
-        const task = dryRun(one, act, { late: () => true, tell: () => {} });
+        const task = dryRun(one, act, { late: () => true, onPreview: () => {} });
         for (let i = 0; i < pieces && !task.next().done; i++);
         expect([one.run(), one.hash(), one.position(), one.edge()]).toEqual([
           run,

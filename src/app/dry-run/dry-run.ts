@@ -37,12 +37,12 @@ const CHUNK = 32;
 export function* dryRun(
   player: Pick<RunPlayer, 'fork' | 'run'>,
   act: Act,
-  { late, tell }: { late(): boolean; tell(foreseen: Foreseen): void },
+  { late, onPreview }: { late(): boolean; onPreview(foreseen: Foreseen): void },
 ): SlicedTask {
   const without = new DryRun(player.fork(null));
   const done = new DryRun(player.fork(act));
   let comparedUs = COMPARED_US;
-  const told = (over: boolean): Foreseen => ({
+  const buildPreview = (over: boolean): Foreseen => ({
     sentences: sentencesOf({ done, without, over, comparedUs }),
     aheadUs: done.afterUs,
     done: over,
@@ -51,21 +51,21 @@ export function* dryRun(
   // What an act does at once, it does within its own microsecond.
   yield* playUntil(done, late, () => done.nextAfterUs() !== 0);
   done.look();
-  tell(told(false));
+  onPreview(buildPreview(false));
   const before = without.last;
   yield* playUntil(without, late, () => isCompared(without));
   comparedUs = roundedUp(without);
   yield* playUntil(without, late, () => isBeyond(without, comparedUs));
   let seen = done.readings.length;
   yield* playUntil(done, late, () => {
-    if (done.readings.length > seen) tell(told(false));
+    if (done.readings.length > seen) onPreview(buildPreview(false));
     seen = done.readings.length;
     return isOver(done, before, outlook, comparedUs);
   });
   done.look();
   if (!isAtRest(before)) yield* playUntil(without, late, () => isBeyond(without, done.afterUs));
   without.look();
-  tell(told(true));
+  onPreview(buildPreview(true));
 }
 
 /** How long failures may go unnoticed in this scenario. */

@@ -36,7 +36,7 @@ function sayings(moments: readonly AnnouncedMoment[], verbosity: Verbosity = 'mi
   return moments.map((each) => {
     const said = announce(memory, each, verbosity);
     memory = said.memory;
-    return said.say;
+    return said.message;
   });
 }
 

@@ -26,7 +26,7 @@ export interface AnnouncedMoment {
 
 /** What it remembers between moments. */
 export interface AnnouncerMemory {
-  readonly saidMs: number;
+  readonly lastAnnouncedMs: number;
   readonly commits: number;
   readonly health: string;
   readonly count: number;
@@ -35,7 +35,7 @@ export interface AnnouncerMemory {
 
 export interface Announcement {
   readonly memory: AnnouncerMemory;
-  readonly say: string | null;
+  readonly message: string | null;
 }
 
 /** The state of the cluster as far as a change of it is worth saying. */
@@ -49,7 +49,7 @@ function healthOf(view: ClusterView): string {
 }
 
 export const freshMemory = ({ nowMs, state, count, view }: AnnouncedMoment): AnnouncerMemory => ({
-  saidMs: nowMs - QUIET_MS,
+  lastAnnouncedMs: nowMs - QUIET_MS,
   commits: view.counters.commits,
   health: healthOf(view),
   count,
@@ -64,17 +64,17 @@ function whilePlaying(memory: AnnouncerMemory, { view }: AnnouncedMoment): strin
   const replica = slowestReplica(view);
   return [
     ...(commits > 0 ? [formatCount(commits, 'commit')] : []),
-    ...healthWords(view, changed),
+    ...healthSentences(view, changed),
     ...(replica ? [lagSentence(replica)] : []),
   ].join('. ');
 }
 
 /** What a group's copies mean is said when it has changed; what all is well means need not be. */
-function healthWords(view: ClusterView, changed: boolean): readonly string[] {
+function healthSentences(view: ClusterView, changed: boolean): readonly string[] {
   const group = worstGroup(view);
   if (!group) return [];
-  const telling = changed && !(group.writesOk && view.instances.some(isWriting));
-  return [telling ? `${copiesText(group)}: ${groupStatus(view, group)}` : copiesText(group)];
+  const includeStatus = changed && !(group.writesOk && view.instances.some(isWriting));
+  return [includeStatus ? `${copiesText(group)}: ${groupStatus(view, group)}` : copiesText(group)];
 }
 
 /** Paused: a step is answered at once, since the person asked for it. */
@@ -97,20 +97,20 @@ export function announce(
   const { nowMs, state, count } = moment;
   // The sentence of a step, or of a long way, comes when it has arrived.
   if (state === 'stepping' || state === 'seeking')
-    return { memory: { ...memory, state }, say: null };
+    return { memory: { ...memory, state }, message: null };
   const playing = state === 'playing';
   const wait = playing ? QUIET_MS : memory.state === 'playing' ? APART_MS : 0;
-  if (nowMs - memory.saidMs < wait) return { memory: { ...memory, state }, say: null };
+  if (nowMs - memory.lastAnnouncedMs < wait) return { memory: { ...memory, state }, message: null };
   const sentence = playing
     ? whilePlaying(memory, moment)
     : whileStepping(memory, moment, verbosity);
   if (sentence === null) {
     // After going back in time commits are counted from there.
     const commits = Math.min(memory.commits, moment.view.counters.commits);
-    return { memory: { ...memory, state, count, commits }, say: null };
+    return { memory: { ...memory, state, count, commits }, message: null };
   }
-  const heard: AnnouncerMemory = { ...freshMemory(moment), saidMs: nowMs };
-  return { memory: heard, say: verbosity === 'off' ? null : `Simulation: ${ended(sentence)}` };
+  const heard: AnnouncerMemory = { ...freshMemory(moment), lastAnnouncedMs: nowMs };
+  return { memory: heard, message: verbosity === 'off' ? null : `Simulation: ${ended(sentence)}` };
 }
 
 const ended = (sentence: string): string => (sentence.endsWith('.') ? sentence : `${sentence}.`);

@@ -11,7 +11,7 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import type { Heard, ResultTable, SqlOutcome } from '../store/app-store.ts';
 import type { ReplicaWait } from '../store/sql-sessions.ts';
-import { failureWords, type OpenTransaction, openAfter } from './failure-words.ts';
+import { describeSqlFailure, type OpenTransaction, openAfter } from './failure-words.ts';
 
 type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
@@ -124,7 +124,7 @@ export class ConnectionReader {
         ? outcomeOf(act, answers, heard)
         : {
             kind: 'problem',
-            sentence: failureWords(failure),
+            sentence: describeSqlFailure(failure),
             canForward: reply.canForward,
           },
     );

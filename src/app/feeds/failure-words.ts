@@ -40,11 +40,11 @@ function causeOf({ act, from, before }: Failure, reply: Reply): string {
   return reply.problem ?? '';
 }
 
-const doneWords = ({ result }: Reply): string =>
+const successText = ({ result }: Reply): string =>
   result?.kind === 'rows' ? 'A query succeeded.' : (result?.says ?? '');
 
 /** Why a submission failed; of a script also where, what was done before, and what is left open. */
-export function failureWords(failure: Failure): string {
+export function describeSqlFailure(failure: Failure): string {
   const { act, answers, after } = failure;
   const [at, all] = [answers.length, act.statements.length];
   const last = answers.at(-1);
@@ -52,7 +52,7 @@ export function failureWords(failure: Failure): string {
   if (all === 1) return cause;
   return [
     `Statement ${at} of ${all}: ${cause}`,
-    ...(at > 1 ? ['Earlier statements:', ...answers.slice(0, -1).map(doneWords)] : []),
+    ...(at > 1 ? ['Earlier statements:', ...answers.slice(0, -1).map(successText)] : []),
     ...(at < all ? ['The remaining statements did not run.'] : []),
     ...(after ? ['The transaction is still open: end it with COMMIT or ROLLBACK.'] : []),
   ].join(' ');

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Told } from '../../sim/aurora/narration/told.ts';
+import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { EventFilter } from '../store/app-store.ts';
 import { isAbout, passing } from './filter-match.ts';
 
-const told: Told = {
+const told: NarrationLine = {
   beat: 'persisted',
   level: 'beat',
   minor: false,
@@ -45,7 +45,7 @@ describe('an account is about', () => {
 
 describe('a filter', () => {
   it('lets through what is as heavy as asked for', () => {
-    const pass = (level: Told['level'], of: EventFilter['level']) =>
+    const pass = (level: NarrationLine['level'], of: EventFilter['level']) =>
       passing({ ...OPEN, level: of }, NOBODY)({ ...told, level });
     expect([pass('event', 'beat'), pass('event', 'event'), pass('beat', 'trace')]).toEqual([
       false,

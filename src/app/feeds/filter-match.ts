@@ -1,5 +1,5 @@
 import type { BeatKind } from '../../sim/aurora/narration/beats.ts';
-import type { Glyph, Told } from '../../sim/aurora/narration/told.ts';
+import type { Glyph, NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { LsnRange } from '../../sim/aurora/volume/record.ts';
 import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import { unreachable } from '../../sim/engine/assert.ts';
@@ -26,7 +26,7 @@ const READS: readonly Glyph[] = ['page', 'page-request'];
 const holds = (range: LsnRange, lsn: number): boolean => range.first <= lsn && lsn <= range.last;
 
 /** Whether an account is about what is selected. */
-export function isAbout({ refs }: Told, { kind, id }: ThingRef): boolean {
+export function isAbout({ refs }: NarrationLine, { kind, id }: ThingRef): boolean {
   switch (kind) {
     case 'node':
       return refs.hosts.includes(id);
@@ -56,18 +56,18 @@ export function isAbout({ refs }: Told, { kind, id }: ThingRef): boolean {
   }
 }
 
-function passesChip(told: Told, chip: FilterChip, subject: FilterSubject): boolean {
+function passesChip(line: NarrationLine, chip: FilterChip, subject: FilterSubject): boolean {
   switch (chip) {
     case 'selection':
-      return subject.selection === null || isAbout(told, subject.selection);
+      return subject.selection === null || isAbout(line, subject.selection);
     case 'transaction':
-      return subject.followedTxn === null || told.refs.txns.includes(subject.followedTxn);
+      return subject.followedTxn === null || line.refs.txns.includes(subject.followedTxn);
     case 'failures':
-      return FAILURES.includes(told.glyph) || (told.beat !== null && FAILURES.includes(told.beat));
+      return FAILURES.includes(line.glyph) || (line.beat !== null && FAILURES.includes(line.beat));
     case 'changes':
-      return told.beat !== null && CHANGES.includes(told.beat);
+      return line.beat !== null && CHANGES.includes(line.beat);
     case 'reads':
-      return READS.includes(told.glyph);
+      return READS.includes(line.glyph);
     default:
       return unreachable(chip);
   }
@@ -78,11 +78,14 @@ export const isOpenFilter = ({ text, chips }: EventFilter): boolean =>
   text.trim() === '' && chips.length === 0;
 
 /** A filter as a test of single accounts. */
-export function passing(filter: EventFilter, subject: FilterSubject): (told: Told) => boolean {
+export function passing(
+  filter: EventFilter,
+  subject: FilterSubject,
+): (line: NarrationLine) => boolean {
   const text = filter.text.trim().toLowerCase();
   const weight = WEIGHTS[filter.level];
-  return (told) =>
-    WEIGHTS[told.level] <= weight &&
-    (text === '' || told.sentence.toLowerCase().includes(text)) &&
-    filter.chips.every((chip) => passesChip(told, chip, subject));
+  return (line) =>
+    WEIGHTS[line.level] <= weight &&
+    (text === '' || line.sentence.toLowerCase().includes(text)) &&
+    filter.chips.every((chip) => passesChip(line, chip, subject));
 }

@@ -6,7 +6,7 @@ const CRASH: Act = { op: 'crash', target: 'B2' };
 const question = { asker: 'a', act: CRASH, aloud: false };
 
 async function asked() {
-  const { app, frames, said, address } = await testApp();
+  const { app, frames, announcements, address } = await testApp();
   frames.costMs = 1;
   await import('../dry-run/dry-run.ts');
   const { foresight, store, player } = app;
@@ -21,7 +21,7 @@ async function asked() {
   const answered = async (): Promise<void> => {
     for (let i = 0; i < 5_000 && now()?.answer?.done !== true; i++) await go(1);
   };
-  return { foresight, now, go, answered, player, said, address };
+  return { foresight, now, go, answered, player, said: announcements, address };
 }
 
 it('the answer to a question comes after a pause, and stays until the question goes', async () => {

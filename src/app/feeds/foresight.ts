@@ -20,7 +20,7 @@ interface Parts {
   readonly store: AppStore;
   readonly frames: Frames;
   /** Says a sentence to those who listen. */
-  say(sentence: string): void;
+  announce(sentence: string): void;
 }
 
 /** A question that somebody has by pointing at a control, or by going to it. */
@@ -66,7 +66,7 @@ export class Foresight {
     const now = this.#question;
     if (now?.asker === question.asker && sameAct(now.act, question.act)) return;
     this.#question = question;
-    this.#tell(null);
+    this.#publish(null);
     this.#soon();
   }
 
@@ -136,15 +136,15 @@ export class Foresight {
   #createTask(run: typeof dryRun, act: Act, key: string): SlicedTask {
     // What was answered for the moment before stays until there is something better.
     const before = this.#parts.store.getState().foreseen?.answer ?? null;
-    const tell = (foreseen: Foreseen): void => {
+    const onPreview = (foreseen: Foreseen): void => {
       if (!foreseen.done) {
-        if (before === null) this.#tell(foreseen);
+        if (before === null) this.#publish(foreseen);
         return;
       }
       this.#keep(key, foreseen);
       this.#answered(foreseen);
     };
-    return run(this.#parts.player, act, { late: () => this.#slice.late(), tell });
+    return run(this.#parts.player, act, { late: () => this.#slice.late(), onPreview });
   }
 
   #keep(key: string, foreseen: Foreseen): void {
@@ -161,11 +161,11 @@ export class Foresight {
   }
 
   #answered(foreseen: Foreseen): void {
-    this.#tell(foreseen);
-    if (this.#question?.aloud) this.#parts.say(foreseen.sentences.join(' '));
+    this.#publish(foreseen);
+    if (this.#question?.aloud) this.#parts.announce(foreseen.sentences.join(' '));
   }
 
-  #tell(answer: Foreseen | null): void {
+  #publish(answer: Foreseen | null): void {
     if (this.#question === null) return;
     const { asker, act } = this.#question;
     this.#parts.store.getState().setForeseen({ asker, act, answer });

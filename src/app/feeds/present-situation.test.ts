@@ -11,12 +11,12 @@ async function telling() {
 
 it('tells how the newest write fares, and names the copy that is looked at', async () => {
   const { player, store, situation } = await telling();
-  while (!situation().says.startsWith('Three')) {
+  while (!situation().headline.startsWith('Three')) {
     player.step('event', 1);
     player.finishStep();
   }
   expect(situation()).toEqual({
-    says: 'Three acks received. The write quorum needs one more.',
+    headline: 'Three acks received. The write quorum needs one more.',
     why: '',
     action: null,
     awaits: false,
@@ -25,7 +25,7 @@ it('tells how the newest write fares, and names the copy that is looked at', asy
   const last = player.eventAt(player.count())?.notes.find(({ type }) => type === 'acked');
   if (last?.type !== 'acked') throw new Error('a copy answers');
   store.getState().select({ kind: 'node', id: last.host });
-  expect(situation().says).toBe(
+  expect(situation().headline).toBe(
     `${last.host} sent the third ack. The write quorum needs one more.`,
   );
 });
@@ -39,7 +39,7 @@ it('stands still where writes follow each other too closely', async () => {
   const told = new Set<string>();
   for (let i = 0; i < 20; i++) {
     frames.pass(100);
-    told.add(situation().says);
+    told.add(situation().headline);
   }
   expect([...told]).toEqual(['Writes continue. All six segments are available.']);
 });

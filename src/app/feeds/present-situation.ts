@@ -1,5 +1,5 @@
 import type { Lsn } from '../../sim/database/ids.ts';
-import { type LookedAt, tellNewest } from '../../status/cluster/newest-write.ts';
+import { describeLatestWrite, type LookedAt } from '../../status/cluster/newest-write.ts';
 import { situationOf } from '../../status/cluster/situation.ts';
 import { newestGroup } from '../../status/components/groups.ts';
 import { spellCount } from '../../text/format.ts';
@@ -37,20 +37,24 @@ function lookedAt(player: RunPlayer, selection: ThingRef | null): LookedAt | nul
 const isTooFast = (player: RunPlayer): boolean =>
   player.plays() && player.rateUs() > FASTEST_US && workloadOf(player).on;
 
-function told(player: RunPlayer, selection: ThingRef | null, isFast: boolean): PresentSituation {
+function computeStatus(
+  player: RunPlayer,
+  selection: ThingRef | null,
+  isFast: boolean,
+): PresentSituation {
   const view = player.view();
   const situation = situationOf(view, player.run().scenario.config.detection);
   if (situation) {
-    const { says, action, awaits, isHalted } = situation;
+    const { headline, action, awaits, isHalted } = situation;
     const lacksCopies = view.groups.some(({ healthy, copies }) => healthy < copies);
     // Writes that go on without some copies are worth watching: nobody waits for the others.
     const why = isHalted || !lacksCopies ? situation.why : '';
-    return { says, why, action, awaits, awaited: (isHalted && action?.target) || null };
+    return { headline, why, action, awaits, awaited: (isHalted && action?.target) || null };
   }
-  const says = isFast
+  const headline = isFast
     ? `Writes continue. All ${spellCount(view.groups[0]?.copies ?? 0, 'segment')} are available.`
-    : tellNewest(view, lookedAt(player, selection));
-  return { says, why: '', action: null, awaits: false, awaited: null };
+    : describeLatestWrite(view, lookedAt(player, selection));
+  return { headline, why: '', action: null, awaits: false, awaited: null };
 }
 
 /**
@@ -65,7 +69,8 @@ export function situationReader(
   return (selection) => {
     const isFast = isTooFast(player);
     const now = [player.view(), selection, isFast];
-    if (now.some((part, i) => part !== known[i])) situation = told(player, selection, isFast);
+    if (now.some((part, i) => part !== known[i]))
+      situation = computeStatus(player, selection, isFast);
     known = now;
     return situation;
   };

@@ -1,4 +1,4 @@
-import type { Told } from '../../sim/aurora/narration/told.ts';
+import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { Frames } from '../clock/frames.ts';
 import { faultSentence } from '../player/fault-sentence.ts';
 import type { CheckerVerdict } from '../reading/verdict.ts';
@@ -6,7 +6,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EngineFault, Summary } from '../store/app-store.ts';
 import { passing } from './filter-match.ts';
 import { situationReader } from './present-situation.ts';
-import { EventTeller, type Narrate, type ToldWindow } from './telling.ts';
+import { EventNarrator, type Narrate, type NarrationWindow } from './telling.ts';
 
 /** React shows the run at most this often while it plays. */
 const PERIOD_MS = 100;
@@ -27,11 +27,11 @@ export class SummaryFeed {
   readonly #situation: ReturnType<typeof situationReader>;
   /** Words come after the first picture. */
   #narrate: Narrate = () => [];
-  #teller: EventTeller;
+  #narrator: EventNarrator;
   #scenario: unknown;
-  #passes: (told: Told) => boolean;
+  #passes: (line: NarrationLine) => boolean;
   /** What is told around the present moment, once somebody asks. */
-  #window: () => ToldWindow = () => ({ rows: [], clipped: false });
+  #window: () => NarrationWindow = () => ({ rows: [], clipped: false });
   #lastMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: FeedParts) {
@@ -39,7 +39,7 @@ export class SummaryFeed {
     this.#situation = situationReader(parts.player);
     const { scenario } = parts.player.run();
     this.#scenario = scenario;
-    this.#teller = new EventTeller(this.#narrate, parts.player);
+    this.#narrator = new EventNarrator(this.#narrate, parts.player);
     const state = parts.store.getState();
     this.#passes = passing(state.filter, state);
     parts.player.subscribe(() => this.#moved());
@@ -59,12 +59,12 @@ export class SummaryFeed {
   /** From now on events are told. */
   use(narrate: Narrate): void {
     this.#narrate = narrate;
-    this.#teller = new EventTeller(narrate, this.#parts.player);
+    this.#narrator = new EventNarrator(narrate, this.#parts.player);
     this.refresh();
   }
 
-  get teller(): EventTeller {
-    return this.#teller;
+  get narrator(): EventNarrator {
+    return this.#narrator;
   }
 
   /** Called after each refresh. */
@@ -78,7 +78,7 @@ export class SummaryFeed {
     const { scenario } = player.run();
     if (scenario !== this.#scenario) {
       this.#scenario = scenario;
-      this.#teller = new EventTeller(this.#narrate, player);
+      this.#narrator = new EventNarrator(this.#narrate, player);
     }
     store.getState().setSummary(this.#summary());
     for (const listener of this.#listeners) listener();
@@ -102,7 +102,7 @@ export class SummaryFeed {
   #summary(): Summary {
     const { player, store, verdict } = this.#parts;
     const { scenario, seed, interventions } = player.run();
-    const words = this.#words();
+    const captions = this.#updateNarration();
     const window = this.#window;
     return {
       state: player.state(),
@@ -123,12 +123,12 @@ export class SummaryFeed {
       branches: player.branches(),
       situation: this.#situation(store.getState().selection),
       fault: faultOf(player),
-      ...words,
+      ...captions,
       // Only somebody who looks at events has them put into words.
-      get told() {
+      get eventRows() {
         return window().rows;
       },
-      get toldClipped() {
+      get eventRowsClipped() {
         return window().clipped;
       },
       checker: verdict(),
@@ -136,19 +136,19 @@ export class SummaryFeed {
   }
 
   /** What is told; on a long way what was told before it: putting all that passes into words would take longer than the way. */
-  #words(): Pick<Summary, 'sentence' | 'undid'> {
+  #updateNarration(): Pick<Summary, 'sentence' | 'undid'> {
     const { player, store } = this.#parts;
     if (player.state() === 'seeking')
       return { sentence: store.getState().summary.sentence, undid: '' };
-    const [teller, passes] = [this.#teller, this.#passes];
-    let window: ToldWindow | null = null;
+    const [narrator, passes] = [this.#narrator, this.#passes];
+    let window: NarrationWindow | null = null;
     this.#window = () => {
-      window ??= teller.window(player, passes);
+      window ??= narrator.window(player, passes);
       return window;
     };
     return {
-      sentence: this.#teller.lastBeat(player)?.sentence ?? '',
-      undid: this.#teller.undone(player)?.sentence ?? '',
+      sentence: this.#narrator.lastBeat(player)?.sentence ?? '',
+      undid: this.#narrator.undone(player)?.sentence ?? '',
     };
   }
 }

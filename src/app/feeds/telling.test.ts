@@ -7,13 +7,13 @@ it('tells what changed the cluster, however long ago, and what happened of late'
   for (const target of ['R1', 'W']) await api.intervene({ op: 'crash', target });
   // Nothing but looks and questions without an answer for a minute: tens of thousands of events.
   await api.seek(60_000_000);
-  const { told, toldClipped, sentence } = app.store.getState().summary;
-  expect(toldClipped).toBe(true);
-  const sentences = told.map((each) => each.sentence);
+  const { eventRows, eventRowsClipped, sentence } = app.store.getState().summary;
+  expect(eventRowsClipped).toBe(true);
+  const sentences = eventRows.map((each) => each.sentence);
   for (const part of ['Writer crashed', 'R1 crashed', 'Control plane creates W2'])
     expect(sentences.some((each) => each.startsWith(part))).toBe(true);
   expect(sentence).toMatch(/^W2 /);
-  const counts = told.map(({ count }) => count);
+  const counts = eventRows.map(({ count }) => count);
   expect(counts).toEqual(counts.toSorted((a, b) => a - b));
-  expect(new Set(told.map(({ key }) => key)).size).toBe(told.length);
+  expect(new Set(eventRows.map(({ key }) => key)).size).toBe(eventRows.length);
 });

@@ -1,10 +1,10 @@
 import type { Scenario } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import type { Lookups, Told } from '../../sim/aurora/narration/told.ts';
+import type { Lookups, NarrationLine } from '../../sim/aurora/narration/told.ts';
 import { hostOfSegment } from '../../sim/aurora/volume/topology.ts';
 import { groupOf } from '../../sim/database/pages/layout.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { ToldEvent } from '../store/app-store.ts';
+import type { EventListRow } from '../store/app-store.ts';
 
 /** Rows offered before and after the present position. */
 const PAST_ROWS = 120;
@@ -14,8 +14,8 @@ const SEARCHED = 2_000;
 /** Rows from before those: of what changed the cluster, which nobody has to search for. */
 const EARLIER_ROWS = 40;
 
-export interface ToldWindow {
-  readonly rows: readonly ToldEvent[];
+export interface NarrationWindow {
+  readonly rows: readonly EventListRow[];
   /** True when of older events only those are there that changed how the cluster stands. */
   readonly clipped: boolean;
 }
@@ -29,21 +29,21 @@ function placesOf({ config }: Scenario): Omit<Lookups, 'writer'> {
 }
 
 /** How events are put into words. */
-export type Narrate = (event: AuroraEvent, lookups: Lookups) => readonly Told[];
+export type Narrate = (event: AuroraEvent, lookups: Lookups) => readonly NarrationLine[];
 
 /** What is asked of a player whose run is told. */
 type Narrated = Pick<RunPlayer, 'run' | 'writerAt'>;
 
 /** Tells events in words, each once. */
-export class EventTeller {
+export class EventNarrator {
   readonly #narrate: Narrate;
   readonly #player: Narrated;
   readonly #places: Omit<Lookups, 'writer'>;
-  readonly #rows = new WeakMap<AuroraEvent, readonly ToldEvent[]>();
-  readonly #future = new WeakMap<ToldEvent, ToldEvent>();
+  readonly #rows = new WeakMap<AuroraEvent, readonly EventListRow[]>();
+  readonly #future = new WeakMap<EventListRow, EventListRow>();
   /** What passed the filter of the last window, which is mostly the filter of the next. */
-  #passed = new WeakMap<AuroraEvent, readonly ToldEvent[]>();
-  #filter: ((row: ToldEvent) => boolean) | null = null;
+  #passed = new WeakMap<AuroraEvent, readonly EventListRow[]>();
+  #filter: ((row: EventListRow) => boolean) | null = null;
 
   constructor(narrate: Narrate, player: Narrated) {
     this.#narrate = narrate;
@@ -51,13 +51,13 @@ export class EventTeller {
     this.#places = placesOf(player.run().scenario);
   }
 
-  rows(event: AuroraEvent): readonly ToldEvent[] {
+  rows(event: AuroraEvent): readonly EventListRow[] {
     const known = this.#rows.get(event);
     if (known) return known;
     const { count, timeUs, n } = event;
     const writer = this.#player.writerAt({ timeUs, n: n - 1 });
-    const rows = this.#narrate(event, { ...this.#places, writer }).map((told, row) => ({
-      ...told,
+    const rows = this.#narrate(event, { ...this.#places, writer }).map((line, row) => ({
+      ...line,
       key: `${count}.${row}`,
       position: { timeUs, n },
       count,
@@ -68,12 +68,12 @@ export class EventTeller {
   }
 
   /** The last row of an event that says something of the given weight; null when none does. */
-  #lastIn(event: AuroraEvent, wanted: (row: ToldEvent) => boolean): ToldEvent | null {
+  #lastIn(event: AuroraEvent, wanted: (row: EventListRow) => boolean): EventListRow | null {
     return this.rows(event).findLast(wanted) ?? null;
   }
 
   /** The last beat at or before the present position. */
-  lastBeat(player: RunPlayer): ToldEvent | null {
+  lastBeat(player: RunPlayer): EventListRow | null {
     const { from } = player.kept();
     const minCount = Math.max(from, player.count() - SEARCHED);
     for (let count = player.count(); count >= minCount; count--) {
@@ -89,8 +89,8 @@ export class EventTeller {
   #earlier(
     player: RunPlayer,
     before: number,
-    passes: (row: ToldEvent) => boolean,
-  ): readonly ToldEvent[] {
+    passes: (row: EventListRow) => boolean,
+  ): readonly EventListRow[] {
     return player
       .landmarks()
       .filter(({ count }) => count < before)
@@ -99,17 +99,17 @@ export class EventTeller {
   }
 
   /** The main row of the event that made the present position; null at the start. */
-  present(player: RunPlayer): ToldEvent | null {
+  present(player: RunPlayer): EventListRow | null {
     const event = player.eventAt(player.count());
     if (!event) return null;
     return this.#lastIn(event, ({ beat }) => beat !== null) ?? this.#lastIn(event, () => true);
   }
 
   /** What the last step back undid: its last beat, or else the last thing there was to tell; null after anything else. */
-  undone(player: Pick<RunPlayer, 'undid' | 'count' | 'eventAt'>): ToldEvent | null {
+  undone(player: Pick<RunPlayer, 'undid' | 'count' | 'eventAt'>): EventListRow | null {
     const from = player.undid();
     if (from === null) return null;
-    let found: ToldEvent | null = null;
+    let found: EventListRow | null = null;
     const minCount = Math.max(player.count(), from - SEARCHED);
     for (let count = from; count > minCount; count--) {
       const event = player.eventAt(count);
@@ -122,20 +122,20 @@ export class EventTeller {
   }
 
   /** Rows around the present position that pass, oldest first. The same filter is best the same function. */
-  window(player: RunPlayer, passes: (row: ToldEvent) => boolean): ToldWindow {
+  window(player: RunPlayer, passes: (row: EventListRow) => boolean): NarrationWindow {
     if (passes !== this.#filter) {
       this.#filter = passes;
       this.#passed = new WeakMap();
     }
     const kept = player.kept();
     const present = player.count();
-    const past: ToldEvent[] = [];
+    const past: EventListRow[] = [];
     const minCount = Math.max(kept.from, present - SEARCHED);
     let count = present;
     for (; count >= minCount && past.length < PAST_ROWS; count--) {
       past.push(...this.#passing(player, count, passes).toReversed());
     }
-    const future: ToldEvent[] = [];
+    const future: EventListRow[] = [];
     const maxCount = Math.min(kept.to, present + SEARCHED);
     for (let next = present + 1; next <= maxCount && future.length < FUTURE_ROWS; next++) {
       const rows = this.#passing(player, next, passes);
@@ -146,7 +146,7 @@ export class EventTeller {
   }
 
   /** The same row as one that is still to come: the same object each time, so that it is drawn once. */
-  #ahead(row: ToldEvent): ToldEvent {
+  #ahead(row: EventListRow): EventListRow {
     const known = this.#future.get(row);
     if (known) return known;
     const made = { ...row, future: true };
@@ -157,8 +157,8 @@ export class EventTeller {
   #passing(
     player: RunPlayer,
     count: number,
-    passes: (row: ToldEvent) => boolean,
-  ): readonly ToldEvent[] {
+    passes: (row: EventListRow) => boolean,
+  ): readonly EventListRow[] {
     const event = player.eventAt(count);
     if (!event) return [];
     const known = this.#passed.get(event);

@@ -10,7 +10,7 @@ export class Audience {
     return () => this.#listeners.delete(listener);
   }
 
-  tell(): void {
+  notify(): void {
     this.#isOwed = this.#depth > 0;
     if (!this.#isOwed) for (const listener of this.#listeners) listener();
   }
@@ -21,7 +21,7 @@ export class Audience {
       work();
     } finally {
       this.#depth--;
-      if (this.#isOwed) this.tell();
+      if (this.#isOwed) this.notify();
     }
   }
 }

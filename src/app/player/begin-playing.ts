@@ -32,7 +32,7 @@ export const ALONE: Surroundings = {
   reducedMotion: () => false,
   guided: () => false,
   computed: () => {},
-  say: () => 'An earlier action',
+  describeAct: () => 'An earlier action',
   nothingAhead: () => {},
 };
 
@@ -55,7 +55,7 @@ export function beginPlaying(browser: Frames, run: Run, first: Surroundings): Pl
       reducedMotion: () => around.reducedMotion(),
       guided: () => around.guided(),
       computed: () => around.computed(),
-      say: (...done) => around.say(...done),
+      describeAct: (...done) => around.describeAct(...done),
       nothingAhead: (grain) => around.nothingAhead(grain),
     },
     run,

@@ -187,7 +187,7 @@ export function toyPlayer(parts: Partial<PlayerParts> = {}): {
       nothingAhead: () => {},
       guided: () => false,
       computed: () => {},
-      say: actDone,
+      describeAct: actDone,
       ...parts,
     },
     toyRun,

@@ -53,7 +53,7 @@ export interface PlayerParts {
   /** Called whenever a part of a long way has been computed. */
   computed(): void;
   /** What was done, in words; `writer` is who was the writer then. */
-  say(act: Act, atUs: Micros, writer: ActorId): string;
+  describeAct(act: Act, atUs: Micros, writer: ActorId): string;
   /** A step found nothing to go to: of that grain, nothing is on its way. */
   nothingAhead(grain: Grain): void;
 }
@@ -122,8 +122,8 @@ export class TimelinePlayer implements RunPlayer {
   undid = (): number | null => this.#undid;
   loop = (): Loop | null => this.#running.loop;
   replays = (): boolean => this.state() === 'paused' && this.#running.beginning() !== null;
-  undoList = (): readonly string[] => undoable(this.#history, this.#say);
-  redoList = (): readonly string[] => redoable(this.#history, this.#say);
+  undoList = (): readonly string[] => undoable(this.#history, this.#describeIntervention);
+  redoList = (): readonly string[] => redoable(this.#history, this.#describeIntervention);
   see = <Seen>(look: (world: World) => Seen): Seen => this.#head.timeline.see(look);
   fork = (act: Act | null): Fork =>
     this.#head.timeline.fork(act === null ? [] : [{ at: this.position(), act }]);
@@ -308,7 +308,7 @@ export class TimelinePlayer implements RunPlayer {
     const already = alreadySo(() => this.#withAllDone(at.timeUs), act);
     if (already !== null) return already;
     this.#become(acted(this.#history, act, { at, applied, ...this.#leaving() }), START, to);
-    return this.#say({ at, act });
+    return this.#describeIntervention({ at, act });
   }
 
   /** What an act brings about arrives within its own microsecond, and time may stand since the last one. */
@@ -319,11 +319,12 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   /** What is left is called by what was done, and to whom as they were called then. */
-  #leaving(): Pick<Present, 'edge' | 'say'> {
-    return { edge: this.edge(), say: this.#say };
+  #leaving(): Pick<Present, 'edge' | 'describe'> {
+    return { edge: this.edge(), describe: this.#describeIntervention };
   }
 
-  #say = ({ act, at }: Intervention): string => this.#parts.say(act, at.timeUs, this.writerAt(at));
+  #describeIntervention = ({ act, at }: Intervention): string =>
+    this.#parts.describeAct(act, at.timeUs, this.writerAt(at));
 
   undo(times = 1): boolean {
     this.#stopAwaiting();
@@ -432,7 +433,7 @@ export class TimelinePlayer implements RunPlayer {
       this.#chart.send({ type: 'PAUSE' });
     }
     this.#loop.ask(this.#turn());
-    if (shown || !this.#underWay.busy) this.#audience.tell();
+    if (shown || !this.#underWay.busy) this.#audience.notify();
   }
 
   /** What is to come: something if, and only if, it moves and somebody can see it. */

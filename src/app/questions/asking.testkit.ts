@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 import type { StopName } from '../../lessons/questions/names.ts';
-import type { Telling } from '../../lessons/questions/question.ts';
+import type { QuestionCaption } from '../../lessons/questions/question.ts';
 import { testApp } from '../app.testkit.ts';
 
 /** Nobody waits longer for anything to happen. */
@@ -23,19 +23,19 @@ export async function asked(name: StopName, reduced = false, link = '') {
   if (link) await vi.waitUntil(() => asking.question);
   else await asking.open(name);
   const openedMs = rest();
-  const telling = (): Telling => {
-    const told = asking.telling();
-    if (!told) throw new Error('the question has nothing of its own to say');
-    return told;
+  const caption = (): QuestionCaption => {
+    const current = asking.caption();
+    if (!current) throw new Error('the question has nothing of its own to say');
+    return current;
   };
   /** Does what is proposed, and waits until it has been seen. */
   const press = async (): Promise<number> => {
-    const { action } = telling();
+    const { action } = caption();
     if (!action) throw new Error('nothing is proposed');
     await asking.press(action);
     return rest();
   };
   /** The same page, reloaded now. */
   const reloaded = () => asked(name, reduced, links.linkHere().replace(/.*#/, '#'));
-  return { player, store, asking, reloaded, frames, openedMs, telling, press, rest };
+  return { player, store, asking, reloaded, frames, openedMs, caption, press, rest };
 }

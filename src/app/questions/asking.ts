@@ -5,10 +5,10 @@ import type {
   Opening,
   Question,
   QuestionAction,
-  Telling,
+  QuestionCaption,
 } from '../../lessons/questions/question.ts';
 import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../../scenario/first-run.ts';
-import { saysSame } from '../../scenario/plain.ts';
+import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -46,7 +46,7 @@ const named = async (name: StopName): Promise<Question | null> =>
 function givenIn(run: Run, question: Question | null): number {
   const { interventions } = run;
   const given = question?.opening(run)?.run.interventions ?? [];
-  const own = given.findIndex((each, i) => !saysSame(each, interventions[i]));
+  const own = given.findIndex((each, i) => !deepEqual(each, interventions[i]));
   return own < 0 ? given.length : own;
 }
 
@@ -61,10 +61,10 @@ export class Asking {
   readonly #left = new Map<StopName, Left>();
   readonly #listeners = new Set<() => void>();
   #moment: Moment | null = null;
-  #told: {
+  #captionCache: {
     readonly moment: Moment;
     readonly question: Question | null;
-    readonly told: Telling | null;
+    readonly caption: QuestionCaption | null;
   } | null = null;
   /** A question that is on its way: what stands there stays until then. */
   coming: Promise<unknown> | null = null;
@@ -159,10 +159,10 @@ export class Asking {
     this.question = question;
     this.#moment = null;
     this.#parts.store.getState().ask(name, chosen);
-    this.#tell();
+    this.#notify();
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const listener of this.#listeners) listener();
   }
 
@@ -210,16 +210,17 @@ export class Asking {
   }
 
   /** What the question says of the present moment; to let time run is not proposed while it does. */
-  telling(): Telling | null {
+  caption(): QuestionCaption | null {
     const moment = this.moment();
     const { question } = this;
     // Most frames show the moment of the one before.
-    if (this.#told?.moment !== moment || this.#told.question !== question) {
-      this.#told = { moment, question, told: question?.tell(moment) ?? null };
+    if (this.#captionCache?.moment !== moment || this.#captionCache.question !== question) {
+      this.#captionCache = { moment, question, caption: question?.caption(moment) ?? null };
     }
-    const { told } = this.#told;
-    if (!told?.action || !onlyWaits(told.action) || !this.#parts.player.plays()) return told;
-    const { action: _, ...rest } = told;
+    const { caption } = this.#captionCache;
+    if (!caption?.action || !onlyWaits(caption.action) || !this.#parts.player.plays())
+      return caption;
+    const { action: _, ...rest } = caption;
     return rest;
   }
 
@@ -230,7 +231,7 @@ export class Asking {
     const begun = this.question?.opening()?.run;
     const isFresh =
       question === 'answers' ||
-      (chosen.length === 0 && begun !== undefined && saysSame(player.run(), begun));
+      (chosen.length === 0 && begun !== undefined && deepEqual(player.run(), begun));
     return simple && isFresh ? `#q=${question}` : undefined;
   }
 
@@ -238,7 +239,7 @@ export class Asking {
   choose(slider: number, step: number): void {
     this.#parts.store.getState().choose(slider, step);
     this.#moment = null;
-    this.#tell();
+    this.#notify();
   }
 
   /** Does what the question proposes, and lets time run until it has been seen. */
@@ -256,8 +257,8 @@ export class Asking {
 
   /** Does something in the picture: what is proposed, or something else. */
   async act(act: Act): Promise<void> {
-    const action = this.telling()?.action;
-    if (action && saysSame(action.acts?.at(-1), act)) return this.press(action);
+    const action = this.caption()?.action;
+    if (action && deepEqual(action.acts?.at(-1), act)) return this.press(action);
     await this.#see([act]);
   }
 
@@ -283,7 +284,7 @@ export class Asking {
     if (!next) return;
     this.#look = { height: next, waits: this.#look ? this.#look.waits : this.question };
     this.question = lookFrom(next);
-    this.#tell();
+    this.#notify();
   }
 
   /** Back to the picture of the question. */
@@ -291,12 +292,12 @@ export class Asking {
     if (!this.#look) return;
     this.question = this.#look.waits;
     this.#look = null;
-    this.#tell();
+    this.#notify();
   }
 
   /** Goes straight to what happens next by itself. */
   skip = (): Promise<void> =>
-    skipTo(this.#parts.player, happensByItself, () => this.telling()?.awaits === true);
+    skipTo(this.#parts.player, happensByItself, () => this.caption()?.awaits === true);
 
   /** Whether time runs at the pace that each of several things takes: nothing of that may be left out. */
   isPaced = (): boolean => this.#waiting.isPaced;

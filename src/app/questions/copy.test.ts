@@ -33,13 +33,13 @@ it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its page
   for (const page of [null, ...pages])
     for (const room of ROOMS) {
       const draw = copyPicture(measure, () => ({ segment: segment.id, page }));
-      const { scene, places, says } = draw(moment, room, LOOK);
+      const { scene, places, description } = draw(moment, room, LOOK);
       expect(illegibleIn(scene)).toEqual([]);
       const texts = scene.actors.filter((item): item is TextItem => item.kind === 'text');
       expect(Math.min(...texts.map(({ size }) => size))).toBeGreaterThanOrEqual(13);
       const frame = places[segment.host];
       const sheet = places[`page ${page ?? group.firstPage}`];
       if (segment.kind === 'full') expect(frame && sheet && encloses(frame, sheet)).toBe(true);
-      expect(says).toContain(`on ${segment.host}`);
+      expect(description).toContain(`on ${segment.host}`);
     }
 });

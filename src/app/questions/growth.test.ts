@@ -12,15 +12,15 @@ const keptIn = ({ groups }: ClusterView) =>
   ]);
 
 it('gets another group when the first is full, and one more whenever the newest is', async () => {
-  const { telling, press, openedMs, player } = await asked('growth');
+  const { caption, press, openedMs, player } = await asked('growth');
   const groups = (): number => player.view().groups.length;
   expect(openedMs).toBe(0);
-  expect(telling().says).toBe('This volume’s only protection group is full: 10 GB.');
+  expect(caption().headline).toBe('This volume’s only protection group is full: 10 GB.');
   expect(groups()).toBe(1);
   expect(await press()).toBeLessThan(5_000);
   expect(groups()).toBe(2);
-  expect(telling()).toMatchObject({
-    says: 'Aurora adds a protection group for every 10 GB.',
+  expect(caption()).toMatchObject({
+    headline: 'Aurora adds a protection group for every 10 GB.',
     why: expect.stringContaining('the 256 TiB limit: 26,215 groups'),
     answers: true,
   });
@@ -28,7 +28,9 @@ it('gets another group when the first is full, and one more whenever the newest 
     const before = groups();
     expect(await press()).toBeLessThan(6_000);
     expect(groups()).toBeGreaterThanOrEqual(before + 9);
-    expect(telling().says).toBe(`${groups()} protection groups hold up to ${groups() * 10} GB.`);
+    expect(caption().headline).toBe(
+      `${groups()} protection groups hold up to ${groups() * 10} GB.`,
+    );
   }
 });
 
@@ -42,37 +44,37 @@ it('grows although a node is dead', async () => {
 });
 
 it('waits for six machines in engine 6, and goes on when they are there', async () => {
-  const { telling, press, asking, rest, player } = await asked('growth');
+  const { caption, press, asking, rest, player } = await asked('growth');
   player.open(withEngine(player.run(), 6), player.position());
   await asking.act({ op: 'crash', target: 'B1' });
   rest();
   await press();
-  expect(telling()).toMatchObject({
-    says: 'The new protection group cannot be created yet.',
+  expect(caption()).toMatchObject({
+    headline: 'The new protection group cannot be created yet.',
     action: { label: 'Restart B1' },
   });
   expect(await press()).toBeLessThan(5_000);
   expect(player.view().groups).toHaveLength(2);
-  expect(telling().answers).toBe(true);
+  expect(caption().answers).toBe(true);
 });
 
 it.each([1, 2, 3, 4, 5])('says what is so, whatever the seed: %i', async (seed) => {
-  const { telling, press, player } = await asked('growth');
+  const { caption, press, player } = await asked('growth');
   player.open({ ...player.run(), seed }, player.position());
   const before = keptIn(player.view());
   const [[first = 0, last = 0] = []] = before;
-  expect(telling().why).toContain(`${Number(last) - Number(first) + 1} pages stand for 10 GB`);
+  expect(caption().why).toContain(`${Number(last) - Number(first) + 1} pages stand for 10 GB`);
   await press();
-  expect(telling().why).toContain('Existing data does not move.');
+  expect(caption().why).toContain('Existing data does not move.');
   expect(keptIn(player.view()).slice(0, 1)).toEqual(before);
   expect(player.view().groups[1]?.segments).toHaveLength(6);
   player.undo();
-  expect(telling().says).toBe('This volume’s only protection group is full: 10 GB.');
+  expect(caption().headline).toBe('This volume’s only protection group is full: 10 GB.');
 });
 
 it('can be looked into, group by group', async () => {
-  const { press, asking, telling } = await asked('growth');
+  const { press, asking, caption } = await asked('growth');
   await press();
   await asking.zoom(1, 'group:1');
-  expect(telling().action?.label).toBe('Back to the question');
+  expect(caption().action?.label).toBe('Back to the question');
 });

@@ -4,7 +4,7 @@ import { asked } from './asking.testkit.ts';
 
 it('looks from the volume down to a page of any run, and up again', async () => {
   const { asking, player } = await asked('writer');
-  const said = () => asking.telling()?.says;
+  const said = () => asking.caption()?.headline;
   const question = asking.question;
   await asking.zoom(1, 'B1');
   expect(said()).toBe('B1’s segment holds a redo log and the pages built from it.');
@@ -14,7 +14,7 @@ it('looks from the volume down to a page of any run, and up again', async () => 
   expect(said()).toBe('This is page 3 on B1.');
   for (let i = 0; i < 4; i++) await asking.zoom(-1, null);
   expect(said()).toBe('This volume has one protection group.');
-  const action = asking.telling()?.action;
+  const action = asking.caption()?.action;
   expect(action?.label).toBe('Back to the question');
   if (action) await asking.press(action);
   expect(asking.question).toBe(question);
@@ -30,7 +30,7 @@ it.each(PRESETS.map(({ id }) => id))('shows every height of "%s"', async (id) =>
   await asking.zoom(-1, null);
   for (const name of [`group:${last}`, null, null]) {
     await asking.zoom(1, name);
-    expect(asking.telling()?.says).not.toBe('');
+    expect(asking.caption()?.headline).not.toBe('');
   }
-  expect(asking.telling()?.says).toMatch(/^This is page \d+ on \w+\.$/);
+  expect(asking.caption()?.headline).toMatch(/^This is page \d+ on \w+\.$/);
 });

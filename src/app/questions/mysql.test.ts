@@ -7,21 +7,21 @@ const msText = (us: number): string => (us / 1_000).toFixed(1);
 
 describe('why it is faster than mirrored MySQL', () => {
   it('shows each answer within five seconds', async () => {
-    const { telling, press, openedMs } = await asked('mysql');
+    const { caption, press, openedMs } = await asked('mysql');
     expect(openedMs).toBe(0);
-    expect(telling().says).toBe('Two databases commit the same update.');
-    expect(telling().answers).toBeUndefined();
+    expect(caption().headline).toBe('Two databases commit the same update.');
+    expect(caption().answers).toBeUndefined();
     expect(await press()).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({
-      says: 'One parallel round trip instead of 12 sequential hops.',
+    expect(caption()).toMatchObject({
+      headline: 'One parallel round trip instead of 12 sequential hops.',
       answers: true,
     });
     expect(await press()).toBeLessThan(5_000);
-    expect(telling().why).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
+    expect(caption().why).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
   });
 
   it.each([97, 1, 2, 3])('says what both systems measured (seed %i)', async (seed) => {
-    const { player, telling, press } = await asked('mysql');
+    const { player, caption, press } = await asked('mysql');
     player.open({ ...player.run(), seed }, player.position());
     // MySQL may have had to read a page first: its clock begins later.
     const measured = () => compare(player.run(), player.position().timeUs + millis(60));
@@ -43,28 +43,28 @@ describe('why it is faster than mirrored MySQL', () => {
     expect(waits.length).toBe(2);
     expect(second).toBeLessThan(2_000);
     const both = `${msText(second)} ms and MySQL ${msText(mysql.commitUs.p999)}`;
-    expect(telling().says).toBe(`With one slow disk, Aurora takes ${both} ms.`);
+    expect(caption().headline).toBe(`With one slow disk, Aurora takes ${both} ms.`);
   });
 
   it('goes back to the race before, and to the beginning', async () => {
-    const { player, telling, press } = await asked('mysql');
+    const { player, caption, press } = await asked('mysql');
     await press();
-    const { says } = telling();
+    const { headline } = caption();
     await press();
     player.undo();
-    expect(telling().says).toBe(says);
+    expect(caption().headline).toBe(headline);
     player.undo();
     player.undo();
-    expect(telling().says).toBe('Two databases commit the same update.');
+    expect(caption().headline).toBe('Two databases commit the same update.');
   });
 
   it('says who still waits on the way', async () => {
-    const { player, telling, press } = await asked('mysql');
+    const { player, caption, press } = await asked('mysql');
     const { timeUs } = player.position();
     await press();
     player.seek({ timeUs: timeUs + 300, n: 0 });
-    expect(telling().says).toBe('Both are writing the update.');
+    expect(caption().headline).toBe('Both are writing the update.');
     player.seek({ timeUs: timeUs + 4_000, n: 0 });
-    expect(telling().says).toBe('Aurora has committed. MySQL is still waiting.');
+    expect(caption().headline).toBe('Aurora has committed. MySQL is still waiting.');
   });
 });

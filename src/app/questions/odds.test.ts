@@ -2,27 +2,27 @@ import { expect, it } from 'vitest';
 import { asked } from './asking.testkit.ts';
 
 it('adds three copies, and takes them back', async () => {
-  const { telling, press, openedMs, player, asking, rest } = await asked('odds');
+  const { caption, press, openedMs, player, asking, rest } = await asked('odds');
   expect(openedMs).toBe(0);
-  expect(telling()).toMatchObject({
-    says: 'With three copies, data is lost once in 81 years.',
+  expect(caption()).toMatchObject({
+    headline: 'With three copies, data is lost once in 81 years.',
     action: { label: 'Add three copies' },
   });
   expect(await press()).toBe(0);
-  expect(telling()).toMatchObject({
-    says: 'Six copies are over 100 million times safer than three.',
+  expect(caption()).toMatchObject({
+    headline: 'Six copies are over 100 million times safer than three.',
     answers: true,
   });
   player.undo();
   rest();
-  expect(telling().answers).toBeUndefined();
+  expect(caption().answers).toBeUndefined();
   // Machines that fail every month.
   asking.choose(0, 0);
-  expect(telling().says).toBe('With three copies, data is lost 1.8 times a year.');
+  expect(caption().headline).toBe('With three copies, data is lost 1.8 times a year.');
 });
 
 it('says what is true wherever the sliders stand, in words that have room', async () => {
-  const { telling, press, asking } = await asked('odds');
+  const { caption, press, asking } = await asked('odds');
   const said = new Set<string>();
   for (const action of [false, true]) {
     if (action) await press();
@@ -30,7 +30,7 @@ it('says what is true wherever the sliders stand, in words that have room', asyn
       for (let zone = 0; zone < 8; zone++) {
         asking.choose(0, machine);
         asking.choose(1, zone);
-        said.add(telling().says);
+        said.add(caption().headline);
       }
     }
   }

@@ -5,38 +5,38 @@ import { asked } from './asking.testkit.ts';
 
 describe('a cluster of one’s own', () => {
   it('says what everybody waits for, and the deed ends the wait', async () => {
-    const { asking, telling, press, rest, player } = await asked('own');
+    const { asking, caption, press, rest, player } = await asked('own');
     const act = async (does: Act): Promise<void> => {
       await asking.act(does);
       rest();
     };
-    expect(telling()).toMatchObject({
-      says: 'The writer and all six storage nodes are up.',
+    expect(caption()).toMatchObject({
+      headline: 'The writer and all six storage nodes are up.',
       awaits: false,
     });
     await act({ op: 'crash-zone', az: 'C' });
-    expect(telling().says).toBe('Writes continue with four segments.');
+    expect(caption().headline).toBe('Writes continue with four segments.');
     await act({ op: 'crash', target: 'B1' });
-    expect(telling()).toMatchObject({
-      says: 'Writes are blocked: the write quorum needs one more segment.',
+    expect(caption()).toMatchObject({
+      headline: 'Writes are blocked: the write quorum needs one more segment.',
       action: { label: 'Restart B1' },
       awaits: false,
     });
     await act({ op: 'crash', target: 'W' });
-    for (let i = 0; i < 6 && telling().awaits; i++) {
+    for (let i = 0; i < 6 && caption().awaits; i++) {
       await asking.skip();
       rest();
     }
-    expect(telling()).toMatchObject({
-      says: expect.stringMatching(/^R\d cannot recover yet: it needs a fourth segment\.$/),
+    expect(caption()).toMatchObject({
+      headline: expect.stringMatching(/^R\d cannot recover yet: it needs a fourth segment\.$/),
       action: { label: 'Restart B1' },
     });
     await press();
-    for (let i = 0; i < 6 && telling().awaits; i++) {
+    for (let i = 0; i < 6 && caption().awaits; i++) {
       await asking.skip();
       rest();
     }
-    expect(telling().says).toBe('Writes continue with four segments.');
+    expect(caption().headline).toBe('Writes continue with four segments.');
     expect(writerOf(player.view())?.id).not.toBe('W');
     expect(asking.moment().lost).toBeNull();
   });

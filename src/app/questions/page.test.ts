@@ -9,48 +9,48 @@ const hostOf = ({ group }: Moment, segment: string): string | undefined =>
 const BUILT = 'B1 reconstructed this page from its redo log.';
 
 it('builds a page from the log of one copy when somebody reads a row of it', async () => {
-  const { telling, press, openedMs, asking } = await asked('page');
+  const { caption, press, openedMs, asking } = await asked('page');
   expect(openedMs).toBeLessThan(5_000);
-  expect(telling().says).toBe('B1 has an old page and three newer redo records.');
-  expect(telling().action?.label).toBe('Read row 1970 on R1');
+  expect(caption().headline).toBe('B1 has an old page and three newer redo records.');
+  expect(caption().action?.label).toBe('Read row 1970 on R1');
   const ms = await press();
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
-  expect(telling()).toMatchObject({ says: BUILT, answers: true });
+  expect(caption()).toMatchObject({ headline: BUILT, answers: true });
   expect(asking.moment().page).toMatchObject({ segment: '0/c', changes: 3 });
   // Three more of its pages have changed.
   for (let pages = 0; pages < 3; pages++) {
     expect(await press()).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({ says: BUILT, answers: true });
+    expect(caption()).toMatchObject({ headline: BUILT, answers: true });
   }
-  expect(telling().action).toBeUndefined();
+  expect(caption().action).toBeUndefined();
 });
 
 it('goes on without the copy that is asked first, and without the reader', async () => {
-  const { telling, press, rest, asking } = await asked('page');
-  const { says } = telling();
+  const { caption, press, rest, asking } = await asked('page');
+  const { headline } = caption();
   await asking.act({ op: 'crash', target: 'B1' });
   rest();
-  expect(telling()).toMatchObject({
-    says: 'B1 is down. Its log and pages are still on disk.',
+  expect(caption()).toMatchObject({
+    headline: 'B1 is down. Its log and pages are still on disk.',
     why: 'Five other storage nodes can reconstruct the same page from the same redo records.',
   });
   expect(await press()).toBeLessThan(5_000);
-  expect(telling().says).toBe('B2 reconstructed this page from its redo log.');
+  expect(caption().headline).toBe('B2 reconstructed this page from its redo log.');
   await asking.act({ op: 'crash', target: 'R1' });
   rest();
-  expect(telling().says).toBe('R1 is down. It held only cached pages.');
+  expect(caption().headline).toBe('R1 is down. It held only cached pages.');
   expect(await press()).toBeLessThan(5_000);
-  expect(telling().action?.label).toBe('Read another row');
-  expect(says).not.toBe(telling().says);
+  expect(caption().action?.label).toBe('Read another row');
+  expect(headline).not.toBe(caption().headline);
 });
 
 it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
-  const { telling, press, player, asking } = await asked('page');
+  const { caption, press, player, asking } = await asked('page');
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
   await asking.adopt('page');
-  for (let pages = 0; telling().action && pages < 6; pages++) {
+  for (let pages = 0; caption().action && pages < 6; pages++) {
     const before = player.count();
     expect(await press()).toBeLessThan(5_000);
     const notes = [...asking.moment().back()]
@@ -60,8 +60,8 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
     if (base?.type !== 'page-base') throw new Error('nobody answered');
     const host = hostOf(asking.moment(), base.segment);
     const isBuilt = base.records.length > 0;
-    expect(telling()).toMatchObject({
-      says: isBuilt
+    expect(caption()).toMatchObject({
+      headline: isBuilt
         ? `${host} reconstructed this page from its redo log.`
         : `${host} already had the latest version of this page.`,
       answers: true,

@@ -28,22 +28,22 @@ const half = (all: readonly { readonly waitedUs: number }[]): number =>
 
 describe('how far behind readers are', () => {
   it('stands within five seconds, before its answer', async () => {
-    const { openedMs, telling } = await asked('reader');
+    const { openedMs, caption } = await asked('reader');
     expect(openedMs).toBeLessThan(5_000);
-    expect(telling().says).toBe('Read replica R1 shares the writer’s storage.');
-    expect(telling().answers).toBeUndefined();
+    expect(caption().headline).toBe('Read replica R1 shares the writer’s storage.');
+    expect(caption().answers).toBeUndefined();
   });
 
   it.each([114, 1, 2, 3])('no write waits for a slow reader (seed %i)', async (seed) => {
     const question = await asked('reader');
-    const { player, telling, press } = question;
+    const { player, caption, press } = question;
     player.open({ ...player.run(), seed }, player.position());
     expect(missesUs(question)).toBeLessThan(1_500);
     const slowedUs = player.position().timeUs;
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({
-      says: 'Replica lag grows, and the writer does not wait.',
+    expect(caption()).toMatchObject({
+      headline: 'Replica lag grows, and the writer does not wait.',
       answers: true,
     });
     expect(missesUs(question)).toBeGreaterThan(1_500);
@@ -51,25 +51,25 @@ describe('how far behind readers are', () => {
     const before = half(commits.filter(({ timeUs }) => timeUs <= slowedUs));
     const since = half(commits.filter(({ timeUs }) => timeUs > slowedUs));
     expect(since).toBeLessThan(1.3 * before);
-    expect(telling().why).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
+    expect(caption().why).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
 
     expect(await press()).toBeLessThan(5_000);
     // Something that was sent while it was slow may be long in coming.
-    if (telling().says === 'R1 is catching up.') await press();
-    expect(telling().says).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
+    if (caption().headline === 'R1 is catching up.') await press();
+    expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
     expect(missesUs(question)).toBeLessThan(1_500);
   });
 
   it('a dead reader stops nobody, and comes back without a copy', async () => {
     const question = await asked('reader');
-    const { asking, telling, press, rest } = question;
+    const { asking, caption, press, rest } = question;
     const written = commitsOf(question).length;
     await asking.act({ op: 'crash', target: 'R1' });
     rest();
-    expect(telling().says).toBe('R1 is down. Writes continue.');
+    expect(caption().headline).toBe('R1 is down. Writes continue.');
     expect(commitsOf(question).length).toBeGreaterThan(written);
     expect(await press()).toBeLessThan(5_000);
-    expect(telling().says).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
+    expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
     expect(missesUs(question)).toBeLessThan(1_500);
   });
 

@@ -2,28 +2,28 @@ import { expect, it } from 'vitest';
 import { asked } from './asking.testkit.ts';
 
 it('keeps where the sliders stand', async () => {
-  const { asking, reloaded, telling } = await asked('odds');
+  const { asking, reloaded, caption } = await asked('odds');
   asking.choose(1, 2);
   const after = await reloaded();
-  expect(after.telling()).toEqual(telling());
+  expect(after.caption()).toEqual(caption());
   expect(after.asking.address()).toBeUndefined();
 });
 
 it('keeps them while other questions are asked', async () => {
-  const { asking, telling } = await asked('odds');
+  const { asking, caption } = await asked('odds');
   asking.choose(0, 1);
-  const { says } = telling();
+  const { headline } = caption();
   await asking.open('three');
   await asking.open('odds');
-  expect(telling().says).toBe(says);
+  expect(caption().headline).toBe(headline);
 });
 
 it('takes back nothing of the other run that it may begin with', async () => {
   const { press, reloaded } = await asked('three');
   await press();
   await press();
-  const { player, telling } = await reloaded();
-  expect(telling().says).toBe('This commit had to wait for four acks.');
+  const { player, caption } = await reloaded();
+  expect(caption().headline).toBe('This commit had to wait for four acks.');
   expect(player.canUndo()).toBe(false);
 });
 

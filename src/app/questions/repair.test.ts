@@ -21,71 +21,71 @@ function notesOf(run: Run, untilUs: number) {
 
 describe('the sixth copy', () => {
   it('is filled by one of the others', async () => {
-    const { telling, press, openedMs, player } = await asked('repair');
+    const { caption, press, openedMs, player } = await asked('repair');
     expect(openedMs).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({ action: { label: 'Kill A2' } });
-    expect(telling().answers).toBeUndefined();
+    expect(caption()).toMatchObject({ action: { label: 'Kill A2' } });
+    expect(caption().answers).toBeUndefined();
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling().says).toBe('A3 is copying the segment from C1.');
-    expect(telling().answers).toBeUndefined();
+    expect(caption().headline).toBe('A3 is copying the segment from C1.');
+    expect(caption().answers).toBeUndefined();
     const [group] = player.view().groups;
     expect(group?.writeText).toBe('4/6 of abcdef AND 4/6 of acdefg');
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({
-      says: 'A3 copied the 10 GB segment from C1 in 8 seconds.',
+    expect(caption()).toMatchObject({
+      headline: 'A3 copied the 10 GB segment from C1 in 8 seconds.',
       why: expect.stringContaining('from C1 by gossip'),
       answers: true,
     });
-    expect(telling().action).toBeUndefined();
+    expect(caption().action).toBeUndefined();
   });
 
   it('is given up when the old one is brought back before it is full', async () => {
-    const { telling, press, player, asking, rest } = await asked('repair');
+    const { caption, press, player, asking, rest } = await asked('repair');
     await press();
     await asking.act({ op: 'restore', target: 'A2' });
     rest();
-    while (telling().says !== 'A2 is back and keeps its segment.') await press();
+    while (caption().headline !== 'A2 is back and keeps its segment.') await press();
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
     expect(await press()).toBeLessThan(5_000);
-    expect(telling().says).toMatch(/^A3 copied the 10 GB segment from \w+ in 8 seconds\.$/);
+    expect(caption().headline).toMatch(/^A3 copied the 10 GB segment from \w+ in 8 seconds\.$/);
   });
 
   it('is filled by another one when its source dies, too', async () => {
-    const { telling, press, asking, rest, player } = await asked('repair');
+    const { caption, press, asking, rest, player } = await asked('repair');
     await press();
     await asking.act({ op: 'crash', target: 'C1' });
     rest();
-    expect(telling().says).toBe('C1 is down too. Another peer will continue the copy.');
+    expect(caption().headline).toBe('C1 is down too. Another peer will continue the copy.');
     expect(player.view().groups[0]?.places[1]?.replacement?.percent).toBeGreaterThan(60);
     await press();
     expect(player.view().groups[0]?.places[1]?.segment).toBe('0/g@A3');
   });
 
   it('stays where it was when its machine is back at once', async () => {
-    const { telling, press, asking, rest } = await asked('repair');
+    const { caption, press, asking, rest } = await asked('repair');
     await asking.act({ op: 'crash', target: 'B1' });
     rest();
-    expect(telling().says).toBe('B1 is not responding, but is not replaced yet.');
+    expect(caption().headline).toBe('B1 is not responding, but is not replaced yet.');
     await asking.act({ op: 'restore', target: 'B1' });
     rest();
-    if (telling().says === 'B1 is restarting.') await press();
-    expect(telling().says).toBe('B1 is back and keeps its segment.');
+    if (caption().headline === 'B1 is restarting.') await press();
+    expect(caption().headline).toBe('B1 is back and keeps its segment.');
   });
 
   it.each([
     [114, 'A2', 'C1'],
     [7, 'B1', 'C2'],
   ])('takes as long as is told, and delays no write: seed %i, %s', async (seed, dead, source) => {
-    const { telling, player, asking, rest, press } = await asked('repair');
+    const { caption, player, asking, rest, press } = await asked('repair');
     player.open({ ...player.run(), seed }, player.position());
     await asking.act({ op: 'crash', target: dead });
     rest();
-    if (telling().action?.label === 'Continue') await press();
-    expect(telling().says).toBe(`${dead[0]}3 is copying the segment from ${source}.`);
+    if (caption().action?.label === 'Continue') await press();
+    expect(caption().headline).toBe(`${dead[0]}3 is copying the segment from ${source}.`);
     await press();
-    expect(telling().says).toBe(
+    expect(caption().headline).toBe(
       `${dead[0]}3 copied the 10 GB segment from ${source} in 8 seconds.`,
     );
     const notes = notesOf(player.run(), seconds(11));

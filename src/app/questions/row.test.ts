@@ -7,9 +7,9 @@ import { asked } from './asking.testkit.ts';
 /** Asks the question, and types into its field as somebody does who reads it. */
 async function typing() {
   const question = await asked('row');
-  const { asking, telling, rest } = question;
+  const { asking, caption, rest } = question;
   const type = async (text: string): Promise<number> => {
-    const field = telling().fields?.[0];
+    const field = caption().fields?.[0];
     if (field?.kind !== 'text') throw new Error('there is nothing to type into');
     await asking.press(field.actionFor(text));
     return rest();
@@ -18,9 +18,9 @@ async function typing() {
 }
 
 it('follows a row to its page, to the group of that page, and to six machines', async () => {
-  const { openedMs, telling, press, found } = await typing();
+  const { openedMs, caption, press, found } = await typing();
   expect(openedMs).toBe(0);
-  expect(telling().says).toBe('Type a word to insert it as a row.');
+  expect(caption().headline).toBe('Type a word to insert it as a row.');
   expect(found()).toBeNull();
   expect(await press()).toBeLessThan(5_000);
   const row = found();
@@ -28,15 +28,15 @@ it('follows a row to its page, to the group of that page, and to six machines', 
   const { no = 0 } = row?.leaf ?? {};
   const { id, firstPage = 0, lastPage = 0 } = row?.group ?? {};
   expect(firstPage <= no && no <= lastPage).toBe(true);
-  expect(telling()).toMatchObject({
-    says: `On page\u00a0${no}, in protection group ${id}, on six storage nodes.`,
+  expect(caption()).toMatchObject({
+    headline: `On page\u00a0${no}, in protection group ${id}, on six storage nodes.`,
     why: expect.stringContaining(`PG ${id} holds pages ${firstPage} to ${lastPage}.`),
     answers: true,
   });
 });
 
 it('keeps whatever was typed as it was', async () => {
-  const { type, found, telling } = await typing();
+  const { type, found, caption } = await typing();
   const words = [
     "it's",
     '"; DROP TABLE orders',
@@ -52,7 +52,7 @@ it('keeps whatever was typed as it was', async () => {
     await type(word);
     const row = found();
     expect(row && rowIn(row.leaf, row.key)?.values[1]).toBe(word);
-    expect(telling().answers).toBe(true);
+    expect(caption().answers).toBe(true);
   }
 });
 
@@ -69,12 +69,12 @@ it('puts words of other letters on other pages, in other groups', async () => {
 });
 
 it('says how many machines have it when one is dead', async () => {
-  const { type, asking, rest, telling } = await typing();
+  const { type, asking, rest, caption } = await typing();
   await asking.act({ op: 'crash', target: 'B1' });
   rest();
   await type('tea');
-  expect(telling().says).toMatch(/on five storage nodes\.$/);
-  expect(telling().why).toContain('B1 is down');
+  expect(caption().headline).toMatch(/on five storage nodes\.$/);
+  expect(caption().why).toContain('B1 is down');
 });
 
 it.each([1, 2, 3])(
@@ -99,5 +99,5 @@ it('has nothing to say of its own while writes wait', async () => {
     await asking.act({ op: 'crash', target });
     rest();
   }
-  expect(asking.telling()).toBeNull();
+  expect(asking.caption()).toBeNull();
 });

@@ -31,7 +31,7 @@ function rowsAt(player: RunPlayer, endpoint: string): number | undefined {
 
 describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
   it('loses a committed row, and the true rule keeps it', async () => {
-    const { telling, press, openedMs, player, asking, rest } = await asked('three');
+    const { caption, press, openedMs, player, asking, rest } = await asked('three');
     expect(openedMs).toBeLessThan(5_000);
     if (seed !== 114) {
       const opening = asking.question?.opening();
@@ -42,58 +42,58 @@ describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
       });
       rest();
     }
-    expect(telling()).toMatchObject({
-      says: 'With a write quorum of three, this row is committed.',
+    expect(caption()).toMatchObject({
+      headline: 'With a write quorum of three, this row is committed.',
       why: expect.stringContaining('on only three storage nodes'),
     });
-    expect(telling().answers).toBeUndefined();
+    expect(caption().answers).toBeUndefined();
     expect(player.view().groups[0]?.writeText).toBe('3/6 of abcdef');
     expect(rowsAt(player, 'W')).toBe(1);
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({ says: 'A committed row was lost.', answers: true });
+    expect(caption()).toMatchObject({ headline: 'A committed row was lost.', answers: true });
     expect(rowsAt(player, 'R1')).toBe(0);
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling().says).toBe('This commit had to wait for four acks.');
+    expect(caption().headline).toBe('This commit had to wait for four acks.');
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({ says: 'The committed row survived.', answers: true });
+    expect(caption()).toMatchObject({ headline: 'The committed row survived.', answers: true });
     expect(rowsAt(player, 'R1')).toBe(1);
   });
 });
 
 describe('whoever does something else', () => {
   it('hears of no promise that was not kept', async () => {
-    const { telling, press, player, asking, rest } = await asked('three');
+    const { caption, press, player, asking, rest } = await asked('three');
     await press();
     await press();
     player.seek({ timeUs: 3_600, n: 0 });
-    expect(telling().says).toBe('The writer can reach three storage nodes.');
+    expect(caption().headline).toBe('The writer can reach three storage nodes.');
     await asking.act({ op: 'crash', target: 'W' });
     rest();
-    expect(telling().says).toBe('The writer is down. Will the row survive?');
+    expect(caption().headline).toBe('The writer is down. Will the row survive?');
     await press();
-    expect(telling()).toMatchObject({
-      says: 'R1 can reach three storage nodes.',
+    expect(caption()).toMatchObject({
+      headline: 'R1 can reach three storage nodes.',
       action: { label: 'Reconnect the network' },
     });
     await press();
-    expect(telling().says).toBe('No commit was lost.');
+    expect(caption().headline).toBe('No commit was lost.');
   });
 
   it('finds the row where the halves are joined in time', async () => {
-    const { telling, press, player, asking, rest } = await asked('three');
+    const { caption, press, player, asking, rest } = await asked('three');
     await asking.act({ op: 'crash', target: 'C2' });
     rest();
     await press();
-    expect(telling()).toMatchObject({
-      says: 'R1 can reach two storage nodes.',
+    expect(caption()).toMatchObject({
+      headline: 'R1 can reach two storage nodes.',
       action: { label: 'Reconnect the network' },
     });
     await press();
-    expect(telling().says).toBe('The committed row survived.');
+    expect(caption().headline).toBe('The committed row survived.');
     expect(rowsAt(player, 'R1')).toBe(1);
   });
 

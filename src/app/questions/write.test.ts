@@ -24,14 +24,14 @@ it.each(SEEDS)(
   'sends the change to six copies, and the page to none, with seed %i',
   async (seed) => {
     const question = await askedOf(seed);
-    const { telling, press, player, asking, openedMs } = question;
+    const { caption, press, player, asking, openedMs } = question;
     expect(openedMs).toBe(0);
     const { timeUs } = player.position();
-    expect(telling()).toMatchObject({ action: { label: 'Update a row' } });
-    expect(telling().answers).toBeUndefined();
+    expect(caption()).toMatchObject({ action: { label: 'Update a row' } });
+    expect(caption().answers).toBeUndefined();
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling().says).toBe('The writer sends redo records to all six storage nodes.');
+    expect(caption().headline).toBe('The writer sends redo records to all six storage nodes.');
     const fromWriter = player.view().flights.filter(({ from, to }) => from === 'W' && to !== 'R1');
     expect(fromWriter.map(({ kind }) => kind)).toEqual(Array(6).fill('redo'));
     const bytes = sentSince(question, timeUs).reduce(
@@ -40,48 +40,48 @@ it.each(SEEDS)(
     );
 
     expect(await press()).toBeLessThan(5_000);
-    const host = /^(\w+) writes the records to disk/.exec(telling().says)?.[1];
+    const host = /^(\w+) writes the records to disk/.exec(caption().headline)?.[1];
     const { group, write } = asking.moment();
     const holder = group.segments.find((segment) => segment.host === host);
     expect(holder?.scl).toBe(write?.commit);
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({
-      says: 'Four acks make a write quorum: the write is durable.',
+    expect(caption()).toMatchObject({
+      headline: 'Four acks make a write quorum: the write is durable.',
     });
     expect(asking.moment().group.meter).toMatchObject({ acked: 4, durable: true });
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({
-      says: 'Committed. A write sends redo records, never pages.',
+    expect(caption()).toMatchObject({
+      headline: 'Committed. A write sends redo records, never pages.',
       answers: true,
     });
-    expect(telling().why).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
-    expect(telling().action).toBeUndefined();
+    expect(caption().why).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
+    expect(caption().action).toBeUndefined();
   },
 );
 
 it('says what is left of the copies, and lets a write wait for them', async () => {
-  const { telling, press, rest, asking } = await asked('write');
+  const { caption, press, rest, asking } = await asked('write');
   const kill = async (target: string): Promise<void> => {
     await asking.act({ op: 'crash', target });
     expect(rest()).toBeLessThan(5_000);
   };
   await kill('A1');
-  expect(telling().says).toBe('5 of 6 storage nodes are up.');
+  expect(caption().headline).toBe('5 of 6 storage nodes are up.');
   await kill('A2');
   await press();
   await kill('B1');
   expect(asking.moment().group.meter?.durable).toBe(false);
   // What is true of any cluster is said instead.
-  expect(asking.telling()).toBeNull();
+  expect(asking.caption()).toBeNull();
 });
 
 it('writes at whoever has taken over', async () => {
-  const { telling, press, rest, asking, player } = await asked('write');
+  const { caption, press, rest, asking, player } = await asked('write');
   await asking.act({ op: 'crash', target: 'W' });
   rest();
   expect(writerOf(player.view())?.id).toBe('R1');
-  while (telling().action) await press();
-  expect(telling().says).toBe('Committed. A write sends redo records, never pages.');
+  while (caption().action) await press();
+  expect(caption().headline).toBe('Committed. A write sends redo records, never pages.');
 });

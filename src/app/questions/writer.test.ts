@@ -3,27 +3,27 @@ import { writerOf } from '../../status/components/machines.ts';
 import { asked } from './asking.testkit.ts';
 
 it('loses nothing when the writer dies, and goes on writing at a replica', async () => {
-  const { telling, press, openedMs, player, asking } = await asked('writer');
+  const { caption, press, openedMs, player, asking } = await asked('writer');
   expect(openedMs).toBeLessThan(5_000);
-  expect(telling().says).toBe('Every write goes through one writer.');
+  expect(caption().headline).toBe('Every write goes through one writer.');
   expect(await press()).toBeLessThan(6_000);
-  expect(telling().says).toBe('R1 finds the end of the log: the volume complete LSN (VCL).');
-  expect(telling().answers).toBeUndefined();
+  expect(caption().headline).toBe('R1 finds the end of the log: the volume complete LSN (VCL).');
+  expect(caption().answers).toBeUndefined();
   expect(await press()).toBeLessThan(5_000);
   expect(writerOf(player.view())?.id).toBe('R1');
-  expect(telling()).toMatchObject({
-    says: 'Failover: R1 is promoted, and no commit is lost.',
+  expect(caption()).toMatchObject({
+    headline: 'Failover: R1 is promoted, and no commit is lost.',
     why: expect.stringContaining('Writes paused for 7 seconds. R1 raised the epoch to 2'),
     answers: true,
   });
   expect(asking.moment().lost).toBeNull();
   expect(await press()).toBeLessThan(5_000);
-  expect(telling().says).toBe('R1 now writes to the same six storage nodes.');
+  expect(caption().headline).toBe('R1 now writes to the same six storage nodes.');
 });
 
 it('lets somebody act before the last deed was seen', async () => {
-  const { telling, press, player, asking, frames, rest } = await asked('writer');
-  const { action } = telling();
+  const { caption, press, player, asking, frames, rest } = await asked('writer');
+  const { action } = caption();
   if (!action) throw new Error('nothing is proposed');
   void asking.press(action);
   frames.pass(100);

@@ -7,22 +7,22 @@ const SEEDS = [114, 1, 2, 3, 4, 5];
 it.each(SEEDS)(
   'writes on without a zone, and reads on without one more, with seed %i',
   async (seed) => {
-    const { telling, press, player, asking, openedMs } = await asked('zone');
+    const { caption, press, player, asking, openedMs } = await asked('zone');
     expect(openedMs).toBe(0);
     player.open({ ...player.run(), seed }, player.position());
-    expect(telling()).toMatchObject({
-      says: 'Each Availability Zone (AZ) holds two of the six copies.',
+    expect(caption()).toMatchObject({
+      headline: 'Each Availability Zone (AZ) holds two of the six copies.',
     });
     const { timeUs: burntUs } = player.position();
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling().says).toBe('Availability Zone C is down. Writes continue.');
+    expect(caption().headline).toBe('Availability Zone C is down. Writes continue.');
     expect(asking.moment().write?.passed.at(-1)?.timeUs).toBeGreaterThan(burntUs);
     expect(asking.moment().group).toMatchObject({ healthy: 4, writesOk: true });
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling()).toMatchObject({
-      says: 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
+    expect(caption()).toMatchObject({
+      headline: 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
       action: { label: 'Read all rows' },
       answers: true,
     });
@@ -30,50 +30,52 @@ it.each(SEEDS)(
     expect(asking.moment().group.meter).toMatchObject({ acked: 3, durable: false });
 
     expect(await press()).toBeLessThan(5_000);
-    expect(telling().says).toBe('Reads continue. Writes wait for one more node.');
+    expect(caption().headline).toBe('Reads continue. Writes wait for one more node.');
     const { page, write, group } = asking.moment();
     const host = group.segments.find(({ id }) => id === page?.segment)?.host;
-    expect(telling().why).toContain(`${host} sent a page`);
+    expect(caption().why).toContain(`${host} sent a page`);
     expect(player.view().flights.some((flight) => flight.kind === 'page')).toBe(true);
     expect(write).toEqual(waits);
 
     expect(await press()).toBeLessThan(6_000);
-    expect(telling().says).toBe('B2 is back, and the write commits.');
+    expect(caption().headline).toBe('B2 is back, and the write commits.');
     expect(asking.moment().write).toMatchObject({ sinceUs: waits?.sinceUs, commit: waits?.commit });
     expect(asking.moment().write?.passed).toHaveLength(5);
-    expect(telling().action).toBeUndefined();
+    expect(caption().action).toBeUndefined();
   },
 );
 
 it('follows whatever else is killed and brought back', async () => {
-  const { telling, press, rest, asking } = await asked('zone');
+  const { caption, press, rest, asking } = await asked('zone');
   await asking.act({ op: 'crash', target: 'A1' });
   rest();
-  expect(telling().says).toBe('5 of 6 storage nodes are up.');
+  expect(caption().headline).toBe('5 of 6 storage nodes are up.');
   await press();
-  expect(telling().says).toBe('Lose an AZ plus one node (AZ+1): writes stop, but data survives.');
+  expect(caption().headline).toBe(
+    'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
+  );
   await asking.act({ op: 'restore-zone', az: 'C' });
   expect(rest()).toBeLessThan(6_000);
-  expect(telling().says).toBe('5 of 6 storage nodes are up.');
+  expect(caption().headline).toBe('5 of 6 storage nodes are up.');
 });
 
 it('goes on where another zone burns, with the writer in it', async () => {
-  const { telling, press, rest, asking } = await asked('zone');
+  const { caption, press, rest, asking } = await asked('zone');
   await asking.act({ op: 'crash-zone', az: 'A' });
   rest();
-  expect(telling().says).toBe('Availability Zone A is down. Writes continue.');
-  expect(telling().action?.label).toBe('Kill C2 too');
+  expect(caption().headline).toBe('Availability Zone A is down. Writes continue.');
+  expect(caption().action?.label).toBe('Kill C2 too');
   await press();
   expect(asking.moment().group).toMatchObject({ healthy: 3, writesOk: false });
 });
 
 it('shows a page on its way where nothing moves', async () => {
-  const { telling, press, player } = await asked('zone', true);
+  const { caption, press, player } = await asked('zone', true);
   for (const words of ['Kill AZ C', 'Kill B2 too', 'Read all rows']) {
-    expect(telling().action?.label).toBe(words);
+    expect(caption().action?.label).toBe(words);
     await press();
   }
-  expect(telling().says).toBe('Reads continue. Writes wait for one more node.');
+  expect(caption().headline).toBe('Reads continue. Writes wait for one more node.');
   const { flights, timeUs } = player.view();
   const page = flights.find(({ kind }) => kind === 'page');
   expect(page?.sentUs).toBeLessThan(timeUs);

@@ -43,7 +43,7 @@ export class LifecycleTracker {
     const goesOn = run === this.#run && count > this.#count && count - this.#count < FARTHEST;
     const from = goesOn ? this.#count : Math.max(0, count - FARTHEST);
     if (!goesOn) this.#stagePositions = [];
-    this.#lifecycles = this.#told(
+    this.#lifecycles = this.#applyEvents(
       goesOn ? this.#lifecycles : { write: null, page: null },
       from,
       count,
@@ -90,7 +90,7 @@ export class LifecycleTracker {
     }
   }
 
-  #told({ write, page }: LatestLifecycles, after: number, upTo: number): LatestLifecycles {
+  #applyEvents({ write, page }: LatestLifecycles, after: number, upTo: number): LatestLifecycles {
     let lifecycles = { write, page };
     const stagePositions: Position[] = [];
     for (let count = after + 1; count <= upTo; count++) {

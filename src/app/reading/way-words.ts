@@ -6,9 +6,10 @@ import type { Seeking } from '../run/run-player.ts';
 export const STOP_WAY = 'Stop here';
 
 /** Screen readers hear of a way that takes longer than this. */
-export const SAID_AFTER_MS = 1_000;
+export const SEEK_ANNOUNCE_DELAY_MS = 1_000;
 
-export const wayWords = ({ toUs }: Seeking): string =>
+export const seekProgressText = ({ toUs }: Seeking): string =>
   toUs === null ? 'Searching for the next event' : `Going to ${clockText(toUs)}`;
 
-export const waySaid = (words: string): string => `${words}. Choose “${STOP_WAY}” to cancel.`;
+export const seekAnnouncement = (progressText: string): string =>
+  `${progressText}. Choose “${STOP_WAY}” to cancel.`;

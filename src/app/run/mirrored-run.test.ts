@@ -28,7 +28,7 @@ beforeEach(() => {
       nothingAhead: () => {},
       guided: () => false,
       computed: () => {},
-      say: () => '',
+      describeAct: () => '',
     },
     DEFAULT_RUN,
   );

@@ -39,24 +39,24 @@ interface Leaving {
   /** The furthest position anyone has seen. */
   readonly edge: Position;
   /** An act in words. */
-  readonly say: (intervention: Intervention) => string;
+  readonly describe: (intervention: Intervention) => string;
 }
 
 /** The act by which `run` first departs from `other`, in words. */
-function departure(run: Run, other: Run, say: Leaving['say']): string {
+function departure(run: Run, other: Run, describe: Leaving['describe']): string {
   const own = run.interventions.find((own, i) => own !== other.interventions[i]);
-  if (own) return say(own);
+  if (own) return describe(own);
   const theirs = other.interventions[run.interventions.length];
-  return theirs ? `Without “${say(theirs)}”` : 'Same actions';
+  return theirs ? `Without “${describe(theirs)}”` : 'Same actions';
 }
 
 function withBranch(
   history: RunHistory,
   left: Run,
   instead: Run,
-  { edge: leftAt, say }: Leaving,
+  { edge: leftAt, describe }: Leaving,
 ): RunHistory {
-  const title = departure(left, instead, say);
+  const title = departure(left, instead, describe);
   const branch: Branch = { id: history.nextBranch, run: left, leftAt, title };
   return {
     ...history,
@@ -139,31 +139,31 @@ export function repeated(
 const MAX_LISTED_STEPS = 20;
 
 /** What undo would take back, one after the other, in words. */
-export function undoable(history: RunHistory, say: Leaving['say']): readonly string[] {
-  return along(undone, history, (from, to) => changed(from, to, say));
+export function undoable(history: RunHistory, describe: Leaving['describe']): readonly string[] {
+  return along(undone, history, (from, to) => changed(from, to, describe));
 }
 
 /** What redo would bring back. */
-export function redoable(history: RunHistory, say: Leaving['say']): readonly string[] {
-  return along(redone, history, (from, to) => changed(to, from, say));
+export function redoable(history: RunHistory, describe: Leaving['describe']): readonly string[] {
+  return along(redone, history, (from, to) => changed(to, from, describe));
 }
 
 function along(
   way: typeof undone,
   history: RunHistory,
-  word: (from: Run, to: Run) => string,
+  labelOf: (from: Run, to: Run) => string,
 ): readonly string[] {
-  const words: string[] = [];
+  const labels: string[] = [];
   let from = history;
-  for (let to = way(from); to !== null && words.length < MAX_LISTED_STEPS; to = way(from)) {
-    words.push(word(from.run, to.run));
+  for (let to = way(from); to !== null && labels.length < MAX_LISTED_STEPS; to = way(from)) {
+    labels.push(labelOf(from.run, to.run));
     from = to;
   }
-  return words;
+  return labels;
 }
 
-const changed = (run: Run, before: Run, say: Leaving['say']): string =>
-  sameWorld(run, before) ? departure(run, before, say) : `Start “${run.scenario.title}”`;
+const changed = (run: Run, before: Run, describe: Leaving['describe']): string =>
+  sameWorld(run, before) ? departure(run, before, describe) : `Start “${run.scenario.title}”`;
 
 /** Changes places with a branch. */
 export function switched(history: RunHistory, id: number, leaving: Leaving): RunHistory | null {

@@ -52,5 +52,5 @@ export type {
   SqlSession,
 } from './sql-sessions.ts';
 export type { Motion, ThemeSetting, Verbosity } from './storage.ts';
-export type { EngineFault, PresentSituation, Summary, ToldEvent } from './summary.ts';
+export type { EngineFault, EventListRow, PresentSituation, Summary } from './summary.ts';
 export type { Toast } from './toasts.ts';

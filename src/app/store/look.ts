@@ -18,13 +18,13 @@ export interface Zoomable {
 
 /** What can be done next in a view. */
 export interface ViewAction {
-  readonly words: string;
+  readonly label: string;
   run(): void;
 }
 
 /** What the view in sight has to say first, below its picture. */
-interface ViewTelling {
-  readonly says: string;
+interface ViewCaption {
+  readonly text: string;
   readonly action: ViewAction | null;
 }
 
@@ -95,7 +95,7 @@ export interface LookSlice {
   readonly bill: boolean;
   /** The picture in sight, when it can be looked at more closely. */
   readonly zoomable: Zoomable | null;
-  readonly viewTelling: ViewTelling | null;
+  readonly viewCaption: ViewCaption | null;
   /** Where the view in sight puts its figures and tools; null while Inspect shows something else. */
   readonly viewPanel: HTMLElement | null;
   /** What was selected when somebody turned to the laboratory, which is about other runs. */
@@ -128,7 +128,7 @@ export interface LookSlice {
   setLegend(open: boolean): void;
   setBill(open: boolean): void;
   setZoomable(picture: Zoomable | null): void;
-  setViewTelling(telling: ViewTelling | null): void;
+  setViewCaption(caption: ViewCaption | null): void;
   setViewPanel(place: HTMLElement | null): void;
   setKillMode(on: boolean): void;
   openDialog(dialog: DialogName | null): void;
@@ -166,7 +166,7 @@ export const lookSlice: Slice<LookSlice> = (set, get) => ({
   legend: false,
   bill: false,
   zoomable: null,
-  viewTelling: null,
+  viewCaption: null,
   viewPanel: null,
   leftBehind: null,
   killMode: false,
@@ -202,7 +202,7 @@ export const lookSlice: Slice<LookSlice> = (set, get) => ({
   setLegend: (legend) => set({ legend }),
   setBill: (bill) => set({ bill }),
   setZoomable: (zoomable) => set({ zoomable }),
-  setViewTelling: (viewTelling) => set({ viewTelling }),
+  setViewCaption: (viewCaption) => set({ viewCaption }),
   setViewPanel: (viewPanel) => set({ viewPanel }),
   // Whoever wants to kill by a click needs something to click.
   setKillMode: (killMode) =>

@@ -1,5 +1,5 @@
 import type { Intervention } from '../../sim/aurora/intervention.ts';
-import type { Told } from '../../sim/aurora/narration/told.ts';
+import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { type Position, START } from '../../sim/engine/time.ts';
 import type { Help } from '../../status/cluster/help.ts';
@@ -10,7 +10,7 @@ import type { Branch, Seeking, Skipped } from '../run/run-player.ts';
 import type { Slice } from './slice.ts';
 
 /** One row of the Events panel: an account, and where it belongs. */
-export interface ToldEvent extends Told {
+export interface EventListRow extends NarrationLine {
   /** Unique within a run: event number, then row within the event. */
   readonly key: string;
   readonly position: Position;
@@ -27,7 +27,7 @@ export interface EngineFault {
 
 /** What the cluster does and waits for, as the workbench says it. */
 export interface PresentSituation {
-  readonly says: string;
+  readonly headline: string;
   /** One line more; empty where what happens is worth more. */
   readonly why: string;
   readonly action: Help | null;
@@ -38,7 +38,7 @@ export interface PresentSituation {
 }
 
 const NO_SITUATION: PresentSituation = {
-  says: '',
+  headline: '',
   why: '',
   action: null,
   awaits: false,
@@ -76,9 +76,9 @@ export interface Summary {
   /** The engine contradicted itself: our bug, with what a report needs. */
   readonly fault: EngineFault | null;
   /** Rows around the position that pass the filter, oldest first. */
-  readonly told: readonly ToldEvent[];
+  readonly eventRows: readonly EventListRow[];
   /** True when rows older than the window were not searched. */
-  readonly toldClipped: boolean;
+  readonly eventRowsClipped: boolean;
   /** Which rules of the protocol were checked, and which of them this run has broken: in a run without mutations, our bug. */
   readonly checker: CheckerVerdict;
 }
@@ -109,8 +109,8 @@ const NO_SUMMARY: Summary = {
   sentence: '',
   undid: '',
   fault: null,
-  told: [],
-  toldClipped: false,
+  eventRows: [],
+  eventRowsClipped: false,
   checker: NOTHING_CHECKED,
 };
 

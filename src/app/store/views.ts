@@ -3,37 +3,41 @@ export const VIEWS = [
   {
     id: 'cluster',
     title: 'Cluster',
-    says: 'The cluster spans three Availability Zones, with instances above and storage nodes below.',
+    description:
+      'The cluster spans three Availability Zones, with instances above and storage nodes below.',
   },
   {
     id: 'log',
     title: 'Log',
-    says: 'Each row is one segment’s redo log, in LSN order. Everything left of the green line is durable.',
+    description:
+      'Each row is one segment’s redo log, in LSN order. Everything left of the green line is durable.',
   },
   {
     id: 'spacetime',
     title: 'Space-time',
-    says: 'Time runs left to right. Each slanted line is a message, and each shaded triangle is a round trip.',
+    description:
+      'Time runs left to right. Each slanted line is a message, and each shaded triangle is a round trip.',
   },
   {
     id: 'fleet',
     title: 'Fleet',
-    says: 'Each hexagon is a 10 GB protection group, and its six sectors are its segments.',
+    description: 'Each hexagon is a 10 GB protection group, and its six sectors are its segments.',
   },
   {
     id: 'metrics',
     title: 'Metrics',
-    says: 'These charts share one time axis. They show what commits wait for and what they cost.',
+    description:
+      'These charts share one time axis. They show what commits wait for and what they cost.',
   },
   {
     id: 'compare',
     title: 'Compare',
-    says: 'The same write runs on Aurora (top) and on MySQL mirrored over EBS (bottom).',
+    description: 'The same write runs on Aurora (top) and on MySQL mirrored over EBS (bottom).',
   },
   {
     id: 'lab',
     title: 'Lab',
-    says: 'Each experiment runs the simulation many times and summarizes the results.',
+    description: 'Each experiment runs the simulation many times and summarizes the results.',
   },
 ] as const;
 

@@ -1,6 +1,6 @@
 import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
 import { type StepWay, wayOf } from '../../lessons/steps/way.ts';
-import { saysSame } from '../../scenario/plain.ts';
+import { deepEqual } from '../../scenario/plain.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { afterAll, comparePositions, type Position } from '../../sim/engine/time.ts';
@@ -57,7 +57,7 @@ export function pendingStepActs({ step, before }: Attempt, run: Run): readonly A
   const { acts = [] } = step.action;
   const done = run.interventions.slice(before).map(({ act }) => act);
   const countIn = (all: readonly unknown[], act: unknown): number =>
-    all.filter((each) => saysSame(each, act)).length;
+    all.filter((each) => deepEqual(each, act)).length;
   return acts.every((act) => countIn(done, act) >= countIn(acts, act)) ? [] : acts;
 }
 
@@ -66,7 +66,7 @@ export const metIn = (run: Run, at: Position): Met => ({ at, past: interventions
 
 /** Whether everything that had been done by then is in a run still. */
 export const isStillPast = ({ past }: Met, { interventions }: Run): boolean =>
-  past.every((each, i) => saysSame(interventions[i], each));
+  past.every((each, i) => deepEqual(interventions[i], each));
 
 /** Whether a position lies before an attempt. The end of an instant has no number: nobody in that instant is before it. */
 export const isBeforeAttempt = (position: Position, { since }: Attempt): boolean =>

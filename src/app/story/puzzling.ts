@@ -45,7 +45,7 @@ export function beginPuzzle({ player, store }: PuzzlingParts, { opening }: Puzzl
 export function judgeNow(
   { player, store, frames }: PuzzlingParts & { readonly frames: Frames },
   puzzle: Puzzle,
-  tell: (judgement: Judgement) => void,
+  onResult: (judgement: Judgement) => void,
 ): () => void {
   const work = judging(puzzle, player.run(), player.position());
   const slice = new TimeSlice(() => frames.now());
@@ -67,10 +67,10 @@ export function judgeNow(
       judgement = next.value;
     } catch {
       // The page tells of the fault itself where the run comes to it.
-      judgement = { solved: null, broken: { says: NO_RUN, rule: null, at: player.position() } };
+      judgement = { solved: null, broken: { message: NO_RUN, rule: null, at: player.position() } };
     }
     if (judgement.solved) store.getState().keepStoryDone(puzzleName(puzzle));
-    tell(judgement);
+    onResult(judgement);
   };
   goOn();
   return () => cancel();

@@ -1,6 +1,6 @@
 import type { StoryStep } from '../../lessons/steps/step.ts';
 import type { StepWay } from '../../lessons/steps/way.ts';
-import { saysSame } from '../../scenario/plain.ts';
+import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import { settingsOf } from '../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -24,7 +24,7 @@ export function groupOf({ focus, view }: StoryStep): number | 'all' | null {
 export const isSameWorld = (a: Run, b: Run): boolean =>
   a.seed === b.seed &&
   (a.scenario === b.scenario ||
-    saysSame(settingsOf(a.scenario.config), settingsOf(b.scenario.config)));
+    deepEqual(settingsOf(a.scenario.config), settingsOf(b.scenario.config)));
 
 /** How fast a step plays: one write slowly, a failover of seconds within a few. */
 export const rateFor = (way: StepWay): number =>

@@ -9,7 +9,7 @@ export const UNREADABLE = 'The story could not be loaded. Check your connection 
 export class StoryShelf {
   readonly #parts: StoryParts;
   #loading: Promise<Storyteller | null> | null = null;
-  #teller: Storyteller | null = null;
+  #controller: Storyteller | null = null;
 
   constructor(parts: StoryParts) {
     this.#parts = parts;
@@ -28,51 +28,51 @@ export class StoryShelf {
   async open(place: StoryPlace | null = null): Promise<boolean> {
     const { store } = this.#parts;
     store.getState().showPanel('story');
-    const teller = await this.#takeForRun();
-    if (!teller) return true;
-    if (place) return teller.open(place);
+    const controller = await this.#takeForRun();
+    if (!controller) return true;
+    if (place) return controller.open(place);
     const last = readPlace(store.getState().settings.story.last);
-    if (last === null || !teller.open(last)) teller.openFirst();
+    if (last === null || !controller.open(last)) controller.openFirst();
     return true;
   }
 
   /** Goes on, goes back, or does what the step asks for. */
   turn(way: 'next' | 'back' | 'show'): void {
-    this.#teller?.[way]();
+    this.#controller?.[way]();
   }
 
   /** Goes on at a step in the run that a link has opened. False when the story has no such step. */
   async adopt(place: StoryPlace): Promise<boolean> {
     const { store, player } = this.#parts;
-    const teller = await this.#takeForRun(() => player.settled());
-    if (!teller) return true;
-    if (!teller.adopt(place)) return false;
+    const controller = await this.#takeForRun(() => player.settled());
+    if (!controller) return true;
+    if (!controller.adopt(place)) return false;
     store.getState().showPanel('story');
     return true;
   }
 
   /** Back to the list of chapters; the run stays as it is. */
   close(): void {
-    this.#teller?.close();
+    this.#controller?.close();
   }
 
   /** Has the step looked at anew, if somebody is at one. */
   refresh(): void {
-    this.#teller?.refresh();
+    this.#controller?.refresh();
   }
 
   /** A test of events for what the step waits for; null when nobody is at one that waits. */
   pauseTest(): ((event: AuroraEvent) => boolean) | null {
-    return this.#teller?.pauseTest() ?? null;
+    return this.#controller?.pauseTest() ?? null;
   }
 
   /** Null as well when somebody has opened another run meanwhile: that one is left alone. */
   async #takeForRun(settled = async (): Promise<boolean> => true): Promise<Storyteller | null> {
     const { player } = this.#parts;
     const { scenario } = player.run();
-    const teller = await this.take();
+    const controller = await this.take();
     const isThere = await settled();
-    return isThere && player.run().scenario === scenario ? teller : null;
+    return isThere && player.run().scenario === scenario ? controller : null;
   }
 
   async #load(): Promise<Storyteller | null> {
@@ -81,8 +81,8 @@ export class StoryShelf {
         import('./storyteller.ts'),
         import('../../lessons/chapters/chapters.ts'),
       ]);
-      this.#teller = new Storyteller(this.#parts, CHAPTERS);
-      return this.#teller;
+      this.#controller = new Storyteller(this.#parts, CHAPTERS);
+      return this.#controller;
     } catch {
       // Whoever asks again has it tried again.
       this.#loading = null;

@@ -128,15 +128,15 @@ it.each([
 it.each(CHAPTERS.map(({ id, steps }) => [id, steps[0].id] as const))(
   '%s.%s that is leafed past is neither done nor told of',
   async (chapter, step) => {
-    const { app, said } = await testApp();
+    const { app, announcements } = await testApp();
     await app.story.open({ chapter, step });
     await app.player.settled();
-    said.length = 0;
+    announcements.length = 0;
     app.story.turn('next');
     await app.player.settled();
     const { settings, story } = app.store.getState();
     expect(settings.story.done).toEqual([]);
-    expect(said.filter((each) => !each.startsWith('Simulation: '))).toEqual([]);
+    expect(announcements.filter((each) => !each.startsWith('Simulation: '))).toEqual([]);
     expect(story?.step === step && story.chapter === chapter && chapter !== 's19').toBe(false);
   },
 );
@@ -205,7 +205,7 @@ it('does what a step asks for once, however often and by whomever it is asked', 
   expect(acts()).toBe(0);
   // Whoever watches may press the button shortly before it would have been pressed for them.
   app.store.getState().setWatching(true);
-  wait(readingMs(CHAPTERS.find(({ id }) => id === 's05')!.steps[0].say) - 1_000);
+  wait(readingMs(CHAPTERS.find(({ id }) => id === 's05')!.steps[0].intro) - 1_000);
   app.story.turn('show');
   wait(2_000);
   expect(acts()).toBe(1);
@@ -250,18 +250,18 @@ it('is not done any more once what was done is taken back', async () => {
 
 describe('what comes of a step', () => {
   it('is said in plain words, as is what there is to say of a guess', async () => {
-    const { app, frames, said } = await testApp();
+    const { app, frames, announcements } = await testApp();
     await app.story.open(COUNT);
     const teller = await app.story.take();
-    said.length = 0;
+    announcements.length = 0;
     teller?.choose(1);
     teller?.choose(2);
-    expect(said).toEqual([
+    expect(announcements).toEqual([
       'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
     ]);
     app.story.turn('show');
     frames.pass(30_000);
-    expect(said.at(-1)).toMatch(
+    expect(announcements.at(-1)).toMatch(
       /^The fourth ack advanced the volume durable LSN \(VDL\) to the .* returned after \d+ µs\./,
     );
   });
@@ -282,8 +282,10 @@ describe('what comes of a step', () => {
     expect(moving.app.store.getState().story).toMatchObject({ done: true, atOnce: false });
     expect(still.app.player.position()).toEqual(moving.app.player.position());
     expect(still.app.player.hash()).toBe(moving.app.player.hash());
-    expect(still.said.at(-1)).toMatch(/^Skipped the animation because reduced motion is on\. /);
-    expect(moving.said.at(-1)).not.toContain('motion');
+    expect(still.announcements.at(-1)).toMatch(
+      /^Skipped the animation because reduced motion is on\. /,
+    );
+    expect(moving.announcements.at(-1)).not.toContain('motion');
   });
 
   it('is shown at once as well where the checker has to find it', async () => {

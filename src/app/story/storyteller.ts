@@ -39,7 +39,7 @@ export interface StoryParts {
   verdict(): CheckerVerdict;
   reducedMotion(): boolean;
   /** Says a sentence to those who listen. */
-  say(sentence: string): void;
+  announce(sentence: string): void;
 }
 
 /** Leads through the story on the run that the page plays: what a step waits for may be brought about by anybody. */
@@ -117,12 +117,12 @@ export class Storyteller {
 
   /** Takes one of the choices of a prediction. */
   choose(choice: number): void {
-    const { store, say } = this.#parts;
+    const { store, announce } = this.#parts;
     const { story, setStory } = store.getState();
     const chosen = this.#at?.step.predict?.choices[choice];
     if (!story || !chosen || story.choice !== null) return;
     setStory({ ...story, choice });
-    say(plainText(chosen.feedback, new Map()));
+    announce(plainText(chosen.feedback, new Map()));
   }
 
   /** Does what the step asks for, if nobody has, and lets the run go on until it has come true. */
@@ -202,7 +202,7 @@ export class Storyteller {
     this.#look();
     if (!waited || this.#state() !== 'done') return;
     if (player.state() !== 'paused') player.pause();
-    this.#sayOutcome();
+    this.#announceOutcome();
   }
 
   #look(): void {
@@ -323,12 +323,12 @@ export class Storyteller {
     this.#turnPage();
   }
 
-  #sayOutcome(): void {
-    const { store, say } = this.#parts;
+  #announceOutcome(): void {
+    const { store, announce } = this.#parts;
     const { story } = store.getState();
     if (!story || !this.#at) return;
     const outcome = plainText(this.#at.step.out, story.figures);
-    say(story.atOnce ? `${AT_ONCE} ${outcome}` : outcome);
+    announce(story.atOnce ? `${AT_ONCE} ${outcome}` : outcome);
   }
 
   #keep(change: Partial<StoryNow>): void {
@@ -342,7 +342,7 @@ export class Storyteller {
     const { step } = this.#at;
     const state = this.#state();
     if (state === 'done') this.#watching.after(step.out, () => this.next());
-    else if (state === 'waiting') this.#watching.after(step.say, () => this.show());
+    else if (state === 'waiting') this.#watching.after(step.intro, () => this.show());
   }
 
   /** Whether the run is another one than the story's, or its past is. */

@@ -92,7 +92,7 @@ export class AddressBar {
   }
 
   /** A run is opened from what stands there already, or from a part of it; its look comes a moment later. */
-  tells(run: Run, isPart: boolean): void {
+  setOpenedRun(run: Run, isPart: boolean): void {
     this.#run = run;
     this.#isPart = isPart;
   }
@@ -111,13 +111,13 @@ export class AddressBar {
   /** Whether the run of the address was left, rather than gone on with. */
   #isLeft(): boolean {
     const { player, address } = this.#parts;
-    const [told, now] = [this.#run, player.run()];
-    if (told === null || told === now || this.#isOpening) return false;
+    const [urlRun, now] = [this.#run, player.run()];
+    if (urlRun === null || urlRun === now || this.#isOpening) return false;
     // A page that has just opened has told no run yet, and nothing was done in it.
     if (address.fragment() === '') return false;
-    if (told.scenario !== now.scenario || told.seed !== now.seed) return true;
+    if (urlRun.scenario !== now.scenario || urlRun.seed !== now.seed) return true;
     const isFresh = !player.canUndo() && !player.canRedo();
-    return isFresh && told.interventions.some((each) => !now.interventions.includes(each));
+    return isFresh && urlRun.interventions.some((each) => !now.interventions.includes(each));
   }
 
   /** What could not be opened stays there, whatever was written meanwhile. */

@@ -68,7 +68,7 @@ export interface CopiedLink {
   readonly copied: boolean;
 }
 
-interface Told {
+interface FragmentOptions {
   readonly title: string;
   readonly play: boolean;
   readonly include: LinkIncludes;
@@ -77,7 +77,7 @@ interface Told {
 const USUAL: LinkIncludes = { look: true, rate: true, theme: false };
 
 /** Says in one notice what a link or a file asked for and could not be had as it was. */
-export function tellAdjusted(store: AppStore, adjusted: readonly string[]): void {
+export function notifyAdjustedSettings(store: AppStore, adjusted: readonly string[]): void {
   const { toast } = store.getState();
   const [only, ...others] = adjusted;
   if (only === undefined) return;
@@ -172,7 +172,7 @@ export class LinkSync {
     const run = whole ?? link.run;
     const adjusted = whole ? [] : opened.value.adjusted;
     state.setLinkProblem(null);
-    this.#bar.tells(run, whole !== null);
+    this.#bar.setOpenedRun(run, whole !== null);
     player.open(run, link.at ?? START);
     this.#look(link.ui, run);
     describeOpened(store, run.scenario, link.at, link.ui);
@@ -182,7 +182,7 @@ export class LinkSync {
     const notice = codec.engineNotice(madeWith);
     const fleet = codec.readFleetSight(link.ui);
     state.setFleet(fleet.sight);
-    tellAdjusted(store, [...adjusted, ...fleet.adjusted]);
+    notifyAdjustedSettings(store, [...adjusted, ...fleet.adjusted]);
     if (notice !== null) state.toast(notice, { tone: 'problem' });
     return true;
   }
@@ -271,7 +271,7 @@ export class LinkSync {
     else store.getState().openDialog('share');
   }
 
-  #fragment(at: Position | null, { title, play, include }: Told): string {
+  #fragment(at: Position | null, { title, play, include }: FragmentOptions): string {
     const { player } = this.#parts;
     const ui: LinkUi = {
       ...(include.look ? lookOf(this.#parts.store.getState()) : {}),

@@ -123,7 +123,8 @@ export class PictureHost<S extends Spot> {
 
   #paint(picture: Picture<S>): void {
     // What can be heard and pressed does not depend on what can be drawn.
-    if (picture.says !== this.#picture?.says) this.drawing.ariaLabel = picture.says ?? '';
+    if (picture.description !== this.#picture?.description)
+      this.drawing.ariaLabel = picture.description ?? '';
     this.#buttons.show(picture.spots);
     this.#picture = picture;
     if (this.#isCovered) {

@@ -113,14 +113,14 @@ export class SpotButtons<S extends Spot> {
 function label(made: HTMLButtonElement, { name, action, x, y, w, h }: Spot): void {
   const place = `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
   const why = action?.reason ?? '';
-  const said = `${name}${why}${place}`;
-  if (made.dataset['said'] === said) return;
-  made.dataset['said'] = said;
+  const cacheKey = `${name}${why}${place}`;
+  if (made.dataset['said'] === cacheKey) return;
+  made.dataset['said'] = cacheKey;
   made.style.cssText = place;
   made.dataset['tone'] = action ? (action.on ? 'mends' : 'kills') : 'tells';
   made.ariaLabel = name;
   made.ariaDescription = why;
   made.ariaDisabled = String(why !== '');
-  const words = made.firstElementChild;
-  if (words) words.textContent = name;
+  const labelSpan = made.firstElementChild;
+  if (labelSpan) labelSpan.textContent = name;
 }

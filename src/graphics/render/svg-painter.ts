@@ -251,7 +251,7 @@ export function paintPlate(
     return isAll ? body : element('svg', { x, y, width: w, height: h }, body);
   });
   const called = title ? element('title', {}, escaped(title)) : '';
-  const told = description ? element('desc', {}, escaped(description)) : '';
+  const descTag = description ? element('desc', {}, escaped(description)) : '';
   const from = source ? element('metadata', {}, sourceXml(source)) : '';
   const ground = background ? element('rect', { width, height, fill: background }) : '';
   return element(
@@ -264,7 +264,7 @@ export function paintPlate(
       'stroke-linecap': 'round',
       'stroke-linejoin': 'round',
     },
-    called + told + from + (shared ? '' : String(definitions)) + ground + parts.join(''),
+    called + descTag + from + (shared ? '' : String(definitions)) + ground + parts.join(''),
   );
 }
 

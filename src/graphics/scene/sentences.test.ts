@@ -5,7 +5,7 @@ import { LogHistory } from '../../analysis/history/log-history.ts';
 import { act, played } from '../../analysis/history/messages/played.testkit.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
-import { fleetWords } from './fleet/fleet-words.ts';
+import { describeFleet } from './fleet/fleet-words.ts';
 import { logPicture } from './log/log-picture.ts';
 import { answersPlot } from './metrics/answers.ts';
 import { timeRange } from './metrics/range.ts';
@@ -36,11 +36,11 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
       for (const event of events) log.read(event);
       for (const { id, segments } of view.groups) {
         const look = { ...UNTOUCHED, group: id, hovered: null, columnPx: null, back: 0 };
-        const { says } = logPicture(view, log.entries, look, roomOf());
+        const { description } = logPicture(view, log.entries, look, roomOf());
         const safe = log.entries.filter(({ group, lsn }) => group === id && lsn <= view.volume.vdl);
         const have = segments.filter((copy) => safe.every(({ stored }) => stored.has(copy.id)));
         expect(have.length).toBeGreaterThanOrEqual(4);
-        expect(says.toLowerCase()).toContain(
+        expect(description.toLowerCase()).toContain(
           `(vdl) is ${view.volume.vdl}. ${NUMBERS[have.length]} segments of pg ${id} are complete`,
         );
       }
@@ -59,7 +59,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
           pointed: null,
           opened: null,
         } as const;
-        const { says, plan } = diagramOf(view, history, look, roomOf());
+        const { description, plan } = diagramOf(view, history, look, roomOf());
         if (!plan.write) return [];
         const { lsn, durableUs } = plan.write.commit;
         const answers = history.messages.filter(
@@ -69,7 +69,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
         const heardBy = (us: number): number =>
           new Set(answers.filter(({ dueUs }) => dueUs <= us).map(({ from }) => from)).size;
         return {
-          says,
+          says: description,
           now: heardBy(view.timeUs),
           around: [-1, 0].map((by) => heardBy(durableUs! + by)),
         };
@@ -95,7 +95,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
 
   it('Fleet: groups that cannot write are counted, and none is called whole with a copy away', () => {
     const said = RUNS.map(({ view }, i) => {
-      const words = fleetWords(liveFleet(view));
+      const words = describeFleet(liveFleet(view));
       const stuck = view.groups.filter(({ writesOk }) => !writesOk).length;
       const [, count = '0'] =
         /(\d+) (?:of \d+ )?protection groups cannot accept writes/.exec(words) ?? [];

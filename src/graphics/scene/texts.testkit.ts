@@ -17,7 +17,8 @@ export const itemsIn = ({ ground, actors, front }: Scene) => [...ground, ...acto
 const textsIn = (scene: Scene): readonly TextItem[] =>
   itemsIn(scene).filter((item): item is TextItem => item.kind === 'text' && item.text !== '');
 
-export const wordsIn = (scene: Scene): readonly string[] => textsIn(scene).map(({ text }) => text);
+export const sceneTexts = (scene: Scene): readonly string[] =>
+  textsIn(scene).map(({ text }) => text);
 
 const boxOf = ({ x, y, w, size, align }: TextItem) => ({
   x: x - { left: 0, center: w / 2, right: w }[align],

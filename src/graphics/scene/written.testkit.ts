@@ -37,9 +37,9 @@ function lineOf(item: DisplayItem, ink: Shades): string {
   const extent =
     'h' in item ? [item.w, item.h] : 'w' in item ? [item.w] : 'r' in item ? [item.r] : [];
   const at = [...place, ...extent].map((n) => Math.round(n)).join(' ');
-  const words = kind === 'text' ? ` "${item.text}"` : '';
+  const text = kind === 'text' ? ` "${item.text}"` : '';
   const faded = item.alpha === undefined ? '' : ` ~${item.alpha.toFixed(2)}`;
-  return `${role} ${kind} ${id} ${at}${shapeOf(item)}${words}${inksOf(item, ink)}${faded}`;
+  return `${role} ${kind} ${id} ${at}${shapeOf(item)}${text}${inksOf(item, ink)}${faded}`;
 }
 
 const LAYERS = ['ground', 'actors', 'front'] as const;

@@ -8,7 +8,7 @@ export interface Correction {
   /** The misconception, as a sentence that stands alone. It is shown in quotation marks. */
   readonly read: string;
   readonly verdict: PassageVerdict;
-  readonly says: string;
+  readonly correction: string;
   /** Which paper or page, section and date. */
   readonly source: string;
   /** Where the run shows it. */
@@ -21,7 +21,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '1',
     read: 'A commit needs three acknowledgments, one from each Availability Zone.',
     verdict: 'corrected',
-    says: 'A commit needs a write quorum, 4 of 6 acknowledgments, for its commit record and for every redo record before it, in every protection group involved.',
+    correction:
+      'A commit needs a write quorum, 4 of 6 acknowledgments, for its commit record and for every redo record before it, in every protection group involved.',
     source: 'SIGMOD 2017, §2.1 and §4.2.2; SIGMOD 2018, §2.3',
     shownIn: 's05.count',
   },
@@ -29,7 +30,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '2',
     read: 'Each piece of data is stored on three nodes, one per Availability Zone.',
     verdict: 'corrected',
-    says: 'Each protection group has six segments, two in each of three Availability Zones. The data survives losing a whole AZ plus one more node.',
+    correction:
+      'Each protection group has six segments, two in each of three Availability Zones. The data survives losing a whole AZ plus one more node.',
     source: 'SIGMOD 2017, §2.1 and §2.2',
     shownIn: 's01.group',
   },
@@ -37,7 +39,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '3',
     read: 'Redo records go to a storage pool, where nodes that lack the page ignore them.',
     verdict: 'true with a nuance',
-    says: 'Only the nodes that store the page process its records, but the other nodes have nothing to ignore. The writer sends each record directly to the six segments of the page’s protection group.',
+    correction:
+      'Only the nodes that store the page process its records, but the other nodes have nothing to ignore. The writer sends each record directly to the six segments of the page’s protection group.',
     source: 'SIGMOD 2017, §3.2 and §5',
     shownIn: 's03.one-group',
   },
@@ -45,7 +48,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '4',
     read: 'The redo log is sent to six storage nodes.',
     verdict: 'true with a nuance',
-    says: 'Each record goes to six nodes, but not always the same six. A volume has many protection groups on many nodes: a 64 TB volume has 6,400 groups and 38,400 segments.',
+    correction:
+      'Each record goes to six nodes, but not always the same six. A volume has many protection groups on many nodes: a 64 TB volume has 6,400 groups and 38,400 segments.',
     source: 'SIGMOD 2017, §2.2; SIGMOD 2018, §4',
     shownIn: 's03.another-group',
   },
@@ -53,7 +57,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '5',
     read: 'The query engine decides which protection group gets a write.',
     verdict: 'corrected',
-    says: 'The SQL layer knows nothing about protection groups. The writer’s storage driver sends each redo record to the group that stores the changed page.',
+    correction:
+      'The SQL layer knows nothing about protection groups. The writer’s storage driver sends each redo record to the group that stores the changed page.',
     source: 'SIGMOD 2017, §3.2; SIGMOD 2018, §2.2',
     shownIn: 's03.the-map',
   },
@@ -61,7 +66,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '6',
     read: 'A storage node applies a redo record in memory first and writes to disk later.',
     verdict: 'corrected',
-    says: 'The node writes the record to disk first, then acknowledges it. It applies the record to the page later, in the background or when the page is read.',
+    correction:
+      'The node writes the record to disk first, then acknowledges it. It applies the record to the page later, in the background or when the page is read.',
     source: 'SIGMOD 2017, §3.3 and Figure 4',
     shownIn: 's04.store',
   },
@@ -69,7 +75,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '7',
     read: 'The writer and its read replicas share one buffer cache.',
     verdict: 'corrected',
-    says: 'They share the storage volume. Each instance has its own buffer cache, and a replica applies the writer’s redo stream to the pages that it has cached.',
+    correction:
+      'They share the storage volume. Each instance has its own buffer cache, and a replica applies the writer’s redo stream to the pages that it has cached.',
     source: 'SIGMOD 2017, §4.2.4; SIGMOD 2018, §3.2',
     shownIn: 's08.private',
   },
@@ -77,7 +84,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '8',
     read: 'On a cache miss, the instance reads the redo log and reconstructs the page.',
     verdict: 'corrected',
-    says: 'The storage node reconstructs the page and returns it whole. No redo records travel back to the instance.',
+    correction:
+      'The storage node reconstructs the page and returns it whole. No redo records travel back to the instance.',
     source: 'SIGMOD 2017, §3.2 and §4.2.3; SIGMOD 2018, §3.4',
     shownIn: 's07.rebuild',
   },
@@ -85,7 +93,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '9',
     read: 'Read replicas need no log, because storage applies changes for them.',
     verdict: 'corrected',
-    says: 'The writer streams redo records, its durable LSN (VDL) and commit notices to every replica. A replica applies the records for pages in its cache and discards the rest.',
+    correction:
+      'The writer streams redo records, its durable LSN (VDL) and commit notices to every replica. A replica applies the records for pages in its cache and discards the rest.',
     source: 'SIGMOD 2017, §3.2 and §4.2.4; SIGMOD 2018, §3.2 and §3.4',
     shownIn: 's08.write',
   },
@@ -93,7 +102,7 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '10',
     read: 'Aurora read replicas have no replica lag.',
     verdict: 'corrected',
-    says: `Replica lag is small but never zero. The 2017 paper measured ${REPLICA_LAG} and reports 20 ms or less as typical. The User Guide says “usually much less than 100 milliseconds.”`,
+    correction: `Replica lag is small but never zero. The 2017 paper measured ${REPLICA_LAG} and reports 20 ms or less as typical. The User Guide says “usually much less than 100 milliseconds.”`,
     source: 'SIGMOD 2017, §4.2.4 and Table 4; Aurora User Guide, June 2023',
     shownIn: 's08.lag',
   },
@@ -101,7 +110,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '11',
     read: 'Aurora does not use write-ahead logging.',
     verdict: 'corrected',
-    says: 'Aurora relies on it entirely: a commit waits for the log, and the log is all that the writer writes. The writer does no page writes, checkpoints or doublewrites.',
+    correction:
+      'Aurora relies on it entirely: a commit waits for the log, and the log is all that the writer writes. The writer does no page writes, checkpoints or doublewrites.',
     source: 'SIGMOD 2017, §3.2 and §4.2.2',
     shownIn: 's02.durable',
   },
@@ -109,7 +119,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '12',
     read: 'Commits are fast because all storage nodes have the same data at the same time.',
     verdict: 'corrected',
-    says: 'Segments often differ, because each can have temporary gaps in its log. Commits are fast because the writer sends six small log writes in parallel and waits for only four.',
+    correction:
+      'Segments often differ, because each can have temporary gaps in its log. Commits are fast because the writer sends six small log writes in parallel and waits for only four.',
     source: 'SIGMOD 2018, §2.3; SIGMOD 2017, §3.2',
     shownIn: 's06.gossip',
   },
@@ -117,7 +128,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '13',
     read: 'No Availability Zone has a full copy of the data.',
     verdict: 'corrected',
-    says: 'Every Availability Zone holds two of the six segments of every protection group, so each one has all the data. An individual storage node holds only part of it.',
+    correction:
+      'Every Availability Zone holds two of the six segments of every protection group, so each one has all the data. An individual storage node holds only part of it.',
     source: 'SIGMOD 2017, §2.1; Aurora User Guide, June 2023',
     shownIn: 's09.two-each',
   },
@@ -125,7 +137,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '14',
     read: 'The protection group is the smallest unit of storage, and it is replicated six times.',
     verdict: 'corrected',
-    says: 'The segment is the smallest unit: each one fails, moves and is repaired on its own. A protection group is the set of six segments that store the same 10 GB.',
+    correction:
+      'The segment is the smallest unit: each one fails, moves and is repaired on its own. A protection group is the set of six segments that store the same 10 GB.',
     source: 'SIGMOD 2017, §2.2',
     shownIn: 's01.group',
   },
@@ -133,7 +146,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '15',
     read: 'Failover is fast because the replica already has all the data loaded.',
     verdict: 'corrected',
-    says: 'A replica caches only the pages that it has used recently. Failover takes less than 60 seconds, often less than 30, because the volume is shared and no data has to be copied.',
+    correction:
+      'A replica caches only the pages that it has used recently. Failover takes less than 60 seconds, often less than 30, because the volume is shared and no data has to be copied.',
     source: 'Aurora User Guide, June 2023; SIGMOD 2018, §3.2',
     shownIn: 's12.endpoint',
   },
@@ -141,7 +155,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '16',
     read: 'A committed write is immediately available on the read replicas.',
     verdict: 'true with a nuance',
-    says: 'It appears within milliseconds, but not at once. The replica first needs two updates from the writer: the new durable LSN (VDL), and a notice that the transaction committed.',
+    correction:
+      'It appears within milliseconds, but not at once. The replica first needs two updates from the writer: the new durable LSN (VDL), and a notice that the transaction committed.',
     source: 'SIGMOD 2018, §3.4',
     shownIn: 's08.at-once',
   },
@@ -149,7 +164,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '17',
     read: 'An Aurora volume is limited to 128 TiB.',
     verdict: 'true with a nuance',
-    says: 'The limit depends on the engine version: 64 TB at first, 128 TiB later, and 256 TiB in recent versions.',
+    correction:
+      'The limit depends on the engine version: 64 TB at first, 128 TiB later, and 256 TiB in recent versions.',
     source: 'SIGMOD 2017, §2.2; Aurora User Guide, June 2023; AWS re:Invent 2025',
     shownIn: 's13.fill',
   },
@@ -157,7 +173,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '18',
     read: 'Storage nodes flush modified pages to disk.',
     verdict: 'true with a nuance',
-    says: 'They do write pages, but never in place. A node applies redo records to create a new page version next to the old one, and can reconstruct any version until its log is garbage collected.',
+    correction:
+      'They do write pages, but never in place. A node applies redo records to create a new page version next to the old one, and can reconstruct any version until its log is garbage collected.',
     source: 'SIGMOD 2018, §3.4; SIGMOD 2017, §3.2',
     shownIn: 's04.coalesce',
   },
@@ -165,7 +182,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '19',
     read: 'A protection group holds some of a cluster’s databases and not others.',
     verdict: 'true with a nuance',
-    says: 'That can happen, but only by chance. All databases share one volume, page by page, and storage sees only page numbers.',
+    correction:
+      'That can happen, but only by chance. All databases share one volume, page by page, and storage sees only page numbers.',
     source: 'Aurora User Guide, June 2023; SIGMOD 2017, §2.2',
     shownIn: 's13.another',
   },
@@ -173,7 +191,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '20',
     read: 'Aurora saves network traffic because storage nodes apply the redo log.',
     verdict: 'true with a nuance',
-    says: 'The saving comes from what the writer no longer has to send: data pages, doublewrites and checkpoints. In the 2017 paper, Aurora needed 0.95 I/Os per transaction and mirrored MySQL 7.4.',
+    correction:
+      'The saving comes from what the writer no longer has to send: data pages, doublewrites and checkpoints. In the 2017 paper, Aurora needed 0.95 I/Os per transaction and mirrored MySQL 7.4.',
     source: 'SIGMOD 2017, §3.2 and Table 1',
     shownIn: 's02.send',
   },
@@ -181,7 +200,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '21',
     read: 'Replicating the log is what keeps Aurora consistent.',
     verdict: 'true with a nuance',
-    says: 'Replication alone is not enough. A single writer assigns every log sequence number (LSN) and tracks how far the log is durable, so writes and commits need no consensus among nodes.',
+    correction:
+      'Replication alone is not enough. A single writer assigns every log sequence number (LSN) and tracks how far the log is durable, so writes and commits need no consensus among nodes.',
     source: 'SIGMOD 2018, §2.3',
     shownIn: 's05.together',
   },
@@ -189,7 +209,8 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '22',
     read: 'Reads return immediately, without waiting for replication.',
     verdict: 'true with a nuance',
-    says: 'A read never waits for replication, and a cache hit is immediate. A cache miss costs a round trip to one storage node, which may first have to apply redo records to the page.',
+    correction:
+      'A read never waits for replication, and a cache hit is immediate. A cache miss costs a round trip to one storage node, which may first have to apply redo records to the page.',
     source: 'SIGMOD 2017, §4.2.3; SIGMOD 2018, §3.1',
     shownIn: 's07.miss',
   },

@@ -19,7 +19,7 @@ describe('corrections', () => {
 
   it.each(CORRECTIONS.map((each) => [each.id, each] as const))('%s gives its source', (_, each) => {
     expect(each.source).toMatch(/\b20\d\d\b/);
-    expect(`${each.read} ${each.says}`).not.toMatch(/!|\bsimply\b|\bjust\b/i);
+    expect(`${each.read} ${each.correction}`).not.toMatch(/!|\bsimply\b|\bjust\b/i);
   });
 
   it('are the only ones that chapters name', () => {

@@ -1,7 +1,7 @@
 /** How wrong a common misconception is. */
 export type PassageVerdict = 'true with a nuance' | 'corrected';
 
-export const OUTCOME_WORDS: Readonly<Record<PassageVerdict, string>> = {
+export const VERDICT_LABELS: Readonly<Record<PassageVerdict, string>> = {
   'true with a nuance': 'Partly true',
   corrected: 'False',
 };

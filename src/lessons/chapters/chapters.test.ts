@@ -83,7 +83,7 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
     it.each(chapter.steps.map((step) => [step.id, step] as const))(
       '%s is short and plain',
       (_id, step) => {
-        expect(wordCount(step.say)).toBeLessThanOrEqual(75);
+        expect(wordCount(step.intro)).toBeLessThanOrEqual(75);
         expect(wordCount(step.out)).toBeLessThanOrEqual(75);
         for (const text of textsOf(step)) expect(text).not.toMatch(/!|\bsimply\b|\bjust\b/i);
         if (step.predict) expect(step.predict.choices.filter(({ right }) => right)).toHaveLength(1);

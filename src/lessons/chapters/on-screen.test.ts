@@ -14,8 +14,8 @@ const STEPS = CHAPTERS.flatMap(({ id, steps }) =>
   steps.map((step) => [`${id}.${step.id}`, step] as const),
 );
 
-it.each(STEPS)('%s names only what is before the reader', (_, { say, out, view, predict }) => {
-  const text = [say, out, predict?.asks].join(' ');
+it.each(STEPS)('%s names only what is before the reader', (_, { intro, out, view, predict }) => {
+  const text = [intro, out, predict?.asks].join(' ');
   const elsewhere = PLACES.filter(([words, shows]) => words.test(text) && shows !== view);
   expect(elsewhere.map(([words]) => words.exec(text)?.[0])).toEqual([]);
 });

@@ -12,7 +12,8 @@ export const KILL_A_NODE: Chapter = {
     {
       id: 'kill',
       title: 'Choose a node',
-      say: 'An application is writing rows to an Aurora database. The database keeps its data on the 12 [[storage nodes|node]] below it, not on local disks. The nodes are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network, so an outage in one does not affect the others. Each change is sent as a [[redo record]] to six of the 12 nodes. Choose any storage node and kill it.',
+      intro:
+        'An application is writing rows to an Aurora database. The database keeps its data on the 12 [[storage nodes|node]] below it, not on local disks. The nodes are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network, so an outage in one does not affect the others. Each change is sent as a [[redo record]] to six of the 12 nodes. Choose any storage node and kill it.',
       view: 'cluster',
       focus: ['node:B2'],
       action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }], plays: true },
@@ -27,7 +28,8 @@ export const KILL_A_NODE: Chapter = {
     {
       id: 'go-on',
       title: 'Did the application notice?',
-      say: 'Run the simulation and watch the application. Each of its connections writes a row, then waits for the reply “committed”. Will any of them have to wait for the node that is down?',
+      intro:
+        'Run the simulation and watch the application. Each of its connections writes a row, then waits for the reply “committed”. Will any of them have to wait for the node that is down?',
       view: 'cluster',
       focus: ['instance:W'],
       action: { label: 'Run the simulation', plays: true },

@@ -16,7 +16,8 @@ export const TWO_TIERS: Chapter = {
     {
       id: 'database',
       title: 'The database tier',
-      say: 'An Aurora cluster has two tiers. The upper tier holds the database instances, which handle SQL, transactions, and locks. Only the [[writer]], W, can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]], and each instance keeps recently used pages in memory, in its [[buffer cache]]. No instance stores data on a local disk. Select the writer.',
+      intro:
+        'An Aurora cluster has two tiers. The upper tier holds the database instances, which handle SQL, transactions, and locks. Only the [[writer]], W, can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]], and each instance keeps recently used pages in memory, in its [[buffer cache]]. No instance stores data on a local disk. Select the writer.',
       view: 'cluster',
       focus: ['instance:W'],
       action: { label: 'Select the writer', looks: ['instance:W'], plays: false },
@@ -30,7 +31,8 @@ export const TWO_TIERS: Chapter = {
     {
       id: 'storage',
       title: 'The storage tier',
-      say: 'The lower tier consists of [[storage nodes|node]]: purpose-built servers with local disks, shared by many clusters. Aurora does not use EBS, the AWS network block store. Together the nodes hold this cluster’s [[volume]], which the writer and all replicas have open at the same time. Select a storage node.',
+      intro:
+        'The lower tier consists of [[storage nodes|node]]: purpose-built servers with local disks, shared by many clusters. Aurora does not use EBS, the AWS network block store. Together the nodes hold this cluster’s [[volume]], which the writer and all replicas have open at the same time. Select a storage node.',
       view: 'cluster',
       focus: ['node:A1'],
       action: { label: 'Select node A1', looks: ['node:A1'], plays: false },
@@ -44,7 +46,8 @@ export const TWO_TIERS: Chapter = {
     {
       id: 'group',
       title: 'Six copies',
-      say: 'The volume is divided into 10 GB slices. Each slice is stored six times, as six [[segments|segment]] on six different nodes, which together form a [[protection group (PG)|PG]]. In the Fleet view, each hexagon is one protection group. Select one. How many of its segments are in each Availability Zone?',
+      intro:
+        'The volume is divided into 10 GB slices. Each slice is stored six times, as six [[segments|segment]] on six different nodes, which together form a [[protection group (PG)|PG]]. In the Fleet view, each hexagon is one protection group. Select one. How many of its segments are in each Availability Zone?',
       view: 'fleet',
       focus: ['group:0'],
       action: { label: 'Select PG 0', looks: ['group:0'], plays: false },
@@ -60,24 +63,25 @@ export const TWO_TIERS: Chapter = {
     {
       id: 'lose-a-zone',
       title: 'Lose an Availability Zone',
-      say: 'Aurora places two segments in each [[Availability Zone|AZ]] so that it can survive the failure of an entire AZ. Kill AZ C, which takes down one replica and four storage nodes at once.',
+      intro:
+        'Aurora places two segments in each [[Availability Zone|AZ]] so that it can survive the failure of an entire AZ. Kill AZ C, which takes down one replica and four storage nodes at once.',
       view: 'cluster',
       focus: ['zone:C'],
       predict: {
         asks: 'Which of these can crash without losing data?',
         choices: [
           {
-            says: 'A storage node, but not the writer',
+            text: 'A storage node, but not the writer',
             feedback:
               'The writer seems critical, but it holds only memory. Every row that it reported as committed is on the storage nodes.',
           },
           {
-            says: 'A storage node or the writer, but not an AZ',
+            text: 'A storage node or the writer, but not an AZ',
             feedback:
               'An AZ contains a third of the nodes, but only two of each group’s six segments. The other four are in other AZs.',
           },
           {
-            says: 'Any of them: a node, the writer, or an AZ',
+            text: 'Any of them: a node, the writer, or an AZ',
             right: true,
             feedback:
               'Losing an AZ costs two of six segments. One more node could fail as well: the remaining three still hold all the data, as chapter 9 shows.',
@@ -107,7 +111,8 @@ export const TWO_TIERS: Chapter = {
     {
       id: 'still-writing',
       title: 'Write with an AZ down',
-      say: 'Now write a row. Each protection group has only four segments left, so all four must acknowledge the write.',
+      intro:
+        'Now write a row. Each protection group has only four segments left, so all four must acknowledge the write.',
       view: 'cluster',
       focus: ['group:1'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },

@@ -14,24 +14,25 @@ export const FROM_SQL_TO_REDO: Chapter = {
     {
       id: 'change',
       title: 'A row becomes redo records',
-      say: 'An INSERT reaches the [[writer]], which changes two [[pages|page]] in memory: the page that receives the row, and an undo page that records how to roll the change back. A page is 16 KB in Aurora MySQL (AWS FAQ). Memory does not survive a crash, so the writer must send something to storage before it can commit.',
+      intro:
+        'An INSERT reaches the [[writer]], which changes two [[pages|page]] in memory: the page that receives the row, and an undo page that records how to roll the change back. A page is 16 KB in Aurora MySQL (AWS FAQ). Memory does not survive a crash, so the writer must send something to storage before it can commit.',
       view: 'cluster',
       focus: ['instance:W'],
       predict: {
         asks: 'For one row, how much data does the writer send to each of the six copies?',
         choices: [
           {
-            says: 'The changed pages, 16 KB each',
+            text: 'The changed pages, 16 KB each',
             feedback:
               'Most databases eventually write changed pages back to disk. Aurora’s writer never sends a page, even when it drops one from its cache.',
           },
           {
-            says: 'Each changed page twice, in case a crash tears one',
+            text: 'Each changed page twice, in case a crash tears one',
             feedback:
               'MySQL does this with its [[double-write]] buffer: 32 KB or more for a change of a few bytes (AWS re:Invent 2019). Aurora does not need one.',
           },
           {
-            says: 'A few hundred bytes of log',
+            text: 'A few hundred bytes of log',
             right: true,
             feedback:
               'The writer sends only a log of what changed. Storage can reconstruct the pages from that log (SIGMOD 2017, §3.2).',
@@ -49,7 +50,8 @@ export const FROM_SQL_TO_REDO: Chapter = {
     {
       id: 'send',
       title: 'Only the log is sent',
-      say: 'The writer collects the redo records for one [[protection group|PG]] into a [[batch]] and sends it to the group’s six [[segments|segment]]. It never waits for a batch to fill: as soon as the network is ready, it sends whatever it has. Run the simulation until the batch is sent.',
+      intro:
+        'The writer collects the redo records for one [[protection group|PG]] into a [[batch]] and sends it to the group’s six [[segments|segment]]. It never waits for a batch to fill: as soon as the network is ready, it sends whatever it has. Run the simulation until the batch is sent.',
       view: 'cluster',
       focus: ['instance:W'],
       action: { label: 'Send the batch', plays: true },
@@ -67,7 +69,8 @@ export const FROM_SQL_TO_REDO: Chapter = {
     {
       id: 'number',
       title: 'One order for the whole log',
-      say: 'In the Log view, each column is one redo record. Its number is its [[log sequence number (LSN)|LSN]]. The writer gives each record the next LSN, regardless of its page, table, or protection group. Because a single writer assigns every LSN, the whole volume has one total order. Select a record.',
+      intro:
+        'In the Log view, each column is one redo record. Its number is its [[log sequence number (LSN)|LSN]]. The writer gives each record the next LSN, regardless of its page, table, or protection group. Because a single writer assigns every LSN, the whole volume has one total order. Select a record.',
       view: 'log',
       focus: ['instance:W'],
       action: { label: 'Select the record with LSN 1001', looks: ['record:1001'], plays: false },
@@ -81,7 +84,8 @@ export const FROM_SQL_TO_REDO: Chapter = {
     {
       id: 'durable',
       title: 'The commit waits for the log',
-      say: 'A transaction ends with a [[commit record]]. The writer replies “committed” once the log is durable up to that record, meaning that it is stored on enough segments to survive a crash. The point up to which the log is durable is the [[volume durable LSN (VDL)|VDL]]. Run the simulation until the VDL reaches the commit record.',
+      intro:
+        'A transaction ends with a [[commit record]]. The writer replies “committed” once the log is durable up to that record, meaning that it is stored on enough segments to survive a crash. The point up to which the log is durable is the [[volume durable LSN (VDL)|VDL]]. Run the simulation until the VDL reaches the commit record.',
       view: 'cluster',
       focus: ['instance:W'],
       action: { label: 'Run the simulation', plays: true },

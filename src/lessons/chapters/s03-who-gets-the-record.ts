@@ -13,24 +13,25 @@ export const WHO_GETS_THE_RECORD: Chapter = {
     {
       id: 'one-group',
       title: 'Six nodes out of 12',
-      say: 'These 12 storage nodes hold four [[protection groups (PGs)|PG]] of six [[segments|segment]] each, so every node serves some groups but not others. Which nodes receive the [[redo records|redo record]] for a row? Write one row and watch where they go.',
+      intro:
+        'These 12 storage nodes hold four [[protection groups (PGs)|PG]] of six [[segments|segment]] each, so every node serves some groups but not others. Which nodes receive the [[redo records|redo record]] for a row? Write one row and watch where they go.',
       view: 'cluster',
       focus: ['group:1'],
       predict: {
         asks: 'Which nodes receive this row’s redo records?',
         choices: [
           {
-            says: 'All 12; nodes without the page ignore them',
+            text: 'All 12; nodes without the page ignore them',
             feedback:
               'A broadcast would work, but half of the traffic would be wasted. The writer knows which nodes store each page.',
           },
           {
-            says: 'Three, one per Availability Zone',
+            text: 'Three, one per Availability Zone',
             feedback:
               'Three Availability Zones (AZs) suggest three copies. Aurora keeps two in each, so that it can lose an AZ plus one more node.',
           },
           {
-            says: 'Six, two per Availability Zone',
+            text: 'Six, two per Availability Zone',
             right: true,
             feedback:
               'Only the six nodes that hold the page’s protection group receive the records (SIGMOD 2017, §3.2).',
@@ -54,7 +55,8 @@ export const WHO_GETS_THE_RECORD: Chapter = {
     {
       id: 'another-group',
       title: 'Different page, different nodes',
-      say: 'Now write a row at the other end of the same table. It lands on a different page, which belongs to a different protection group.',
+      intro:
+        'Now write a row at the other end of the same table. It lands on a different page, which belongs to a different protection group.',
       view: 'cluster',
       focus: ['group:0'],
       action: {
@@ -82,7 +84,8 @@ export const WHO_GETS_THE_RECORD: Chapter = {
     {
       id: 'the-map',
       title: 'Mapping pages to groups',
-      say: 'The page number determines the [[protection group|PG]]. Each group holds a fixed range of pages, and a page never moves to another group. In the Fleet view, select two groups in turn, and compare their pages and their nodes.',
+      intro:
+        'The page number determines the [[protection group|PG]]. Each group holds a fixed range of pages, and a page never moves to another group. In the Fleet view, select two groups in turn, and compare their pages and their nodes.',
       view: 'fleet',
       focus: ['group:0', 'group:1'],
       action: { label: 'Select PG 0, then PG 1', looks: ['group:0', 'group:1'], plays: false },
@@ -96,7 +99,8 @@ export const WHO_GETS_THE_RECORD: Chapter = {
     {
       id: 'two-groups',
       title: 'One transaction, two groups',
-      say: 'What if one transaction changes pages in two protection groups? Write two rows in a single transaction. Each group receives only its own redo records, and the two groups never communicate.',
+      intro:
+        'What if one transaction changes pages in two protection groups? Write two rows in a single transaction. Each group receives only its own redo records, and the two groups never communicate.',
       view: 'cluster',
       focus: ['group:0', 'group:1'],
       action: {

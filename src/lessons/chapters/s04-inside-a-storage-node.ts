@@ -19,25 +19,26 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
     {
       id: 'receive',
       title: '① Receive',
-      say: 'A [[storage node|node]] does its work in eight steps: ① receive [[redo records|redo record]], ② write them to disk, ③ sort them, ④ fetch missing ones, ⑤ apply them to pages, ⑥ back up, ⑦ collect garbage, and ⑧ check for corruption. Write one row and follow its records to node B3, which holds a [[segment]] (one of six copies) of [[protection group|PG]] 1.',
+      intro:
+        'A [[storage node|node]] does its work in eight steps: ① receive [[redo records|redo record]], ② write them to disk, ③ sort them, ④ fetch missing ones, ⑤ apply them to pages, ⑥ back up, ⑦ collect garbage, and ⑧ check for corruption. Write one row and follow its records to node B3, which holds a [[segment]] (one of six copies) of [[protection group|PG]] 1.',
       view: 'cluster',
       focus: ['segment:1/c'],
       predict: {
         asks: 'Which of the eight steps does the client wait for?',
         choices: [
           {
-            says: 'The first two: receive, and write to disk',
+            text: 'The first two: receive, and write to disk',
             right: true,
             feedback:
               'Once a record is on disk, it survives a crash. The remaining steps can run later, and can be repeated if necessary (SIGMOD 2017, §3.3).',
           },
           {
-            says: 'The first five, until the page is updated',
+            text: 'The first five, until the page is updated',
             feedback:
               'Queries do read pages. But a page can be reconstructed from the log at any time, so a commit does not need to wait for it.',
           },
           {
-            says: 'All eight',
+            text: 'All eight',
             feedback:
               'That would be safe but slow. The copies on other nodes already protect the record, so the rest can wait.',
           },
@@ -58,7 +59,8 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
     {
       id: 'store',
       title: '② Persist and acknowledge',
-      say: 'Step ②: the node writes the records to disk, then sends the writer an [[acknowledgment (ack)|acknowledgement]]. The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group. Run the simulation.',
+      intro:
+        'Step ②: the node writes the records to disk, then sends the writer an [[acknowledgment (ack)|acknowledgement]]. The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group. Run the simulation.',
       view: 'cluster',
       focus: ['segment:1/c'],
       action: { label: 'Run the simulation', plays: true },
@@ -83,7 +85,8 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
     {
       id: 'gossip',
       title: '③ Sort ④ Gossip',
-      say: 'Networks lose messages. Step ③ sorts the records that arrived and looks for a [[gap]], where a record is missing. Step ④ fetches the missing records from a peer, one of the group’s other five segments. This exchange is called [[gossip]]. Drop the next message to node B3, then write two rows.',
+      intro:
+        'Networks lose messages. Step ③ sorts the records that arrived and looks for a [[gap]], where a record is missing. Step ④ fetches the missing records from a peer, one of the group’s other five segments. This exchange is called [[gossip]]. Drop the next message to node B3, then write two rows.',
       view: 'cluster',
       focus: ['segment:1/c'],
       action: {
@@ -115,7 +118,8 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
     {
       id: 'coalesce',
       title: '⑤ Coalesce',
-      say: 'So far, the node has new redo records but old pages. To serve a read, it applies the newer records to its stored [[page version]]. When many records accumulate for one page, step ⑤ merges them into a new version. This is called [[coalescing]]. Write ten rows that land on the same page.',
+      intro:
+        'So far, the node has new redo records but old pages. To serve a read, it applies the newer records to its stored [[page version]]. When many records accumulate for one page, step ⑤ merges them into a new version. This is called [[coalescing]]. Write ten rows that land on the same page.',
       view: 'cluster',
       focus: ['segment:1/c'],
       action: { label: 'Write ten rows', acts: [insertOrders(TEN)], plays: true },
@@ -133,7 +137,8 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
     {
       id: 'back-up',
       title: '⑥ Back up ⑦ Collect garbage',
-      say: 'Step ⑥ continuously copies the log and pages to an object store. This [[backup]] allows a [[point-in-time restore|PITR]] of the volume. Step ⑦ is garbage collection. It discards records that have been coalesced, have been backed up, and are older than the [[oldest active read|PGMRPL]]. Run the simulation. Is the writer involved?',
+      intro:
+        'Step ⑥ continuously copies the log and pages to an object store. This [[backup]] allows a [[point-in-time restore|PITR]] of the volume. Step ⑦ is garbage collection. It discards records that have been coalesced, have been backed up, and are older than the [[oldest active read|PGMRPL]]. Run the simulation. Is the writer involved?',
       view: 'cluster',
       focus: ['segment:1/c'],
       action: { label: 'Run the simulation', plays: true },
@@ -151,7 +156,8 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
     {
       id: 'scrub',
       title: '⑧ Scrub',
-      say: 'Disks can silently corrupt data. In step ⑧, called [[scrubbing|scrub]], the node rereads its stored pages and verifies their checksums. Corrupt a page on B3 and write one more row. What detects the corruption, and where does a good copy come from?',
+      intro:
+        'Disks can silently corrupt data. In step ⑧, called [[scrubbing|scrub]], the node rereads its stored pages and verifies their checksums. Corrupt a page on B3 and write one more row. What detects the corruption, and where does a good copy come from?',
       view: 'cluster',
       focus: ['segment:1/c'],
       action: {

@@ -17,25 +17,26 @@ export const FOUR_OF_SIX: Chapter = {
     {
       id: 'count',
       title: 'Count the acks',
-      say: 'With an Availability Zone (AZ) down, four [[acknowledgments (acks)|acknowledgement]] were enough to commit. Does the writer wait for all six when all six are up? Or would three do, one per AZ? The redo records go to six [[segments|segment]], and each sends an ack once they are on its disk. Watch the hexagon count the acks, and note when the commit returns.',
+      intro:
+        'With an Availability Zone (AZ) down, four [[acknowledgments (acks)|acknowledgement]] were enough to commit. Does the writer wait for all six when all six are up? Or would three do, one per AZ? The redo records go to six [[segments|segment]], and each sends an ack once they are on its disk. Watch the hexagon count the acks, and note when the commit returns.',
       view: 'cluster',
       focus: ['group:1'],
       predict: {
         asks: 'After how many acks does the commit return?',
         choices: [
           {
-            says: 'Three, one per AZ',
+            text: 'Three, one per AZ',
             feedback:
               'This is a common misconception. Three of six is not a majority: after a crash, a writer that could reach only the other three would never find the record. A write needs four (SIGMOD 2017, §2.1).',
           },
           {
-            says: 'Four of six',
+            text: 'Four of six',
             right: true,
             feedback:
               'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
           },
           {
-            says: 'All six',
+            text: 'All six',
             feedback:
               'Then every commit would wait for the slowest disk, and a single failed node would stop all writes.',
           },
@@ -53,7 +54,8 @@ export const FOUR_OF_SIX: Chapter = {
     {
       id: 'pace',
       title: 'Commit latency under load',
-      say: 'One commit is a small sample. Have the application write 400 times per second, and look at two measures of commit latency. Half of all commits finish within the [[median|p50]], and 99% finish within the [[99th percentile (p99)|p99]].',
+      intro:
+        'One commit is a small sample. Have the application write 400 times per second, and look at two measures of commit latency. Half of all commits finish within the [[median|p50]], and 99% finish within the [[99th percentile (p99)|p99]].',
       view: 'metrics',
       focus: ['instance:W'],
       action: { label: 'Start the workload', acts: [steadyLoad(400)], plays: true },
@@ -73,7 +75,8 @@ export const FOUR_OF_SIX: Chapter = {
     {
       id: 'slow',
       title: 'One slow node',
-      say: 'Now make node C1’s disk and network ten times slower. Two of the four protection groups have a segment on that node. Does the median change? Does p99?',
+      intro:
+        'Now make node C1’s disk and network ten times slower. Two of the four protection groups have a segment on that node. Does the median change? Does p99?',
       view: 'metrics',
       focus: ['node:C1'],
       action: {
@@ -99,7 +102,8 @@ export const FOUR_OF_SIX: Chapter = {
     {
       id: 'three',
       title: 'Only three acks',
-      say: 'This is a new, idle cluster. Drop the next message to three of PG 1’s six segments, then write a row. Only three segments can acknowledge it. Watch the client.',
+      intro:
+        'This is a new, idle cluster. Drop the next message to three of PG 1’s six segments, then write a row. Only three segments can acknowledge it. Watch the client.',
       view: 'cluster',
       focus: ['group:1'],
       opening: quiet(BY_HAND),
@@ -125,7 +129,8 @@ export const FOUR_OF_SIX: Chapter = {
     {
       id: 'own-four',
       title: 'Four acks are not always enough',
-      say: 'While that commit is waiting, write a row to PG 0, where no messages are lost. Will this second commit return? Also read a row from the writer, to check whether the writer is blocked.',
+      intro:
+        'While that commit is waiting, write a row to PG 0, where no messages are lost. Will this second commit return? Also read a row from the writer, to check whether the writer is blocked.',
       view: 'cluster',
       focus: ['group:0', 'group:1'],
       action: {
@@ -154,7 +159,8 @@ export const FOUR_OF_SIX: Chapter = {
     {
       id: 'together',
       title: 'One VDL for the whole volume',
-      say: 'Run the simulation. The segments of PG 1 will use [[gossip]] to fetch the missing records. Watch the [[VDL]] and the two waiting clients.',
+      intro:
+        'Run the simulation. The segments of PG 1 will use [[gossip]] to fetch the missing records. Watch the [[VDL]] and the two waiting clients.',
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
       action: { label: 'Run the simulation', plays: true },

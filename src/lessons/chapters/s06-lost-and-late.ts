@@ -18,7 +18,8 @@ export const LOST_AND_LATE: Chapter = {
     {
       id: 'lost',
       title: 'A message is lost',
-      say: 'In chapter 4, a segment missed a message and caught up from a peer. Now follow the same process in the Log view, where each line is a [[segment]] and each column is a [[redo record]]. Drop the next message to node C3, insert a row, and watch C3’s log.',
+      intro:
+        'In chapter 4, a segment missed a message and caught up from a peer. Now follow the same process in the Log view, where each line is a [[segment]] and each column is a [[redo record]]. Drop the next message to node C3, insert a row, and watch C3’s log.',
       view: 'log',
       focus: ['node:C3', 'group:1'],
       action: {
@@ -47,25 +48,26 @@ export const LOST_AND_LATE: Chapter = {
     {
       id: 'gap',
       title: 'The gap is detected',
-      say: 'Write another row, and this time let the message arrive. Every redo record carries a [[backlink|previous record]] to the previous record in its protection group. What can C3 conclude from the new records? And what will it report as its [[segment complete LSN (SCL)|SCL]]?',
+      intro:
+        'Write another row, and this time let the message arrive. Every redo record carries a [[backlink|previous record]] to the previous record in its protection group. What can C3 conclude from the new records? And what will it report as its [[segment complete LSN (SCL)|SCL]]?',
       view: 'log',
       focus: ['segment:1/e'],
       predict: {
         asks: 'C3 has the second row’s records, but not the first row’s. What is its SCL?',
         choices: [
           {
-            says: 'The LSN of the newest record on its disk',
+            text: 'The LSN of the newest record on its disk',
             feedback:
               'That record is on disk, but earlier ones are missing. A page reconstructed from this log would skip a change.',
           },
           {
-            says: 'The LSN of the last record before the gap',
+            text: 'The LSN of the last record before the gap',
             right: true,
             feedback:
               'The SCL means that nothing is missing up to this point. That one number also tells C3’s peers which records to send it.',
           },
           {
-            says: 'None: it rejects records until the gap is filled',
+            text: 'None: it rejects records until the gap is filled',
             feedback:
               'That would be simple, but every rejected record would have to be sent again. Storing out-of-order records avoids that.',
           },
@@ -91,7 +93,8 @@ export const LOST_AND_LATE: Chapter = {
     {
       id: 'gossip',
       title: 'Gossip fills the gap',
-      say: 'Now run the simulation without writing anything. The segments of a protection group [[gossip]]: each tells a peer its [[SCL]], and the one that is ahead sends the missing records. Watch the gap in C3’s log.',
+      intro:
+        'Now run the simulation without writing anything. The segments of a protection group [[gossip]]: each tells a peer its [[SCL]], and the one that is ahead sends the missing records. Watch the gap in C3’s log.',
       view: 'log',
       focus: ['segment:1/e'],
       action: { label: 'Run the simulation', plays: true },
@@ -116,7 +119,8 @@ export const LOST_AND_LATE: Chapter = {
     {
       id: 'away',
       title: 'A node goes down',
-      say: 'One lost message is a small problem. Now kill node C3 and write two rows. It will miss both.',
+      intro:
+        'One lost message is a small problem. Now kill node C3 and write two rows. It will miss both.',
       view: 'log',
       focus: ['node:C3'],
       action: {
@@ -139,7 +143,8 @@ export const LOST_AND_LATE: Chapter = {
     {
       id: 'back',
       title: 'The node catches up',
-      say: 'Restart node C3. It cannot know what it missed, so it sends its [[SCL]] to a peer and asks for every later record.',
+      intro:
+        'Restart node C3. It cannot know what it missed, so it sends its [[SCL]] to a peer and asks for every later record.',
       view: 'log',
       focus: ['node:C3'],
       action: {
@@ -171,7 +176,8 @@ export const LOST_AND_LATE: Chapter = {
     {
       id: 'noise',
       title: '2% message loss',
-      say: 'Now have the network drop 2% of the messages to and from storage while the application writes 400 times per second. Do commits still return, and how quickly?',
+      intro:
+        'Now have the network drop 2% of the messages to and from storage while the application writes 400 times per second. Do commits still return, and how quickly?',
       view: 'log',
       focus: ['group:0', 'group:1'],
       action: {

@@ -37,25 +37,26 @@ export const READING: Chapter = {
     {
       id: 'miss',
       title: 'A cache miss',
-      say: 'The writer keeps pages in its [[buffer cache]], which holds only 16 here. Most reads are served from that cache. Read order 2000, whose page is not cached. This is a [[cache miss|miss]], so the page must come from storage.',
+      intro:
+        'The writer keeps pages in its [[buffer cache]], which holds only 16 here. Most reads are served from that cache. Read order 2000, whose page is not cached. This is a [[cache miss|miss]], so the page must come from storage.',
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
       predict: {
         asks: 'A write needs four of six segments. How many does a read contact?',
         choices: [
           {
-            says: 'One',
+            text: 'One',
             right: true,
             feedback:
               'The writer knows from the acks which segments are up to date. Any one of those is enough.',
           },
           {
-            says: 'Three, to overlap with the write quorum',
+            text: 'Three, to overlap with the write quorum',
             feedback:
               'The arithmetic is right, and an instance with no other information would need three. But the writer has tracked every ack, so it knows which segment to ask.',
           },
           {
-            says: 'All six, keeping the newest version',
+            text: 'All six, keeping the newest version',
             feedback:
               'That would send six pages over the network instead of one. Even an ordinary quorum system needs only three, though in practice it asks about five (SIGMOD 2018, §3).',
           },
@@ -80,7 +81,8 @@ export const READING: Chapter = {
     {
       id: 'change',
       title: 'Update the row twice',
-      say: 'The page is now in the writer’s buffer cache. Update the row twice. The writer changes the cached page and sends storage the [[redo records|redo record]] for both updates, but never the page itself.',
+      intro:
+        'The page is now in the writer’s buffer cache. Update the row twice. The writer changes the cached page and sends storage the [[redo records|redo record]] for both updates, but never the page itself.',
       view: 'cluster',
       focus: ['instance:W', 'segment:1/a'],
       action: {
@@ -100,7 +102,8 @@ export const READING: Chapter = {
     {
       id: 'evict',
       title: 'Evict the page',
-      say: 'The buffer cache is full. Read many other rows, so that the modified page is pushed out. A traditional database would write it to disk first. What does Aurora’s writer do?',
+      intro:
+        'The buffer cache is full. Read many other rows, so that the modified page is pushed out. A traditional database would write it to disk first. What does Aurora’s writer do?',
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
       action: {
@@ -125,7 +128,8 @@ export const READING: Chapter = {
     {
       id: 'rebuild',
       title: 'Old version plus redo records',
-      say: 'The page that holds order 2000 is no longer cached. Read that order again. The request includes a [[read point]], which is the [[VDL]] at the time of the read. In the Space-time view, time runs to the right and each slanted line is a message. Watch the segment that receives the request.',
+      intro:
+        'The page that holds order 2000 is no longer cached. Read that order again. The request includes a [[read point]], which is the [[VDL]] at the time of the read. In the Space-time view, time runs to the right and each slanted line is a message. Watch the segment that receives the request.',
       view: 'spacetime',
       focus: ['segment:1/a'],
       action: {
@@ -153,7 +157,8 @@ export const READING: Chapter = {
     {
       id: 'behind',
       title: 'Reads avoid stale segments',
-      say: 'The cluster has been reset. The nearest segments that hold order 1000 are on A3 and A4, in the writer’s own Availability Zone (AZ). Make both of them miss an update to that row. Then evict its page and read the row again before they catch up. Which segment does the writer ask?',
+      intro:
+        'The cluster has been reset. The nearest segments that hold order 1000 are on A3 and A4, in the writer’s own Availability Zone (AZ). Make both of them miss an update to that row. Then evict its page and read the row again before they catch up. Which segment does the writer ask?',
       view: 'spacetime',
       focus: ['segment:1/a', 'segment:1/b'],
       opening: OPENING,

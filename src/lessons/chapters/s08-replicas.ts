@@ -26,7 +26,8 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'write',
       title: 'The redo stream',
-      say: 'R1 and R2 are [[read replicas|replica]]. They read the same storage [[volume]] as the [[writer]], but never write to it. Write a row, and watch where the writer sends its [[redo records|redo record]] besides storage.',
+      intro:
+        'R1 and R2 are [[read replicas|replica]]. They read the same storage [[volume]] as the [[writer]], but never write to it. Write a row, and watch where the writer sends its [[redo records|redo record]] besides storage.',
       view: 'cluster',
       focus: ['instance:R1', 'instance:R2'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
@@ -42,25 +43,26 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'at-once',
       title: 'Read it immediately',
-      say: 'At the moment the commit returns, a second client reads the same row from replica R1.',
+      intro:
+        'At the moment the commit returns, a second client reads the same row from replica R1.',
       view: 'cluster',
       focus: ['instance:R1'],
       predict: {
         asks: 'What does R1 return?',
         choices: [
           {
-            says: 'The new row, because the volume is shared',
+            text: 'The new row, because the volume is shared',
             feedback:
               'The volume is shared, but a replica may show only changes that it knows are durable, and that notice is still in flight.',
           },
           {
-            says: 'No row yet',
+            text: 'No row yet',
             right: true,
             feedback:
               'R1 has the redo records. It will show the row a moment later, when it learns that they are durable and committed.',
           },
           {
-            says: 'Nothing until it has caught up',
+            text: 'Nothing until it has caught up',
             feedback:
               'A read on a replica never waits for the writer. The replica answers from its own, slightly older, view of the volume.',
           },
@@ -77,7 +79,8 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'lag',
       title: 'Lag is small, but not zero',
-      say: 'R1 can now see the first row. Write another one. How long after the writer will R1 show it? That delay is the [[replica lag]].',
+      intro:
+        'R1 can now see the first row. Write another one. How long after the writer will R1 show it? That delay is the [[replica lag]].',
       view: 'metrics',
       focus: ['instance:R1'],
       action: { label: 'Write another row', acts: [insertOrder(8, 'pot')], plays: true },
@@ -94,7 +97,8 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'private',
       title: 'Each instance has its own cache',
-      say: 'Order 2000 is on a page that is not in any instance’s [[buffer cache]]. Update it on the writer. As always, the redo stream goes to both replicas. What does a replica do with a redo record for a page that it has not cached?',
+      intro:
+        'Order 2000 is on a page that is not in any instance’s [[buffer cache]]. Update it on the writer. As always, the redo stream goes to both replicas. What does a replica do with a redo record for a page that it has not cached?',
       view: 'cluster',
       focus: ['instance:W', 'instance:R1', 'group:1'],
       action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')], plays: true },
@@ -116,7 +120,7 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'from-storage',
       title: 'Other pages come from storage',
-      say: 'Now read order 2000 from R1, which does not have that page in its cache.',
+      intro: 'Now read order 2000 from R1, which does not have that page in its cache.',
       view: 'cluster',
       focus: ['instance:R1', 'group:1'],
       action: { label: 'Read order 2000 from R1', acts: [readOneOrder(2000, 'R1')], plays: true },
@@ -136,7 +140,8 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'slow',
       title: 'Commits ignore a slow replica',
-      say: 'Make R1 ten times slower, and have the application write 400 times per second. Watch R1’s [[replica lag]] and the commit latency.',
+      intro:
+        'Make R1 ten times slower, and have the application write 400 times per second. Watch R1’s [[replica lag]] and the commit latency.',
       view: 'metrics',
       focus: ['instance:R1', 'instance:R2'],
       action: {

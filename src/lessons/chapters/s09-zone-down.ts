@@ -18,7 +18,8 @@ export const ZONE_DOWN: Chapter = {
     {
       id: 'two-each',
       title: 'Two segments per AZ',
-      say: 'Aurora stores each 10 GB [[protection group (PG)|PG]] as six copies, called [[segments|segment]], spread over three [[Availability Zones (AZs)|AZ]]. The Fleet view shows every group and where its segments are. Select two groups and compare them. Do the nodes of a single AZ hold all the data?',
+      intro:
+        'Aurora stores each 10 GB [[protection group (PG)|PG]] as six copies, called [[segments|segment]], spread over three [[Availability Zones (AZs)|AZ]]. The Fleet view shows every group and where its segments are. Select two groups and compare them. Do the nodes of a single AZ hold all the data?',
       view: 'fleet',
       focus: ['group:0', 'group:1', 'group:2', 'group:3'],
       action: {
@@ -40,25 +41,26 @@ export const ZONE_DOWN: Chapter = {
     {
       id: 'zone',
       title: 'An AZ goes down',
-      say: 'Availability Zone C loses power, taking down four storage nodes and two segments of every protection group. Kill AZ C and write a row. But first, predict what one more failure would do.',
+      intro:
+        'Availability Zone C loses power, taking down four storage nodes and two segments of every protection group. Kill AZ C and write a row. But first, predict what one more failure would do.',
       view: 'cluster',
       focus: ['zone:C'],
       predict: {
         asks: 'AZ C goes down, and then one node in AZ B does too. What still works?',
         choices: [
           {
-            says: 'Nothing: a third of the data is gone',
+            text: 'Nothing: a third of the data is gone',
             feedback:
               'No data is gone. AZs A and B each hold two segments of every protection group.',
           },
           {
-            says: 'Reads, but not writes',
+            text: 'Reads, but not writes',
             right: true,
             feedback:
               'With only the AZ down, the remaining four segments are a write quorum. One more failure leaves three: too few to write, but between them they still hold every committed write.',
           },
           {
-            says: 'Reads and writes: half of the segments remain',
+            text: 'Reads and writes: half of the segments remain',
             feedback:
               'If three of six could accept a write, the other three could accept a conflicting one, with no way to tell which is right.',
           },
@@ -85,7 +87,8 @@ export const ZONE_DOWN: Chapter = {
     {
       id: 'one-more',
       title: 'One more node fails',
-      say: 'Now node B2 crashes as well. Losing an AZ plus one more node is called [[AZ+1]], and it is the failure that Aurora is designed to survive. B2 holds segments of PG 0 and PG 2. Kill it, then write to PG 0.',
+      intro:
+        'Now node B2 crashes as well. Losing an AZ plus one more node is called [[AZ+1]], and it is the failure that Aurora is designed to survive. B2 holds segments of PG 0 and PG 2. Kill it, then write to PG 0.',
       view: 'cluster',
       focus: ['node:B2', 'group:0'],
       action: {
@@ -117,7 +120,8 @@ export const ZONE_DOWN: Chapter = {
     {
       id: 'read',
       title: 'Reads continue',
-      say: 'Now read a row from the writer. Its page is not cached, so it must come from storage.',
+      intro:
+        'Now read a row from the writer. Its page is not cached, so it must come from storage.',
       view: 'cluster',
       focus: ['instance:W', 'group:2'],
       action: { label: 'Read order 1600', acts: [readOneOrder(1600, 'W')], plays: true },
@@ -136,7 +140,7 @@ export const ZONE_DOWN: Chapter = {
     {
       id: 'back',
       title: 'Nothing was lost',
-      say: 'Restart node B2, leaving AZ C down. Watch the waiting commit.',
+      intro: 'Restart node B2, leaving AZ C down. Watch the waiting commit.',
       view: 'cluster',
       focus: ['node:B2', 'instance:W'],
       action: { label: 'Restart B2', acts: [{ op: 'restore', target: 'B2' }], plays: true },

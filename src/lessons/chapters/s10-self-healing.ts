@@ -17,7 +17,8 @@ export const SELF_HEALING: Chapter = {
     {
       id: 'lose',
       title: 'Destroy a node',
-      say: 'A crashed [[storage node|node]] usually comes back with its disk intact, but some never do. This volume has one [[protection group (PG)|PG]], stored as six copies called [[segments|segment]], and node B2 holds one of them. Destroy B2 and its disk. Does a repair start?',
+      intro:
+        'A crashed [[storage node|node]] usually comes back with its disk intact, but some never do. This volume has one [[protection group (PG)|PG]], stored as six copies called [[segments|segment]], and node B2 holds one of them. Destroy B2 and its disk. Does a repair start?',
       view: 'cluster',
       focus: ['node:B2', 'group:0'],
       action: { label: 'Destroy node B2', acts: [{ op: 'lose', target: 'B2' }], plays: true },
@@ -36,7 +37,8 @@ export const SELF_HEALING: Chapter = {
     {
       id: 'suspect',
       title: 'Detecting the failure',
-      say: 'Write one row and let the simulation run. Five segments acknowledge it, but the sixth does not. A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1). The [[control plane]], which tracks the members of every protection group, then picks a replacement node in the same Availability Zone.',
+      intro:
+        'Write one row and let the simulation run. Five segments acknowledge it, but the sixth does not. A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1). The [[control plane]], which tracks the members of every protection group, then picks a replacement node in the same Availability Zone.',
       view: 'cluster',
       focus: ['group:0'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
@@ -64,25 +66,26 @@ export const SELF_HEALING: Chapter = {
     {
       id: 'both',
       title: 'Two memberships at once',
-      say: 'The new segment is empty, and the suspect one may still come back. So during this [[membership change|quorum set]], two member lists are in force: the old six and the new six, which differ in one segment. Write a row while both apply.',
+      intro:
+        'The new segment is empty, and the suspect one may still come back. So during this [[membership change|quorum set]], two member lists are in force: the old six and the new six, which differ in one segment. Write a row while both apply.',
       view: 'cluster',
       focus: ['group:0'],
       predict: {
         asks: 'What does a write need while the new segment is being filled?',
         choices: [
           {
-            says: 'Four of the old six, as before',
+            text: 'Four of the old six, as before',
             feedback:
               'Then only three of the new six might have the write, which would be too few once the old list is dropped.',
           },
           {
-            says: 'Four of the old six and four of the new six',
+            text: 'Four of the old six and four of the new six',
             right: true,
             feedback:
               'Whichever list is kept in the end, it has every write. Any four of the five segments on both lists satisfy both quorums.',
           },
           {
-            says: 'It has to wait until the repair is done',
+            text: 'It has to wait until the repair is done',
             feedback:
               'Then every repair would stop the database. In Aurora, writes never wait for a membership change.',
           },
@@ -108,7 +111,8 @@ export const SELF_HEALING: Chapter = {
     {
       id: 'filled',
       title: 'Filling the new segment',
-      say: 'The new segment copies its data from its peers, a process called [[hydration]]. It first copies up to 10 GB of pages, then the redo records that were written in the meantime. Run the simulation. When is the old member list dropped?',
+      intro:
+        'The new segment copies its data from its peers, a process called [[hydration]]. It first copies up to 10 GB of pages, then the redo records that were written in the meantime. Run the simulation. When is the old member list dropped?',
       view: 'fleet',
       focus: ['node:B3', 'group:0'],
       action: { label: 'Run the simulation', plays: true },
@@ -132,7 +136,8 @@ export const SELF_HEALING: Chapter = {
     {
       id: 'again',
       title: 'A node that only crashes',
-      say: 'This time the node crashes but keeps its disk. Kill node C2 and write a row. Will its segment be replaced anyway?',
+      intro:
+        'This time the node crashes but keeps its disk. Kill node C2 and write a row. Will its segment be replaced anyway?',
       view: 'cluster',
       focus: ['node:C2', 'group:0'],
       action: {
@@ -162,7 +167,8 @@ export const SELF_HEALING: Chapter = {
     {
       id: 'back',
       title: 'The old segment returns',
-      say: 'Restart node C2 before [[hydration]] finishes. C2 lacks only the records written while it was down, and it gets those from its peers by [[gossip]]. Which segment is kept, the old one or the new one?',
+      intro:
+        'Restart node C2 before [[hydration]] finishes. C2 lacks only the records written while it was down, and it gets those from its peers by [[gossip]]. Which segment is kept, the old one or the new one?',
       view: 'cluster',
       focus: ['node:C2', 'group:0'],
       action: {

@@ -23,7 +23,8 @@ export const CRASH_RECOVERY: Chapter = {
     {
       id: 'open',
       title: 'An uncommitted transaction',
-      say: 'Begin a transaction and update a row in [[protection group (PG)|PG]] 0, but do not commit. The writer does not hold back [[redo records|redo record]] until the commit. It sends them to storage immediately.',
+      intro:
+        'Begin a transaction and update a row in [[protection group (PG)|PG]] 0, but do not commit. The writer does not hold back [[redo records|redo record]] until the commit. It sends them to storage immediately.',
       view: 'log',
       focus: ['instance:W', 'group:0'],
       action: {
@@ -45,25 +46,26 @@ export const CRASH_RECOVERY: Chapter = {
     {
       id: 'ragged',
       title: 'A gap in the log',
-      say: 'Now a network partition separates the writer from the six nodes of PG 0. The open transaction updates another row in PG 0, and no node receives those records. Then another client inserts a row in PG 1, and those records do arrive. The Log view shows both groups.',
+      intro:
+        'Now a network partition separates the writer from the six nodes of PG 0. The open transaction updates another row in PG 0, and no node receives those records. Then another client inserts a row in PG 1, and those records do arrive. The Log view shows both groups.',
       view: 'log',
       focus: ['group:0', 'group:1'],
       predict: {
         asks: 'If the writer crashes right after this, which records survive?',
         choices: [
           {
-            says: 'Every record that is on some node’s disk',
+            text: 'Every record that is on some node’s disk',
             feedback:
               'PG 1’s records come after a gap that no segment can fill. Keeping them would apply later changes without the earlier ones.',
           },
           {
-            says: 'The records up to the VDL',
+            text: 'The records up to the VDL',
             right: true,
             feedback:
               'Up to the VDL, nothing is missing in any group, and no commit above it was acknowledged. Recovery can keep later records until it finds a gap, but here the gap starts right after the VDL.',
           },
           {
-            says: 'Only the records of committed transactions',
+            text: 'Only the records of committed transactions',
             feedback:
               'The open transaction’s first update is durable, so its records survive. Rolling it back is a separate, later step.',
           },
@@ -91,7 +93,8 @@ export const CRASH_RECOVERY: Chapter = {
     {
       id: 'crash',
       title: 'The writer crashes',
-      say: 'Kill the writer. It loses everything in memory: its cache, its locks, its commit queue, and two LSNs that it had computed from acks. One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
+      intro:
+        'Kill the writer. It loses everything in memory: its cache, its locks, its commit queue, and two LSNs that it had computed from acks. One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
       view: 'log',
       focus: ['instance:W'],
       action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], plays: true },
@@ -108,7 +111,8 @@ export const CRASH_RECOVERY: Chapter = {
     {
       id: 'ask',
       title: 'Fence, then query the segments',
-      say: 'The network is reconnected, and the writer restarts and begins [[crash recovery|recovery]]. First it raises the volume [[epoch]], a number that every request carries. Then it asks the segments of every protection group which records they have. Each segment that replies rejects older epochs from then on. This is called [[fencing]]: if an old writer is still running, it is locked out.',
+      intro:
+        'The network is reconnected, and the writer restarts and begins [[crash recovery|recovery]]. First it raises the volume [[epoch]], a number that every request carries. Then it asks the segments of every protection group which records they have. Each segment that replies rejects older epochs from then on. This is called [[fencing]]: if an old writer is still running, it is locked out.',
       view: 'log',
       focus: ['instance:W', 'group:0', 'group:1'],
       action: {
@@ -138,7 +142,8 @@ export const CRASH_RECOVERY: Chapter = {
     {
       id: 'cut',
       title: 'Truncate the log and open',
-      say: 'Next, recovery has the segments store a [[truncation range|truncated]]. The range invalidates every LSN above the VDL, up to the old writer’s [[LSN allocation limit|LAL]], so that records that arrive late are ignored. Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point. Does Aurora?',
+      intro:
+        'Next, recovery has the segments store a [[truncation range|truncated]]. The range invalidates every LSN above the VDL, up to the old writer’s [[LSN allocation limit|LAL]], so that records that arrive late are ignored. Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point. Does Aurora?',
       view: 'log',
       focus: ['instance:W', 'group:1'],
       action: { label: 'Run the simulation', plays: true },
@@ -167,7 +172,8 @@ export const CRASH_RECOVERY: Chapter = {
     {
       id: 'undo',
       title: 'Undo runs in the background',
-      say: 'The open transaction’s first update survived the crash, but it can never commit now. The writer must roll it back, which it does by [[background undo|undo]]. Does a new client have to wait for that? Write one row.',
+      intro:
+        'The open transaction’s first update survived the crash, but it can never commit now. The writer must roll it back, which it does by [[background undo|undo]]. Does a new client have to wait for that? Write one row.',
       view: 'log',
       focus: ['instance:W', 'group:0'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'milk')], plays: true },

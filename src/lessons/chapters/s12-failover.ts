@@ -15,7 +15,8 @@ export const FAILOVER: Chapter = {
     {
       id: 'warm',
       title: 'A replica’s own cache',
-      say: 'Before anything fails, read all orders from [[read replica|replica]] R1. It fetches any [[pages|page]] that it lacks from the shared storage [[volume]], and keeps them in its own [[buffer cache]]. The [[writer]] and its cache are not involved.',
+      intro:
+        'Before anything fails, read all orders from [[read replica|replica]] R1. It fetches any [[pages|page]] that it lacks from the shared storage [[volume]], and keeps them in its own [[buffer cache]]. The [[writer]] and its cache are not involved.',
       view: 'cluster',
       focus: ['instance:R1'],
       action: {
@@ -38,24 +39,25 @@ export const FAILOVER: Chapter = {
     {
       id: 'crash',
       title: 'The writer stops responding',
-      say: 'Kill the writer. The crash cannot be observed directly: the [[control plane]] notices only that the writer’s heartbeat (here, one message per second) has stopped, and it waits to be sure. Then it promotes a replica. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one. This process is called [[failover]].',
+      intro:
+        'Kill the writer. The crash cannot be observed directly: the [[control plane]] notices only that the writer’s heartbeat (here, one message per second) has stopped, and it waits to be sure. Then it promotes a replica. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one. This process is called [[failover]].',
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
       predict: {
         asks: 'What must be copied before R1 can accept writes?',
         choices: [
           {
-            says: 'The whole database',
+            text: 'The whole database',
             feedback:
               'That applies when each server has its own disk. In Aurora there is one shared volume, and R1 already has it open.',
           },
           {
-            says: 'The pages that R1 has not cached',
+            text: 'The pages that R1 has not cached',
             feedback:
               'An uncached page is read when a query needs it. A writer can start with a cold cache; it is only slower for a while.',
           },
           {
-            says: 'Nothing',
+            text: 'Nothing',
             right: true,
             feedback:
               'The volume is shared. R1 only has to run crash recovery and open the volume for writing.',
@@ -84,7 +86,8 @@ export const FAILOVER: Chapter = {
     {
       id: 'recover',
       title: 'R1 recovers the volume',
-      say: 'R1 now runs [[crash recovery|recovery]], as a restarted writer would. It raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume. Is any data copied?',
+      intro:
+        'R1 now runs [[crash recovery|recovery]], as a restarted writer would. It raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume. Is any data copied?',
       view: 'cluster',
       focus: ['instance:R1'],
       action: { label: 'Run the simulation', plays: true },
@@ -112,7 +115,8 @@ export const FAILOVER: Chapter = {
     {
       id: 'endpoint',
       title: 'Clients reconnect',
-      say: 'Clients reach the writer through the [[cluster endpoint|endpoint]], a DNS name. It now points to R1, but clients may cache the old address for several seconds. Write one row through the endpoint and let the simulation run.',
+      intro:
+        'Clients reach the writer through the [[cluster endpoint|endpoint]], a DNS name. It now points to R1, but clients may cache the old address for several seconds. Write one row through the endpoint and let the simulation run.',
       view: 'cluster',
       focus: ['instance:R1'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
@@ -134,7 +138,8 @@ export const FAILOVER: Chapter = {
     {
       id: 'zombie',
       title: 'What if the old writer is alive?',
-      say: 'In this new run, writer W did not crash. It was partitioned from the control plane and the replicas, so R1 was promoted. W can still reach the storage nodes and believes that it is the writer: it is a [[zombie]]. Have a client that is still connected to W write a row.',
+      intro:
+        'In this new run, writer W did not crash. It was partitioned from the control plane and the replicas, so R1 was promoted. W can still reach the storage nodes and believes that it is the writer: it is a [[zombie]]. Have a client that is still connected to W write a row.',
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
       opening: openingLater(

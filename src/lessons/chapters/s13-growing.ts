@@ -34,7 +34,8 @@ export const GROWING: Chapter = {
     {
       id: 'mixed',
       title: 'Two databases, one volume',
-      say: 'A [[volume]] is made up of 10 GB [[protection groups (PGs)|PG]], each stored on six nodes. This one has two groups, and it holds the [[pages|page]] of two databases, shop and blog. In the Fleet view, select each group in turn. Which database’s pages are in which group?',
+      intro:
+        'A [[volume]] is made up of 10 GB [[protection groups (PGs)|PG]], each stored on six nodes. This one has two groups, and it holds the [[pages|page]] of two databases, shop and blog. In the Fleet view, select each group in turn. Which database’s pages are in which group?',
       view: 'fleet',
       focus: ['group:0', 'group:1'],
       action: {
@@ -52,25 +53,26 @@ export const GROWING: Chapter = {
     {
       id: 'another',
       title: 'Add a database',
-      say: 'Create a third database, bank, with an accounts table, and insert a dozen rows. The writer needs free pages for them.',
+      intro:
+        'Create a third database, bank, with an accounts table, and insert a dozen rows. The writer needs free pages for them.',
       view: 'fleet',
       focus: ['group:0', 'group:1'],
       predict: {
         asks: 'Where do the new database’s pages go?',
         choices: [
           {
-            says: 'Into a protection group of its own',
+            text: 'Into a protection group of its own',
             feedback:
               'A protection group is 10 GB on each of six nodes, far too much for a dozen rows. Groups divide up the volume, not the databases.',
           },
           {
-            says: 'Wherever the volume has free pages',
+            text: 'Wherever the volume has free pages',
             right: true,
             feedback:
               'All databases share one volume. A new table takes free pages, next to those of other databases.',
           },
           {
-            says: 'Onto the least loaded nodes',
+            text: 'Onto the least loaded nodes',
             feedback:
               'Aurora can move a segment off a hot node (SIGMOD 2017, §2.3). But a page’s protection group is fixed by its page number.',
           },
@@ -96,7 +98,8 @@ export const GROWING: Chapter = {
     {
       id: 'grow',
       title: 'Add a protection group',
-      say: 'A volume grows one [[protection group|PG]] at a time. Add one manually and watch. The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
+      intro:
+        'A volume grows one [[protection group|PG]] at a time. Add one manually and watch. The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
       view: 'fleet',
       focus: ['group:1'],
       action: { label: 'Add a protection group', acts: [{ op: 'grow' }], plays: true },
@@ -116,7 +119,8 @@ export const GROWING: Chapter = {
     {
       id: 'fill',
       title: 'Automatic growth',
-      say: 'Normally the volume grows automatically. Insert rows into all three databases until the first two protection groups are full, and watch where the redo records go next.',
+      intro:
+        'Normally the volume grows automatically. Insert rows into all three databases until the first two protection groups are full, and watch where the redo records go next.',
       view: 'fleet',
       focus: ['group:2'],
       action: {

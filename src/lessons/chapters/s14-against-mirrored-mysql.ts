@@ -18,7 +18,8 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
     {
       id: 'same',
       title: 'The same write on both systems',
-      say: 'MySQL now runs alongside Aurora, with a standby in another [[Availability Zone (AZ)|AZ]]. As in the paper, the MySQL primary and standby each store their data on a mirrored network disk (SIGMOD 2017, §3.1). Everything you do is applied to both systems. Write one row and follow it through each.',
+      intro:
+        'MySQL now runs alongside Aurora, with a standby in another [[Availability Zone (AZ)|AZ]]. As in the paper, the MySQL primary and standby each store their data on a mirrored network disk (SIGMOD 2017, §3.1). Everything you do is applied to both systems. Write one row and follow it through each.',
       view: 'compare',
       focus: ['instance:W'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
@@ -33,7 +34,8 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
     {
       id: 'load',
       title: 'What each system writes',
-      say: 'Start a steady workload, and compare the bytes per commit in the Inspect tab. MySQL writes its redo log and its [[binlog]]. Later it also writes each changed 16 KB page twice: first to a separate area and then in place, so that a crash cannot tear both copies. This is the [[double-write]].',
+      intro:
+        'Start a steady workload, and compare the bytes per commit in the Inspect tab. MySQL writes its redo log and its [[binlog]]. Later it also writes each changed 16 KB page twice: first to a separate area and then in place, so that a crash cannot tear both copies. This is the [[double-write]].',
       view: 'compare',
       focus: ['instance:W'],
       action: {
@@ -51,25 +53,26 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
     {
       id: 'slow',
       title: 'One slow disk',
-      say: 'Disks are sometimes slow. With the workload still running, make one disk in each system ten times slower: node B1’s in Aurora, and the standby’s in MySQL.',
+      intro:
+        'Disks are sometimes slow. With the workload still running, make one disk in each system ten times slower: node B1’s in Aurora, and the standby’s in MySQL.',
       view: 'compare',
       focus: ['node:B1'],
       predict: {
         asks: 'Which system’s commits slow down?',
         choices: [
           {
-            says: 'Both, by about the same amount',
+            text: 'Both, by about the same amount',
             feedback:
               'That would be true if every copy had to respond. Aurora waits only for the fastest four of six.',
           },
           {
-            says: 'Only MySQL’s',
+            text: 'Only MySQL’s',
             right: true,
             feedback:
               'Every MySQL commit waits for that disk twice. Aurora has five other segments and needs only four.',
           },
           {
-            says: 'Neither: that disk is only a copy',
+            text: 'Neither: that disk is only a copy',
             feedback:
               'A synchronous copy is part of every commit. It protects the data, but its delays add to commit latency.',
           },
@@ -93,7 +96,8 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
     {
       id: 'zone',
       title: 'An AZ goes down',
-      say: 'Now kill Availability Zone B in both systems. Aurora loses a replica and two of its six segments. MySQL loses its standby and both of the standby’s disks.',
+      intro:
+        'Now kill Availability Zone B in both systems. Aurora loses a replica and two of its six segments. MySQL loses its standby and both of the standby’s disks.',
       view: 'compare',
       focus: ['zone:B'],
       action: {

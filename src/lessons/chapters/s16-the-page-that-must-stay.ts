@@ -49,7 +49,8 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
     {
       id: 'change',
       title: 'A change that is not durable',
-      say: 'This chapter and the next three each break a rule on purpose, and a checker that examines every event reports the violation. Here, three of six [[segments|segment]] are down, so no write can become durable. Update two orders in one transaction anyway. The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits.',
+      intro:
+        'This chapter and the next three each break a rule on purpose, and a checker that examines every event reports the violation. Here, three of six [[segments|segment]] are down, so no write can become durable. Update two orders in one transaction anyway. The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits.',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       action: {
@@ -71,25 +72,26 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
     {
       id: 'evict',
       title: 'The rule as printed',
-      say: 'The cache is full, so reading another page [[evicts|eviction]] one. The writer never writes pages, so it must evict a page that storage can reconstruct. The 2017 paper says that a page may be evicted if its page LSN (the LSN of its last change) is “greater than or equal to the [[VDL]]” (SIGMOD 2017, §4.2.3). In this run, the writer follows that rule literally.',
+      intro:
+        'The cache is full, so reading another page [[evicts|eviction]] one. The writer never writes pages, so it must evict a page that storage can reconstruct. The 2017 paper says that a page may be evicted if its page LSN (the LSN of its last change) is “greater than or equal to the [[VDL]]” (SIGMOD 2017, §4.2.3). In this run, the writer follows that rule literally.',
       view: 'cluster',
       focus: ['instance:W'],
       predict: {
         asks: 'Under this rule, which page is evicted first?',
         choices: [
           {
-            says: 'The least recently used page',
+            text: 'The least recently used page',
             feedback:
               'Most caches would choose that page, but this rule forbids it. Its changes are durable, so its page LSN is below the VDL.',
           },
           {
-            says: 'The page whose change is not durable',
+            text: 'The page whose change is not durable',
             right: true,
             feedback:
               'Its page LSN is above the VDL. The rule selects exactly the pages that storage cannot reconstruct yet.',
           },
           {
-            says: 'None: the read waits',
+            text: 'None: the read waits',
             feedback:
               'The read would wait only if no page could be evicted. This rule allows evicting any page with a change above the VDL.',
           },
@@ -112,7 +114,8 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
     {
       id: 'gone',
       title: 'Read the row again',
-      say: 'The same transaction now reads the order that it updated. The page is no longer cached, so a [[segment]] reconstructs it as of the [[VDL]], from an old version plus the records up to that point. What will the transaction see?',
+      intro:
+        'The same transaction now reads the order that it updated. The page is no longer cached, so a [[segment]] reconstructs it as of the [[VDL]], from an old version plus the records up to that point. What will the transaction see?',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       action: {
@@ -130,7 +133,8 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
     {
       id: 'turned',
       title: 'Reverse the inequality',
-      say: 'Here are the same cluster and statements with the inequality reversed: a page may be evicted if its page LSN is at or below the [[VDL]]. Its records are then on at least four segments, so any later read will see its changes.',
+      intro:
+        'Here are the same cluster and statements with the inequality reversed: a page may be evicted if its page LSN is at or below the [[VDL]]. Its records are then on at least four segments, so any later read will see its changes.',
       view: 'cluster',
       focus: ['instance:W'],
       opening: fullCache([]),

@@ -39,25 +39,26 @@ export const A_FIGURE_AGAINST_ITS_DEFINITION: Chapter = {
     {
       id: 'drawn',
       title: 'The figure as drawn',
-      say: 'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps. The figure counts each record separately: four [[acks|acknowledgement]] make it durable. Here, [[protection group (PG)|PG]] 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure. Nodes A2 and B2 never receive 1003, and B1 and C1 never receive 1005.',
+      intro:
+        'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps. The figure counts each record separately: four [[acks|acknowledgement]] make it durable. Here, [[protection group (PG)|PG]] 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure. Nodes A2 and B2 never receive 1003, and B1 and C1 never receive 1005.',
       view: 'log',
       focus: ['group:2'],
       predict: {
         asks: 'PG 2 is on A1, A2, B1, B2, C1, and C2. Up to which LSN are four of them complete, with no gap?',
         choices: [
           {
-            says: 'LSN 1005',
+            text: 'LSN 1005',
             feedback:
               'Four segments have 1005, and the paper’s figure counts that as enough. But two of those lack 1003, so they hold 1005 after a gap.',
           },
           {
-            says: 'LSN 1003',
+            text: 'LSN 1003',
             right: true,
             feedback:
               'A1, B1, C1, and C2 are all complete up to at least 1003. This is how the paper’s definition counts (SIGMOD 2018, §2.3).',
           },
           {
-            says: 'LSN 1001',
+            text: 'LSN 1001',
             feedback:
               'All six segments are complete up to 1001. But four are enough, and four have 1003 as well.',
           },
@@ -81,7 +82,8 @@ export const A_FIGURE_AGAINST_ITS_DEFINITION: Chapter = {
     {
       id: 'lost',
       title: 'Recover using SCLs',
-      say: 'Now the writer and nodes A1, A2, and C2 crash. Three segments of PG 2 remain, which is enough for [[crash recovery|recovery]]. In this run, recovery asks each for its [[segment complete LSN (SCL)|SCL]] and takes the highest. So commits counted individual records, but recovery counts only gap-free logs. Are the two rules compatible?',
+      intro:
+        'Now the writer and nodes A1, A2, and C2 crash. Three segments of PG 2 remain, which is enough for [[crash recovery|recovery]]. In this run, recovery asks each for its [[segment complete LSN (SCL)|SCL]] and takes the highest. So commits counted individual records, but recovery counts only gap-free logs. Are the two rules compatible?',
       view: 'log',
       focus: ['group:2', 'node:B2'],
       action: { label: 'Kill all four, then restart the writer', acts: crash, plays: true },
@@ -99,7 +101,8 @@ export const A_FIGURE_AGAINST_ITS_DEFINITION: Chapter = {
     {
       id: 'text',
       title: 'The rule as defined',
-      say: 'The paper’s text defines a different rule: the [[PGCL]] is the highest LSN that the [[SCLs|SCL]] of four segments have reached. This run has the same records and gaps, but uses that rule. Will the commit at LSN 1005 return?',
+      intro:
+        'The paper’s text defines a different rule: the [[PGCL]] is the highest LSN that the [[SCLs|SCL]] of four segments have reached. This run has the same records and gaps, but uses that rule. Will the commit at LSN 1005 return?',
       view: 'log',
       focus: ['group:2'],
       opening: figure([]),
@@ -125,7 +128,8 @@ export const A_FIGURE_AGAINST_ITS_DEFINITION: Chapter = {
     {
       id: 'kept',
       title: 'The same crash',
-      say: 'Now the same nodes crash. Any three of the six segments include one of the four that were complete, so the highest [[SCL]] reported is never below an acknowledged commit. Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
+      intro:
+        'Now the same nodes crash. Any three of the six segments include one of the four that were complete, so the highest [[SCL]] reported is never below an acknowledged commit. Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
       view: 'log',
       focus: ['group:2'],
       action: { label: 'Kill all four, then restart the writer', acts: crash, plays: true },

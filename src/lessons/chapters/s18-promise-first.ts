@@ -33,7 +33,8 @@ export const PROMISE_FIRST: Chapter = {
     {
       id: 'ask',
       title: 'Query first, fence later',
-      say: 'A new writer locks out the old one by raising the [[epoch]], a number that every request carries. Chapter 11 did that first. The 2018 paper (§2.4) describes another order: ask the [[segments|segment]] how far the log is complete, truncate the rest, and only then raise the epoch. Promote [[replica]] R1 using that order, while writer W is still running. R1 is slowed down so that you can follow along.',
+      intro:
+        'A new writer locks out the old one by raising the [[epoch]], a number that every request carries. Chapter 11 did that first. The 2018 paper (§2.4) describes another order: ask the [[segments|segment]] how far the log is complete, truncate the rest, and only then raise the epoch. Promote [[replica]] R1 using that order, while writer W is still running. R1 is slowed down so that you can follow along.',
       view: 'cluster',
       focus: ['instance:R1', 'instance:W'],
       action: {
@@ -54,25 +55,26 @@ export const PROMISE_FIRST: Chapter = {
     {
       id: 'commit',
       title: 'The old writer takes a write',
-      say: 'W knows nothing about the promotion, and its clients are still connected. R1 is working from replies that are already slightly out of date, and no segment has the new [[epoch]] yet. Write a row on W now.',
+      intro:
+        'W knows nothing about the promotion, and its clients are still connected. R1 is working from replies that are already slightly out of date, and no segment has the new [[epoch]] yet. Write a row on W now.',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       predict: {
         asks: 'What happens to the row?',
         choices: [
           {
-            says: 'Storage rejects it',
+            text: 'Storage rejects it',
             feedback:
               'Storage would reject it if it had the new epoch. In this order, R1 has not sent it yet.',
           },
           {
-            says: 'It is committed and then lost',
+            text: 'It is committed and then lost',
             right: true,
             feedback:
               'Four segments acknowledge it, and W replies “committed”. But R1 has already decided to truncate the log below it.',
           },
           {
-            says: 'It is committed, and R1 finds it',
+            text: 'It is committed, and R1 finds it',
             feedback:
               'R1 has already queried the segments and will not do so again. The row arrived too late for that.',
           },
@@ -94,7 +96,8 @@ export const PROMISE_FIRST: Chapter = {
     {
       id: 'lost',
       title: 'The truncation',
-      say: 'R1 continues from the replies that it has. It records the [[truncation range|truncated]], the LSNs to be discarded, and only then sends the segments the new epoch. Run the simulation.',
+      intro:
+        'R1 continues from the replies that it has. It records the [[truncation range|truncated]], the LSNs to be discarded, and only then sends the segments the new epoch. Run the simulation.',
       view: 'log',
       focus: ['instance:R1', 'group:0'],
       action: { label: 'Run the simulation', plays: true },
@@ -108,7 +111,8 @@ export const PROMISE_FIRST: Chapter = {
     {
       id: 'promise',
       title: 'Fence with the query',
-      say: 'Here is the same cluster with the order that Redoscope normally uses, as in chapter 11. R1 raises the [[epoch]] first and includes it in its query. Each segment adopts the new epoch as it replies, and rejects all older epochs from then on.',
+      intro:
+        'Here is the same cluster with the order that Redoscope normally uses, as in chapter 11. R1 raises the [[epoch]] first and includes it in its query. Each segment adopts the new epoch as it replies, and rejects all older epochs from then on.',
       view: 'cluster',
       focus: ['instance:R1', 'group:0'],
       opening: slowReplica([]),
@@ -130,7 +134,8 @@ export const PROMISE_FIRST: Chapter = {
     {
       id: 'refused',
       title: 'The same write, rejected',
-      say: 'Write the same row on W, at the same moment. It needs a [[write quorum]] of four, and any four segments overlap the [[read quorum]] of three that replied to R1. Will it get four acks?',
+      intro:
+        'Write the same row on W, at the same moment. It needs a [[write quorum]] of four, and any four segments overlap the [[read quorum]] of three that replied to R1. Will it get four acks?',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },

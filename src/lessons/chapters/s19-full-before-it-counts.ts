@@ -48,7 +48,8 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
     {
       id: 'write',
       title: 'Four segments have the row',
-      say: 'The network is partitioned. The writer can reach nodes A1, A2, B1, and C2. Nodes B2 and C1 are on the other side, along with the spare node C3. Four of six [[segments|segment]] are still a [[write quorum]], so write a row.',
+      intro:
+        'The network is partitioned. The writer can reach nodes A1, A2, B1, and C2. Nodes B2 and C1 are on the other side, along with the spare node C3. Four of six [[segments|segment]] are still a [[write quorum]], so write a row.',
       view: 'cluster',
       focus: ['group:0', 'node:B2', 'node:C1'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
@@ -67,25 +68,26 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
     {
       id: 'join',
       title: 'A new segment joins',
-      say: 'The segment on C2 is marked suspect, and a new one on C3 will replace it. During such a change, the paper’s [[quorum set]] for reads is three of the old six or three of the new six (SIGMOD 2018, §4.1). In this run, recovery takes that literally: the new segment counts toward a [[read quorum]] immediately.',
+      intro:
+        'The segment on C2 is marked suspect, and a new one on C3 will replace it. During such a change, the paper’s [[quorum set]] for reads is three of the old six or three of the new six (SIGMOD 2018, §4.1). In this run, recovery takes that literally: the new segment counts toward a [[read quorum]] immediately.',
       view: 'cluster',
       focus: ['node:C3', 'node:C2', 'group:0'],
       predict: {
         asks: 'When is it safe for recovery to count the new segment’s reply?',
         choices: [
           {
-            says: 'As soon as it is a member',
+            text: 'As soon as it is a member',
             feedback:
               'That is what the quorum set says, taken literally. But then one of the three segments may be empty.',
           },
           {
-            says: 'Once it has everything that was durable when it joined',
+            text: 'Once it has everything that was durable when it joined',
             right: true,
             feedback:
               'Then it can stand in for the segment that it replaces, and any three of six again include every durable record.',
           },
           {
-            says: 'Once its pages have been copied',
+            text: 'Once its pages have been copied',
             feedback:
               'If the source segment lacks the row, the copied pages lack it too. What matters is how far the new segment’s log is complete.',
           },
@@ -110,7 +112,8 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
     {
       id: 'miss',
       title: 'A read quorum without the row',
-      say: 'Now the writer and all four nodes that have the row lose power. Then the network is reconnected and the writer restarts. Only B2, C1, and C3 can reply. That is two of the old six segments, but three of the new six.',
+      intro:
+        'Now the writer and all four nodes that have the row lose power. Then the network is reconnected and the writer restarts. Only B2, C1, and C3 can reply. That is two of the old six segments, but three of the new six.',
       view: 'cluster',
       focus: ['node:B2', 'node:C1', 'node:C3'],
       action: { label: 'Kill the writer’s side', acts: turn, plays: true },
@@ -127,7 +130,8 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
     {
       id: 'wait',
       title: 'Wait instead',
-      say: 'Here is the same run with the rule from chapter 10. The new segment counts only after [[hydration]], once it has everything that was durable when it joined. The row has been written, the replacement has started, and the power has failed. Now [[crash recovery|recovery]] queries the segments.',
+      intro:
+        'Here is the same run with the rule from chapter 10. The new segment counts only after [[hydration]], once it has everything that was durable when it joined. The row has been written, the replacement has started, and the power has failed. Now [[crash recovery|recovery]] queries the segments.',
       view: 'cluster',
       focus: ['node:B2', 'node:C1', 'node:C3'],
       opening: torn(
@@ -151,7 +155,8 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
     {
       id: 'kept',
       title: 'One of the four is enough',
-      say: 'Restart node A1, one of the four that have the row. Its reply completes a [[read quorum]]: three of the old six.',
+      intro:
+        'Restart node A1, one of the four that have the row. Its reply completes a [[read quorum]]: three of the old six.',
       view: 'cluster',
       focus: ['node:A1', 'node:C3'],
       action: {

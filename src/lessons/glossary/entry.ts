@@ -8,7 +8,7 @@ export interface GlossaryEntry {
   readonly term: string;
   readonly acronym?: string;
   /** The definition: two sentences that can be read without any other entry. */
-  readonly says: string;
+  readonly definition: string;
   readonly source: Source;
   /** The address, within the app, of a run that shows it. */
   readonly showMe: `#${string}`;

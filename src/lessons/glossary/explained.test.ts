@@ -71,9 +71,9 @@ describe.each(LINKED)('the chapter that question "%s" links to', (_, chapter) =>
   });
 
   it('lets every key term explain itself in each step', () => {
-    for (const { say, out } of chapter.steps) {
-      const explained = [...termsUsedIn(say), ...termsUsedIn(out)];
-      const used = splitAtTerms(plain(`${say} ${out}`)).flatMap(({ term }) => term ?? []);
+    for (const { intro, out } of chapter.steps) {
+      const explained = [...termsUsedIn(intro), ...termsUsedIn(out)];
+      const used = splitAtTerms(plain(`${intro} ${out}`)).flatMap(({ term }) => term ?? []);
       // "Membership epoch" and "geometry epoch" have their own entries.
       const isExplained = (term: string): boolean => explained.some((key) => key.endsWith(term));
       expect(used.filter((term) => !isExplained(term))).toEqual([]);

@@ -42,9 +42,9 @@ function matchesIn(text: string): readonly Match[] {
     })),
   );
   let start = 0;
-  for (const { text: words, term } of splitAtTerms(text)) {
-    if (term) matches.push({ term, start, end: start + words.length });
-    start += words.length;
+  for (const { text: part, term } of splitAtTerms(text)) {
+    if (term) matches.push({ term, start, end: start + part.length });
+    start += part.length;
   }
   return matches.toSorted((a, b) => a.start - b.start || b.end - a.end);
 }

@@ -8,16 +8,16 @@ const STEPS = CHAPTERS.flatMap(({ id, steps }) => steps.map((step) => `#ch=${id}
 
 describe.each(Object.entries(GLOSSARY))('the entry "%s"', (_, entry) => {
   it('is two sentences that spell out its abbreviation', () => {
-    expect(entry.says.split(/(?<=\.”?) (?=[A-Z])/)).toHaveLength(2);
+    expect(entry.definition.split(/(?<=\.”?) (?=[A-Z])/)).toHaveLength(2);
     if ('acronym' in entry && /^\w+$/.test(entry.acronym))
-      expect(entry.says).toContain(`(${entry.acronym})`);
+      expect(entry.definition).toContain(`(${entry.acronym})`);
   });
 
   it('uses no abbreviation that it does not spell out', () => {
-    const used = entry.says.match(/\b(?:LSN|SCL|PGCL|VCL|VDL|MTR|PG|AZ)\b/g) ?? [];
+    const used = entry.definition.match(/\b(?:LSN|SCL|PGCL|VCL|VDL|MTR|PG|AZ)\b/g) ?? [];
     const spelledOut = (name: string) =>
-      entry.says.includes(`(${name})`) ||
-      (name === 'LSN' && /log sequence number|LSN \(/.test(entry.says));
+      entry.definition.includes(`(${name})`) ||
+      (name === 'LSN' && /log sequence number|LSN \(/.test(entry.definition));
     expect(used.filter((name) => !spelledOut(name))).toEqual([]);
   });
 

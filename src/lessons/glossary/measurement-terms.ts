@@ -5,7 +5,8 @@ export const MEASUREMENT_TERMS = {
   p50: {
     term: 'Median',
     acronym: 'p50',
-    says: 'The 50th percentile (p50) of a set of measurements. Half of the commits took this long or less.',
+    definition:
+      'The 50th percentile (p50) of a set of measurements. Half of the commits took this long or less.',
     source: {
       label: 'Amazon CloudWatch statistics definitions',
       url: 'https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/Statistics-definitions.html',
@@ -15,7 +16,8 @@ export const MEASUREMENT_TERMS = {
   p99: {
     term: '99th percentile',
     acronym: 'p99',
-    says: 'The 99th percentile (p99) of a set of measurements. Only 1 commit in 100 took longer than this.',
+    definition:
+      'The 99th percentile (p99) of a set of measurements. Only 1 commit in 100 took longer than this.',
     source: {
       label: 'Amazon CloudWatch statistics definitions',
       url: 'https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/Statistics-definitions.html',
@@ -24,7 +26,8 @@ export const MEASUREMENT_TERMS = {
   },
   invariant: {
     term: 'Invariant',
-    says: 'A rule that must always hold, such as “an acknowledged commit is never lost.” Redoscope checks its invariants after every event, against an independent copy of the data.',
+    definition:
+      'A rule that must always hold, such as “an acknowledged commit is never lost.” Redoscope checks its invariants after every event, against an independent copy of the data.',
     source: { label: 'Redoscope’s checker' },
     showMe: '#ch=s16.evict',
   },

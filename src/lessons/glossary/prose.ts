@@ -17,10 +17,10 @@ export function prosePieces(text: string): readonly ProsePiece[] {
   const pieces: ProsePiece[] = [];
   let end = 0;
   for (const match of text.matchAll(MARK)) {
-    const [whole, words, term, name] = match;
+    const [whole, label, term, name] = match;
     if (match.index > end) pieces.push({ kind: 'text', text: text.slice(end, match.index) });
     if (name !== undefined) pieces.push({ kind: 'figure', name });
-    else if (words !== undefined) pieces.push({ kind: 'term', text: words, term: term ?? words });
+    else if (label !== undefined) pieces.push({ kind: 'term', text: label, term: term ?? label });
     end = match.index + whole.length;
   }
   if (end < text.length) pieces.push({ kind: 'text', text: text.slice(end) });

@@ -2,10 +2,10 @@ import type { StoryStep } from '../steps/step.ts';
 import { prosePieces } from './prose.ts';
 
 /** The texts of a step in reading order, without its title. */
-export const textsOf = ({ say, out, hint, predict, action }: StoryStep): readonly string[] => [
-  say,
+export const textsOf = ({ intro, out, hint, predict, action }: StoryStep): readonly string[] => [
+  intro,
   ...(predict ? [predict.asks] : []),
-  ...(predict?.choices.flatMap(({ says, feedback }) => [says, feedback]) ?? []),
+  ...(predict?.choices.flatMap(({ text, feedback }) => [text, feedback]) ?? []),
   action.label,
   hint,
   out,

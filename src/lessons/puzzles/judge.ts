@@ -1,5 +1,5 @@
 import { openWorld } from '../../scenario/open.ts';
-import { saysSame } from '../../scenario/plain.ts';
+import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import { settingsOf } from '../../sim/aurora/settings/config.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
@@ -10,7 +10,7 @@ import { isOneOf, isUse, type Puzzle, type PuzzleRule } from './puzzle.ts';
 
 /** A rule that did not hold, and when. */
 interface Broken {
-  readonly says: string;
+  readonly message: string;
   /** Null where the run is not one of the puzzle at all. */
   readonly rule: string | null;
   readonly at: Position;
@@ -40,8 +40,8 @@ const CHUNK = 32;
  */
 export function* judging(puzzle: Puzzle, run: Run, upTo: Position): Judging<Judgement> {
   if (!isFrom(puzzle, run)) {
-    const says = 'This run does not start from the puzzle’s setup.';
-    return { solved: null, broken: { says, rule: null, at: puzzle.opening.at } };
+    const message = 'This run does not start from the puzzle’s setup.';
+    return { solved: null, broken: { message, rule: null, at: puzzle.opening.at } };
   }
   const forbidden = firstForbidden(puzzle, run);
   const broken = forbidden && comparePositions(forbidden.at, upTo) < 0 ? forbidden : null;
@@ -76,7 +76,7 @@ function* outcome(puzzle: Puzzle, run: Run, upTo: Position): Judging<Judgement |
   return look();
 }
 
-const breach = ({ id, says }: PuzzleRule, at: Position): Broken => ({ rule: id, says, at });
+const breach = ({ id, message }: PuzzleRule, at: Position): Broken => ({ rule: id, message, at });
 
 /** Whether a run has the cluster of the puzzle, and what was done to it before it opens. */
 export function isFrom({ opening }: Puzzle, run: Run): boolean {
@@ -89,7 +89,7 @@ export function isFrom({ opening }: Puzzle, run: Run): boolean {
   const own = run.interventions.slice(length);
   // A page that stands there with nothing on at that moment stands before all that could be.
   const isLater = own.every(({ at }) => opening.at.timeUs <= at.timeUs);
-  return isLater && saysSame(before(opening.run), before(run));
+  return isLater && deepEqual(before(opening.run), before(run));
 }
 
 /** The first act that a rule does not allow. */

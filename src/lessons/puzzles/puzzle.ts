@@ -14,7 +14,7 @@ export interface Acts {
 }
 
 /** What may not be. Each has a sentence for whoever breaks it. */
-export type PuzzleRule = { readonly id: string; readonly says: string } & (
+export type PuzzleRule = { readonly id: string; readonly message: string } & (
   | { readonly never: StoryCondition }
   /** Other acts than these are not allowed; reading and writing rows always are. */
   | { readonly only: readonly Acts[] }

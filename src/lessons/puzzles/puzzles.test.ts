@@ -52,7 +52,7 @@ describe.each(PUZZLES.map((puzzle) => [puzzle.id, puzzle] as const))('puzzle %s'
 
   it('is told shortly and plainly', () => {
     const { title, goal, rules, hints } = puzzle;
-    for (const text of [title, goal, ...hints, ...rules.map(({ says }) => says)]) {
+    for (const text of [title, goal, ...hints, ...rules.map(({ message }) => message)]) {
       expect(wordCount(text)).toBeLessThanOrEqual(70);
       expect(text).not.toMatch(/!|\bsimply\b|\bjust\b/i);
     }

@@ -34,10 +34,10 @@ const STOP_COMMITS: Puzzle = {
   rules: [
     {
       id: 'nodes-only',
-      says: 'You may only kill individual storage nodes, not Availability Zones or instances.',
+      message: 'You may only kill individual storage nodes, not Availability Zones or instances.',
       only: [{ ops: ['crash'], to: 'node' }],
     },
-    { id: 'three', says: 'Kill at most three nodes.', atMost: 3, of: [{ ops: ['crash'] }] },
+    { id: 'three', message: 'Kill at most three nodes.', atMost: 3, of: [{ ops: ['crash'] }] },
   ],
   hints: [
     'A commit waits when its protection group cannot reach a write quorum (4 of 6). Which nodes hold segments of the same group?',
@@ -71,7 +71,7 @@ const WITHOUT_THE_ZONE: Puzzle = {
   rules: [
     {
       id: 'zone-stays-down',
-      says: 'Every node in Availability Zone C must stay down.',
+      message: 'Every node in Availability Zone C must stay down.',
       never: { any: ['C1', 'C2', 'C3'].map((id) => ({ ask: 'node', id, is: 'up' }) as const) },
     },
   ],
@@ -109,13 +109,13 @@ const A_LATE_REPLICA: Puzzle = {
   rules: [
     {
       id: 'no-replica',
-      says: 'Do not kill, restart, or slow down a replica, or interfere with its network links.',
+      message: 'Do not kill, restart, or slow down a replica, or interfere with its network links.',
       atMost: 0,
       of: [{ ops: ['crash', 'restore', 'slow', ...ON_THE_NETWORK], to: 'replica' }],
     },
     {
       id: 'one-writer',
-      says: 'Do not promote a replica.',
+      message: 'Do not promote a replica.',
       atMost: 0,
       of: [{ ops: ['promote'] }],
     },
@@ -143,7 +143,7 @@ const THREE_RECORDS: Puzzle = {
   rules: [
     {
       id: 'nodes-stay',
-      says: 'All storage nodes and Availability Zones must stay up.',
+      message: 'All storage nodes and Availability Zones must stay up.',
       atMost: 0,
       of: [
         { ops: ['crash', 'lose'], to: 'node' },
@@ -152,7 +152,7 @@ const THREE_RECORDS: Puzzle = {
     },
     {
       id: 'one-crash',
-      says: 'Kill the writer only once.',
+      message: 'Kill the writer only once.',
       atMost: 1,
       of: [{ ops: ['crash'], to: 'instance' }],
     },
@@ -207,12 +207,12 @@ const TWO_SLOW_NODES: Puzzle = {
   rules: [
     {
       id: 'slow-only',
-      says: 'You may only slow down storage nodes.',
+      message: 'You may only slow down storage nodes.',
       only: [{ ops: ['slow'], to: 'node' }],
     },
     {
       id: 'two-slow',
-      says: 'Slow down both nodes within the first 50 ms, and keep them slow.',
+      message: 'Slow down both nodes within the first 50 ms, and keep them slow.',
       never: {
         all: [{ ask: 'clock', atLeastUs: 100_000 }, { not: { ask: 'slow-nodes', atLeast: 2 } }],
       },
@@ -253,18 +253,18 @@ const WITHOUT_THE_WRITER: Puzzle = {
   rules: [
     {
       id: 'writer-off',
-      says: 'The writer must stay down.',
+      message: 'The writer must stay down.',
       never: { not: { ask: 'instance', id: 'W', is: 'down' } },
     },
     {
       id: 'no-other-writer',
-      says: 'Do not promote another instance.',
+      message: 'Do not promote another instance.',
       atMost: 0,
       of: [{ ops: ['promote'] }],
     },
     {
       id: 'network-stays',
-      says: 'Do not change the network.',
+      message: 'Do not change the network.',
       atMost: 0,
       of: [{ ops: ON_THE_NETWORK }],
     },

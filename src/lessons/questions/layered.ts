@@ -19,10 +19,10 @@ interface Parts<Layout> {
   spots(layout: Layout, moment: Moment, room: QuestionRoom): readonly Spot[];
   places(layout: Layout, moment: Moment): Readonly<Record<string, Rect>>;
   /** For those who do not see it. */
-  says(moment: Moment, layout: Layout): string;
+  describe(moment: Moment, layout: Layout): string;
 }
 
-interface Made<Layout> extends Pick<WorldPicture, 'spots' | 'says' | 'places'> {
+interface Made<Layout> extends Pick<WorldPicture, 'spots' | 'description' | 'places'> {
   readonly moment: Moment;
   readonly room: QuestionRoom;
   readonly theme: SimpleLook['theme'];
@@ -53,7 +53,7 @@ export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMom
       actors: actors.items,
       spots: parts.spots(layout, moment, room),
       places: parts.places(layout, moment),
-      says: parts.says(moment, layout),
+      description: parts.describe(moment, layout),
     };
   };
   return (moment, room, look) => {
@@ -65,14 +65,14 @@ export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMom
     const ink = shades(look.theme);
     const front = new Pen(ink, measure);
     parts.front(front, now.layout, moment, look);
-    const { ground, actors, spots, places, says } = now;
+    const { ground, actors, spots, places, description } = now;
     const size = { width: room.widthPx, height: room.heightPx, background: ink.stage };
     return {
       scene: { ...size, ground, actors, front: front.items },
       dirty: { ground: ground !== before?.ground, actors: actors !== before?.actors, front: true },
       spots,
       places,
-      says: says ?? '',
+      description: description ?? '',
     };
   };
 }

@@ -69,10 +69,10 @@ export function platesPicture(measure: Measure, besides: Besides = {}): DrawMome
           flight.kind !== 'gossip' &&
           !(flight.kind === 'query' && travelled(flight, look.shownUs) < HIDDEN),
       );
-      const told = { ...now, view: { ...view, flights } };
-      drawTravellers(pen, told, hostsInSlots(now), ways, layout, { ...look, rateUs });
+      const filteredMoment = { ...now, view: { ...view, flights } };
+      drawTravellers(pen, filteredMoment, hostsInSlots(now), ways, layout, { ...look, rateUs });
       if (!now.stepping) return;
-      drawTags(pen, told, hostsInSlots(now), ways, layout, look, obstacles?.(layout));
+      drawTags(pen, filteredMoment, hostsInSlots(now), ways, layout, look, obstacles?.(layout));
     },
     places: ({ layout }, moment) => placesOf(moment, layout),
     spots: ({ layout }, moment, room) =>
@@ -80,6 +80,6 @@ export function platesPicture(measure: Measure, besides: Besides = {}): DrawMome
         ...zoneLabelsBetween(layout, room),
         ...placesOf(moment, layout),
       }),
-    says: (moment) => described(shown(moment), hostsInSlots(moment)),
+    describe: (moment) => described(shown(moment), hostsInSlots(moment)),
   });
 }

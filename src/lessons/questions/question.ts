@@ -60,9 +60,9 @@ export type Field =
     };
 
 /** What is true of a moment, as the question sees it. */
-export interface Telling {
+export interface QuestionCaption {
   /** One sentence, said large. */
-  readonly says: string;
+  readonly headline: string;
   /** One line of why. */
   readonly why: string;
   readonly action?: QuestionAction;
@@ -106,6 +106,6 @@ export interface Question {
   /** Null goes on in the run at hand. `run`: of several runs that it may begin with, the one that this came of. */
   opening(run?: Run): Opening | null;
   /** Null where the question has nothing of its own to say: then what is true of any cluster is said. */
-  tell(moment: Moment): Telling | null;
+  caption(moment: Moment): QuestionCaption | null;
   picture(measure: Measure): DrawMoment;
 }

@@ -1,15 +1,15 @@
 import { situationOf } from '../../status/cluster/situation.ts';
-import type { Moment, Telling } from './question.ts';
+import type { Moment, QuestionCaption } from './question.ts';
 
 /** What everybody waits for, whatever the question; null while nothing is amiss. */
-export function situationTold({ view, group, run }: Moment): Telling | null {
+export function clusterStatusCaption({ view, group, run }: Moment): QuestionCaption | null {
   const situation = situationOf(view, run.scenario.config.detection, group);
   if (!situation) return null;
-  const { says, why, action, awaits } = situation;
+  const { headline, why, action, awaits } = situation;
   return {
-    says,
+    headline,
     why,
     awaits,
-    ...(action ? { action: { label: action.words, acts: [action.act] } } : {}),
+    ...(action ? { action: { label: action.label, acts: [action.act] } } : {}),
   };
 }

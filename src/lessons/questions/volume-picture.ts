@@ -59,7 +59,7 @@ export const volumePicture = (
     front: () => {},
     places: (volume, { view }) => volumePlaces(volume, view),
     spots: spotsOf,
-    says: ({ view }) => {
+    describe: ({ view }) => {
       const { length } = view.groups;
       return `A volume of ${formatCount(length, 'protection group')}, with room for ${formatNumber(VOLUME_LIMIT.groups - length)} more.`;
     },

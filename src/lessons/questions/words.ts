@@ -1,7 +1,7 @@
 import { ASKS } from '../../scenario/asks.ts';
 import type { QuestionName, StopName } from './names.ts';
 
-interface Words {
+interface QuestionSummary {
   readonly name: QuestionName;
   readonly asks: string;
   readonly answer: string;
@@ -10,7 +10,7 @@ interface Words {
 }
 
 /** The twelve questions in their order: what is asked, and the answer to keep. */
-export const QUESTIONS: readonly Words[] = [
+export const QUESTIONS: readonly QuestionSummary[] = [
   {
     name: 'copies',
     asks: 'How many nodes can fail?',
@@ -80,10 +80,11 @@ export const QUESTIONS: readonly Words[] = [
 
 const OTHERS = { answers: 'All 12 answers', own: 'Try your own' } as const;
 
-const wordsOf = (name: StopName): Words | undefined => QUESTIONS.find((each) => each.name === name);
+const findSummary = (name: StopName): QuestionSummary | undefined =>
+  QUESTIONS.find((each) => each.name === name);
 
 /** What leads there. */
 export const titleOf = (name: StopName): string =>
-  name === 'answers' || name === 'own' ? OTHERS[name] : (wordsOf(name)?.asks ?? '');
+  name === 'answers' || name === 'own' ? OTHERS[name] : (findSummary(name)?.asks ?? '');
 
-export const chapterAbout = (name: StopName): string | null => wordsOf(name)?.chapter ?? null;
+export const chapterAbout = (name: StopName): string | null => findSummary(name)?.chapter ?? null;

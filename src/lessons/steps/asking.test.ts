@@ -15,7 +15,7 @@ function walked(changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep
   const step: StoryStep = {
     id: 'one',
     title: '',
-    say: '',
+    intro: '',
     view: 'cluster',
     focus: [],
     hint: '',

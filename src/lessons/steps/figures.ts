@@ -12,12 +12,12 @@ export const figurePatterns = ({ figures = {} }: StoryStep): readonly Pattern[] 
 
 /** What the run tells for each `{name}` of a step; a name without a value when nothing told it yet. */
 export function figuresOf({ figures = {} }: StoryStep, watch: Watch): ReadonlyMap<string, string> {
-  const told = new Map<string, string>();
+  const values = new Map<string, string>();
   for (const [name, figure] of Object.entries(figures)) {
     const text = textOf(figure, watch);
-    if (text !== null) told.set(name, text);
+    if (text !== null) values.set(name, text);
   }
-  return told;
+  return values;
 }
 
 function textOf(figure: Figure, watch: Watch): string | null {

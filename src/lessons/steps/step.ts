@@ -12,7 +12,7 @@ type Place = `${'node' | 'instance' | 'segment' | 'group' | 'zone'}:${string}`;
 export interface Prediction {
   readonly asks: string;
   readonly choices: readonly {
-    readonly says: string;
+    readonly text: string;
     readonly feedback: string;
     readonly right?: true;
   }[];
@@ -50,7 +50,7 @@ export interface StoryStep {
   readonly id: string;
   readonly title: string;
   /** At most 75 words. */
-  readonly say: string;
+  readonly intro: string;
   readonly view: StoryView;
   /** What the step is about: pointed out on the stage. */
   readonly focus: readonly Place[];

@@ -12,9 +12,9 @@ const USE_COMMAND = 'Use open, run, compare, sequence, export, html, lab, fuzz, 
 const SEE_HELP = 'See --help for the options.';
 
 /** Returns the parsed command, or a message that says what is wrong with the command line. */
-export function commandFrom(words: readonly string[]): Result<CliCommand> {
+export function commandFrom(argv: readonly string[]): Result<CliCommand> {
   try {
-    const { operands, options, wantsHelp } = scan(words);
+    const { operands, options, wantsHelp } = scan(argv);
     const [name, ...args] = operands;
     if (name === 'help') return ok({ name, topic: args[0] });
     if (wantsHelp) return ok({ name: 'help', topic: name });
@@ -32,7 +32,7 @@ export function commandFrom(words: readonly string[]): Result<CliCommand> {
   }
 }
 
-function scan(words: readonly string[]) {
+function scan(argv: readonly string[]) {
   const program = createProgram().option('-h, --help');
   const options = new Map<string, string | true>();
   const all = program.commands.flatMap((command) => command.options);
@@ -42,12 +42,12 @@ function scan(words: readonly string[]) {
     program.on(`option:${option.name()}`, (value?: string) => options.set(flag, value ?? true));
   }
   // Commander would read "--trace --engine-only" as a trace file named "--engine-only".
-  for (const [index, word] of words.entries()) {
-    if (/^-h*-$/.test(word)) break; // "--" ends the options, even when grouped with -h.
-    if (known.get(word)?.required && /^-./s.test(words[index + 1] ?? ''))
-      fail(`${word} needs a value. If the value starts with a dash, write ${word}=VALUE.`);
+  for (const [index, arg] of argv.entries()) {
+    if (/^-h*-$/.test(arg)) break; // "--" ends the options, even when grouped with -h.
+    if (known.get(arg)?.required && /^-./s.test(argv[index + 1] ?? ''))
+      fail(`${arg} needs a value. If the value starts with a dash, write ${arg}=VALUE.`);
   }
-  const { operands, unknown } = program.parseOptions([...words]);
+  const { operands, unknown } = program.parseOptions([...argv]);
   const [flag] = unknown[0]?.split('=') ?? [];
   if (flag === undefined) return { operands, options, wantsHelp: program.opts().help };
   if (known.has(flag) || flag === '--help') fail(`${flag} does not take a value.`);

@@ -85,7 +85,7 @@ describe('--engine', () => {
     const command = parse('fuzz --seeds 1 --faults network --mutation three-writes --engine 6');
     if (!command.ok || command.value.name !== 'fuzz') throw new Error('not understood');
     const question = fuzzQuestion(command.value);
-    expect(question.words.slice(-2)).toEqual(['--engine', '6']);
+    expect(question.argv.slice(-2)).toEqual(['--engine', '6']);
     const task = question.order({ from: 1, to: 1 }).setup as Task;
     expect(task.engine).toBe(6);
     const { first } = question.answer([fuzzed(task)]) as { first: { url: string } };

@@ -20,27 +20,27 @@ export interface Input extends Sight {
 }
 
 /** The run that a word on the command line means: a preset, a link, or a scenario file. */
-export function inputFrom(word: string): Result<Input> {
-  const opening = openingOf(word);
+export function inputFrom(source: string): Result<Input> {
+  const opening = openingOf(source);
   if (opening !== undefined) {
     return ok({ ...opening, rateUs: null, page: null, lab: '', remarks: [] });
   }
-  if (existsSync(word)) return fromFile(word);
-  if (word.includes('#') || linkIn(word) !== '') return fromLink(word);
-  if (/^https?:/.test(word))
-    return err(`The link ${word} does not describe a run: the part after "#" is missing.`);
-  return fromFile(word);
+  if (existsSync(source)) return fromFile(source);
+  if (source.includes('#') || linkIn(source) !== '') return fromLink(source);
+  if (/^https?:/.test(source))
+    return err(`The link ${source} does not describe a run: the part after "#" is missing.`);
+  return fromFile(source);
 }
 
-function fromLink(word: string): Result<Input> {
-  const opened = decodeLink(word);
+function fromLink(source: string): Result<Input> {
+  const opened = decodeLink(source);
   if (!opened.ok) return opened;
   const { link, adjusted, madeWith } = opened.value;
   const { run, at, ui } = link;
   const lab = String(ui['lab'] ?? '');
   const rateUs = typeof ui['rate'] === 'number' ? ui['rate'] : null;
   // A guard of mail puts its own address before it.
-  const [address = ''] = /https?:\/\/(?:(?!https?:)[^#])*(?=#)/.exec(forwarded(word)) ?? [];
+  const [address = ''] = /https?:\/\/(?:(?!https?:)[^#])*(?=#)/.exec(forwarded(source)) ?? [];
   const page = publishedIn(address);
   return ok({ run, at, rateUs, page, lab, remarks: remarksOf(adjusted, madeWith) });
 }

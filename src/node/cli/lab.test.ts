@@ -35,7 +35,7 @@ it('joins the results of an older engine as its answer, and says when some are m
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const question = questionIn(['lab', 'first-write', '--ask', 'rules?of=4/6&runs=20&ms=10'], 4);
   if (!question.ok) throw new Error(question.problem);
-  const { words, size, order } = question.value;
+  const { argv, size, order } = question.value;
   const lines = [...shardPieces(size, WHOLE_SHARD)].map((piece) => ({
     ...piece,
     cpuMs: 1,
@@ -43,7 +43,7 @@ it('joins the results of an older engine as its answer, and says when some are m
   }));
   const joined = (from: number) => {
     const path = join(folder, 'results.jsonl');
-    const header = { ...headerOf(words, WHOLE_SHARD), engine: 4 };
+    const header = { ...headerOf(argv, WHOLE_SHARD), engine: 4 };
     writeFileSync(path, [header, ...lines.slice(from)].map(printLine).join(''));
     return joinCommand([path], questionIn);
   };

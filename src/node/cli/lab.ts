@@ -36,7 +36,7 @@ import { nodeThreads } from './shards/workers.ts';
 
 type LabCommand = Extract<CliCommand, { readonly name: 'lab' }>;
 
-const tell = ({ done, size }: StudyState<unknown, unknown>): void =>
+const printProgress = ({ done, size }: StudyState<unknown, unknown>): void =>
   console.error(`${done} of ${size} done`);
 
 /** What is asked about a run, and how many processes may answer. */
@@ -82,7 +82,12 @@ async function resultOf<Setup, Batch, Result>(
   setup: Setup,
   workers: number | null,
 ): Promise<Result | null> {
-  const { result, stall } = await studyAnswer(experiment, setup, nodeThreads(workers), tell);
+  const { result, stall } = await studyAnswer(
+    experiment,
+    setup,
+    nodeThreads(workers),
+    printProgress,
+  );
   if (stall) throw new StalledRunError(stall);
   return result;
 }
@@ -161,8 +166,8 @@ interface Read {
 }
 
 /** `isAnswered`: results that are there already passed over what could not be taken, and are joined as they are. */
-function readLab({ input: word, ask, workers }: LabCommand, isAnswered = false): Result<Read> {
-  const input = inputFrom(word);
+function readLab({ input: source, ask, workers }: LabCommand, isAnswered = false): Result<Read> {
+  const input = inputFrom(source);
   if (!input.ok) return input;
   const { run, lab, remarks } = input.value;
   for (const remark of remarks) console.error(remark);

@@ -19,8 +19,8 @@ function define<Args extends unknown[], Options extends OptionValues, const Pars
   if (command.options.some(({ flags }) => flags.endsWith('<time>')))
     command.addHelpText('after', '\nTimes are simulated and need a unit: 400us, 12.85ms, or 1.5s.');
   command.addHelpText('after', `\nExample:\n  redoscope ${command.name()} ${example}`.trimEnd());
-  const read = (words: readonly string[]): Parsed => {
-    command.parse(words, { from: 'user' });
+  const read = (argv: readonly string[]): Parsed => {
+    command.parse(argv, { from: 'user' });
     return toCommand(command.opts(), ...command.processedArgs);
   };
   return { command, read };

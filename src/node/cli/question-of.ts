@@ -15,9 +15,9 @@ export function questionOf(command: CliCommand, older?: EngineVersion): Result<S
 
 /** The same from the words of a command. */
 export function questionIn(
-  words: readonly string[],
+  argv: readonly string[],
   older?: EngineVersion,
 ): Result<ShardedQuestion> {
-  const command = commandFrom(words);
+  const command = commandFrom(argv);
   return command.ok ? questionOf(command.value, older) : command;
 }

@@ -24,11 +24,11 @@ const REFUSED = 2;
 
 const print = (value: unknown): void => console.log(JSON.stringify(value, null, 2));
 
-async function main(words: readonly string[]): Promise<number> {
+async function main(argv: readonly string[]): Promise<number> {
   // As old as the oldest that will do, near enough.
   if (!('with' in Array.prototype))
     return refuse(`Redoscope needs Node 20.19+ or 22.12+, but this is ${process.versions.node}.`);
-  const command = commandFrom(words);
+  const command = commandFrom(argv);
   try {
     return command.ok ? await carriedOut(command.value) : refuse(command.problem);
   } catch (error) {

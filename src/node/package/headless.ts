@@ -16,4 +16,5 @@ const NO_FRAMES: Frames = {
 
 /** The page's own player, without a page. */
 export const headlessPlayer = (run: Run): RunPlayer =>
-  beginPlaying(NO_FRAMES, run, { ...ALONE, reducedMotion: () => true, say: actDone }).player;
+  beginPlaying(NO_FRAMES, run, { ...ALONE, reducedMotion: () => true, describeAct: actDone })
+    .player;

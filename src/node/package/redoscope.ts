@@ -4,7 +4,7 @@ import { must, readPosition, readQuery, readStep } from '../../app/console/conso
 import { type EventRow, plain } from '../../app/console/console-events.ts';
 import { type Opened, readIntervention, readRun } from '../../app/console/console-runs.ts';
 import { eventsOf } from '../../app/console/events-of.ts';
-import { EventTeller } from '../../app/feeds/telling.ts';
+import { EventNarrator } from '../../app/feeds/telling.ts';
 import type { Grain } from '../../app/run/contract.ts';
 import { runFullMessage } from '../../app/run/run-history.ts';
 import { fileText } from '../../scenario/files/file-text.ts';
@@ -81,7 +81,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
     if (fault !== null) throw withStallLink(fault, player.run());
     return result;
   };
-  const teller = new EventTeller(narrate, player);
+  const narrator = new EventNarrator(narrate, player);
   const redoscope: Redoscope = {
     remarks,
     run: () => plain(player.run()),
@@ -115,7 +115,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
         );
       const simEvent = player.eventAt(count);
       if (simEvent === null) throw new TypeError(`There is no event ${count} in this run yet.`);
-      return teller
+      return narrator
         .rows(simEvent)
         .map(({ sentence, why, rule, source }) => ({ sentence, why, rule, source }));
     },

@@ -27,7 +27,7 @@ export interface Deed {
   /** The same in two words, where the thing itself is named beside it. */
   readonly short?: string;
   /** What it does, in a sentence, where its name does not say it all. */
-  readonly says?: string;
+  readonly description?: string;
   readonly act: Act | null;
   readonly reason: string | null;
   /** For things that are on or off: whether it is on. */

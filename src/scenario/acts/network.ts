@@ -47,7 +47,7 @@ export function isolation(view: ClusterView, target: ActorId | null): Deed {
       isolated,
     ),
     short: isolated ? 'Reconnect' : 'Partition',
-    says: isolated
+    description: isolated
       ? 'It can send and receive messages again.'
       : 'It keeps running, but cannot send or receive messages.',
   };
@@ -64,7 +64,7 @@ export function zoneIsolation(view: ClusterView, id: string | null): Deed {
       cut,
     ),
     short: cut ? 'Reconnect' : 'Partition',
-    says: cut
+    description: cut
       ? 'Its nodes can reach the other AZs again, and catch up.'
       : 'Its nodes keep running and can reach each other, but not the other AZs.',
   };
@@ -82,7 +82,7 @@ function silence({ instances }: ClusterView, id: ActorId): Deed | null {
       cut,
     ),
     short: cut ? 'Reconnect to control plane' : 'Partition from control plane',
-    says: cut
+    description: cut
       ? 'The control plane receives its heartbeats again.'
       : 'The control plane considers it down, although it can still reach its clients and storage.',
   };

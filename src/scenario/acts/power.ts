@@ -64,7 +64,7 @@ function controlPower(view: ClusterView): Deed {
       !up,
     ),
     short: up ? 'Kill' : 'Restart',
-    says: up
+    description: up
       ? 'Reads and writes continue, but failover, repair and volume growth wait until it restarts.'
       : 'Pending failovers, repairs and volume growth resume.',
   };
@@ -78,7 +78,8 @@ const promotion = (view: ClusterView, id: ActorId): Deed => ({
     can(`Promote ${id} to writer`, { op: 'promote', target: id }),
   ),
   short: 'Promote',
-  says: 'The replica opens the volume in a new epoch and keeps its buffer cache. No data is copied.',
+  description:
+    'The replica opens the volume in a new epoch and keeps its buffer cache. No data is copied.',
 });
 
 /** The control plane creates a writer only in the zone of the first one. */
@@ -94,7 +95,7 @@ const failover = (view: ClusterView): Deed => ({
     can('Fail over', { op: 'promote', target: null }),
   ),
   short: 'Fail over',
-  says:
+  description:
     openReplicas(view).length > 0
       ? 'The lowest-numbered replica opens the volume in a new epoch, which fences the old writer.'
       : 'With no replica to promote, the control plane creates a new instance, which takes longer.',
@@ -110,7 +111,8 @@ function addition(view: ClusterView, id: string): Deed | null {
       can(`Create an instance in Availability Zone ${az}`, { op: 'add-instance', az }),
     ),
     short: 'Create instance',
-    says: 'This takes much longer than a failover. The instance starts as a replica, or as the writer if the cluster has none.',
+    description:
+      'This takes much longer than a failover. The instance starts as a replica, or as the writer if the cluster has none.',
   };
 }
 

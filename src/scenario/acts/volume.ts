@@ -18,8 +18,9 @@ function corruption(view: ClusterView, at: string): Deed | null {
     page === undefined
       ? cannot(title, 'This segment has no stored pages yet.')
       : can(`Corrupt page ${page} of PG ${group} on ${host}`, { op: 'corrupt', target: id, page });
-  const says = 'The stored page stops matching its checksum. The next scrub or read detects this.';
-  return { ...action, short: title, says };
+  const description =
+    'The stored page stops matching its checksum. The next scrub or read detects this.';
+  return { ...action, short: title, description };
 }
 
 /** Whether there is anything to replace on a node. */
@@ -37,7 +38,7 @@ function replacement(view: ClusterView, id: string): Deed {
       can(title, { op: 'replace', target: id, reason: 'suspected' }),
     ),
     short: 'Replace',
-    says: copy
+    description: copy
       ? 'A new segment joins the protection group. Both segments stay until the new one is complete or the old one returns.'
       : 'Each of its segments is rebuilt on another node from its peers, while writes continue.',
   };
@@ -49,7 +50,7 @@ const relief = (view: ClusterView, id: string): Deed => ({
     can(`Move segments off ${id} (hot disk)`, { op: 'replace', target: id, reason: 'hot' }),
   ),
   short: 'Move segments',
-  says: 'Relieves a busy disk, using the same reversible membership change as a repair.',
+  description: 'Relieves a busy disk, using the same reversible membership change as a repair.',
 });
 
 function zoneLoss(view: ClusterView, id: string): Deed | null {
@@ -73,7 +74,7 @@ function zoneLoss(view: ClusterView, id: string): Deed | null {
       ),
     ),
     short: without ? 'Include in quorum' : 'Exclude from quorum',
-    says: without
+    description: without
       ? 'Its segments catch up, then the write quorum returns to 4 of 6.'
       : 'For a long outage: once the other four segments are up to date, the write quorum becomes 3 of 4.',
   };
@@ -88,7 +89,8 @@ function patch(view: ClusterView, id: string): Deed | null {
       can(`Patch ${id}`, { op: 'patch', target: host.id }),
     ),
     short: 'Patch',
-    says: 'The node restarts with new software. Only one segment of a protection group is patched at a time.',
+    description:
+      'The node restarts with new software. Only one segment of a protection group is patched at a time.',
   };
 }
 
@@ -98,7 +100,7 @@ const zonePatch = (view: ClusterView, id: string): Deed => ({
     can(`Patch AZ ${id}, node by node`, { op: 'patch', target: id }),
   ),
   short: 'Patch AZ',
-  says: 'Its storage nodes restart with new software, one at a time.',
+  description: 'Its storage nodes restart with new software, one at a time.',
 });
 
 const writerPatch = (view: ClusterView, id: string): Deed => ({
@@ -107,7 +109,8 @@ const writerPatch = (view: ClusterView, id: string): Deed => ({
     can('Patch the writer (zero downtime)', { op: 'patch', target: id }),
   ),
   short: 'Patch',
-  says: 'The writer restarts when no transaction is open. Its sessions stay connected, but writes forwarded by replicas fail meanwhile.',
+  description:
+    'The writer restarts when no transaction is open. Its sessions stay connected, but writes forwarded by replicas fail meanwhile.',
 });
 
 function loss({ hosts }: ClusterView, id: string): Deed | null {
@@ -119,7 +122,8 @@ function loss({ hosts }: ClusterView, id: string): Deed | null {
       can(`Destroy ${id}`, { op: 'lose', target: host.id }),
     ),
     short: 'Destroy',
-    says: 'The node and all data on its disk are lost. If you restart it, its disk is empty.',
+    description:
+      'The node and all data on its disk are lost. If you restart it, its disk is empty.',
   };
 }
 
@@ -129,7 +133,8 @@ const growth = (view: ClusterView): Deed => ({
     can('Grow the volume by one PG', { op: 'grow' }),
   ),
   short: 'Grow',
-  says: 'Adds a 10 GB protection group on six storage nodes, two in each AZ, and raises the geometry epoch.',
+  description:
+    'Adds a 10 GB protection group on six storage nodes, two in each AZ, and raises the geometry epoch.',
 });
 
 const restoring = ({ store }: ClusterView): Deed | null =>
@@ -139,7 +144,8 @@ const restoring = ({ store }: ClusterView): Deed | null =>
       toUs: store.restorableToUs,
     }),
     short: 'Restore',
-    says: 'Creates a new volume from the backup, which you can query. The current volume is not affected.',
+    description:
+      'Creates a new volume from the backup, which you can query. The current volume is not affected.',
   };
 
 /** What becomes of copies, and of the volume that they are. */

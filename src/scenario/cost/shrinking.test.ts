@@ -18,7 +18,7 @@ it.each(['DROP TABLE orders', 'TRUNCATE orders'])(
       return (volumeBytesOf(usage, groups, config()) / segmentBytes) * pagesPerGroup;
     };
     const [before, after] = [pagesAt(99), pagesAt(1_999)];
-    const freed = trial.told('pages-freed').flatMap(({ pages }) => pages).length;
+    const freed = trial.notesOf('pages-freed').flatMap(({ pages }) => pages).length;
     expect(freed).toBeGreaterThan(15);
     expect([before, after, pagesAt(3_000)]).toEqual(
       [0, freed, freed - 1].map((less) => groups * pagesPerGroup - less),

@@ -8,7 +8,7 @@ import { openTimeline } from '../open.ts';
 import { openingOf } from '../openings.ts';
 import type { Run } from '../run.ts';
 
-export type Told<T extends NoteType> = NoteOf<T> & { readonly atUs: Micros };
+export type TimedNote<T extends NoteType> = NoteOf<T> & { readonly atUs: Micros };
 
 /** A demonstration played headless, as far as a test wants it. */
 export class Shown {
@@ -40,7 +40,7 @@ export class Shown {
   }
 
   /** Everything told of one kind so far. */
-  told<T extends NoteType>(type: T): readonly Told<T>[] {
+  notesOfType<T extends NoteType>(type: T): readonly TimedNote<T>[] {
     return this.events.flatMap(({ timeUs, notes }) =>
       notes
         .filter((note): note is NoteOf<T> => note.type === type)

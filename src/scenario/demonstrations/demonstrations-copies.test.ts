@@ -3,7 +3,9 @@ import { quantile, Shown } from './demonstration.testkit.ts';
 
 /** Commits answered between two moments, in milliseconds. */
 const commitsIn = (shown: Shown, fromMs: number, toMs: number) =>
-  shown.told('commit-returned').filter(({ atUs }) => atUs > fromMs * 1_000 && atUs <= toMs * 1_000);
+  shown
+    .notesOfType('commit-returned')
+    .filter(({ atUs }) => atUs > fromMs * 1_000 && atUs <= toMs * 1_000);
 
 describe('a zone is lost', () => {
   it('and commits go on, at the pace of the slowest of four', () => {
@@ -19,20 +21,20 @@ describe('a zone and one more', () => {
   const shown = new Shown('zone-and-one').to(5_000);
 
   it('stops writes, not reads, until a repair brings them back', () => {
-    const [regained] = shown.told('write-quorum-regained');
-    const filled = shown.told('hydrated').map(({ segment }) => segment);
+    const [regained] = shown.notesOfType('write-quorum-regained');
+    const filled = shown.notesOfType('hydrated').map(({ segment }) => segment);
     expect(filled).toContain('0/h@B3');
     const backMs = (regained?.atUs ?? 0) / 1_000;
     // The writer says so at its next turn of resending.
     expect(commitsIn(shown, 420, backMs - 200)).toEqual([]);
     expect(commitsIn(shown, backMs, 5_000).length).toBeGreaterThan(200);
-    expect(shown.told('page-answered').some(({ atUs }) => atUs > 450_000)).toBe(true);
+    expect(shown.notesOfType('page-answered').some(({ atUs }) => atUs > 450_000)).toBe(true);
   });
 });
 
 /** Steps of the membership changes of group 0, with their epochs. */
 const steps = (shown: Shown) =>
-  shown.told('membership').map(({ epoch, step, write }) => [epoch, step, write]);
+  shown.notesOfType('membership').map(({ epoch, step, write }) => [epoch, step, write]);
 
 describe('a suspect', () => {
   it('that comes back keeps its place', () => {
@@ -49,8 +51,8 @@ describe('a suspect', () => {
       [2, '4/6 of abcdef AND 4/6 of abcdeg'],
       [3, '4/6 of abcdeg'],
     ]);
-    const [hydrated] = shown.told('hydrated');
-    const last = shown.told('membership').at(-1);
+    const [hydrated] = shown.notesOfType('hydrated');
+    const last = shown.notesOfType('membership').at(-1);
     expect(hydrated?.atUs).toBeLessThanOrEqual(last?.atUs ?? 0);
     expect(commitsIn(shown, 200, 3_000).length).toBeGreaterThan(350);
   });
@@ -74,9 +76,11 @@ describe('a suspect', () => {
 
   it('may be followed by a second: four quorums at once, and writes go on', () => {
     const shown = new Shown('second-failure').to(4_000);
-    const dual = shown.told('membership').filter(({ write }) => write.split('AND').length === 4);
+    const dual = shown
+      .notesOfType('membership')
+      .filter(({ write }) => write.split('AND').length === 4);
     expect(dual.length).toBeGreaterThan(0);
-    expect(shown.told('hydrated')).toHaveLength(2);
+    expect(shown.notesOfType('hydrated')).toHaveLength(2);
     expect(commitsIn(shown, 200, 4_000).length).toBeGreaterThan(500);
     const [group] = shown.view.groups;
     expect(group?.segments.filter(({ state }) => state === 'complete')).toHaveLength(6);
@@ -94,11 +98,11 @@ describe('a hot disk', () => {
 describe('a zone is patched', () => {
   it('one node after another, and no commit waits for it', () => {
     const shown = new Shown('patched-zone').to(3_000);
-    const order = shown.told('patch').map(({ host, state }) => `${host} ${state}`);
+    const order = shown.notesOfType('patch').map(({ host, state }) => `${host} ${state}`);
     expect(order).toEqual(['B1 begun', 'B1 done', 'B2 begun', 'B2 done', 'B3 begun', 'B3 done']);
-    expect(Math.max(...shown.told('commit-returned').map(({ waitedUs }) => waitedUs))).toBeLessThan(
-      10_000,
-    );
+    expect(
+      Math.max(...shown.notesOfType('commit-returned').map(({ waitedUs }) => waitedUs)),
+    ).toBeLessThan(10_000);
   });
 });
 
@@ -106,15 +110,15 @@ describe('full and tail copies', () => {
   it('write on without a zone, and only full ones are asked for pages', () => {
     const shown = new Shown('full-and-tail').to(1_000);
     expect(commitsIn(shown, 310, 1_000).length).toBeGreaterThan(80);
-    const asked = new Set(shown.told('page-answered').map(({ segment }) => segment));
+    const asked = new Set(shown.notesOfType('page-answered').map(({ segment }) => segment));
     expect([...asked].every((segment) => ['0/a', '0/c', '0/e'].includes(segment))).toBe(true);
   });
 
   it('cannot be read without the three full ones', () => {
     const shown = new Shown('full-copies-lost').to(1_000);
-    expect(shown.told('read-quorum-lost').map(({ group }) => group)).toEqual([0]);
-    expect(shown.told('write-quorum-lost').map(({ group }) => group)).toEqual([0]);
-    expect(shown.told('commit-returned')).toEqual([]);
+    expect(shown.notesOfType('read-quorum-lost').map(({ group }) => group)).toEqual([0]);
+    expect(shown.notesOfType('write-quorum-lost').map(({ group }) => group)).toEqual([0]);
+    expect(shown.notesOfType('commit-returned')).toEqual([]);
   });
 });
 
@@ -122,7 +126,7 @@ describe('a zone is given up for long', () => {
   const shown = new Shown('zone-given-up').to(3_000);
 
   it('once the other four are complete; then three of four are enough', () => {
-    expect(shown.told('membership').map(({ write }) => write)).toEqual([
+    expect(shown.notesOfType('membership').map(({ write }) => write)).toEqual([
       '4/6 of abcdef AND 3/4 of abcd',
       '3/4 of abcd',
     ]);

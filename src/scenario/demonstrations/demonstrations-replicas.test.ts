@@ -5,8 +5,8 @@ describe('a replica that falls behind', () => {
   const shown = new Shown('fallen-behind').to(7_500);
 
   it('keeps its cache after a moment, and loses it after two seconds', () => {
-    const [resumed] = shown.told('stream-resumed').filter(({ replica }) => replica === 'R1');
-    const [behind] = shown.told('fallen-behind');
+    const [resumed] = shown.notesOfType('stream-resumed').filter(({ replica }) => replica === 'R1');
+    const [behind] = shown.notesOfType('fallen-behind');
     expect(resumed?.atUs).toBeLessThan(2_500_000);
     expect(behind).toMatchObject({ replica: 'R1', limitUs: 1_000_000 });
     expect(behind?.atUs).toBeGreaterThan(4_600_000);
@@ -19,7 +19,7 @@ describe('a replica that falls behind', () => {
     expect(shown.view.volume.vdl - (after?.readPoint ?? 0)).toBeLessThan(20);
     const attached = shown.events.find(({ envelope }) => envelope.type === 'ATTACHED');
     expect(Object.keys(attached?.envelope.message ?? {})).not.toContain('pages');
-    const waits = shown.told('commit-returned').map(({ waitedUs }) => waitedUs);
+    const waits = shown.notesOfType('commit-returned').map(({ waitedUs }) => waitedUs);
     expect(waits.length).toBeGreaterThan(1_000);
     expect(Math.max(...waits)).toBeLessThan(5_000);
   });

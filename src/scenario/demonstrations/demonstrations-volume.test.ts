@@ -8,13 +8,13 @@ describe('growth', () => {
     expect(shown.view.groups).toHaveLength(2);
     shown.to(3_000);
     expect(shown.view.groups.length).toBeGreaterThan(3);
-    expect(shown.told('statement-failed')).toEqual([]);
-    expect(shown.told('commit-returned').length).toBeGreaterThanOrEqual(480);
+    expect(shown.notesOfType('statement-failed')).toEqual([]);
+    expect(shown.notesOfType('commit-returned').length).toBeGreaterThanOrEqual(480);
   });
 
   it('mixes the pages of three databases in its groups', () => {
     const writers = new Map<number, Set<number | null>>();
-    for (const { records, session } of shown.told('mtr-closed'))
+    for (const { records, session } of shown.notesOfType('mtr-closed'))
       for (const { group } of records)
         writers.set(group, (writers.get(group) ?? new Set()).add(session));
     expect([...writers.values()].filter((sessions) => sessions.size >= 2).length).toBeGreaterThan(
@@ -27,13 +27,13 @@ describe('a damaged page', () => {
   const shown = new Shown('damaged-page').to(3_000);
 
   it('is found by its checksum, fetched from a peer and never answered', () => {
-    const [damaged] = shown.told('block-damaged');
-    const [bad] = shown.told('block-bad');
-    const [repaired] = shown.told('block-repaired');
+    const [damaged] = shown.notesOfType('block-damaged');
+    const [bad] = shown.notesOfType('block-bad');
+    const [repaired] = shown.notesOfType('block-repaired');
     expect([damaged?.segment, bad?.segment, repaired?.segment]).toEqual(['0/c', '0/c', '0/c']);
     expect(repaired?.peer).not.toBe('0/c');
     const answered = shown
-      .told('page-answered')
+      .notesOfType('page-answered')
       .filter(
         ({ segment, page, atUs }) =>
           segment === '0/c' &&
@@ -49,7 +49,7 @@ describe('back to a point in time', () => {
   const shown = new Shown('restore').to(5_000);
 
   it('gives a volume of its own without what was committed later', () => {
-    const [restored] = shown.told('volume-restored');
+    const [restored] = shown.notesOfType('volume-restored');
     expect(restored?.atUs).toBeGreaterThan(2_000_000);
     const [answer] = shown.events.flatMap(({ envelope }) =>
       envelope.type === 'REPLY' && envelope.to === 'you2' ? [envelope.message.result] : [],
@@ -58,6 +58,6 @@ describe('back to a point in time', () => {
     const rows = answer?.kind === 'rows' ? answer.rows : [];
     expect(rows.length).toBeGreaterThan(100);
     expect(rows.filter(([id]) => id === 7)).toEqual([]);
-    expect(shown.told('commit-returned').some(({ session }) => session === 101)).toBe(true);
+    expect(shown.notesOfType('commit-returned').some(({ session }) => session === 101)).toBe(true);
   });
 });

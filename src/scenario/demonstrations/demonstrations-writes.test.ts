@@ -6,16 +6,16 @@ describe('one transaction, two groups', () => {
 
   it('is answered once both groups have four copies of everything', () => {
     const groups = new Set(
-      shown.told('mtr-closed').flatMap(({ records }) => records.map((r) => r.group)),
+      shown.notesOfType('mtr-closed').flatMap(({ records }) => records.map((r) => r.group)),
     );
     expect(groups.size).toBeGreaterThan(1);
-    const [commit] = shown.told('commit-returned');
-    expect(shown.told('commit-returned')).toHaveLength(1);
+    const [commit] = shown.notesOfType('commit-returned');
+    expect(shown.notesOfType('commit-returned')).toHaveLength(1);
     for (const group of groups) {
-      const durable = shown.told('pgcl').filter((point) => point.group === group);
+      const durable = shown.notesOfType('pgcl').filter((point) => point.group === group);
       const last = Math.max(
         ...shown
-          .told('mtr-closed')
+          .notesOfType('mtr-closed')
           .flatMap(({ records }) =>
             records
               .filter((r) => r.group === group && r.lsn <= (commit?.lsn ?? 0))
@@ -33,9 +33,9 @@ describe('a lost packet', () => {
 
   it('costs the commit nothing, and gossip mends the copy', () => {
     expect(shown.events.filter(({ envelope }) => envelope.lost !== null)).toHaveLength(1);
-    expect(shown.told('commit-returned')).toHaveLength(2);
-    expect(shown.told('gap-found').map(({ segment }) => segment)).toContain('1/c');
-    expect(shown.told('gossip-filled').map(({ segment }) => segment)).toContain('1/c');
+    expect(shown.notesOfType('commit-returned')).toHaveLength(2);
+    expect(shown.notesOfType('gap-found').map(({ segment }) => segment)).toContain('1/c');
+    expect(shown.notesOfType('gossip-filled').map(({ segment }) => segment)).toContain('1/c');
     const group = shown.view.groups[1];
     expect(new Set(group?.segments.map(({ scl }) => scl)).size).toBe(1);
   });
@@ -48,7 +48,7 @@ function figure(id: string): {
   readonly scl: number[][];
 } {
   const shown = new Shown(id).to(30);
-  const first = shown.told('mtr-closed')[0]?.records[0]?.lsn ?? 0;
+  const first = shown.notesOfType('mtr-closed')[0]?.records[0]?.lsn ?? 0;
   const printed = (lsn: number): number => (lsn < first ? 0 : lsn - first + 100);
   const { groups, volume } = shown.view;
   return {
@@ -84,7 +84,7 @@ describe('complete, not durable', () => {
 
 describe('a slow node', () => {
   it('leaves commits as fast as they were', () => {
-    const commits = new Shown('slow-node').to(1_000).told('commit-returned');
+    const commits = new Shown('slow-node').to(1_000).notesOfType('commit-returned');
     const waits = (slow: boolean) =>
       commits.filter(({ atUs }) => atUs > 100_000 === slow).map(({ waitedUs }) => waitedUs);
     expect(waits(true).length).toBeGreaterThan(100);
@@ -97,15 +97,15 @@ describe('the allocation limit', () => {
 
   it('stops the writer twenty records above the durable point', () => {
     const { volume } = shown.to(399).view;
-    expect(shown.told('allocation-stalled').length).toBeGreaterThan(0);
+    expect(shown.notesOfType('allocation-stalled').length).toBeGreaterThan(0);
     expect(volume.allocated - volume.vdl).toBeGreaterThan(15);
     expect(volume.allocated - volume.vdl).toBeLessThanOrEqual(20);
-    expect(shown.told('commit-returned').filter(({ atUs }) => atUs > 20_000)).toEqual([]);
+    expect(shown.notesOfType('commit-returned').filter(({ atUs }) => atUs > 20_000)).toEqual([]);
   });
 
   it('lets it go on when the copies are back', () => {
     shown.to(1_000);
-    expect(shown.told('commit-returned').length).toBeGreaterThan(50);
-    expect(shown.told('allocation-resumed').length).toBeGreaterThan(0);
+    expect(shown.notesOfType('commit-returned').length).toBeGreaterThan(50);
+    expect(shown.notesOfType('allocation-resumed').length).toBeGreaterThan(0);
   });
 });

@@ -59,9 +59,14 @@ function carriedBy({ message }: AuroraEnvelope): object {
   const fields: Readonly<Record<string, unknown>> = { ...message };
   const carried = Object.entries(fields).flatMap(([name, value]) => {
     if (name === 'type') return [];
-    const told = Array.isArray(value) ? LISTS[name] : undefined;
-    if (told !== undefined && Array.isArray(value))
-      return [[told.as, value.map((each) => (isRecord(each) ? each[told.field] : null))] as const];
+    const projection = Array.isArray(value) ? LISTS[name] : undefined;
+    if (projection !== undefined && Array.isArray(value))
+      return [
+        [
+          projection.as,
+          value.map((each) => (isRecord(each) ? each[projection.field] : null)),
+        ] as const,
+      ];
     if (WHOLE.includes(name)) return [[name, value] as const];
     return isRecord(value) ? [] : [[name, value] as const];
   });

@@ -279,10 +279,12 @@ describe('around links', () => {
   it('the meter tells who may cut a link', () => {
     expect(linkMeter('x'.repeat(2_000))).toEqual({
       characters: 2_000,
-      says: 'Short enough to paste anywhere.',
+      advice: 'Short enough to paste anywhere.',
     });
-    expect(linkMeter('x'.repeat(2_001)).says).toBe('Chat apps may truncate it.');
-    expect(linkMeter('x'.repeat(8_001)).says).toBe('Too long for many apps: share a file instead.');
+    expect(linkMeter('x'.repeat(2_001)).advice).toBe('Chat apps may truncate it.');
+    expect(linkMeter('x'.repeat(8_001)).advice).toBe(
+      'Too long for many apps: share a file instead.',
+    );
   });
 
   it('every preset is its own shortest description', () => {

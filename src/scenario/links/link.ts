@@ -40,17 +40,17 @@ export const isPart = (link: string): boolean => link.includes(`&${PART}`);
 
 /** The fragment of a link, with its "#". A run that is too large is told as far as it fits. */
 export function encodeLink(link: LinkContent): string {
-  let told = link;
-  let packed = pack(JSON.stringify(toPayload(told)));
+  let included = link;
+  let packed = pack(JSON.stringify(toPayload(included)));
   while (packed === null) {
-    told = { ...told, run: partOf(told.run) };
-    packed = pack(JSON.stringify(toPayload(told)));
+    included = { ...included, run: partOf(included.run) };
+    packed = pack(JSON.stringify(toPayload(included)));
   }
   return [
     `#v${LINK.version}.${packed}`,
     ...(link.at === null ? [] : [`t=${printPosition(link.at)}`]),
     ...(link.play ? ['play=1'] : []),
-    ...(told === link ? [] : [PART]),
+    ...(included === link ? [] : [PART]),
   ].join('&');
 }
 
@@ -123,11 +123,11 @@ export function isFromNewer(text: string): boolean {
 }
 
 /** How a link's length is judged: some programs cut long ones. */
-export function linkMeter(link: string): { readonly characters: number; readonly says: string } {
+export function linkMeter(link: string): { readonly characters: number; readonly advice: string } {
   const characters = link.length;
-  if (characters <= 2_000) return { characters, says: 'Short enough to paste anywhere.' };
-  if (characters <= 8_000) return { characters, says: 'Chat apps may truncate it.' };
-  return { characters, says: 'Too long for many apps: share a file instead.' };
+  if (characters <= 2_000) return { characters, advice: 'Short enough to paste anywhere.' };
+  if (characters <= 8_000) return { characters, advice: 'Chat apps may truncate it.' };
+  return { characters, advice: 'Too long for many apps: share a file instead.' };
 }
 
 /** The payload of "v1.d.abc", brought up to the present version. */

@@ -41,7 +41,7 @@ export const headOf = ({ kind, lost }: Arrow): string =>
   lost === null ? (HEADS[kind] ?? ASKS) : LOST;
 
 /** What a line says of its message. */
-export const sayOf = (arrow: Arrow): string =>
+export const arrowLabel = (arrow: Arrow): string =>
   arrow.lost === null
     ? contentText(arrow.envelope)
     : `${contentText(arrow.envelope)} (${arrow.lost})`;

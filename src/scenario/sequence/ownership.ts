@@ -20,21 +20,21 @@ export interface Traces {
 }
 
 /** A note about one transaction, and the number of the event that it was made in. */
-type Told = { readonly count: number; readonly note: AuroraNote };
+type NumberedNote = { readonly count: number; readonly note: AuroraNote };
 
 /** The traces of a transaction; null when it wrote nothing in these events. */
 export function tracesOf(txn: TxnId, events: readonly AuroraEvent[]): Traces | null {
-  const told = events.flatMap(({ count, notes }): readonly Told[] =>
+  const txnNotes = events.flatMap(({ count, notes }): readonly NumberedNote[] =>
     notes.filter((note) => 'txn' in note && note.txn === txn).map((note) => ({ count, note })),
   );
-  const first = told.find(({ note }) => BEGINNINGS.includes(note.type));
-  const records = told.flatMap(({ note }): readonly LogRecord[] =>
+  const first = txnNotes.find(({ note }) => BEGINNINGS.includes(note.type));
+  const records = txnNotes.flatMap(({ note }): readonly LogRecord[] =>
     note.type === 'mtr-closed' ? note.records : [],
   );
   const newest = records.at(-1)?.lsn;
   if (first === undefined || newest === undefined) return null;
-  const queued = told.map(({ note }) => note).find((note) => note.type === 'commit-queued');
-  const answered = told.find(({ note }) => note.type === 'commit-returned');
+  const queued = txnNotes.map(({ note }) => note).find((note) => note.type === 'commit-queued');
+  const answered = txnNotes.find(({ note }) => note.type === 'commit-returned');
   return {
     txn,
     lsns: new Set(records.map(({ lsn }) => lsn)),
@@ -60,7 +60,7 @@ class Owner {
   readonly owned = new Set<number>();
   readonly #traces: Traces;
   readonly #complete = new Set<string>();
-  readonly #told = new Set<string>();
+  readonly #notifiedReplicas = new Set<string>();
   /** The newest statement on the connection: only the next event says whether it begins something. */
   #asked: readonly number[] = [];
 
@@ -108,7 +108,7 @@ class Owner {
         return this.#carries(envelope);
       case 'STREAM':
         // Both, when one message carries the records and tells that they are durable.
-        return [this.#carries(envelope), this.#tellsDurable(envelope)].includes(true);
+        return [this.#carries(envelope), this.#announcesDurability(envelope)].includes(true);
       case 'ACK':
         return this.#acknowledges(envelope);
       case 'REPLY':
@@ -125,9 +125,9 @@ class Owner {
   }
 
   /** The first message to a replica that makes the transaction visible there. */
-  #tellsDurable({ message, to, lost }: Envelope<Stream>): boolean {
-    if (message.vdl < this.#traces.commitLsn || this.#told.has(to)) return false;
-    if (lost === null) this.#told.add(to);
+  #announcesDurability({ message, to, lost }: Envelope<Stream>): boolean {
+    if (message.vdl < this.#traces.commitLsn || this.#notifiedReplicas.has(to)) return false;
+    if (lost === null) this.#notifiedReplicas.add(to);
     return true;
   }
 

@@ -4,7 +4,7 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import { afterAll } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { printPosition } from '../position.ts';
-import { type Arrow, headOf, sayOf } from './arrows.ts';
+import { type Arrow, arrowLabel, headOf } from './arrows.ts';
 import { mermaidText } from './escaped.ts';
 import type { Lifelines } from './places.ts';
 import { QuorumCount } from './quorum-count.ts';
@@ -50,7 +50,7 @@ export class Printer {
       case 'fan':
         return this.#fan(step);
       case 'note':
-        return this.#note(step.over, atUs, step.says);
+        return this.#note(step.over, atUs, step.text);
       case 'durable':
         return this.#note(step.over, atUs, this.#durable(step.vdl));
       case 'wait': {
@@ -70,7 +70,7 @@ export class Printer {
       this.#count.add(envelope.message, acked);
       this.#latest = [group, Math.max(scl, acked.lsn)];
     }
-    return `${from}${headOf(arrow)}${to}: ${mermaidText(sayOf(arrow))}`;
+    return `${from}${headOf(arrow)}${to}: ${mermaidText(arrowLabel(arrow))}`;
   }
 
   #fan({
@@ -101,10 +101,10 @@ export class Printer {
     return new Map([[group, Math.min(lsn, vdl)]]);
   }
 
-  #note(place: string, atUs: number, says: string): PrintedStep | null {
+  #note(place: string, atUs: number, label: string): PrintedStep | null {
     const over = this.#cast.nameOf(place);
     if (over === null) return null;
-    const text = `${printPosition(afterAll(atUs))} ${says}`;
+    const text = `${printPosition(afterAll(atUs))} ${label}`;
     return { atUs, lines: [`Note over ${over}: ${mermaidText(text)}`], messages: 0, opens: 0 };
   }
 }

@@ -22,7 +22,7 @@ interface Record {
 }
 
 const recordsOf = (shown: Shown): readonly Record[] =>
-  shown.told('mtr-closed').flatMap(({ records }) => records);
+  shown.notesOfType('mtr-closed').flatMap(({ records }) => records);
 
 /** The newest of some records in each group. */
 const tailsOf = (records: readonly Record[]): ReadonlyMap<number, number> =>
@@ -148,11 +148,11 @@ const lookAtStretch = once((id) => {
 
 const lookAtTransactions = once((id) => {
   const { shown } = played(id);
-  const returned = shown.told('commit-returned').filter(({ session }) => session !== null);
+  const returned = shown.notesOfType('commit-returned').filter(({ session }) => session !== null);
   let [durable, transactions] = [0, 0];
   for (const { txn, lsn } of [returned[0], returned.at(-1)].flatMap((one) => one ?? [])) {
     const records = shown
-      .told('mtr-closed')
+      .notesOfType('mtr-closed')
       .filter((note) => note.txn === txn)
       .flatMap((note) => note.records);
     const { items } = drawn(shown, { kind: 'transaction', txn });

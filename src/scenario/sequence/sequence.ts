@@ -144,12 +144,12 @@ class Diagram {
       if (room < 0) {
         this.wasCut = true;
         const left = printed.slice(index).reduce((sum, { messages }) => sum + messages, 0);
-        const says = `Truncated at ${printPosition(afterAll(atUs))}: ${formatCount(left, 'more message')} omitted`;
+        const text = `Truncated at ${printPosition(afterAll(atUs))}: ${formatCount(left, 'more message')} omitted`;
         return [
           ...lines,
           ...Array<string>(open).fill('end'),
-          comment(says),
-          `Note over ${over}: ${says}`,
+          comment(text),
+          `Note over ${over}: ${text}`,
         ];
       }
       lines.push(...added);

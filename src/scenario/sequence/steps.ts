@@ -13,7 +13,7 @@ export type DiagramStep = { readonly atUs: Micros } & (
   | { readonly kind: 'arrow'; readonly arrow: Arrow }
   /** One batch on its way to all copies at once. */
   | { readonly kind: 'fan'; readonly group: GroupId; readonly arrows: readonly Arrow[] }
-  | { readonly kind: 'note'; readonly over: string; readonly says: string }
+  | { readonly kind: 'note'; readonly over: string; readonly text: string }
   | { readonly kind: 'durable'; readonly over: string; readonly vdl: Lsn }
   | { readonly kind: 'wait'; readonly over: string; readonly on: boolean }
 );
@@ -139,8 +139,8 @@ function ownStep(note: AuroraNote, traces: Traces, atUs: Micros, over: string): 
   if (!('txn' in note) || note.txn !== traces.txn) return null;
   switch (note.type) {
     case 'mtr-closed': {
-      const says = `logs redo ${spanText(note.records.map(({ lsn }) => lsn))}`;
-      return note.records.length === 0 ? null : { kind: 'note', atUs, over, says };
+      const text = `logs redo ${spanText(note.records.map(({ lsn }) => lsn))}`;
+      return note.records.length === 0 ? null : { kind: 'note', atUs, over, text };
     }
     case 'commit-queued':
       return traces.answeredCount === null ? null : { kind: 'wait', atUs, over, on: true };
@@ -161,8 +161,8 @@ const STATE_LABELS: Partial<Record<NoteOf<'node'>['state'], string>> = {
 /** What breaks and mends, in a stretch of time. */
 function faultStep(note: AuroraNote, atUs: Micros): DiagramStep | null {
   if (note.type === 'node')
-    return { kind: 'note', atUs, over: note.host, says: STATE_LABELS[note.state] ?? note.state };
+    return { kind: 'note', atUs, over: note.host, text: STATE_LABELS[note.state] ?? note.state };
   if (note.type === 'instance' && isInstance(note.instance))
-    return { kind: 'note', atUs, over: note.instance, says: note.state };
+    return { kind: 'note', atUs, over: note.instance, text: note.state };
   return null;
 }

@@ -1,7 +1,7 @@
 import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { writerFrom } from '../../sim/aurora/narration/handover.ts';
 import { narrate } from '../../sim/aurora/narration/narrate.ts';
-import type { Lookups, Told } from '../../sim/aurora/narration/told.ts';
+import type { Lookups, NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { hostOfSegment, WRITER } from '../../sim/aurora/volume/topology.ts';
 import { groupOf } from '../../sim/database/pages/layout.ts';
@@ -56,8 +56,8 @@ export function* machineEvents(
     const sent = event.sent.filter(travels);
     if (timeUs >= fromUs && (received !== null || sent.length > 0 || notes.length > 0)) {
       const machine = received !== null && !accepted ? DROPPED : at(envelope.to);
-      const told = narrate(event, { ...places, writer: writes });
-      yield { event, machine, lines: linesOf(told, notes), received, sent };
+      const descriptions = narrate(event, { ...places, writer: writes });
+      yield { event, machine, lines: linesOf(descriptions, notes), received, sent };
     }
     writes = writerFrom(event) ?? writes;
   }
@@ -67,9 +67,12 @@ export function* machineEvents(
 const OUTSIDE = 'outside';
 
 /** Each note has its sentence, in order; before them there may be one about the message. */
-function linesOf(told: readonly Told[], notes: AuroraEvent['notes']): readonly EventSentence[] {
-  const before = told.length - notes.length;
-  return told.map(({ sentence, why }, i) => {
+function linesOf(
+  descriptions: readonly NarrationLine[],
+  notes: AuroraEvent['notes'],
+): readonly EventSentence[] {
+  const before = descriptions.length - notes.length;
+  return descriptions.map(({ sentence, why }, i) => {
     const note = notes[i - before];
     return { sentence, why, tookUs: note === undefined ? 0 : tookUs(note) };
   });

@@ -32,9 +32,9 @@ export function marksOf(events: readonly MachineEvent[]): readonly TrackSlice[] 
   return events.flatMap(({ event: { timeUs }, machine, lines, received, sent }) => {
     if (timeUs !== us) ns = 0;
     us = timeUs;
-    const told = received === null ? lines : withInstant(lines);
-    const arrival = told.findIndex(({ tookUs }) => tookUs === 0);
-    return told.map((line, i): TrackSlice => {
+    const sliceLines = received === null ? lines : withInstant(lines);
+    const arrival = sliceLines.findIndex(({ tookUs }) => tookUs === 0);
+    return sliceLines.map((line, i): TrackSlice => {
       // What happens within one microsecond stands a nanosecond apart, so that its order is seen.
       const after = line.tookUs > 0 ? 0 : Math.min(ns++, NS_PER_US - 1);
       const toNs = timeUs * NS_PER_US + after;
@@ -44,7 +44,7 @@ export function marksOf(events: readonly MachineEvent[]): readonly TrackSlice[] 
         fromNs: toNs - line.tookUs * NS_PER_US,
         toNs,
         arrived: i === arrival ? (received?.order ?? null) : null,
-        left: i === told.length - 1 ? sent.map(({ order }) => order) : [],
+        left: i === sliceLines.length - 1 ? sent.map(({ order }) => order) : [],
       };
     });
   });

@@ -46,9 +46,11 @@ describe('a trace for Perfetto', () => {
   it('shows what took time as long as it took, in nanoseconds', () => {
     const shown = new Shown('busy').to(12);
     const took = slicesOf(traceOf(shown)).map(({ atNs, tookNs }) => `${atNs} ${tookNs}`);
-    const stored = shown.told('persisted').map(({ atUs, diskUs }) => [atUs - diskUs, diskUs]);
+    const stored = shown
+      .notesOfType('persisted')
+      .map(({ atUs, diskUs }) => [atUs - diskUs, diskUs]);
     const waited = shown
-      .told('commit-returned')
+      .notesOfType('commit-returned')
       .map((note) => [note.atUs - note.waitedUs, note.waitedUs]);
     expect(waited.length).toBeGreaterThan(3);
     expect(took).toEqual(

@@ -34,8 +34,8 @@ function linesOf(events: readonly MachineEvent[]): readonly string[] {
     clock.set(machine, (own.get(machine) ?? 0) + 1);
     now.set(machine, clock);
     for (const { order } of sent) carried.set(order, clock);
-    const says = lines.map(({ sentence }) => oneLine(sentence)).join('; ');
-    return `${machine} ${JSON.stringify(Object.fromEntries(clock))} ${printPosition(event)} ${says}`;
+    const text = lines.map(({ sentence }) => oneLine(sentence)).join('; ');
+    return `${machine} ${JSON.stringify(Object.fromEntries(clock))} ${printPosition(event)} ${text}`;
   });
 }
 

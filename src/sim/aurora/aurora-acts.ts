@@ -78,12 +78,18 @@ function directReaction(
       return island(network, act, isThere);
     case 'drop-next': {
       const dropNext = withItem(network.dropNext, act.target);
-      return told({ ...network, dropNext }, { type: 'drop-armed', target: act.target });
+      return reactionWithNote({ ...network, dropNext }, { type: 'drop-armed', target: act.target });
     }
     case 'loss':
-      return told({ ...network, lossPpm: act.ppm }, { type: 'loss-rate', ppm: act.ppm });
+      return reactionWithNote(
+        { ...network, lossPpm: act.ppm },
+        { type: 'loss-rate', ppm: act.ppm },
+      );
     case 'duplicate':
-      return told({ ...network, duplicatePpm: act.ppm }, { type: 'duplicate-rate', ppm: act.ppm });
+      return reactionWithNote(
+        { ...network, duplicatePpm: act.ppm },
+        { type: 'duplicate-rate', ppm: act.ppm },
+      );
     case 'partition':
       return partition(network, act);
     case 'sql':
@@ -172,7 +178,7 @@ function partition(
   const others = network.blocked.filter((pair) => !isMeant(pair));
   const cut = from.flatMap((one) => to.map((other) => ({ from: one, to: other })));
   const note: AuroraNote = { type: 'partition', from, to, state: on ? 'cut' : 'mended' };
-  return told({ ...network, blocked: on ? [...others, ...cut] : others }, note);
+  return reactionWithNote({ ...network, blocked: on ? [...others, ...cut] : others }, note);
 }
 
 /** Cuts a zone off as a whole, or connects all of it. */
@@ -227,7 +233,7 @@ const posted = (network: Network, posts: readonly Post[]): Reaction<Aurora> => (
   notes: [],
 });
 
-const told = (network: Network, note: AuroraNote): Reaction<Aurora> => ({
+const reactionWithNote = (network: Network, note: AuroraNote): Reaction<Aurora> => ({
   network,
   posts: [],
   notes: [note],

@@ -125,8 +125,11 @@ function withLostTransaction(
   return databaseWith(db, { history: withActive(db.history, txn) });
 }
 
-const says = 'A transaction that was open during the crash was rolled back.';
-const reply: Phase = { kind: 'reply', result: { kind: 'done', changed: 0, says } };
+const ROLLBACK_MESSAGE = 'A transaction that was open during the crash was rolled back.';
+const reply: Phase = {
+  kind: 'reply',
+  result: { kind: 'done', changed: 0, says: ROLLBACK_MESSAGE },
+};
 const rollback: Work = {
   statement: { kind: 'rollback' },
   phase: { kind: 'undo', to: null, whole: true, onward: reply },

@@ -18,7 +18,7 @@ import { levelText } from './statements/print-statement.ts';
 import type { IsolationLevel, Statement } from './statements/statement.ts';
 import type { Table } from './statements/table.ts';
 import { miniTransaction, missed, on, type Step } from './transactions/mini-transaction.ts';
-import { failed, READ_ONLY, told } from './transactions/outcome.ts';
+import { failed, messageResult, READ_ONLY } from './transactions/outcome.ts';
 
 /** What the built-in workload never does: definitions, savepoints, changes of rows in an order. */
 export const lazyWriteStatements = new Lazy<
@@ -102,7 +102,7 @@ export function runStart(
 export const levelSet = (level: IsolationLevel): string =>
   `Isolation level set to ${levelText(level)}, starting with the next transaction.`;
 
-const reply = (says: string): Phase => ({ kind: 'reply', result: told(says) });
+const reply = (message: string): Phase => ({ kind: 'reply', result: messageResult(message) });
 
 const into = (db: Database, session: Session, phase: Phase): Step =>
   on(withSession(db, inPhase(session, phase)));

@@ -24,14 +24,14 @@ interface Write extends Message {
   readonly type: 'WRITE';
   readonly lsn: number;
 }
-interface Told extends Message {
+interface LsnMessage extends Message {
   readonly type: 'ACK' | 'NEWS' | 'PUSH' | 'PERSISTED';
   readonly lsn: number;
 }
 
 const note = (type: string, lsn: number): Effect => {
-  const told: Note & { readonly lsn: number } = { type, lsn };
-  return { kind: 'note', note: told };
+  const entry: Note & { readonly lsn: number } = { type, lsn };
+  return { kind: 'note', note: entry };
 };
 const bare = (type: string): Message => ({ type });
 
@@ -58,14 +58,14 @@ function issue(writer: Writer): Outcome<Writer> {
   ];
 }
 
-function hear(writer: Writer, { message }: Delivery<Told>): Outcome<Writer> {
+function hear(writer: Writer, { message }: Delivery<LsnMessage>): Outcome<Writer> {
   const { lsn } = message;
   const heard = writer.waiting.map((each) =>
     each.lsn === lsn ? { lsn, acks: each.acks + 1 } : each,
   );
   const waiting = heard.filter(({ acks }) => acks < 4);
   if (waiting.length === heard.length) return [{ ...writer, waiting }, []];
-  const news = lsn % 5 === 0 ? [send(`L${lsn % 3}`, { type: 'NEWS', lsn } as Told)] : [];
+  const news = lsn % 5 === 0 ? [send(`L${lsn % 3}`, { type: 'NEWS', lsn } as LsnMessage)] : [];
   const quiet = waiting.length === 0 ? [disarm('resend')] : [];
   return [{ ...writer, waiting }, [note('committed', lsn), ...news, ...quiet]];
 }
@@ -110,27 +110,27 @@ const persist = (segment: Segment, { message }: Delivery<Write>): Outcome<Segmen
     arm(`persist ${message.lsn % 4}`, { table: 'disk', permille: 1_500, extraUs: 1 }, {
       type: 'PERSISTED',
       lsn: message.lsn,
-    } as Told),
+    } as LsnMessage),
   ],
 ];
 
-function hold(segment: Segment, { message }: Delivery<Told>): Outcome<Segment> {
+function hold(segment: Segment, { message }: Delivery<LsnMessage>): Outcome<Segment> {
   const { lsn } = message;
   const held = segment.held.push(lsn);
   const gossip = segment.gossiping ? [] : [arm('gossip', { fromUs: 20, toUs: 60 }, bare('GOSSIP'))];
   return [
     { ...segment, held: held.drop(held.length - 20), gossiping: true },
-    [note('held', lsn), send('W', { type: 'ACK', lsn } as Told), ...gossip],
+    [note('held', lsn), send('W', { type: 'ACK', lsn } as LsnMessage), ...gossip],
   ];
 }
 
 function gossip(segment: Segment, { random }: Delivery): Outcome<Segment> {
   const peer = segment.peers[below(random, segment.peers.length)] ?? 'S0';
-  const told: Told = { type: 'PUSH', lsn: segment.held.last ?? 0 };
-  return [{ ...segment, gossiping: false }, [send(peer, told)]];
+  const message: LsnMessage = { type: 'PUSH', lsn: segment.held.last ?? 0 };
+  return [{ ...segment, gossiping: false }, [send(peer, message)]];
 }
 
-const fill = (segment: Segment, { message }: Delivery<Told>): Outcome<Segment> =>
+const fill = (segment: Segment, { message }: Delivery<LsnMessage>): Outcome<Segment> =>
   [...segment.held].includes(message.lsn)
     ? [segment, []]
     : [{ ...segment, held: segment.held.push(message.lsn) }, [note('filled', message.lsn)]];
@@ -188,7 +188,7 @@ const listenerMachine = setup({
     NEWS: {
       target: '.fresh',
       reenter: true,
-      actions: step((c: Listener, { message }: Delivery<Told>) => [
+      actions: step((c: Listener, { message }: Delivery<LsnMessage>) => [
         { news: [...c.news, message.lsn].slice(-5) },
         [],
       ]) as never,

@@ -167,14 +167,14 @@ function mirrored(
   const waiting = get(volume.unmirrored, io);
   if (waiting === undefined) return [volume, NO_EFFECTS];
   const { store, queue, busyUntilUs, unmirrored } = volume;
-  const told: Written = {
+  const ack: Written = {
     type: 'WRITTEN',
     io,
     persistedUs: waiting.persistedUs,
     mirroredUs: atUs,
   };
   const after = volumeWith(volume, store, queue, busyUntilUs, remove(unmirrored, io));
-  return [after, [send(volume.owner, told)]];
+  return [after, [send(volume.owner, ack)]];
 }
 
 /** Power lost: what waited for bandwidth is gone; what is stored stays. */

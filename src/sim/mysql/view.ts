@@ -74,15 +74,15 @@ interface Seen<C> {
 function seen<C>(world: BaselineWorld, id: ActorId): Seen<C> {
   const actor = world.actor(id);
   if (actor !== undefined)
-    return { context: actor.context as C, state: lastWord(actor.snapshot.value) };
+    return { context: actor.context as C, state: leafStateName(actor.snapshot.value) };
   const { machine, input } = birthOf(world.network.cast, id);
   const { context, snapshot } = begin(machine, input);
-  return { context: context as C, state: lastWord(snapshot.value) };
+  return { context: context as C, state: leafStateName(snapshot.value) };
 }
 
-function lastWord(value: unknown): string {
+function leafStateName(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
-  return lastWord(Object.values(value)[0]);
+  return leafStateName(Object.values(value)[0]);
 }
 
 function sizeOf<V>(map: SortedMap<number, V>): number {

@@ -90,15 +90,15 @@ export async function importedDump(text: string): Promise<Imported> {
   const reading: Reading = { tables: new Map(), leftOut };
   const pieces = sqlPieces(rest);
   for (const piece of pieces) {
-    const { words } = piece;
-    const [create, alter, insert] = [CREATE, ALTER, INSERT].map((kind) => kind.exec(words));
+    const { normalized } = piece;
+    const [create, alter, insert] = [CREATE, ALTER, INSERT].map((kind) => kind.exec(normalized));
     if (create) readCreate(reading, create);
     else if (alter) readAlter(reading, alter);
     else if (insert) readInsert(reading, insert);
-    else if (!AROUND.test(words) && !isNeedless(piece, []))
-      leftOut.add(`${words.split(' ', 2).join(' ').slice(0, 40)} … was skipped.`);
+    else if (!AROUND.test(normalized) && !isNeedless(piece, []))
+      leftOut.add(`${normalized.split(' ', 2).join(' ').slice(0, 40)} … was skipped.`);
   }
-  const used = pieces.map(({ words }) => USE.exec(words)?.[1]).find(Boolean);
+  const used = pieces.map(({ normalized }) => USE.exec(normalized)?.[1]).find(Boolean);
   const all = [...reading.tables].map(([name, table]) => tableOf(name, table, leftOut));
   const tables = await imported(all, [...leftOut]);
   return used ? { ...tables, database: plain(used) } : tables;

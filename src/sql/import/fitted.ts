@@ -2,7 +2,7 @@ import { TYPE_LIMITS } from '../../sim/database/statements/column-type.ts';
 import { masked } from '../text/pieces.ts';
 
 /** Words of a definition, what stands for them, and the sentence that says so. */
-type Change = readonly [found: RegExp, instead: string, says?: string];
+type Change = readonly [found: RegExp, instead: string, warning?: string];
 
 /** After a column's name. */
 const typed = (types: string, instead: string): Change => [
@@ -45,20 +45,20 @@ const ENGINE: Change = [/\bengine ?= ?(?!innodb)\w+/i, '', 'All tables were conv
 const SEVERAL = /^(?:constraint (?:\S+ )?)?primary key[^(]*\([^)]*,.*/i;
 
 /** What stands in quotes is never taken for words. */
-function changed(text: string, [found, instead, says]: Change, told: Set<string>): string {
+function changed(text: string, [found, instead, warning]: Change, warnings: Set<string>): string {
   const at = found.exec(masked(text));
   if (at === null) return text;
-  if (says) told.add(says.replace('$1', at[1]?.toUpperCase() ?? ''));
+  if (warning) warnings.add(warning.replace('$1', at[1]?.toUpperCase() ?? ''));
   return text.slice(0, at.index) + instead + text.slice(at.index + at[0].length);
 }
 
 /** What stands for a key where no single column is one. */
-function withKey(parts: readonly string[], told: Set<string>): readonly string[] {
-  const having = (words: RegExp) => parts.findIndex((part) => words.test(masked(part)));
+function withKey(parts: readonly string[], warnings: Set<string>): readonly string[] {
+  const having = (pattern: RegExp) => parts.findIndex((part) => pattern.test(masked(part)));
   if (having(/\bprimary key\b/i) >= 0) return parts;
   const counts = having(/ auto_increment\b/i);
   if (counts >= 0) return parts.with(counts, `${parts[counts]} PRIMARY KEY`);
-  told.add(NUMBERED);
+  warnings.add(NUMBERED);
   // Last, where rows that name no columns leave it out.
   return [...parts, 'row_id INT AUTO_INCREMENT PRIMARY KEY'];
 }
@@ -69,9 +69,11 @@ export interface Definition {
   readonly options: string;
 }
 
-/** What follows a table's name, with the nearest that there is here for what there is not; `told` hears of each. */
-export function fitted({ parts, options }: Definition, told: Set<string>): string {
+/** What follows a table's name, with the nearest that there is here for what there is not; `warnings` hears of each. */
+export function fitted({ parts, options }: Definition, warnings: Set<string>): string {
   const changes: readonly Change[] = [...LEFT_OUT, [SEVERAL, ''], ...OF_COLUMNS];
-  const kept = parts.map((part) => changes.reduce((text, each) => changed(text, each, told), part));
-  return `(${withKey(kept.filter(Boolean), told).join(', ')})${changed(options, ENGINE, told)}`;
+  const kept = parts.map((part) =>
+    changes.reduce((text, each) => changed(text, each, warnings), part),
+  );
+  return `(${withKey(kept.filter(Boolean), warnings).join(', ')})${changed(options, ENGINE, warnings)}`;
 }

@@ -45,9 +45,9 @@ it.each([
         answers.push(message.result);
     });
     // Only reads of the workload that are running when the ALTER arrives may fail.
-    const failed = trial.to(239).told('statement-failed');
+    const failed = trial.to(239).notesOf('statement-failed');
     expect(failed.map(({ atUs }) => atUs)).toEqual(
-      trial.told('ddl-disconnect').map(({ atUs }) => atUs),
+      trial.notesOf('ddl-disconnect').map(({ atUs }) => atUs),
     );
     trial.until(() => answers.length === 5, 5);
     expect(answers).toMatchObject([BEFORE, BEFORE, AFTER, restored, AFTER]);

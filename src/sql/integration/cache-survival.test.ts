@@ -12,7 +12,7 @@ const CRASH = 'ALTER SYSTEM CRASH INSTANCE';
 
 const pagesFetched = (trial: Trial, id: string, sinceMs: number): number =>
   trial
-    .told('page-admitted')
+    .notesOf('page-admitted')
     .filter(({ instance, atUs }) => instance === id && atUs >= sinceMs * 1_000).length;
 
 const crashAndRestart = (target: string): Step[] => [
@@ -23,12 +23,12 @@ const crashAndRestart = (target: string): Step[] => [
 describe.each(['W', 'R1'])('the buffer cache of %s', (id) => {
   /** Reads a row before and after the fault, and counts the pages that the second read fetches. */
   async function fetchedAfter(fault: readonly Step[], engine: 6 | 7 = 7): Promise<number> {
-    const { trial, said } = await typedInto(
+    const { trial, replies } = await typedInto(
       [[1, ADD], [50, READ, 102, id], ...fault, [3_000, READ, 103, id]],
       { engine },
     );
     trial.to(3_100);
-    expect(said.at(-1)).toEqual([['tea']]);
+    expect(replies.at(-1)).toEqual([['tea']]);
     return pagesFetched(trial, id, 3_000);
   }
 
@@ -52,20 +52,20 @@ describe.each(['W', 'R1'])('the buffer cache of %s', (id) => {
 it.each<string | Act>(['ALTER SYSTEM CRASH DISPATCHER', { op: 'patch', target: 'W' }])(
   'the writer keeps its cache across %j',
   async (restart) => {
-    const { trial, said } = await typedInto([
+    const { trial, replies } = await typedInto([
       [1, ADD],
       [100, restart],
       [1_000, READ],
     ]);
     trial.to(1_100);
-    expect(trial.told('volume-opened')).toHaveLength(1);
-    expect(said.at(-1)).toEqual([['tea']]);
+    expect(trial.notesOf('volume-opened')).toHaveLength(1);
+    expect(replies.at(-1)).toEqual([['tea']]);
     expect(pagesFetched(trial, 'W', 1_000)).toBe(0);
   },
 );
 
 it('a change that recovery truncates does not survive in the cache', async () => {
-  const { trial, said } = await typedInto([
+  const { trial, replies } = await typedInto([
     [1, ADD],
     [50, { op: 'loss', ppm: 1_000_000 }],
     [60, CHANGE],
@@ -77,13 +77,16 @@ it('a change that recovery truncates does not survive in the cache', async () =>
   const durable = before.filter(({ lsn }) => lsn <= trial.writer.volume.vdl);
   expect(durable.length).toBeLessThan(before.length);
   expect(pagesOf(trial.to(105).writer.db.cache)).toEqual(durable);
-  expect(trial.told('instance')[0]).toMatchObject({ state: 'down', cachedPages: durable.length });
+  expect(trial.notesOf('instance')[0]).toMatchObject({
+    state: 'down',
+    cachedPages: durable.length,
+  });
   trial.to(2_100);
-  expect(said.at(-1)).toEqual([['tea']]);
+  expect(replies.at(-1)).toEqual([['tea']]);
 });
 
 it('a replica applies to its surviving cache what was committed while it restarted', async () => {
-  const { trial, said } = await typedInto([
+  const { trial, replies } = await typedInto([
     [1, ADD],
     [50, READ, 102, 'R1'],
     [100, CRASH, 102, 'R1'],
@@ -91,16 +94,16 @@ it('a replica applies to its surviving cache what was committed while it restart
     [500, READ, 102, 'R1'],
   ]);
   trial.to(600);
-  expect(said.at(-1)).toEqual([['rum']]);
+  expect(replies.at(-1)).toEqual([['rum']]);
   expect(pagesFetched(trial, 'R1', 100)).toBe(0);
-  expect(trial.told('instance').at(-1)).toMatchObject({
+  expect(trial.notesOf('instance').at(-1)).toMatchObject({
     state: 'up',
     cachedPages: trial.replica('R1').cache.size,
   });
 });
 
 it('a replica that restarts for lagging keeps only pages that are still current', async () => {
-  const { trial, said } = await typedInto(
+  const { trial, replies } = await typedInto(
     [
       [1, ADD],
       [50, `SELECT * FROM orders`, 102, 'R1'],
@@ -113,11 +116,11 @@ it('a replica that restarts for lagging keeps only pages that are still current'
   );
   const before = trial.to(4_000).replica('R1').cache.size;
   const after = trial.to(8_000).replica('R1').cache.size;
-  expect(trial.told('fallen-behind')).toHaveLength(1);
+  expect(trial.notesOf('fallen-behind')).toHaveLength(1);
   expect(after).toBeGreaterThan(0);
   expect(after).toBeLessThan(before);
   trial.to(9_100);
-  expect(said.at(-1)).toEqual([['rum']]);
+  expect(replies.at(-1)).toEqual([['rum']]);
 });
 
 it.each<[string, Step[]]>([

@@ -5,7 +5,7 @@ import { parseSql } from '../parse-sql.ts';
 
 export type Step = readonly [ms: number, what: string | Act, session?: number, endpoint?: string];
 
-/** A quiet cluster with every rule looking on, in which people type. `said` is what they hear, and `saidMs` when. */
+/** A quiet cluster with every rule looking on, in which people type. `replies` is what they hear, and `replyTimesMs` when. */
 export async function typedInto(steps: readonly Step[], changes: Changes = {}) {
   const acts = steps.map(async ([ms, what, session = 101, endpoint = 'cluster']) => {
     if (typeof what !== 'string') return at(ms, what);
@@ -15,14 +15,14 @@ export async function typedInto(steps: readonly Step[], changes: Changes = {}) {
   });
   const trial = new Trial(quiet(changes), await Promise.all(acts));
   checked(trial);
-  const said: unknown[] = [];
-  const saidMs: number[] = [];
+  const replies: unknown[] = [];
+  const replyTimesMs: number[] = [];
   trial.watch(({ envelope: { type, message, to }, timeUs }) => {
     if (type !== 'REPLY' || !to.startsWith('you')) return;
     const { result, problem, refused } = message;
     if (refused !== null && refused !== 'read-only') return;
-    said.push(result?.kind === 'rows' ? result.rows : (result?.says ?? problem));
-    saidMs.push(timeUs / 1_000);
+    replies.push(result?.kind === 'rows' ? result.rows : (result?.says ?? problem));
+    replyTimesMs.push(timeUs / 1_000);
   });
-  return { trial, said, saidMs };
+  return { trial, replies, replyTimesMs };
 }

@@ -121,9 +121,9 @@ describe('a read after a write', () => {
   it('waits from its arrival until the replica shows the commit', async () => {
     const { trial } = await played('session', ownCommit);
     const waitedUs =
-      trial.told('commit-noticed').find(({ replica }) => replica === 'R1')!.atUs -
-      trial.told('statement').at(-1)!.atUs;
-    expect(trial.told('read-admitted')).toMatchObject([{ waitedUs }]);
+      trial.notesOf('commit-noticed').find(({ replica }) => replica === 'R1')!.atUs -
+      trial.notesOf('statement').at(-1)!.atUs;
+    expect(trial.notesOf('read-admitted')).toMatchObject([{ waitedUs }]);
   });
 
   it.each([
@@ -159,7 +159,7 @@ describe('a session that forwards', () => {
   ])('is refused %s', async (text, cause) => {
     const { last, trial } = await played('session', [[20, text]]);
     expect(last).toContain(cause);
-    expect(trial.told('forwarded')).toEqual([]);
+    expect(trial.notesOf('forwarded')).toEqual([]);
   });
 
   it('writes into its own database, and knows the number it was given', async () => {
@@ -179,7 +179,7 @@ describe('a session that forwards', () => {
     const { trial } = await played('session', [[20, ADD]], 19);
     const events: AuroraEvent[] = [];
     trial.watch((each) => events.push(each)).to(30);
-    const owned = messagesOf(tracesOf(trial.told('commit-returned')[0]!.txn, events)!, events);
+    const owned = messagesOf(tracesOf(trial.notesOf('commit-returned')[0]!.txn, events)!, events);
     const types = events.flatMap(({ envelope }) =>
       owned.has(envelope.order) ? [envelope.type] : [],
     );
@@ -215,7 +215,7 @@ describe('a session that forwards', () => {
       [500, cut(from, to, false)],
     ]);
     expect(said).toEqual([ADDED]);
-    expect(trial.told('commit-returned')).toHaveLength(1);
+    expect(trial.notesOf('commit-returned')).toHaveLength(1);
   });
 
   it('does not wait for ever for undo space that its own read view holds in engine 6', async () => {
@@ -231,7 +231,7 @@ describe('a session that forwards', () => {
       { undoEntries: 8, engine: 6 },
     );
     expect(said).toContainEqual(expect.stringContaining('50 s'));
-    expect(trial.told('commit-returned')).toHaveLength(others.length);
+    expect(trial.notesOf('commit-returned')).toHaveLength(others.length);
   });
 
   it('is told when the outcome is unknown', async () => {

@@ -16,12 +16,12 @@ const NO_CAUSE =
 async function outcomeOf(text: string): Promise<string> {
   const parsed = await parseSql(text);
   if (!parsed.ok) return `refused: ${parsed.problem}`;
-  const { trial, said } = await typedInto([
+  const { trial, replies } = await typedInto([
     [1, ACCOUNTS],
     [50, text],
   ]);
-  const [failure] = trial.to(100).told('statement-failed');
-  return failure ? `refused: ${failure.problem}` : `answered: ${JSON.stringify(said.slice(2))}`;
+  const [failure] = trial.to(100).notesOf('statement-failed');
+  return failure ? `refused: ${failure.problem}` : `answered: ${JSON.stringify(replies.slice(2))}`;
 }
 
 it('whatever is pasted is answered, or refused with its cause', async () => {

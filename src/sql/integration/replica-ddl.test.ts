@@ -17,7 +17,7 @@ describe('DDL on the writer', () => {
     ['DROP TABLE orders', 'DROP TABLE'],
     ['DROP DATABASE shop', 'DROP TABLE'],
   ])('%s ends a replica transaction that has read the table', async (ddl, name) => {
-    const { trial, said } = await typedInto([
+    const { trial, replies } = await typedInto([
       [1, ADD],
       onR1(50, `BEGIN; ${READ}`),
       [100, ddl],
@@ -30,9 +30,9 @@ describe('DDL on the writer', () => {
     trial
       .watch(({ envelope }) => envelope.type === 'REPLY' && lost.push(envelope.message.lost))
       .to(700);
-    expect(said.slice(-2)).toEqual([lostTo(name), [[1]]]);
+    expect(replies.slice(-2)).toEqual([lostTo(name), [[1]]]);
     expect(lost).toEqual([true, false]);
-    expect(trial.told('ddl-disconnect')).toMatchObject([{ replica: 'R1', session: 102 }]);
+    expect(trial.notesOf('ddl-disconnect')).toMatchObject([{ replica: 'R1', session: 102 }]);
   });
 
   it.each<[string, string, 6 | 7]>([
@@ -41,7 +41,7 @@ describe('DDL on the writer', () => {
     ['read the table in an earlier transaction', `BEGIN; ${READ}; COMMIT; BEGIN`, 7],
     ['runs in engine 6', `BEGIN; ${READ}`, 6],
   ])('spares a transaction that %s', async (_, before, engine) => {
-    const { trial, said } = await typedInto(
+    const { trial, replies } = await typedInto(
       [
         [1, `${ADD}; CREATE TABLE other (id INT PRIMARY KEY)`],
         onR1(50, before),
@@ -51,34 +51,34 @@ describe('DDL on the writer', () => {
       { engine },
     );
     trial.to(300);
-    expect(said.slice(-2)).toEqual([[['tea']], 'Transaction committed.']);
+    expect(replies.slice(-2)).toEqual([[['tea']], 'Transaction committed.']);
   });
 
   it('interrupts a running SELECT at once, also outside a transaction', async () => {
     const congest =
       'ALTER SYSTEM SIMULATE 100 PERCENT DISK CONGESTION BETWEEN 30 AND 31 MILLISECONDS FOR INTERVAL 1 SECOND';
-    const { trial, said } = await typedInto(
+    const { trial, replies } = await typedInto(
       [[1, congest], onR1(10, 'SELECT * FROM orders'), [100, ALTER], onR1(2_000, READ)],
       { cachePages: 16 },
     );
     trial.to(2_100);
-    expect(said.slice(1)).toEqual(expect.arrayContaining([lostTo('ALTER TABLE')]));
-    expect(said).toHaveLength(4);
-    expect(said.at(-1)).toEqual([]);
+    expect(replies.slice(1)).toEqual(expect.arrayContaining([lostTo('ALTER TABLE')]));
+    expect(replies).toHaveLength(4);
+    expect(replies.at(-1)).toEqual([]);
   });
 
   it('is reported for a system query too', async () => {
-    const { trial, said } = await typedInto([
+    const { trial, replies } = await typedInto([
       onR1(50, `BEGIN; ${READ}`),
       [100, ALTER],
       onR1(200, 'SELECT @@version'),
     ]);
     trial.to(300);
-    expect(said.at(-1)).toEqual(lostTo('ALTER TABLE'));
+    expect(replies.at(-1)).toEqual(lostTo('ALTER TABLE'));
   });
 
   it('rolls back what the transaction forwarded to the writer', async () => {
-    const { trial, said } = await typedInto([
+    const { trial, replies } = await typedInto([
       onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
       [100, ALTER],
       [200, "INSERT INTO orders VALUES (7, 'rum')"],
@@ -86,11 +86,11 @@ describe('DDL on the writer', () => {
       [400, READ],
     ]);
     trial.to(500);
-    expect(said.slice(-2)).toEqual([lostTo('ALTER TABLE'), [['rum']]]);
+    expect(replies.slice(-2)).toEqual([lostTo('ALTER TABLE'), [['rum']]]);
   });
 
   it('ends a transaction whose forwarded statement is waiting for a lock', async () => {
-    const { trial, said } = await typedInto([
+    const { trial, replies } = await typedInto([
       [1, `BEGIN; ${ADD}`, 103],
       onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
       [100, ALTER],
@@ -98,9 +98,9 @@ describe('DDL on the writer', () => {
       [300, READ],
     ]);
     trial.to(150);
-    expect(said.slice(-2)).toContainEqual(lostTo('ALTER TABLE'));
+    expect(replies.slice(-2)).toContainEqual(lostTo('ALTER TABLE'));
     trial.to(400);
-    expect(said.at(-1)).toEqual([]);
+    expect(replies.at(-1)).toEqual([]);
   });
 });
 

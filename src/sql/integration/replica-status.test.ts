@@ -17,9 +17,9 @@ const cut = (from: string, to: string, on = true): Act => ({
 /** R1's lag and timestamp, in whole seconds, as `endpoint` reports them at each of `atSeconds`. */
 async function statusAt(endpoint: string, steps: readonly Step[], atSeconds: readonly number[]) {
   const queries = atSeconds.map((s): Step => [s * 1_000, STATUS, 120, endpoint]);
-  const { trial, said } = await typedInto([...steps, ...queries]);
+  const { trial, replies } = await typedInto([...steps, ...queries]);
   trial.to(Math.max(...atSeconds) * 1_000 + 500);
-  return (said.filter(Array.isArray) as string[][][])
+  return (replies.filter(Array.isArray) as string[][][])
     .flat()
     .map(([lagMs, timestamp]) => [
       Math.round(Number(lagMs) / 1_000),
@@ -110,12 +110,12 @@ it('stops the timestamp of a dead replica in an idle cluster', async () => {
 });
 
 it('a patch waits for a status query', async () => {
-  const { trial, said } = await typedInto([
+  const { trial, replies } = await typedInto([
     [1, CRASH],
     [100, STATUS],
     [120, { op: 'patch', target: 'W' }],
   ]);
   trial.to(1_000);
-  expect(said).toEqual([[expect.any(Array)]]);
-  expect(trial.told('writer-patch').at(-1)?.state).toBe('done');
+  expect(replies).toEqual([[expect.any(Array)]]);
+  expect(trial.notesOf('writer-patch').at(-1)?.state).toBe('done');
 });

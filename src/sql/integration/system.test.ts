@@ -61,13 +61,13 @@ it.each([
 it('each instance and session tells of itself', async () => {
   const ask =
     'SELECT @@aurora_server_id, @@innodb_read_only, @@aurora_replica_read_consistency, @@tx_isolation';
-  const { trial, said } = await typedInto([
+  const { trial, replies } = await typedInto([
     [1, `BEGIN; ${ask}; ${ADD}; ROLLBACK; ${READ}`],
     [50, `SET aurora_replica_read_consistency = session; ${ask}`, 102, 'R1'],
     [60, "SHOW VARIABLES LIKE 'max_conn%'"],
   ]);
   trial.to(100);
-  expect([said[1], said[4], said[6], said[7]]).toEqual([
+  expect([replies[1], replies[4], replies[6], replies[7]]).toEqual([
     [['W', 0, '', 'REPEATABLE-READ']],
     [],
     [['R1', 1, 'SESSION', 'REPEATABLE-READ']],
@@ -78,43 +78,43 @@ it('each instance and session tells of itself', async () => {
 it('replica_host_status has the lag that each replica measured', async () => {
   const ask =
     'SELECT server_id, replica_lag_in_milliseconds FROM information_schema.replica_host_status';
-  const { trial, said } = await typedInto([
+  const { trial, replies } = await typedInto([
     [1, ADD],
     [500, ask],
     [510, `${ask} WHERE session_id != 'MASTER_SESSION_ID'`, 102, 'R2'],
   ]);
   trial.to(600);
   const [first, second] = ['R1', 'R2'].map((id) => {
-    const lagUs = trial.told('read-view').findLast(({ replica }) => replica === id)?.lagUs ?? 0;
+    const lagUs = trial.notesOf('read-view').findLast(({ replica }) => replica === id)?.lagUs ?? 0;
     expect(lagUs).toBeGreaterThan(0);
     return [id, (lagUs / 1_000).toFixed(3)];
   });
-  expect(said.slice(1)).toEqual([[['W', '0.000'], first, second], [second]]);
+  expect(replies.slice(1)).toEqual([[['W', '0.000'], first, second], [second]]);
 });
 
 it('the lag grows while a replica says nothing, and is gone when it has caught up', async () => {
-  const { trial, said } = await typedInto([
+  const { trial, replies } = await typedInto([
     [1, `${simulate('100 PERCENT READ REPLICA FAILURE TO R1', 10)}; ${ADD}`],
     [9_000, LAG],
     [60_000, LAG],
   ]);
   trial.to(60_100);
-  expect(said.slice(2).map((rows) => Math.round(Number(rows) / 1_000))).toEqual([9, 0]);
+  expect(replies.slice(2).map((rows) => Math.round(Number(rows) / 1_000))).toEqual([9, 0]);
 });
 
 it('the lag is there before a replica has told it by itself', async () => {
-  const { trial, said, saidMs } = await typedInto([
+  const { trial, replies, replyTimesMs } = await typedInto([
     [1, ADD],
     [20, LAG],
   ]);
   const { lagUs } = trial.to(50).replica('R1');
   expect(lagUs).toBeGreaterThan(0);
-  expect(said[1]).toEqual([[(lagUs / 1_000).toFixed(3)]]);
-  expect(saidMs[1]).toBeLessThan(25);
+  expect(replies[1]).toEqual([[(lagUs / 1_000).toFixed(3)]]);
+  expect(replyTimesMs[1]).toBeLessThan(25);
 });
 
 it('a replica with an old read view that has missed the end of the stream lags, and catches up', async () => {
-  const { trial, said } = await typedInto([
+  const { trial, replies } = await typedInto([
     [1, `BEGIN; ${READ}`, 102, 'R1'],
     [20, ADD],
     [
@@ -125,11 +125,11 @@ it('a replica with an old read view that has missed the end of the stream lags, 
   ]);
   trial.to(10_000);
   expect(trial.replica('R1').vdl).toBe(trial.writer.volume.vdl);
-  expect(Number(said.at(-1))).toBeGreaterThan(1_000);
+  expect(Number(replies.at(-1))).toBeGreaterThan(1_000);
 });
 
 it('a restored volume says where to ask for variables', async () => {
-  const { trial, said } = await typedInto(
+  const { trial, replies } = await typedInto(
     [
       [200, { op: 'restore-volume', toUs: millis(100) }],
       [300, 'SELECT @@version', 101, 'restored'],
@@ -137,14 +137,14 @@ it('a restored volume says where to ask for variables', async () => {
     { segmentBytes: 1_000_000, backupEveryUs: 50_000 },
   );
   trial.to(400);
-  expect(said).toEqual(['This statement runs only on the writer or a read replica.']);
+  expect(replies).toEqual(['This statement runs only on the writer or a read replica.']);
 });
 
 describe('ALTER SYSTEM CRASH', () => {
   const detection = { ...config().detection, on: true };
 
   it('ends connections and open transactions, and the writer is back without a failover', async () => {
-    const { trial, said } = await typedInto(
+    const { trial, replies } = await typedInto(
       [
         [1, `${ADD}; BEGIN; DELETE FROM orders WHERE id = 7; ALTER SYSTEM CRASH INSTANCE; COMMIT`],
         [1_000, `SELECT @@aurora_server_id; ${READ}`],
@@ -152,45 +152,45 @@ describe('ALTER SYSTEM CRASH', () => {
       { detection },
     );
     trial.to(20_000);
-    expect(said.slice(3)).toEqual([
+    expect(replies.slice(3)).toEqual([
       expect.stringContaining('W crashed as requested'),
       [['W']],
       [['tea']],
     ]);
-    expect(trial.told('volume-opened')).toMatchObject([{ instance: 'W' }]);
-    expect(trial.told('failover')).toEqual([]);
+    expect(trial.notesOf('volume-opened')).toMatchObject([{ instance: 'W' }]);
+    expect(trial.notesOf('failover')).toEqual([]);
   });
 
   it('meets the replica that is asked, which has no dispatcher', async () => {
-    const { trial, said } = await typedInto([
+    const { trial, replies } = await typedInto([
       [1, 'ALTER SYSTEM CRASH DISPATCHER', 101, 'R1'],
       [10, 'ALTER SYSTEM CRASH NODE', 101, 'R1'],
     ]);
     expect(
       trial
         .to(500)
-        .told('instance')
+        .notesOf('instance')
         .map(({ instance, state }) => `${instance} ${state}`),
     ).toEqual(['R1 down', 'R1 restarting', 'R1 up']);
-    expect(said[0]).toContain('Only the writer has a dispatcher');
+    expect(replies[0]).toContain('Only the writer has a dispatcher');
   });
 });
 
 describe('ALTER SYSTEM SIMULATE', () => {
   it('a third of the disks fail, and writes go on', async () => {
-    const { trial, said, saidMs } = await typedInto(
+    const { trial, replies, replyTimesMs } = await typedInto(
       [[1, `${simulate('33 PERCENT DISK FAILURE IN DISK 0')}; ${ADD}`]],
       { groups: 1, pagesPerGroup: 31 },
     );
     const view = viewAt(trial, 500);
     const failing = view.groups[0]?.segments.filter(({ simulated }) => simulated) ?? [];
-    expect(said[0]).toContain(
+    expect(replies[0]).toContain(
       `2 of 6 segments (${failing.map(({ id, host }) => `${id} on ${host}`).join(' and ')})`,
     );
-    expect(saidMs[1]).toBeLessThan(50);
+    expect(replyTimesMs[1]).toBeLessThan(50);
     expect(failing.map(({ scl }) => scl < view.volume.vdl)).toEqual([true, true]);
     expect(situationOf(view, config().detection)).toMatchObject({
-      says: 'Writes continue. A query injected a disk failure.',
+      headline: 'Writes continue. A query injected a disk failure.',
       why: '4 of 6 segments are available. The fault ends within 1 s.',
     });
     const after = viewAt(trial, 4_000);
@@ -200,56 +200,56 @@ describe('ALTER SYSTEM SIMULATE', () => {
 
   it('all of them fail, and a write waits until that is over, also when its instance was asked twice', async () => {
     const all = '100 PERCENT DISK FAILURE';
-    const { trial, saidMs } = await typedInto([
+    const { trial, replyTimesMs } = await typedInto([
       [1, `${simulate(all, 2)}; ${simulate(all)}; ${ADD}`],
     ]);
     let standing = firstStanding(config());
     trial.watch((event) => {
       standing = standingAfter(standing, event, config());
     });
-    expect(situationOf(viewAt(trial, 1_500), config().detection)?.says).toMatch(
+    expect(situationOf(viewAt(trial, 1_500), config().detection)?.headline).toMatch(
       /^Writes are blocked/,
     );
     expect(waitsForSomebody(viewAt(trial, 1_500))).toBe(false);
     expect(availabilityOf(standing, config()).worst?.healthy).toBe(0);
     trial.to(5_000);
-    expect(saidMs[2]).toBeGreaterThan(2_000);
+    expect(replyTimesMs[2]).toBeGreaterThan(2_000);
     expect(availabilityOf(standing, config())).toMatchObject({ writes: 'yes', worst: null });
   });
 
   it('congestion delays a commit by what was asked for', async () => {
     const congestion = simulate('100 PERCENT DISK CONGESTION BETWEEN 30 AND 40 MILLISECONDS');
-    const { trial, saidMs } = await typedInto([
+    const { trial, replyTimesMs } = await typedInto([
       [1, `${READ}; ${congestion}`],
       [500, ADD],
       [1_500, 'DELETE FROM orders WHERE id = 7'],
     ]);
     trial.to(2_000);
-    const [slow, usual] = [(saidMs[2] ?? 0) - 500, (saidMs[3] ?? 0) - 1_500];
+    const [slow, usual] = [(replyTimesMs[2] ?? 0) - 500, (replyTimesMs[3] ?? 0) - 1_500];
     expect(slow).toBeGreaterThan(30);
     expect(slow).toBeLessThan(40 + 10);
     expect(usual).toBeLessThan(10);
   });
 
   it('a replica that fails sees nothing new, and catches up afterwards', async () => {
-    const { trial, said } = await typedInto([
+    const { trial, replies } = await typedInto([
       [1, `${simulate("100 PERCENT READ REPLICA FAILURE TO 'r1'")}; ${ADD}`],
       [500, READ, 102, 'R1'],
       [510, READ, 103, 'R2'],
       [3_000, READ, 102, 'R1'],
     ]);
     trial.to(3_100);
-    expect(said.slice(2)).toEqual([[], [['tea']], [['tea']]]);
+    expect(replies.slice(2)).toEqual([[], [['tea']], [['tea']]]);
   });
 
   it('a failing replica that becomes the writer is heard by the others', async () => {
-    const { trial, said } = await typedInto([
+    const { trial, replies } = await typedInto([
       [1, simulate('100 PERCENT READ REPLICA FAILURE TO R1', 20)],
       [100, { op: 'promote', target: 'R1' }],
       [8_000, READ, 102, 'R2'],
     ]);
     expect(viewAt(trial, 8_100).instances.filter(({ simulated }) => simulated)).toEqual([]);
-    expect(said.slice(1)).toEqual([[]]);
+    expect(replies.slice(1)).toEqual([[]]);
   });
 
   it.each([
@@ -270,7 +270,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
       const commitsAt = (ms: number) => viewAt(trial, ms).counters.commits;
       expect(commitsAt(1_000)).toBe(commitsAt(1_500));
       expect(situationOf(viewAt(trial, 1_500), config().detection)).toMatchObject({
-        says: 'Writes are waiting for undo space.',
+        headline: 'Writes are waiting for undo space.',
         why: expect.stringContaining('R1 is not responding'),
         isHalted: true,
       });
@@ -285,9 +285,9 @@ describe('ALTER SYSTEM SIMULATE', () => {
     ['50 PERCENT READ REPLICA FAILURE TO "reader"', 'Available replicas: R1, R2'],
     ['0 PERCENT DISK FAILURE', 'No fault was injected'],
   ])('%s begins nothing, and says why', async (what, part) => {
-    const { trial, said } = await typedInto([[1, simulate(what)]]);
-    expect(trial.to(100).told('simulated-fault')).toEqual([]);
-    expect(said).toEqual([expect.stringContaining(part)]);
+    const { trial, replies } = await typedInto([[1, simulate(what)]]);
+    expect(trial.to(100).notesOf('simulated-fault')).toEqual([]);
+    expect(replies).toEqual([expect.stringContaining(part)]);
   });
 
   it('is left out of what mirrored MySQL is asked', async () => {

@@ -14,7 +14,7 @@ const IN_TABLE = String.raw`^\s*create\s+table\b[^(]*(?:\(|\(.*?,)\s*`;
  * Why the parser may have stopped: slips, what belongs to a program or a manual, and what MySQL has that the parser has
  * not. `$1` stands for what the brackets found.
  */
-const CAUSES: readonly (readonly [found: RegExp, says: string])[] = [
+const CAUSES: readonly (readonly [found: RegExp, hint: string])[] = [
   [
     /^\s*(?:\$\s*)?(mysql|mysqldump|psql|aws|sudo)\s/i,
     '“$1” is a shell command, not SQL. This console is already connected to the cluster.',
@@ -88,9 +88,9 @@ export function causeAt(text: string, offset: number): string | null {
   const mask = masked(text);
   const from = mask.slice(0, offset).lastIndexOf(';') + 1;
   const statement = mask.slice(from, `${mask};`.indexOf(';', offset));
-  for (const [found, says] of CAUSES) {
+  for (const [found, hint] of CAUSES) {
     const match = found.exec(statement);
-    if (match) return says.replaceAll('$1', () => match[1] ?? '');
+    if (match) return hint.replaceAll('$1', () => match[1] ?? '');
   }
   const next = NEXT.exec(mask.slice(from, `${mask}\n`.indexOf('\n', offset)).trimEnd());
   if (next) return `A semicolon is missing before ${next[1]}: end each statement with one.`;

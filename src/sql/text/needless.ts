@@ -20,16 +20,18 @@ const ASSIGNMENT = new RegExp(
   'i',
 );
 
-const setsNothing = (words: string): boolean =>
-  /^set /i.test(words) &&
-  partsOf(words.slice('set '.length)).every((each) => ASSIGNMENT.test(each));
+const setsNothing = (sql: string): boolean =>
+  /^set /i.test(sql) && partsOf(sql.slice('set '.length)).every((each) => ASSIGNMENT.test(each));
 
 /** Whether a statement among these asks for nothing. Tables that the same text locks and unlocks keep nobody out for long. */
-export const isNeedless = ({ words }: SqlPiece, all: readonly SqlPiece[]): boolean =>
-  setsNothing(words) ||
-  (/^set sql_safe_updates ?=/i.test(words) && words === all.at(-1)?.words && all.length > 1) ||
-  /^(?:alter table \S+ (?:dis|en)able keys|unlock tables?)$/i.test(words) ||
-  (/^lock tables? /i.test(words) && all.some((piece) => /^unlock tables?$/i.test(piece.words)));
+export const isNeedless = ({ normalized }: SqlPiece, all: readonly SqlPiece[]): boolean =>
+  setsNothing(normalized) ||
+  (/^set sql_safe_updates ?=/i.test(normalized) &&
+    normalized === all.at(-1)?.normalized &&
+    all.length > 1) ||
+  /^(?:alter table \S+ (?:dis|en)able keys|unlock tables?)$/i.test(normalized) ||
+  (/^lock tables? /i.test(normalized) &&
+    all.some((piece) => /^unlock tables?$/i.test(piece.normalized)));
 
 export const NOTHING_NEEDED =
   'This statement is not needed in Redoscope: text is always Unicode, autocommit is on outside BEGIN, and only rows are locked.';

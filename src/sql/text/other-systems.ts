@@ -3,7 +3,12 @@ import { masked } from './pieces.ts';
 const [SERVER, POSTGRES, ORACLE, SQLITE] = ['SQL Server', 'PostgreSQL', 'Oracle', 'SQLite'];
 
 /** Words that MySQL does not have either: how they are found, what they are called, whose they are, and what MySQL has. */
-const WORDS: readonly (readonly [RegExp, name: string, system: string, instead: string])[] = [
+const OTHER_DIALECT_SYNTAX: readonly (readonly [
+  RegExp,
+  name: string,
+  system: string,
+  instead: string,
+])[] = [
   [/\bselect\s+(?:distinct\s+)?top\s*\(?\s*\d/i, 'TOP', SERVER, 'write LIMIT at the end'],
   [
     /\bidentity\s*\(|int\w*\s+(?:not null\s+)?identity\b/i,
@@ -69,7 +74,8 @@ const WORDS: readonly (readonly [RegExp, name: string, system: string, instead: 
 
 /** What a text that could not be read has of another database's SQL, in a sentence; null for nothing. */
 export function ofAnotherSystem(text: string): string | null {
-  const words = masked(text);
-  const [, name, system, instead] = WORDS.find(([pattern]) => pattern.test(words)) ?? [];
+  const mask = masked(text);
+  const [, name, system, instead] =
+    OTHER_DIALECT_SYNTAX.find(([pattern]) => pattern.test(mask)) ?? [];
   return name ? `${name} is ${system} syntax, not MySQL: ${instead}.` : null;
 }

@@ -42,7 +42,7 @@ export interface SqlPiece {
   /** With spaces for all that stands before it, so that problems are found at their places. */
   readonly text: string;
   /** Its words alone, with one space between two. */
-  readonly words: string;
+  readonly normalized: string;
 }
 
 /** The statements of a text, which semicolons separate. */
@@ -52,26 +52,26 @@ export function sqlPieces(text: string): readonly SqlPiece[] {
   let tokens: string[] = [];
   for (const token of [...(text.match(TOKEN) ?? []), ';']) {
     if (token === ';') {
-      pieces.push(pieceOf(text, start, at, wordsOf(tokens)));
+      pieces.push(pieceOf(text, start, at, joinNormalized(tokens)));
       [start, tokens] = [at + 1, []];
     } else tokens.push(isComment(token) ? ' ' : token);
     at += token.length;
   }
-  return pieces.filter(({ words }) => words !== '');
+  return pieces.filter(({ normalized }) => normalized !== '');
 }
 
-const pieceOf = (text: string, from: number, to: number, words: string): SqlPiece => ({
+const pieceOf = (text: string, from: number, to: number, normalized: string): SqlPiece => ({
   // Of a dump's thousands only the words are read.
   get text() {
     return blanked(text.slice(0, from)) + text.slice(from, to);
   },
-  words,
+  normalized,
 });
 
 const isQuoted = (token: string): boolean => /^['"`]/.test(token);
 
 /** With one space where there are several, but in quotes. */
-const wordsOf = (tokens: readonly string[]): string =>
+const joinNormalized = (tokens: readonly string[]): string =>
   tokens
     .map((token, i) => {
       if (isQuoted(token)) return token;

@@ -4,7 +4,7 @@ import type { Help } from './help.ts';
 
 /** What a cluster does and waits for, in one sentence, and what ends the wait. */
 export interface Situation {
-  readonly says: string;
+  readonly headline: string;
   /** One line more, for whoever has the room. */
   readonly why: string;
   /** What somebody can do about it; null where nothing is amiss, or nothing helps. */

@@ -7,7 +7,7 @@ import { awayIn, cutFrom, lackIn } from './reach.ts';
 
 /** What a reader can do to end a wait: what it is called, the act, and where its sign of power is. */
 export interface Help {
-  readonly words: string;
+  readonly label: string;
   readonly act: Act;
   readonly target: string;
 }
@@ -22,19 +22,19 @@ interface Way {
 export const called = (id: string): string => (id === 'W' ? 'the writer' : id);
 
 export const bringBack = (target: string): Help => ({
-  words: `Restart ${called(target)}`,
+  label: `Restart ${called(target)}`,
   act: { op: 'restore', target },
   target,
 });
 
 export const reconnect = (target: string): Help => ({
-  words: `Reconnect ${called(target)}`,
+  label: `Reconnect ${called(target)}`,
   act: { op: 'isolate', target, on: false },
   target,
 });
 
 export const restoreZone = (az: Az): Help => ({
-  words: `Restart AZ ${az}`,
+  label: `Restart AZ ${az}`,
   act: { op: 'restore-zone', az },
   target: az,
 });
@@ -48,7 +48,7 @@ function zoneWays(view: ClusterView): readonly Way[] {
     if (name === 'down') return [{ help: restoreZone(az), back }];
     if (name !== 'isolated') return [];
     const act: Act = { op: 'isolate-zone', az, on: false };
-    return [{ help: { words: `Reconnect AZ ${az}`, act, target: az }, back }];
+    return [{ help: { label: `Reconnect AZ ${az}`, act, target: az }, back }];
   });
 }
 
@@ -57,7 +57,7 @@ export function suggestReconnectLinks({ hosts, instances }: ClusterView): Help {
   const cut = [...hosts, ...instances].filter((machine) => machine.cutFrom.length > 0);
   const ends = [...new Set(cut.flatMap(({ id, cutFrom: deaf }) => [id, ...deaf]))];
   return {
-    words: 'Reconnect all links',
+    label: 'Reconnect all links',
     act: { op: 'partition', from: ends, to: ends, on: false },
     target: cut[0]?.id ?? '',
   };
@@ -101,7 +101,7 @@ export function copyToBringBack(view: ClusterView, asker?: InstanceView): Help |
 }
 
 export const CONTROL_BACK: Help = {
-  words: 'Restart the control plane',
+  label: 'Restart the control plane',
   act: { op: 'control', on: true },
   target: 'control',
 };

@@ -2,18 +2,18 @@ import { expect, it } from 'vitest';
 import { SIX_COPIES } from '../../scenario/six-copies.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { tellNewest } from './newest-write.ts';
+import { describeLatestWrite } from './newest-write.ts';
 import { Walk } from './walk.testkit.ts';
 
 it('tells a write from nothing to all six copies, each time what is so', () => {
   const { config } = SIX_COPIES;
   const walk = new Walk({ ...config, workload: { ...config.workload, on: false } }, 114);
-  expect(tellNewest(viewOf(walk.world))).toBe('Nothing has been written yet.');
+  expect(describeLatestWrite(viewOf(walk.world))).toBe('Nothing has been written yet.');
   walk.act([{ op: 'write', count: 1 }]);
   const told: string[] = [];
   while (walk.world.position.timeUs < millis(5)) {
     walk.pass(1);
-    const says = tellNewest(viewOf(walk.world));
+    const says = describeLatestWrite(viewOf(walk.world));
     if (says !== told.at(-1)) told.push(says);
   }
   expect(told).toEqual([

@@ -40,7 +40,7 @@ function safe({ acked, needed }: MeterView, copies: number, looked: LookedAt | n
 }
 
 /** How far the newest write has come. */
-export function tellNewest(view: ClusterView, looked: LookedAt | null = null): string {
+export function describeLatestWrite(view: ClusterView, looked: LookedAt | null = null): string {
   const group: GroupView | undefined = view.groups[newestGroup(view) ?? -1];
   if (!group?.meter) return 'Nothing has been written yet.';
   const { meter, copies } = group;

@@ -21,7 +21,7 @@ export const replaceable = (view: ClusterView, group: GroupView): readonly Segme
   );
 
 export const replace = ({ id, host }: SegmentView): Help => ({
-  words: `Replace the segment on ${host}`,
+  label: `Replace the segment on ${host}`,
   act: { op: 'replace', target: id, reason: 'suspected' },
   target: host,
 });
@@ -46,7 +46,7 @@ export function notBackedUp({ segments, tail }: GroupView): number {
 export const restoreBackup = ({ store, restored }: ClusterView): Help | null =>
   store && !restored
     ? {
-        words: 'Restore from backup',
+        label: 'Restore from backup',
         act: { op: 'restore-volume', toUs: store.restorableToUs },
         target: 'S3',
       }

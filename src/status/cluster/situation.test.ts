@@ -11,7 +11,7 @@ const ONCE_WRONG = [
 
 function expectRight(seed: number): void {
   const walk = troubled(seed);
-  expect(misled(walk), `${seed}\n${walk.said.join('\n')}`).toBeNull();
+  expect(misled(walk), `${seed}\n${walk.transcript.join('\n')}`).toBeNull();
 }
 
 describe('what a cluster waits for', () => {
@@ -22,33 +22,33 @@ describe('what a cluster waits for', () => {
     expect(six.situation()).toBeNull();
     six.act([{ op: 'crash-zone', az: 'C' }]);
     expect(six.situation()).toMatchObject({
-      says: 'Writes continue with four segments.',
+      headline: 'Writes continue with four segments.',
       isHalted: false,
-      action: { words: 'Restart AZ C' },
+      action: { label: 'Restart AZ C' },
     });
     six.act([{ op: 'crash', target: 'B1' }]);
     expect(six.situation()).toMatchObject({
-      says: 'Writes are blocked: the write quorum needs one more segment.',
+      headline: 'Writes are blocked: the write quorum needs one more segment.',
       isHalted: true,
       awaits: false,
-      action: { words: 'Restart B1', target: 'B1' },
+      action: { label: 'Restart B1', target: 'B1' },
     });
     six.act([{ op: 'crash', target: 'W' }]);
     expect(six.situation()).toMatchObject({
-      says: 'No writer: R1 will be promoted.',
+      headline: 'No writer: R1 will be promoted.',
       awaits: true,
-      action: { words: 'Restart B1' },
+      action: { label: 'Restart B1' },
     });
     six.pass(millis(9_000));
     expect(six.situation()).toMatchObject({
-      says: 'R1 cannot recover yet: it needs a fourth segment.',
+      headline: 'R1 cannot recover yet: it needs a fourth segment.',
       isHalted: true,
       awaits: false,
-      action: { words: 'Restart B1', target: 'B1' },
+      action: { label: 'Restart B1', target: 'B1' },
     });
     six.act([{ op: 'restore', target: 'B1' }]);
     six.pass(millis(2_000));
-    expect(six.situation()).toMatchObject({ says: 'Writes continue with four segments.' });
+    expect(six.situation()).toMatchObject({ headline: 'Writes continue with four segments.' });
     expect(six.answers()).toBe(true);
   });
 
@@ -65,12 +65,12 @@ describe('what a cluster waits for', () => {
     six.act([{ op: 'restore-zone', az: 'B' }]);
     six.pass(millis(60));
     expect(six.situation()).toMatchObject({
-      says: expect.stringMatching(/^Writes are blocked: .* catching up\.$/),
+      headline: expect.stringMatching(/^Writes are blocked: .* catching up\.$/),
       isHalted: true,
       awaits: true,
     });
     six.pass(millis(600));
-    expect(six.situation()).toMatchObject({ says: 'Writes continue with four segments.' });
+    expect(six.situation()).toMatchObject({ headline: 'Writes continue with four segments.' });
   });
 
   it.each(ONCE_WRONG)('is freed by doing what is said, in trouble %i', (seed) => {

@@ -4,13 +4,13 @@ import { worstGroup } from '../components/groups.ts';
 import { classifyWriter } from './classify.ts';
 import type { Situation } from './contract.ts';
 import { lackIn } from './reach.ts';
-import { tellClients } from './tell-clients.ts';
-import { tellCopies } from './tell-copies.ts';
-import { tellPatch } from './tell-patch.ts';
-import { tellSimulated } from './tell-simulated.ts';
-import { tellSpares } from './tell-spares.ts';
-import { tellUndo } from './tell-undo.ts';
-import { tellWriter } from './tell-writer.ts';
+import { describeClientReconnect } from './tell-clients.ts';
+import { describeStorageStatus } from './tell-copies.ts';
+import { describePatchStatus } from './tell-patch.ts';
+import { describeInjectedFault } from './tell-simulated.ts';
+import { describeFailoverReadiness } from './tell-spares.ts';
+import { describeUndoStall } from './tell-undo.ts';
+import { describeWriterStatus } from './tell-writer.ts';
 
 /** Of all that is true of a cluster, what everybody waits for; null while nothing is amiss. */
 export function situationOf(
@@ -25,16 +25,16 @@ export function situationOf(
     maxShortfall > 0 ? view.groups[lacks.indexOf(maxShortfall)] : (looked ?? worstGroup(view));
   if (!group) return null;
   const standing = { view, detection, asker, group, lack: maxShortfall };
-  const simulated = tellSimulated(standing);
+  const simulated = describeInjectedFault(standing);
   if (simulated?.isHalted) return simulated;
-  const told =
-    tellWriter(standing) ??
-    tellUndo(standing) ??
+  const status =
+    describeWriterStatus(standing) ??
+    describeUndoStall(standing) ??
     simulated ??
-    tellCopies(standing) ??
-    tellSpares(view);
-  if (told?.isHalted) return told;
+    describeStorageStatus(standing) ??
+    describeFailoverReadiness(view);
+  if (status?.isHalted) return status;
   // What is amiss goes before a patch that is over and done.
-  const patch = told && asker?.patch?.phase === 'done' ? null : tellPatch(asker);
-  return tellClients(view) ?? patch ?? told;
+  const patch = status && asker?.patch?.phase === 'done' ? null : describePatchStatus(asker);
+  return describeClientReconnect(view) ?? patch ?? status;
 }

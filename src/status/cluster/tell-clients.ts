@@ -3,7 +3,7 @@ import { isWriting, writerOf } from '../components/machines.ts';
 import type { Situation } from './contract.ts';
 
 /** A new writer is there, and nobody who writes has found it yet; null otherwise. */
-export function tellClients(view: ClusterView): Situation | null {
+export function describeClientReconnect(view: ClusterView): Situation | null {
   const { clients, control } = view;
   const writer = writerOf(view);
   if (!control.failover || !writer || !isWriting(writer)) return null;
@@ -11,7 +11,7 @@ export function tellClients(view: ClusterView): Situation | null {
   const isFound = applications.some((client) => client.endpoint === writer.id);
   if (applications.length === 0 || isFound) return null;
   return {
-    says: `${writer.id} is the writer, but clients have not reconnected.`,
+    headline: `${writer.id} is the writer, but clients have not reconnected.`,
     why: 'They keep using the old address until their DNS cache expires.',
     action: null,
     isHalted: true,

@@ -19,11 +19,12 @@ export const reachable = ({ healthy, copies }: GroupView): string =>
 export const inGroup = ({ groups }: ClusterView, { id, healthy }: GroupView): string =>
   groups.every((each) => each.healthy === healthy) ? '' : ` in PG ${id}`;
 
-export const startWords = (names: readonly string[]): string => `${nodesAre(names)} restarting`;
+export const describeRestartingNodes = (names: readonly string[]): string =>
+  `${nodesAre(names)} restarting`;
 
-function tellStarting(names: readonly string[], isHalted: boolean): Situation {
+function describeStorageRestart(names: readonly string[], isHalted: boolean): Situation {
   return {
-    says: `${capitalize(startWords(names))}.`,
+    headline: `${capitalize(describeRestartingNodes(names))}.`,
     why: 'Gossip will then fill in any missed redo records.',
     action: null,
     isHalted,
@@ -35,7 +36,7 @@ export const repairProgress = (percent: number): string =>
   `Repair is rebuilding a segment: ${percent}% copied.`;
 
 /** Too few copies answer for a write. */
-function tellLack(standing: Standing): Situation {
+function describeLostWriteQuorum(standing: Standing): Situation {
   const { view, group, lack } = standing;
   const { healthy } = group;
   const remedy = rescue(standing);
@@ -47,7 +48,7 @@ function tellLack(standing: Standing): Situation {
   const risk = `${formatCount(only, 'redo record is', 'redo records are')} not backed up yet.`;
   const why = `${reachable(group)} ${isAtRisk ? risk : reads}`;
   if (remedy.action === null && !remedy.awaits)
-    return { ...so, says: `Too many segments are destroyed${which}.`, why };
+    return { ...so, headline: `Too many segments are destroyed${which}.`, why };
   if (remedy.action?.target === 'S3') {
     const left =
       only > 0
@@ -55,28 +56,28 @@ function tellLack(standing: Standing): Situation {
         : 'The backup has every redo record.';
     return {
       ...so,
-      says: `Too many segments are destroyed${which}.`,
+      headline: `Too many segments are destroyed${which}.`,
       why: left,
     };
   }
   const percent = filledPercent(view, group);
   const comes = percent === null ? why : repairProgress(percent);
-  const says =
+  const headline =
     percent === null || remedy.action
       ? `Writes are blocked: the write quorum needs ${more(lack)}${which}.`
       : 'Writes are blocked until a segment is repaired.';
-  return { ...so, says, why: comes };
+  return { ...so, headline, why: comes };
 }
 
 /** Enough copies answer, but some of them lack what others have, and confirm no write before. */
-function tellLate(standing: Standing): Situation | null {
+function describeLaggingSegments(standing: Standing): Situation | null {
   const { view, asker } = standing;
   const waits = asker?.waitingCommits.some(({ sinceUs }) => view.timeUs - sinceUs > USUAL_US);
   if (!waits) return null;
   const late = [...new Set(view.groups.flatMap((group) => lateIn(view, group, asker)))];
   if (late.length === 0) return null;
   return {
-    says: `Writes are blocked: ${nodesAre(late)} catching up.`,
+    headline: `Writes are blocked: ${nodesAre(late)} catching up.`,
     why: 'A segment counts toward the write quorum only after it has filled its gaps.',
     action: findRemedy(standing).action,
     isHalted: true,
@@ -85,17 +86,17 @@ function tellLate(standing: Standing): Situation | null {
 }
 
 /** Copies are away or on their way back; null while all of them answer. */
-export function tellCopies(standing: Standing): Situation | null {
+export function describeStorageStatus(standing: Standing): Situation | null {
   const { view, group, lack, asker } = standing;
   const state = classifyStorage(view, group, lack === 0);
-  if (state === 'restarting') return tellStarting(startingIn(view), lack > 0);
-  if (state === 'no-quorum') return tellLack(standing);
-  const late = tellLate(standing);
+  if (state === 'restarting') return describeStorageRestart(startingIn(view), lack > 0);
+  if (state === 'no-quorum') return describeLostWriteQuorum(standing);
+  const late = describeLaggingSegments(standing);
   if (late) return late;
   if (state === 'healthy') return null;
   const rest = 'needs only a write quorum, not every segment.';
   return {
-    says: `Writes continue with ${spellCount(group.healthy, 'segment')}${inGroup(view, group)}.`,
+    headline: `Writes continue with ${spellCount(group.healthy, 'segment')}${inGroup(view, group)}.`,
     why: asker?.id === 'W' ? `The writer ${rest}` : `${asker?.id}, the new writer, ${rest}`,
     isHalted: false,
     ...findRemedy(standing),

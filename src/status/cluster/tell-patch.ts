@@ -4,7 +4,7 @@ import type { Situation } from './contract.ts';
 import { called } from './help.ts';
 
 /** How a writer's patch stands; null without one. */
-export function tellPatch(writer: InstanceView | undefined): Situation | null {
+export function describePatchStatus(writer: InstanceView | undefined): Situation | null {
   if (!writer?.patch) return null;
   const { id, patch } = writer;
   const { phase, sessions, held } = patch;
@@ -15,26 +15,26 @@ export function tellPatch(writer: InstanceView | undefined): Situation | null {
     case 'waiting':
       return {
         ...rest,
-        says: 'The patch is waiting until no transaction is open.',
+        headline: 'The patch is waiting until no transaction is open.',
         why: `${capitalize(spellCount(sessions, 'transaction is', 'transactions are'))} still open.`,
       };
     case 'given up':
       return {
         ...rest,
-        says: 'The patch timed out waiting for open transactions.',
+        headline: 'The patch timed out waiting for open transactions.',
         why: 'End the open transactions, or reduce the load.',
-        action: { words: 'Patch again', act: { op: 'patch', target: id }, target: id },
+        action: { label: 'Patch again', act: { op: 'patch', target: id }, target: id },
       };
     case 'restarting':
       return {
         ...rest,
-        says: `${who} is restarting for its patch.`,
+        headline: `${who} is restarting for its patch.`,
         why: `Sessions stay connected. ${capitalize(spellCount(held, 'statement is', 'statements are'))} waiting.`,
       };
     case 'done':
       return {
         ...rest,
-        says: `${who} is patched.`,
+        headline: `${who} is patched.`,
         why: `${capitalize(spellCount(sessions, 'session'))} stayed connected.`,
       };
   }

@@ -9,14 +9,14 @@ const CALLED = {
 } as const;
 
 /** A fault that a query has asked for, and that ends by itself; null where there is none, or writes wait for another. */
-export function tellSimulated({ view, asker, group, lack }: Standing): Situation | null {
+export function describeInjectedFault({ view, asker, group, lack }: Standing): Situation | null {
   const all = view.simulated ?? [];
   const fault = all.find(({ is }) => is === 'disk-failure') ?? (lack === 0 ? all[0] : undefined);
   if (!fault) return null;
   const seconds = Math.ceil((fault.untilUs - view.timeUs) / 1_000_000);
   const copies = group.healthy < group.copies ? `${reachable(group)} ` : '';
   return {
-    says: `Writes ${lack > 0 ? 'are blocked' : 'continue'}. A query injected ${CALLED[fault.is]}.`,
+    headline: `Writes ${lack > 0 ? 'are blocked' : 'continue'}. A query injected ${CALLED[fault.is]}.`,
     why: `${copies}The fault ends within ${seconds} s.`,
     action: copyToBringBack(view, asker),
     isHalted: lack > 0,

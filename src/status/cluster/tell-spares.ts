@@ -5,14 +5,14 @@ import type { Situation } from './contract.ts';
 import { bringBack, CONTROL_BACK } from './help.ts';
 
 /** Writer and copies are well, but whoever would step in for them is not; null while all are. */
-export function tellSpares(view: ClusterView): Situation | null {
+export function describeFailoverReadiness(view: ClusterView): Situation | null {
   const { instances } = view;
   const flows = { isHalted: false, awaits: false } as const;
   if (!isControlUp(view)) {
     const why = 'Failover and repair need the control plane, which is down.';
     return {
       ...flows,
-      says: 'Writes continue, but failover is unavailable.',
+      headline: 'Writes continue, but failover is unavailable.',
       why,
       action: CONTROL_BACK,
     };
@@ -22,7 +22,7 @@ export function tellSpares(view: ClusterView): Situation | null {
     const why = 'Next it asks the control plane for its role: writer or replica.';
     return {
       ...flows,
-      says: `Writes continue. ${starts.id} is ${conditionOf(starts).expert}.`,
+      headline: `Writes continue. ${starts.id} is ${conditionOf(starts).expert}.`,
       why,
       action: null,
       awaits: true,
@@ -32,6 +32,6 @@ export function tellSpares(view: ClusterView): Situation | null {
   if (!dead || openReplicas(view).length > 0) return null;
   const why = 'A failover would have to create a new instance, which takes longer.';
   // Whoever wrote once is one among others.
-  const action = { ...bringBack(dead.id), words: `Restart ${dead.id}` };
-  return { ...flows, says: 'Writes continue. No read replica is left.', why, action };
+  const action = { ...bringBack(dead.id), label: `Restart ${dead.id}` };
+  return { ...flows, headline: 'Writes continue. No read replica is left.', why, action };
 }

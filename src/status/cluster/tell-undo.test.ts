@@ -16,7 +16,7 @@ function situationWith(entries: number, isAtLimit: boolean) {
 it('reports undo that has grown only once it is at its limit', () => {
   expect(situationWith(500, false)).toBeNull();
   expect(situationWith(992, true)).toMatchObject({
-    says: 'Writes fail: undo has reached its size limit.',
+    headline: 'Writes fail: undo has reached its size limit.',
     isHalted: true,
   });
 });

@@ -2,7 +2,7 @@ import { machineAnswers } from '../components/machines.ts';
 import type { Situation, Standing } from './contract.ts';
 
 const AT_LIMIT: Situation = {
-  says: 'Writes fail: undo has reached its size limit.',
+  headline: 'Writes fail: undo has reached its size limit.',
   why: 'An open transaction holds back purge. End it with COMMIT or ROLLBACK.',
   action: null,
   isHalted: true,
@@ -10,14 +10,14 @@ const AT_LIMIT: Situation = {
 };
 
 /** Undo is at its limit or, before engine 7, full while purge waits for a silent replica; null otherwise. */
-export function tellUndo({ view, asker, lack }: Standing): Situation | null {
+export function describeUndoStall({ view, asker, lack }: Standing): Situation | null {
   if (lack === 0 && asker?.undoOverflow?.isAtLimit) return AT_LIMIT;
   const silent = asker?.undoHeldBy?.find((id) =>
     view.instances.some((each) => each.id === id && (!machineAnswers(each) || each.simulated)),
   );
   if (lack > 0 || silent === undefined) return null;
   return {
-    says: 'Writes are waiting for undo space.',
+    headline: 'Writes are waiting for undo space.',
     why: `${silent} is not responding and may still need old row versions. The writer will detach it shortly.`,
     action: null,
     isHalted: true,

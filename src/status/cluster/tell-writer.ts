@@ -19,18 +19,18 @@ import {
 import { rescue } from './mending.ts';
 import { canRead, reached } from './reach.ts';
 import { filledPercent } from './repair.ts';
-import { inGroup, more, repairProgress, startWords } from './tell-copies.ts';
-import { tellPatch } from './tell-patch.ts';
+import { describeRestartingNodes, inGroup, more, repairProgress } from './tell-copies.ts';
+import { describePatchStatus } from './tell-patch.ts';
 
 const halted = (
-  says: string,
+  headline: string,
   why: string,
   awaits: boolean,
   action: Help | null = null,
-): Situation => ({ says, why, awaits, action, isHalted: true });
+): Situation => ({ headline, why, awaits, action, isHalted: true });
 
 const FAIL_OVER: Help = {
-  words: 'Fail over',
+  label: 'Fail over',
   act: { op: 'promote', target: null },
   target: 'control',
 };
@@ -50,7 +50,7 @@ function goesOn({ view }: Standing, opens: InstanceView): boolean {
 }
 
 /** Somebody opens the volume. */
-function tellOpening(standing: Standing, opens: InstanceView): Situation {
+function describeRecovery(standing: Standing, opens: InstanceView): Situation {
   const { view, group, lack, detection } = standing;
   const who = nameOf(opens.id);
   if (opens.isolated)
@@ -76,7 +76,7 @@ function tellOpening(standing: Standing, opens: InstanceView): Situation {
   const starting = startingIn(view);
   if (starting.length > 0)
     return halted(
-      `${who} cannot recover yet: ${startWords(starting)}.`,
+      `${who} cannot recover yet: ${describeRestartingNodes(starting)}.`,
       'Until then, too few segments are available for a quorum.',
       true,
     );
@@ -120,7 +120,7 @@ function blockedFailover(view: ClusterView, next: InstanceView | undefined): Sit
   if (!home?.unavailable || findFailoverTarget(view)) return null;
   const az = view.zones.find((zone) => !zone.unavailable && !zone.isFull)?.az;
   const create: Help | undefined = az && {
-    words: `Create an instance in AZ ${az}`,
+    label: `Create an instance in AZ ${az}`,
     act: { op: 'add-instance', az },
     target: 'control',
   };
@@ -133,7 +133,7 @@ function blockedFailover(view: ClusterView, next: InstanceView | undefined): Sit
 }
 
 /** Nobody writes, and nobody opens the volume yet. */
-function tellSilence(standing: Standing): Situation {
+function describeMissingWriter(standing: Standing): Situation {
   const { view, detection, lack } = standing;
   const { control, endpoint } = view;
   const next = instanceIn(view, control.failover?.target ?? endpoint.writer);
@@ -165,7 +165,7 @@ const isUnhindered = ({ view, lack }: Standing, { isolated }: InstanceView): boo
   lack === 0 && !isolated && !view.control.failover;
 
 /** Somebody opens the volume, or will; null while there is a writer. */
-export function tellWriter(standing: Standing): Situation | null {
+export function describeWriterStatus(standing: Standing): Situation | null {
   const { view } = standing;
   const { control, endpoint } = view;
   const { state, instance: asker } = classifyWriter(view);
@@ -177,6 +177,8 @@ export function tellWriter(standing: Standing): Situation | null {
     const why = 'The control plane chooses the writer and points the cluster endpoint at it.';
     return halted(`${who}: the control plane is down.`, why, false, CONTROL_BACK);
   }
-  if (asker?.patching && isUnhindered(standing, asker)) return tellPatch(asker);
-  return state === 'recovering' ? tellOpening(standing, asker) : tellSilence(standing);
+  if (asker?.patching && isUnhindered(standing, asker)) return describePatchStatus(asker);
+  return state === 'recovering'
+    ? describeRecovery(standing, asker)
+    : describeMissingWriter(standing);
 }

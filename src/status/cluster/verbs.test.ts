@@ -52,7 +52,7 @@ function offeredIn(view: ClusterView): readonly { act: Act; labels: readonly str
         ? [{ act: action.act, labels: [action.title, action.short ?? action.title] }]
         : [],
     ),
-    ...(help ? [{ act: help.act, labels: [help.words] }] : []),
+    ...(help ? [{ act: help.act, labels: [help.label] }] : []),
   ];
 }
 

@@ -37,7 +37,7 @@ const commitsIn = (world: World): number => viewOf(world).counters.commits;
 
 const spoken = (situation: Situation | null): string =>
   situation
-    ? `${situation.says} [${situation.action?.words ?? '-'}]${situation.awaits ? ' …' : ''}${situation.isHalted ? ' !' : ''}`
+    ? `${situation.headline} [${situation.action?.label ?? '-'}]${situation.awaits ? ' …' : ''}${situation.isHalted ? ' !' : ''}`
     : 'all is well';
 
 /** How a cluster stands, as far as somebody sees it who waits. */
@@ -56,7 +56,7 @@ const standing = ({ hosts, instances, groups, clients }: ClusterView): string =>
 
 /** A cluster, and what was done and said in it. */
 export class Walk {
-  readonly said: string[] = [];
+  readonly transcript: string[] = [];
   readonly config: ClusterConfig;
   #world: World;
 
@@ -81,11 +81,11 @@ export class Walk {
     const at = this.#world.position;
     this.#world = this.#world.fork(acts.map((act) => ({ at, act }))) as World;
     this.pass(0);
-    this.say(acts.map((act) => JSON.stringify(act)).join(' '));
+    this.log(acts.map((act) => JSON.stringify(act)).join(' '));
   }
 
-  say(what: string): void {
-    this.said.push(`${this.#world.position.timeUs} ${what}`);
+  log(what: string): void {
+    this.transcript.push(`${this.#world.position.timeUs} ${what}`);
   }
 
   /** Whether a write that is asked for now is answered, or it is said later why not. */
@@ -140,7 +140,7 @@ function wrongNow(walk: Walk, situation: Situation | null): string | null {
 export function misled(walk: Walk): string | null {
   for (let turns = 0; turns <= MAX_ROUNDS; turns++) {
     const situation = walk.situation();
-    walk.say(spoken(situation));
+    walk.log(spoken(situation));
     const why = wrongNow(walk, situation);
     if (why !== null) return why;
     if (!situation?.isHalted || (!situation.action && !situation.awaits)) return null;

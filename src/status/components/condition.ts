@@ -21,15 +21,14 @@ export interface ThingCondition<Name extends string = string> {
   readonly expert: string;
 }
 
-type Told = readonly [sign: Sign | null, tone: ThingCondition['tone'], expert: string];
+type StatusDefinition = readonly [sign: Sign | null, tone: ThingCondition['tone'], expert: string];
 
 /** Builds a table of conditions, keyed by name. */
 export function thingConditions<Name extends string>(
-  told: Readonly<Record<Name, Told>>,
+  definitions: Readonly<Record<Name, StatusDefinition>>,
 ): { readonly [N in Name]: ThingCondition<N> } {
-  const entries = Object.entries<Told>(told).map(([name, [sign, tone, expert]]) => [
-    name,
-    { name, sign, tone, expert },
-  ]);
+  const entries = Object.entries<StatusDefinition>(definitions).map(
+    ([name, [sign, tone, expert]]) => [name, { name, sign, tone, expert }],
+  );
   return Object.fromEntries(entries);
 }

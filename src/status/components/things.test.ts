@@ -82,7 +82,7 @@ it('a protection group does not say that writes continue while there is no write
 it('a blocked failover is not labeled as choosing a writer', () => {
   const acts = [at(1, { op: 'crash-zone', az: 'A' }), at(2, { op: 'promote', target: null })];
   const view = viewOf(new Trial(quiet({ replicas: 0 }), acts).to(10).kernel);
-  expect(newsOf(view, 'control')?.words).toContain('failover blocked');
+  expect(newsOf(view, 'control')?.variants).toContain('failover blocked');
 });
 
 it('what is cut off runs and answers nobody', () => {

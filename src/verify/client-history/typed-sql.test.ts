@@ -66,12 +66,12 @@ describe('the late reply to a statement that the client gave up', () => {
 
   it('is dropped, and the session can use the instance again afterward', async () => {
     const look: Step = [220, 'SELECT * FROM orders WHERE id = 2', 101, 'W'];
-    const { trial, said } = await typedInto([...steps, look, [230, look[1], 101, 'W']], {
+    const { trial, replies } = await typedInto([...steps, look, [230, look[1], 101, 'W']], {
       detection,
     });
     trial.to(300);
-    expect(said).toContainEqual(expect.stringContaining('has not answered'));
-    expect(said.at(-1)).toEqual([]);
+    expect(replies).toContainEqual(expect.stringContaining('has not answered'));
+    expect(replies.at(-1)).toEqual([]);
   });
 });
 

@@ -26,7 +26,7 @@ function brokenBy(mutation: MutationName): readonly string[] {
   const trial = new Trial(quick({ mutations: [mutation] }), replaced);
   const checker = checked(trial);
   trial.to(2_000);
-  expect(trial.told('membership').length).toBeGreaterThan(1);
+  expect(trial.notesOf('membership').length).toBeGreaterThan(1);
   return checker.violations.map(({ invariant }) => invariant);
 }
 
@@ -55,8 +55,8 @@ describe('members that come and go', () => {
     const trial = new Trial(quick(), replaced);
     const checker = checked(trial);
     trial.to(2_000);
-    expect(trial.told('membership').map(({ step }) => step)).toEqual(['added', 'forward']);
-    expect(trial.told('segment-state')).toContainEqual(
+    expect(trial.notesOf('membership').map(({ step }) => step)).toEqual(['added', 'forward']);
+    expect(trial.notesOf('segment-state')).toContainEqual(
       expect.objectContaining({ segment: '0/f', state: 'absent' }),
     );
     expect(checker.violations).toEqual([]);
@@ -107,7 +107,7 @@ describe('the map of the volume (I32)', () => {
       '4 protection groups, but the volume has only 1',
     );
 
-    const record = trial.told('mtr-closed')[0]!.records[0]!;
+    const record = trial.notesOf('mtr-closed')[0]!.records[0]!;
     const issue = { mtr: 1, last: true, writer: incarnation };
     expect(checks.issued!({ ...issue, record }, known)).toBeNull();
     const moved = { ...record, group: record.group + 1 };
@@ -120,7 +120,7 @@ describe('the map of the volume (I32)', () => {
     const trial = new Trial(config(), [at(10, { op: 'grow' })]);
     const checker = checked(trial);
     trial.to(200);
-    expect(trial.told('group-founded')).toHaveLength(1);
+    expect(trial.notesOf('group-founded')).toHaveLength(1);
     expect(checker.violations).toEqual([]);
   });
 });
@@ -138,7 +138,7 @@ describe('a change of members (L4)', () => {
     trial.to(1_900);
     expect(open()).toContain('L4');
     expect(trial.until(() => !open().includes('L4'), 2)).toBe(true);
-    expect(trial.told('membership').at(-1)?.step).toBe('forward');
+    expect(trial.notesOf('membership').at(-1)?.step).toBe('forward');
   });
 
   it('ends in a group that is added while a zone is given up, too', () => {
@@ -148,8 +148,8 @@ describe('a change of members (L4)', () => {
     ]);
     const checker = checked(trial);
     trial.to(1_500);
-    expect(trial.told('group-founded')).toHaveLength(1);
-    const steps = trial.told('membership').filter(({ step }) => step === 'without the zone');
+    expect(trial.notesOf('group-founded')).toHaveLength(1);
+    const steps = trial.notesOf('membership').filter(({ step }) => step === 'without the zone');
     expect(steps.map(({ group }) => group).toSorted()).toEqual([0, 1, 2, 3]);
     expect(checker.open()).not.toContainEqual(expect.objectContaining({ invariant: 'L4' }));
     expect(checker.violations).toEqual([]);

@@ -228,10 +228,10 @@ function answersTruly({ from, message }: Envelope<Reply>, books: Books): Breach 
 /** Which rows are missing and which should not be there, the first of each. */
 function differenceOf(given: readonly unknown[], wanted: readonly unknown[]): string {
   const [have, want] = [given, wanted].map((rows) => rows.map((row) => JSON.stringify(row)));
-  const first = (rows: string[] = [], others: string[] = [], says: string): string[] => {
+  const first = (rows: string[] = [], others: string[] = [], prefix: string): string[] => {
     const [row, ...more] = rows.filter((each) => !others.includes(each));
     if (row === undefined) return [];
-    return [`${says} ${row}${more.length === 0 ? '' : ` and ${more.length} more`}`];
+    return [`${prefix} ${row}${more.length === 0 ? '' : ` and ${more.length} more`}`];
   };
   const all = [...first(want, have, 'it is missing'), ...first(have, want, 'it wrongly includes')];
   return all.length === 0 ? 'its rows are in the wrong order' : all.join('; ');

@@ -57,7 +57,7 @@ function isTrue(says: string, { omits, usesLabel }: Face, subject: Subject): boo
 /** Faces that say something else of a thing than the source. */
 const liars = (subject: Subject): readonly string[] =>
   FACES.filter(({ of }) => of.includes(subject.kind)).flatMap((face) => {
-    const says = face.says(subject);
+    const says = face.textFor(subject);
     return says === null || isTrue(says, face, subject)
       ? []
       : [`${face.name} says “${says}”, and it is ${truthOf(subject).name}`];

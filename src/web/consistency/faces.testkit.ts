@@ -4,7 +4,7 @@ import { whatIsDown } from '../../app/reading/cluster-words.ts';
 import type { ThingKind, ThingRef } from '../../app/store/app-store.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
 import { DEFAULT_LOOK } from '../../graphics/scene/drawing/look.ts';
-import { groupWords, stateWords } from '../../graphics/scene/fleet/fleet-words.ts';
+import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-words.ts';
 import { layoutSimple } from '../../graphics/scene/landing/layout.ts';
 import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import { createSimpleScene } from '../../graphics/scene/landing/simple-scene.ts';
@@ -20,7 +20,7 @@ import { deadOf } from '../landing/share-card.ts';
 import { factsOf } from '../workbench/inspector/facts/facts.ts';
 import { spotName } from '../workbench/stage/spot-names.ts';
 import { clusterRows } from '../workbench/views/cluster-rows.ts';
-import { hostTarget, targetWords, zoneTarget } from '../workbench/views/fleet/targets.ts';
+import { describeLossTarget, hostTarget, zoneTarget } from '../workbench/views/fleet/targets.ts';
 
 /** A thing at a moment. */
 export interface Subject extends ThingRef {
@@ -36,7 +36,7 @@ export interface Face {
   /** True if it shows the condition's own label rather than a paraphrase. */
   readonly usesLabel?: true;
   /** Null where it does not show this very thing. */
-  says(subject: Subject): string | null;
+  textFor(subject: Subject): string | null;
 }
 
 const ROOM = { widthPx: 1_200, heightPx: 860 } as const;
@@ -48,12 +48,12 @@ const textsOf = ({ ground, actors, front }: Scene, isMeant: (item: DisplayItem) 
 
 /** The words of a thing's badge, or the name of its sign where there is no room for words. */
 function badgeIn(scene: Scene, id: string): string {
-  const words = textsOf(scene, (item) => [`${id}.badge`, `${id}.state`].includes(item.id));
+  const text = textsOf(scene, (item) => [`${id}.badge`, `${id}.state`].includes(item.id));
   const signs = scene.actors.flatMap((item) => item.id.split(`${id}.icon-`)[1] ?? []);
-  const told = signs.filter((sign) => sign !== 'power').map((sign) => `(${sign})`);
+  const iconNames = signs.filter((sign) => sign !== 'power').map((sign) => `(${sign})`);
   // What has no power is hatched, and needs no words.
   const isHatched = [...scene.ground, ...scene.actors].some((item) => item.id === `${id}.down`);
-  return words || told.join(' ') || (isHatched ? 'down' : '');
+  return text || iconNames.join(' ') || (isHatched ? 'down' : '');
 }
 
 function stageScene(view: ClusterView): Scene {
@@ -84,13 +84,13 @@ export const FACES: readonly Face[] = [
     of: ['node'],
     omits: 'trifles',
     usesLabel: true,
-    says: ({ id, view }) => badgeIn(simpleScene(view), id),
+    textFor: ({ id, view }) => badgeIn(simpleScene(view), id),
   },
   {
     name: 'simple stage: small plate',
     of: ['node'],
     omits: 'the living',
-    says: ({ id, view }) => {
+    textFor: ({ id, view }) => {
       const { actors } = simpleScene(view, groupWithout(view, id).id);
       return actors.some((item) => item.id === `${id}.down`) ? 'dead' : '';
     },
@@ -100,7 +100,7 @@ export const FACES: readonly Face[] = [
     of: ['instance'],
     omits: 'trifles',
     usesLabel: true,
-    says: ({ id, view }) =>
+    textFor: ({ id, view }) =>
       leadOf(simpleMoment(view), SIMPLE, measure)?.id === id
         ? textsOf(simpleScene(view), (item) => ['writer-name', 'writer-detail'].includes(item.id))
         : null,
@@ -109,17 +109,17 @@ export const FACES: readonly Face[] = [
     name: 'simple stage: sentence',
     of: ['node', 'instance', 'zone', 'group'],
     omits: 'anything',
-    says: ({ kind, id, view }) => {
-      const { says } = sentenceOf({ ...simpleRead(view), done: [], lost: null });
+    textFor: ({ kind, id, view }) => {
+      const { headline } = sentenceOf({ ...simpleRead(view), done: [], lost: null });
       const isMeant = id === 'W' ? /writer|database/i : new RegExp(`\\b${id}\\b`);
-      return kind === 'group' || isMeant.test(says) ? says : '';
+      return kind === 'group' || isMeant.test(headline) ? headline : '';
     },
   },
   {
     name: 'Share: what is dead',
     of: ['node', 'instance'],
     omits: 'the living',
-    says: ({ id, view }) => {
+    textFor: ({ id, view }) => {
       const name = id === 'W' ? /writer/ : new RegExp(`\\b${id}\\b`);
       return name.test(deadOf(view)) ? 'dead' : '';
     },
@@ -129,35 +129,35 @@ export const FACES: readonly Face[] = [
     of: ['node', 'instance', 'zone'],
     omits: 'trifles',
     usesLabel: true,
-    says: ({ id, view }) => badgeIn(stageScene(view), id),
+    textFor: ({ id, view }) => badgeIn(stageScene(view), id),
   },
   {
     name: 'stage: mark of a service',
     of: ['service'],
     omits: 'trifles',
-    says: ({ id, view }) => badgeIn(stageScene(view), id),
+    textFor: ({ id, view }) => badgeIn(stageScene(view), id),
   },
   {
     name: 'stage: badge of a copy, in its node',
     of: ['segment'],
     omits: 'anything',
-    says: ({ id, view }) => badgeIn(stageScene(view), id),
+    textFor: ({ id, view }) => badgeIn(stageScene(view), id),
   },
   {
     name: 'stage: name that is read out',
     of: ['node', 'instance', 'zone', 'segment', 'service'],
     omits: 'trifles',
     usesLabel: true,
-    says: ({ kind, id, view }) => spotName(view, { kind, id }),
+    textFor: ({ kind, id, view }) => spotName(view, { kind, id }),
   },
   {
     name: 'inspector',
     of: ['node', 'instance', 'zone', 'segment', 'group', 'service'],
     omits: 'trifles',
     usesLabel: true,
-    says: ({ kind, id, view }) => {
+    textFor: ({ kind, id, view }) => {
       const facts = factsOf(view, { kind, id });
-      return facts?.stands?.expert ?? facts?.says ?? '';
+      return facts?.stands?.expert ?? facts?.description ?? '';
     },
   },
   {
@@ -165,16 +165,16 @@ export const FACES: readonly Face[] = [
     of: ['node'],
     omits: 'trifles',
     usesLabel: true,
-    says: ({ id, view }) => String(clusterRows(view).find(([name]) => name === id)?.[2]),
+    textFor: ({ id, view }) => String(clusterRows(view).find(([name]) => name === id)?.[2]),
   },
   {
     name: 'Fleet: list of nodes',
     of: ['node', 'zone'],
     omits: 'trifles',
     usesLabel: true,
-    says: ({ kind, id, view }) => {
+    textFor: ({ kind, id, view }) => {
       const fleet = liveFleet(view);
-      return targetWords(
+      return describeLossTarget(
         fleet,
         kind === 'zone' ? zoneTarget(fleet, id as 'A') : hostTarget({ id }),
       ).split(' with')[0]!;
@@ -185,28 +185,28 @@ export const FACES: readonly Face[] = [
     of: ['segment'],
     omits: 'trifles',
     usesLabel: true,
-    says: ({ view }) => {
+    textFor: ({ view }) => {
       const fleet = liveFleet(view);
-      return stateWords(fleet, 0, fleet.copy(0, 0)!);
+      return describeSegmentState(fleet, 0, fleet.copy(0, 0)!);
     },
   },
   {
     name: 'Fleet: group',
     of: ['group'],
     omits: 'trifles',
-    says: ({ id, view }) => groupWords(liveFleet(view), Number(id)),
+    textFor: ({ id, view }) => describeGroup(liveFleet(view), Number(id)),
   },
   {
     name: 'status that is read out: group',
     of: ['group'],
     omits: 'trifles',
-    says: ({ view }) => statusNow(view, { shownUs: 0, state: 'paused', workload: GENTLE }),
+    textFor: ({ view }) => statusNow(view, { shownUs: 0, state: 'paused', workload: GENTLE }),
   },
   {
     name: 'status that is read out',
     of: ['node', 'instance', 'zone'],
     omits: 'the living',
-    says: ({ id, view }) => {
+    textFor: ({ id, view }) => {
       const names = { W: 'the writer', A: 'Availability Zone A' } as Readonly<
         Record<string, string>
       >;

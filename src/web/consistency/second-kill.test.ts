@@ -20,7 +20,7 @@ const WAYS: Readonly<Record<string, () => Promise<Way>>> = {
   },
   'a message to an embedded run': async () => {
     const { app } = await testApp();
-    const unheard = { begun: Promise.resolve(), begin() {}, tellNow() {}, says: () => '' };
+    const unheard = { begun: Promise.resolve(), begin() {}, flush() {}, caption: () => '' };
     const commands = commandsFor(app.player, unheard);
     const asked = { redoscope: MESSAGES_VERSION, type: 'intervene' };
     const doing = (act: Act) => answerTo({ ...asked, act }, commands);

@@ -13,33 +13,33 @@ export type Commands = {
 };
 
 /** Who tells the page around the run what happens in it. */
-interface Teller {
+interface Notifier {
   readonly begun: Promise<void>;
   begin(): void;
-  tellNow(): void;
-  says(): string;
+  flush(): void;
+  caption(): string;
 }
 
 /** What can be asked of a run. Each begins at once, so that they are done in the order in which they come. */
-export function commandsFor(player: RunPlayer, teller: Teller): Commands {
+export function commandsFor(player: RunPlayer, notifier: Notifier): Commands {
   const { seek, play, pause } = commandsOf({ player });
   /** What came of a request is told before its answer. */
-  const told = (): string => {
-    teller.tellNow();
-    return teller.says();
+  const flushAndGetCaption = (): string => {
+    notifier.flush();
+    return notifier.caption();
   };
   return {
-    seek: ({ at }) => seek(at as number).then(told),
-    play: ({ rateUs }) => play(rateUs as number | undefined).then(told),
-    pause: () => pause().then(told),
+    seek: ({ at }) => seek(at as number).then(flushAndGetCaption),
+    play: ({ rateUs }) => play(rateUs as number | undefined).then(flushAndGetCaption),
+    pause: () => pause().then(flushAndGetCaption),
     intervene: async ({ act, at }) => {
       const asked = readIntervention(at === undefined ? act : { act, at }, player.run());
-      const says = await carriedOut(player, must(asked));
-      if (says === runFullMessage()) throw new Error(says);
-      teller.tellNow();
-      return says;
+      const message = await carriedOut(player, must(asked));
+      if (message === runFullMessage()) throw new Error(message);
+      notifier.flush();
+      return message;
     },
-    ready: () => teller.begun.then(() => teller.begin()).then(told),
+    ready: () => notifier.begun.then(() => notifier.begin()).then(flushAndGetCaption),
   };
 }
 

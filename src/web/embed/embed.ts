@@ -17,9 +17,9 @@ import { commandsFor } from './commands.ts';
 import styles from './embed.module.css';
 import { type Embedding, readEmbedding } from './embedding.ts';
 import { inSight, onceInSight } from './in-sight.ts';
-import { embeddedHeader, wordsRoom } from './surrounding.ts';
-import { listen, passKeysOn, tell } from './talk.ts';
-import { EmbedTeller } from './teller.ts';
+import { embedCaptionHeight, embeddedHeader } from './surrounding.ts';
+import { emitEmbedEvent, listen, passKeysOn } from './talk.ts';
+import { EmbedNotifier } from './teller.ts';
 
 interface Read {
   readonly link: LinkContent;
@@ -52,7 +52,7 @@ function play(
     ...ALONE,
     reducedMotion,
     guided: () => !waitsForSomebody(playing.player.view()),
-    say: actDone,
+    describeAct: actDone,
   });
   const { player } = playing;
   const rate = ui['rate'];
@@ -77,7 +77,7 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
   const select = ({ kind, id }: ThingRef): void => {
     if (selected === `${kind} ${id}`) return;
     selected = `${kind} ${id}`;
-    tell('select', { kind, id });
+    emitEmbedEvent('select', { kind, id });
   };
   const header = embeddedHeader(problems, linkHere);
   const stage = new SimpleStage(document.body, playing, {
@@ -98,16 +98,19 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
     });
   stage.root.classList.add(styles['embedded'] ?? '');
   stage.root.dataset['show'] = embedding.show;
-  stage.makeRoom(wordsRoom(embedding.show));
+  stage.makeRoom(embedCaptionHeight(embedding.show));
   stage.show(true);
   new LongWay(player).show(true);
   explainTerms(player, { appUrl: browserAddress.base(), opensNewTab: true });
-  const teller = new EmbedTeller(player, () => stage.says, problems);
+  const notifier = new EmbedNotifier(player, () => stage.says, problems);
   // A press may change the sentence and leave the run where it is.
-  new MutationObserver(() => teller.changed()).observe(stage.root.querySelector('#says') as Node, {
-    childList: true,
-  });
-  listen(commandsFor(player, teller));
+  new MutationObserver(() => notifier.changed()).observe(
+    stage.root.querySelector('#says') as Node,
+    {
+      childList: true,
+    },
+  );
+  listen(commandsFor(player, notifier));
   if (link.run.scenario.config.engine !== ENGINE_VERSION)
     void import('./older-engine.ts').then(({ watchOlderEngine }) =>
       watchOlderEngine(playing, header),
@@ -121,7 +124,7 @@ function showProblem(problem: string, { problems, run }: Embedding): void {
   header.classList.add(styles['alone'] ?? '');
   document.body.append(header);
   listen(problem);
-  tell('ready', { problems: [problem, ...problems] });
+  emitEmbedEvent('ready', { problems: [problem, ...problems] });
 }
 
 function wear(theme: unknown): void {

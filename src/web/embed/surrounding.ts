@@ -1,6 +1,6 @@
 import { element, svg } from '../../graphics/host/dom.ts';
 import { layoutSimple, type SimpleLayout } from '../../graphics/scene/landing/layout.ts';
-import type { WordsRoom } from '../landing/simple-stage.ts';
+import type { ExtraCaptionHeight } from '../landing/simple-stage.ts';
 import styles from './embed.module.css';
 import type { ShownParts } from './embedding.ts';
 
@@ -12,27 +12,27 @@ const BELOW_PX = {
 } as const;
 
 /** A page leaves words a share of its height. Here they get what they need, and the picture has the rest. */
-export const wordsRoom =
-  (show: ShownParts): WordsRoom =>
+export const embedCaptionHeight =
+  (show: ShownParts): ExtraCaptionHeight =>
   (widthPx, heightPx) => {
-    const laidOut = (wordsPx: number): SimpleLayout => layoutSimple(widthPx, heightPx, wordsPx);
+    const laidOut = (captionPx: number): SimpleLayout => layoutSimple(widthPx, heightPx, captionPx);
     const { narrow, short } = laidOut(0);
     const wantedY = heightPx - BELOW_PX[narrow ? 'narrow' : short ? 'short' : 'usual'][show];
-    let wordsPx = 0;
+    let captionPx = 0;
     // Where the sentence stands follows the room, but on a small phone not as on a large one.
     for (let i = 0; i < 2; i++) {
-      const { sentenceY } = laidOut(wordsPx);
-      wordsPx += (sentenceY - wantedY) / (sentenceY - laidOut(wordsPx + 1).sentenceY);
+      const { sentenceY } = laidOut(captionPx);
+      captionPx += (sentenceY - wantedY) / (sentenceY - laidOut(captionPx + 1).sentenceY);
     }
-    return wordsPx;
+    return captionPx;
   };
 
 const ARROW = 'M9 5H5v14h14v-4M13 4h7v7M20 4l-9 9';
 
 /** The one way from here to the whole page. `link`: asked for anew whenever somebody turns to it. */
 export function wayOut(link: () => string): HTMLElement {
-  const words = element('span', undefined, 'Open in Redoscope');
-  const out = element('a', styles['out'], words, svg('0 0 24 24', ARROW));
+  const label = element('span', undefined, 'Open in Redoscope');
+  const out = element('a', styles['out'], label, svg('0 0 24 24', ARROW));
   const turnedTo = (): void => {
     out.href = link();
   };

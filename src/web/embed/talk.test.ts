@@ -6,7 +6,7 @@ import { actDone } from '../../scenario/acts/acts.ts';
 import { FIRST_MOMENT, firstRun } from '../../scenario/first-run.ts';
 import { commandsFor } from './commands.ts';
 import { listen } from './talk.ts';
-import { EmbedTeller } from './teller.ts';
+import { EmbedNotifier } from './teller.ts';
 
 type Message = { readonly [field: string]: unknown };
 
@@ -25,11 +25,11 @@ async function host() {
   });
   vi.spyOn(performance, 'now').mockReturnValue(1_000);
   const frames = new HandFrames();
-  const { player } = beginPlaying(frames, firstRun(), { ...ALONE, say: actDone });
+  const { player } = beginPlaying(frames, firstRun(), { ...ALONE, describeAct: actDone });
   player.seek(FIRST_MOMENT);
   const says = (): string =>
     `${player.view().hosts.filter(({ state }) => state === 'down').length} down`;
-  const teller = new EmbedTeller(player, says, []);
+  const teller = new EmbedNotifier(player, says, []);
   listen(commandsFor(player, teller));
   await teller.begun;
   const first = heard.splice(0);

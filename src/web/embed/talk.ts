@@ -14,8 +14,8 @@ function toParent(message: object): void {
   );
 }
 
-export const tell = <T extends keyof EmbedNews>(type: T, told: EmbedNews[T]): void =>
-  toParent({ type, ...told });
+export const emitEmbedEvent = <T extends keyof EmbedNews>(type: T, payload: EmbedNews[T]): void =>
+  toParent({ type, ...payload });
 
 /** Does what the page around this one asks for, and nobody else. `commands`: or why there are none. */
 export function listen(commands: Commands | string): void {
@@ -41,6 +41,6 @@ export function passKeysOn(): void {
     const isPressed = key === ' ' && target instanceof HTMLButtonElement;
     const isUsed = event.defaultPrevented || isSlid || isPressed || altKey || ctrlKey || metaKey;
     if (parent !== window && !isUsed && TURNING.test(key))
-      tell('key', { key, code, keyCode, shiftKey });
+      emitEmbedEvent('key', { key, code, keyCode, shiftKey });
   });
 }

@@ -6,31 +6,31 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import { actDone } from '../../scenario/acts/acts.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { EmbedNews } from './messages.ts';
-import { tell } from './talk.ts';
+import { emitEmbedEvent } from './talk.ts';
 
 /** While time runs, that is as fast as anybody reads. */
 const APART_MS = 100;
 
 /** Tells what happens in a run, once it stands where its address says. */
-export class EmbedTeller {
+export class EmbedNotifier {
   /** Comes true when `ready` has been told. */
   readonly begun: Promise<void>;
   /** The sentence about the moment. */
-  readonly says: () => string;
+  readonly caption: () => string;
   readonly #player: RunPlayer;
   readonly #lifecycles: LifecycleTracker;
   readonly #problems: readonly string[];
   #acts: readonly Intervention[];
-  #told = { at: '', step: '' };
-  #toldMs = 0;
-  #toldPlaying = false;
+  #lastSent = { at: '', step: '' };
+  #lastSentMs = 0;
+  #lastSentPlaying = false;
   #hasBegun = false;
   #isDue = false;
 
   constructor(player: RunPlayer, says: () => string, problems: readonly string[]) {
     this.#player = player;
     this.#lifecycles = new LifecycleTracker(player);
-    this.says = says;
+    this.caption = says;
     this.#problems = problems;
     this.#acts = player.run().interventions;
     player.subscribe(() => this.changed());
@@ -40,9 +40,9 @@ export class EmbedTeller {
   /** Tells all that there is to know, as to somebody who has heard nothing yet. */
   begin(): void {
     this.#hasBegun = true;
-    this.#told = { at: '', step: '' };
-    tell('ready', { problems: this.#problems });
-    this.tellNow();
+    this.#lastSent = { at: '', step: '' };
+    emitEmbedEvent('ready', { problems: this.#problems });
+    this.flush();
   }
 
   /** The run has moved, or its sentence is another. One press may do several things: what came of them is told. */
@@ -51,55 +51,55 @@ export class EmbedTeller {
     this.#isDue = true;
     void nextTask().then(() => {
       this.#isDue = false;
-      this.tellNow();
+      this.flush();
     });
   }
 
-  tellNow(): void {
+  flush(): void {
     if (!this.#hasBegun) return;
-    this.#tellActs();
-    this.#tellAt();
+    this.#emitActChanges();
+    this.#emitPosition();
     // What a long way passes is no step of anybody's.
     if (this.#player.state() === 'seeking') return;
     const { write, page } = this.#lifecycles.now();
-    this.#tellNew('step', {
-      says: this.says(),
+    this.#emitIfChanged('step', {
+      says: this.caption(),
       write: WRITE_STAGES[(write?.passed.length ?? 0) - 1] ?? null,
       page: PAGE_READ_STAGES[(page?.passed.length ?? 0) - 1] ?? null,
     });
   }
 
-  #tellAt(): void {
+  #emitPosition(): void {
     const player = this.#player;
     const playing = player.plays();
     const nowMs = performance.now();
     // Out of sight no frame follows that would tell of a change later.
-    const isSame = playing === this.#toldPlaying && this.#told.at !== '';
-    if (isSame && player.state() !== 'paused' && nowMs - this.#toldMs < APART_MS) return;
-    this.#toldMs = nowMs;
-    this.#toldPlaying = playing;
-    this.#tellNew('at', { ...player.position(), playing });
+    const isSame = playing === this.#lastSentPlaying && this.#lastSent.at !== '';
+    if (isSame && player.state() !== 'paused' && nowMs - this.#lastSentMs < APART_MS) return;
+    this.#lastSentMs = nowMs;
+    this.#lastSentPlaying = playing;
+    this.#emitIfChanged('at', { ...player.position(), playing });
   }
 
-  #tellNew<T extends 'at' | 'step'>(type: T, told: EmbedNews[T]): void {
-    const text = JSON.stringify(told);
-    if (this.#told[type] === text) return;
-    this.#told[type] = text;
-    tell(type, told);
+  #emitIfChanged<T extends 'at' | 'step'>(type: T, payload: EmbedNews[T]): void {
+    const text = JSON.stringify(payload);
+    if (this.#lastSent[type] === text) return;
+    this.#lastSent[type] = text;
+    emitEmbedEvent(type, payload);
   }
 
-  #tellActs(): void {
+  #emitActChanges(): void {
     const before = this.#acts;
     const now = this.#player.run().interventions;
     if (now === before) return;
     this.#acts = now;
     const [gone, come] = [new Set(before), new Set(now)];
-    for (const each of before) if (!come.has(each)) this.#tellAct(each, true);
-    for (const each of now) if (!gone.has(each)) this.#tellAct(each, false);
+    for (const each of before) if (!come.has(each)) this.#emitAct(each, true);
+    for (const each of now) if (!gone.has(each)) this.#emitAct(each, false);
   }
 
-  #tellAct({ at, act }: Intervention, undone: boolean): void {
+  #emitAct({ at, act }: Intervention, undone: boolean): void {
     const says = actDone(act, at.timeUs, this.#player.writerAt(at));
-    tell('act', { at, act, says, undone });
+    emitEmbedEvent('act', { at, act, says, undone });
   }
 }

@@ -185,11 +185,11 @@ it('draws what the caption says, in every state of the first screen', () => {
   for (const seed of SEEDS)
     for (const [script, config] of scriptsFor(seed))
       for (const read of momentsOf(seed, script, config)) {
-        const { state, says, detail } = sentenceOf(read);
+        const { state, headline, detail } = sentenceOf(read);
         const picture = pictureOf(read);
         reached.add(state);
-        expect(picture.acks, says).toBeLessThanOrEqual(picture.up);
-        CHECKS[state](picture, `${says} ${detail}`);
+        expect(picture.acks, headline).toBeLessThanOrEqual(picture.up);
+        CHECKS[state](picture, `${headline} ${detail}`);
       }
   expect([...reached].sort()).toEqual(Object.keys(CHECKS).sort());
 });
@@ -263,7 +263,7 @@ it('draws what the caption says, at every step of a write and of the read that f
       const name = names[count - 1] ?? '';
       const caption = steps.stepCaption(read);
       reached.add(name);
-      STEP_CHECKS[name]?.(pictureOf(read, steps), `${caption?.says} ${caption?.detail}`);
+      STEP_CHECKS[name]?.(pictureOf(read, steps), `${caption?.headline} ${caption?.detail}`);
     }
   }
   expect([...reached].sort()).toEqual(Object.keys(STEP_CHECKS).sort());

@@ -32,8 +32,8 @@ function told(player: RunPlayer): string {
   const reader = new LifecycleTracker(player);
   const read = readMoment(player.view(), reader.now(), null, { page: null, asked: null });
   const done = player.run().interventions;
-  const { says, detail } = sentenceOf({ ...read, done, lost: reader.lost() });
-  return `${says} ${detail}`;
+  const { headline, detail } = sentenceOf({ ...read, done, lost: reader.lost() });
+  return `${headline} ${detail}`;
 }
 
 /** Notes of what happens until then. */

@@ -9,7 +9,7 @@ import styles from './simple.module.css';
 type Rule = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
 
 /** How many copies have to answer for a change, of how many there are. */
-const RULES: readonly (readonly [words: string, rule: Rule])[] = [
+const RULES: readonly (readonly [label: string, rule: Rule])[] = [
   ['4 of 6 (Aurora)', { quorumModel: '4/6', mutations: [] }],
   ['3 of 6', { quorumModel: '4/6', mutations: ['three-writes'] }],
   ['6 of 6', { quorumModel: '6/6', mutations: [] }],
@@ -35,7 +35,7 @@ export class Dial {
   constructor(player: RunPlayer) {
     this.#player = player;
     this.root.ariaLabel = 'Write quorum';
-    this.root.append(...RULES.map(([words], k) => new Option(words, String(k))));
+    this.root.append(...RULES.map(([label], k) => new Option(label, String(k))));
     this.root.addEventListener('change', () => this.#turn(Number(this.root.value)));
   }
 

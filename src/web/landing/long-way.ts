@@ -1,4 +1,9 @@
-import { SAID_AFTER_MS, STOP_WAY, waySaid, wayWords } from '../../app/reading/way-words.ts';
+import {
+  SEEK_ANNOUNCE_DELAY_MS,
+  STOP_WAY,
+  seekAnnouncement,
+  seekProgressText,
+} from '../../app/reading/way-words.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { button, element } from '../../graphics/host/dom.ts';
 import styles from './long-way.module.css';
@@ -7,12 +12,12 @@ import simple from './simple.module.css';
 /** A long way through a run, over any stage but the workbench: how far it has come, and a way to end it where it is. */
 export class LongWay {
   readonly #player: RunPlayer;
-  readonly #words = element('span', undefined);
+  readonly #label = element('span', undefined);
   readonly #bar = element('progress', undefined);
   readonly #part = element('span', styles['part']);
   readonly #root: HTMLElement;
   /** There from the beginning: screen readers do not listen to what comes with its words in it. */
-  readonly #said = element('p', 'visually-hidden');
+  readonly #liveRegion = element('p', 'visually-hidden');
   #saying = 0;
   #isWanted = false;
 
@@ -20,11 +25,11 @@ export class LongWay {
   constructor(player: RunPlayer) {
     this.#player = player;
     const stop = button(`${simple['button']} ${simple['line']}`, () => player.pause(), STOP_WAY);
-    const label = element('label', undefined, this.#words, this.#bar);
+    const label = element('label', undefined, this.#label, this.#bar);
     this.#root = element('section', styles['way'], label, this.#part, stop);
     this.#root.ariaLabel = 'Seek progress';
-    this.#said.ariaLive = 'polite';
-    document.body.append(this.#said);
+    this.#liveRegion.ariaLive = 'polite';
+    document.body.append(this.#liveRegion);
     player.subscribe(() => this.#follow());
   }
 
@@ -41,7 +46,7 @@ export class LongWay {
       return;
     }
     const isKnown = seeking.toUs !== null;
-    this.#words.textContent = wayWords(seeking);
+    this.#label.textContent = seekProgressText(seeking);
     this.#part.textContent = isKnown ? `${Math.floor(100 * seeking.part)}%` : '';
     if (isKnown) this.#bar.value = seeking.part;
     else this.#bar.removeAttribute('value');
@@ -52,13 +57,13 @@ export class LongWay {
     // First in the page, so that one press of Tab finds its button.
     document.body.prepend(this.#root);
     this.#saying = window.setTimeout(() => {
-      this.#said.textContent = waySaid(this.#words.textContent);
-    }, SAID_AFTER_MS);
+      this.#liveRegion.textContent = seekAnnouncement(this.#label.textContent);
+    }, SEEK_ANNOUNCE_DELAY_MS);
   }
 
   #end(): void {
     clearTimeout(this.#saying);
-    this.#said.textContent = '';
+    this.#liveRegion.textContent = '';
     if (this.#root.contains(document.activeElement)) document.getElementById('playback')?.focus();
     this.#root.remove();
   }

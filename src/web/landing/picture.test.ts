@@ -123,7 +123,7 @@ it('whoever asks for a page is in the picture, by the name in the sentence', () 
   player.seek({ timeUs: millis(13), n: 0 });
   const { read, text } = pictureOf(player, [1_280, 720], true);
   expect([text('writer-name'), text('writer-detail')]).toEqual(['R1', 'read replica']);
-  expect(stepCaption(read)?.says).toContain('R1');
+  expect(stepCaption(read)?.headline).toContain('R1');
 });
 
 describe('the number in the middle', () => {

@@ -13,7 +13,7 @@ export type SimpleSpot = Spot | Origin;
 /** Makes pictures of the simple stage. `steps`: what only those need who go step by step, while somebody does. */
 export function createSimplePicture(measure: Measure) {
   const { frame } = createSimpleScene(measure);
-  let made: Pick<Picture<SimpleSpot>, 'spots' | 'says'> = { spots: [] };
+  let made: Pick<Picture<SimpleSpot>, 'spots' | 'description'> = { spots: [] };
   return (
     moment: SimpleMoment,
     layout: SimpleLayout,
@@ -23,9 +23,9 @@ export function createSimplePicture(measure: Measure) {
     const drawn = frame(moment, layout, look, steps?.drawPage);
     if (drawn.dirty.actors) {
       const hosts = hostsInSlots(moment);
-      const told = steps?.origins(moment, layout) ?? [];
-      const spots = [...machines(moment, hosts, layout, measure), ...told];
-      made = { spots, says: described(moment, hosts) };
+      const originHits = steps?.origins(moment, layout) ?? [];
+      const spots = [...machines(moment, hosts, layout, measure), ...originHits];
+      made = { spots, description: described(moment, hosts) };
     }
     return { ...drawn, ...made };
   };

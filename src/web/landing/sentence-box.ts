@@ -10,7 +10,7 @@ export type CaptionLink = readonly [label: string, follow: () => void];
 /** The headline and the line under it. Each part is replaced only when its text changes, so it keeps the focus. */
 export class SentenceBox {
   readonly root = element('section', styles['words']);
-  readonly #says = element('h2', styles['says']);
+  readonly #headline = element('h2', styles['says']);
   readonly #detail = element('span', undefined);
   readonly #prompt = element('span', undefined);
   readonly #link = button(styles['link'], () => this.#follow?.());
@@ -18,21 +18,21 @@ export class SentenceBox {
   #shown = '';
 
   constructor() {
-    this.#says.ariaLive = 'polite';
-    this.#says.id = 'says';
-    this.#says.tabIndex = -1;
+    this.#headline.ariaLive = 'polite';
+    this.#headline.id = 'says';
+    this.#headline.tabIndex = -1;
     const action = element('span', styles['prompt'], this.#prompt, ' ', this.#link);
-    this.root.append(this.#says, element('p', styles['act'], this.#detail, ' ', action));
+    this.root.append(this.#headline, element('p', styles['act'], this.#detail, ' ', action));
   }
 
   get says(): string {
-    return this.#says.textContent;
+    return this.#headline.textContent;
   }
 
-  show({ says, detail, prompt = '' }: Caption, link: CaptionLink | null): void {
+  show({ headline, detail, prompt = '' }: Caption, link: CaptionLink | null): void {
     const [label = '', follow] = link ?? [];
     this.#follow = follow;
-    const key = [says, detail, prompt, label].join('|');
+    const key = [headline, detail, prompt, label].join('|');
     if (key === this.#shown) return;
     this.#shown = key;
     const focused = this.root.querySelector(':focus');
@@ -40,11 +40,11 @@ export class SentenceBox {
     const put = (line: HTMLElement, text: string, parts = withTerms(text, seen)): void => {
       if (line.textContent !== text) line.replaceChildren(...parts);
     };
-    put(this.#says, says);
+    put(this.#headline, headline);
     put(this.#detail, detail);
     put(this.#prompt, prompt, prompt ? [iconSvg('power'), prompt] : []);
     put(this.#link, label, [label]);
     this.#link.hidden = link === null;
-    if (focused?.matches('[hidden]') || focused?.isConnected === false) this.#says.focus();
+    if (focused?.matches('[hidden]') || focused?.isConnected === false) this.#headline.focus();
   }
 }

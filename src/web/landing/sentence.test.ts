@@ -62,7 +62,7 @@ function opened(acts: readonly Done[], rule: Rule = {}) {
       const standing = standingOf(view, group, write);
       const done = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
       const lost = lostCommit(events.toReversed());
-      return sentenceOf({ view, group, standing, done, lost }).says;
+      return sentenceOf({ view, group, standing, done, lost }).headline;
     },
   };
 }

@@ -19,7 +19,7 @@ import { silences } from './marks.ts';
 
 /** A headline and the line under it. */
 export interface Caption {
-  readonly says: string;
+  readonly headline: string;
   readonly detail: string;
   /** What to kill, restart or reconnect next; shown after a power icon. */
   readonly prompt?: string;
@@ -73,7 +73,7 @@ const sentence = (
   prompt = '',
 ): StageSentence => ({
   state,
-  says: capitalize(says),
+  headline: capitalize(says),
   detail: capitalize(detail),
   prompt,
 });

@@ -93,8 +93,8 @@ export class ShareCard {
     address.toggleAttribute('data-short', isQuestion);
     address.setAttribute('aria-label', 'Link');
     address.addEventListener('focus', () => address.select());
-    const choices = CHOICES.map(([tab, words]) =>
-      button(styles['link'], () => this.#choose(() => this.#sharing.share(tab)), words),
+    const choices = CHOICES.map(([tab, label]) =>
+      button(styles['link'], () => this.#choose(() => this.#sharing.share(tab)), label),
     );
     const closeClass = `${styles['button']} ${styles['line']} ${styles['close']}`;
     this.root.replaceChildren(

@@ -51,7 +51,7 @@ const STORY_SHARE = 0.2;
 const TOUCH = matchMedia('(hover: none)');
 
 /** How much more room than for a sentence words need in a picture of this size. */
-export type WordsRoom = (widthPx: number, heightPx: number) => number;
+export type ExtraCaptionHeight = (widthPx: number, heightPx: number) => number;
 
 /** The quorum is the stage: six copies, one sentence, one act. Knows no React. */
 export class SimpleStage {
@@ -60,7 +60,7 @@ export class SimpleStage {
   readonly #playing: Playing;
   readonly #host: PictureHost<SimpleSpot>;
   readonly #picture;
-  readonly #words = new SentenceBox();
+  readonly #captionBox = new SentenceBox();
   readonly #bar: TimeBar;
   readonly #dial: Dial;
   /** Where whoever has the story puts it. */
@@ -79,7 +79,7 @@ export class SimpleStage {
   /** Somebody has seen how many copies may die. */
   #isAnswered = false;
   #isShown = false;
-  #wordsPx: WordsRoom = () => 0;
+  #extraCaptionPx: ExtraCaptionHeight = () => 0;
   #layout: SimpleLayout;
 
   /** There but empty: what it shows is painted when it is told to show itself. */
@@ -116,7 +116,7 @@ export class SimpleStage {
       openMenu,
     });
     this.#host.drawing.after(this.#fade);
-    stage.append(this.#dial.root, this.#story, this.#words.root);
+    stage.append(this.#dial.root, this.#story, this.#captionBox.root);
     this.#picture = createSimplePicture(this.#host.room.measure);
     this.#layout = this.#laidOut();
     player.subscribe(() => this.paint());
@@ -126,7 +126,7 @@ export class SimpleStage {
   wear({ reads, presents, group }: StageLook): void {
     this.root.toggleAttribute('data-presenting', presents);
     if (reads === this.#story.hidden) {
-      this.#words.root.hidden = reads;
+      this.#captionBox.root.hidden = reads;
       this.#story.hidden = !reads;
       this.root.toggleAttribute('data-reading', reads);
       this.makeRoom((_, heightPx) => (reads ? STORY_SHARE * heightPx : 0));
@@ -137,8 +137,8 @@ export class SimpleStage {
   }
 
   /** Leaves words more room than a sentence needs, or less. */
-  makeRoom(wordsPx: WordsRoom): void {
-    this.#wordsPx = wordsPx;
+  makeRoom(extraCaptionPx: ExtraCaptionHeight): void {
+    this.#extraCaptionPx = extraCaptionPx;
     this.#arrange();
   }
 
@@ -157,7 +157,7 @@ export class SimpleStage {
 
   #laidOut(): SimpleLayout {
     const { widthPx, heightPx } = this.#host.room;
-    return layoutSimple(widthPx, heightPx, this.#wordsPx(widthPx, heightPx));
+    return layoutSimple(widthPx, heightPx, this.#extraCaptionPx(widthPx, heightPx));
   }
 
   /** Puts what lies upon the picture to where the picture has its places. */
@@ -166,7 +166,7 @@ export class SimpleStage {
     const { narrow, short, sentenceY, heightPx } = this.#layout;
     this.root.toggleAttribute('data-narrow', narrow);
     this.root.toggleAttribute('data-short', short);
-    this.#words.root.style.insetBlockStart = `${sentenceY}px`;
+    this.#captionBox.root.style.insetBlockStart = `${sentenceY}px`;
     this.#story.style.insetBlockStart = `${sentenceY}px`;
     this.#fade.style.blockSize = `${heightPx - sentenceY + 20}px`;
     this.#refresh();
@@ -192,7 +192,7 @@ export class SimpleStage {
     this.#dial.show(this.#layout);
     if (this.#marks.refresh()) this.#bar.mark(this.#marks.acts, this.#marks.commits);
     this.#bar.showSteps(this.#stepping()?.stepState(this.#read, this.#layout.narrow));
-    this.#say(this.#read);
+    this.#renderCaption(this.#read);
     return this.#read;
   }
 
@@ -201,25 +201,28 @@ export class SimpleStage {
     return this.#steps && this.#steps.walk.mode !== 'play' ? this.#steps : undefined;
   }
 
-  #say(read: Read): void {
+  #renderCaption(read: Read): void {
     const { player } = this.#playing;
     const { standing } = read;
     const step = this.#stepping()?.stepCaption(read);
     if (this.#fault) {
       const detail = faultSentence(this.#fault);
-      this.#words.show({ says: 'The simulation has stopped.', detail }, null);
+      this.#captionBox.show({ headline: 'The simulation has stopped.', detail }, null);
     } else if (this.#asked) {
-      this.#words.show({ says: this.#asked.says, detail: this.#asked.statement }, null);
+      this.#captionBox.show(
+        { headline: this.#asked.headline, detail: this.#asked.statement },
+        null,
+      );
     } else if (step) {
       const open = step.isLast ? this.#openQuestions : null;
-      this.#words.show(step, open && ['Continue with the questions', open]);
+      this.#captionBox.show(step, open && ['Continue with the questions', open]);
     } else {
       const now = player.position();
       const done = interventionsUpTo(player.run(), now);
       const canUndo = standing.left < standing.copies && player.canUndo();
       const undo: CaptionLink | null = canUndo ? ['Undo', () => this.#undo()] : null;
       const lost = this.#reader.lost();
-      this.#words.show(sentenceOf({ ...read, done, lost, touch: TOUCH.matches }), undo);
+      this.#captionBox.show(sentenceOf({ ...read, done, lost, touch: TOUCH.matches }), undo);
     }
   }
 
@@ -299,7 +302,7 @@ export class SimpleStage {
 
   /** The sentence about this moment. */
   get says(): string {
-    return this.#words.says;
+    return this.#captionBox.says;
   }
 
   /** The picture of this moment, for whoever takes it elsewhere. */

@@ -11,11 +11,11 @@ export interface FirstStage {
   readonly stage: SimpleStage;
 }
 
-/** Opens the first run at the moment that is shown first; `say`: the words for what is done in it. */
-export function playFirst(reducedMotion: () => boolean, say = ALONE.say): Playing {
+/** Opens the first run at the moment that is shown first; `describeAct`: the words for what is done in it. */
+export function playFirst(reducedMotion: () => boolean, describeAct = ALONE.describeAct): Playing {
   const playing: Playing = beginPlaying(browserFrames, firstRun(), {
     ...ALONE,
-    say,
+    describeAct,
     reducedMotion,
     guided: () => !waitsForSomebody(playing.player.view()),
   });

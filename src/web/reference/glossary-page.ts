@@ -10,11 +10,11 @@ const ENTRIES: readonly (GlossaryEntry & { readonly anchor: string })[] = Object
 
 type Entry = (typeof ENTRIES)[number];
 
-function entryHtml({ anchor, term, acronym, says, source, showMe }: Entry): string {
+function entryHtml({ anchor, term, acronym, definition, source, showMe }: Entry): string {
   const short = acronym ? ` <abbr>(${escaped(acronym)})</abbr>` : '';
   return `<div id="${anchor}">
 <dt>${escaped(term)}${short}</dt>
-<dd>${escaped(says)}</dd>
+<dd>${escaped(definition)}</dd>
 <dd class="source"><a class="run" href="./${showMe}" aria-label="Show me: ${escaped(term)}">Show me</a> <span>Source: ${sourceLink(source)}</span></dd>
 </div>`;
 }

@@ -1,14 +1,14 @@
 import { escaped } from '../../graphics/render/escaped.ts';
 import { CORRECTIONS, type Correction } from '../../lessons/articles/corrections.ts';
-import { OUTCOME_WORDS } from '../../lessons/articles/verdict.ts';
+import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 
 /** The list of common misconceptions. `hrefOf` gives the address of the step that shows each one. */
 export function misconceptionList(hrefOf: (correction: Correction) => string): string {
   const items = CORRECTIONS.map((correction) => {
-    const { id, read, verdict, says, source } = correction;
+    const { id, read, verdict, correction: says, source } = correction;
     return `<li id="read-${id}" data-verdict="${verdict}">
 <p class="said">“${escaped(read)}”</p>
-<p><strong>${OUTCOME_WORDS[verdict]}.</strong> ${escaped(says)}</p>
+<p><strong>${VERDICT_LABELS[verdict]}.</strong> ${escaped(says)}</p>
 <p class="source"><a class="run" href="${hrefOf(correction)}" aria-label="Show me: misconception ${id}">Show me</a> <span>Source: ${escaped(source)}</span></p>
 </li>`;
   });

@@ -1,5 +1,5 @@
 import { escaped } from '../../graphics/render/escaped.ts';
-import { CORRECTIONS_SAY, LIST_TITLES } from '../../lessons/contents.ts';
+import { LIST_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/contents.ts';
 import { SYSTEM_COMPARISONS, type SystemComparison } from '../../lessons/papers/comparisons.ts';
 import { type GuideRow, PAPER_GUIDE } from '../../lessons/papers/guide.ts';
 import { PAPERS, type PaperYear } from '../../lessons/papers/papers.ts';
@@ -57,7 +57,7 @@ ${paperHtml(2018)}
 </div>
 <section id="misconceptions" aria-labelledby="misconceptions-title">
 <h2 id="misconceptions-title">${LIST_TITLES.read}</h2>
-<p class="subtitle">${CORRECTIONS_SAY}</p>
+<p class="subtitle">${MISCONCEPTIONS_INTRO}</p>
 ${misconceptionList(({ shownIn }) => `./#ch=${shownIn}`)}
 </section>
 <section id="other-systems" aria-labelledby="other-systems-title">

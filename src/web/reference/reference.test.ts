@@ -44,8 +44,8 @@ it('shows each row of the guide with a link to its run', () => {
 });
 
 it('shows each misconception and each comparison with its sources', () => {
-  for (const { id, read, says, source, shownIn } of CORRECTIONS)
-    expectEntry(papers, `read-${id}`, [read, says, source, `./#ch=${shownIn}`]);
+  for (const { id, read, correction, source, shownIn } of CORRECTIONS)
+    expectEntry(papers, `read-${id}`, [read, correction, source, `./#ch=${shownIn}`]);
   for (const { id, title, text, sources } of SYSTEM_COMPARISONS)
     expectEntry(papers, id, [title, text, ...sources.map(({ url }) => url)]);
 });
@@ -58,7 +58,7 @@ it('links terms in the guide to their glossary entries', () => {
 
 it('shows each glossary entry at its anchor, with its source and its run', () => {
   for (const key of Object.keys(GLOSSARY).filter(isTerm)) {
-    const { term, says, source, showMe } = GLOSSARY[key];
-    expectEntry(glossary, anchorOf(key), [term, says, source.label, `./${showMe}`]);
+    const { term, definition, source, showMe } = GLOSSARY[key];
+    expectEntry(glossary, anchorOf(key), [term, definition, source.label, `./${showMe}`]);
   }
 });

@@ -9,7 +9,7 @@ export function termLinker(): (text: string) => string {
     splitAtTerms(whole, seen)
       .map(({ text, term }) =>
         term
-          ? `<a class="term" href="./glossary.html#${anchorOf(term)}" title="${escaped(GLOSSARY[term].says)}">${escaped(text)}</a>`
+          ? `<a class="term" href="./glossary.html#${anchorOf(term)}" title="${escaped(GLOSSARY[term].definition)}">${escaped(text)}</a>`
           : escaped(text),
       )
       .join('');

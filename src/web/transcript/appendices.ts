@@ -1,4 +1,4 @@
-import { CORRECTIONS_SAY } from '../../lessons/contents.ts';
+import { MISCONCEPTIONS_INTRO } from '../../lessons/contents.ts';
 import { glossaryList } from '../reference/glossary-page.ts';
 import { misconceptionList } from '../reference/misconceptions.ts';
 import { listSection } from './section.ts';
@@ -11,7 +11,7 @@ const guidePointer = (): string =>
 <p>The <a href="./papers.html">guide to the papers</a> lists the sections, figures and tables of the two Aurora papers, each with a link to its run. It also compares Aurora with Raft, Spanner, Socrates, Neon and Aurora DSQL.</p>`;
 
 const misconceptions = (): string =>
-  `<p>${CORRECTIONS_SAY}</p>\n${misconceptionList(({ shownIn }) => `#${shownIn.replace('.', '-')}`)}`;
+  `<p>${MISCONCEPTIONS_INTRO}</p>\n${misconceptionList(({ shownIn }) => `#${shownIn.replace('.', '-')}`)}`;
 
 /** The sections that follow the chapters. */
 export const appendices = (): readonly string[] => [

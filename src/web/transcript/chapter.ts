@@ -2,7 +2,7 @@ import { VIEWS } from '../../app/store/views.ts';
 import { escaped } from '../../graphics/render/escaped.ts';
 import type { Shared } from '../../graphics/render/svg-painter.ts';
 import { CORRECTIONS, type Correction } from '../../lessons/articles/corrections.ts';
-import { OUTCOME_WORDS } from '../../lessons/articles/verdict.ts';
+import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 import { numberOf } from '../../lessons/chapters/chapter-number.ts';
 import { figuresOf } from '../../lessons/steps/figures.ts';
 import { printPlace } from '../../lessons/steps/place.ts';
@@ -45,7 +45,7 @@ function stepHtml({ id }: Chapter, one: RecordedStep, paint: Paint): string {
   const shown = CORRECTIONS.filter(({ shownIn }) => shownIn === place);
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
 <h3 id="${anchor}-title">${escaped(step.title)}</h3>
-<p>${prose(step.say)}</p>
+<p>${prose(step.intro)}</p>
 ${step.predict ? guess(step.predict) : ''}
 <p class="deed"><span>Action</span> ${prose(step.action.label)}.</p>
 <p class="out">${prose(step.out, figuresOf(step, watch))}</p>
@@ -55,10 +55,10 @@ ${corrections(shown)}
 }
 
 function guess({ asks, choices }: Prediction): string {
-  const options = choices.map(({ says }) => `<li>${prose(says)}</li>`).join('');
+  const options = choices.map(({ text }) => `<li>${prose(text)}</li>`).join('');
   const answers = choices.map(
-    ({ says, feedback, right }) =>
-      `<dt${right ? ' class="right"' : ''}>${prose(says)}${right ? ' <em>Correct.</em>' : ''}</dt><dd>${prose(feedback)}</dd>`,
+    ({ text, feedback, right }) =>
+      `<dt${right ? ' class="right"' : ''}>${prose(text)}${right ? ' <em>Correct.</em>' : ''}</dt><dd>${prose(feedback)}</dd>`,
   );
   return `<div class="guess">
 <p class="question">${prose(asks)}</p>
@@ -70,11 +70,11 @@ function guess({ asks, choices }: Prediction): string {
 function figure(chapter: string, one: RecordedStep, { inks, shared }: Paint): string {
   const { step, view } = one;
   const tab = picturedView(one);
-  const { title = '', says = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
+  const { title = '', description = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
   const at = clockText(view.timeUs);
   const link = `<a href="${openAt(chapter, step.id)}" aria-label="Open this step: ${escaped(step.title)}">Open this step</a>`;
   return `<figure>
-<div class="picture" role="img" aria-label="${escaped(`${title} at ${at}, simulated. ${says} ${seenIn(view)}`)}">${pictureOf(one, inks, shared)}</div>
+<div class="picture" role="img" aria-label="${escaped(`${title} at ${at}, simulated. ${description} ${seenIn(view)}`)}">${pictureOf(one, inks, shared)}</div>
 <figcaption><span>${title} at <time>${at}</time> <small>simulated</small></span> ${link}</figcaption>
 </figure>`;
 }
@@ -84,6 +84,6 @@ const corrections = (shown: readonly Correction[]): string =>
   shown
     .map(
       ({ id, read, verdict }) =>
-        `<p class="corrects" data-verdict="${verdict}">Common misconception: “${escaped(read)}” <a href="#read-${id}">${OUTCOME_WORDS[verdict]}: see why</a></p>`,
+        `<p class="corrects" data-verdict="${verdict}">Common misconception: “${escaped(read)}” <a href="#read-${id}">${VERDICT_LABELS[verdict]}: see why</a></p>`,
     )
     .join('\n');

@@ -20,10 +20,10 @@ ${PUZZLES.map(puzzleHtml).join('\n')}
 
 function puzzleHtml({ id, title, goal, rules }: Puzzle): string {
   const anchor = `${CHAPTER}-${id}`;
-  const told = rules.map(({ says }) => `<li>${escaped(says)}</li>`).join('');
+  const ruleItems = rules.map(({ message }) => `<li>${escaped(message)}</li>`).join('');
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
 <h3 id="${anchor}-title">${escaped(title)}</h3>
 <p>${escaped(goal)}</p>
-<ul class="rules">${told}</ul>
+<ul class="rules">${ruleItems}</ul>
 </article>`;
 }

@@ -16,14 +16,14 @@ export const prose = (text: string, figures = NO_FIGURES): string =>
 function pieceHtml(piece: ProsePiece, figures: ReadonlyMap<string, string>): string {
   if (piece.kind === 'text') return escaped(piece.text);
   if (piece.kind === 'term') {
-    const words = escaped(piece.text);
+    const html = escaped(piece.text);
     return isTerm(piece.term)
-      ? `<a class="word" href="#${anchorOf(piece.term)}">${words}</a>`
-      : words;
+      ? `<a class="word" href="#${anchorOf(piece.term)}">${html}</a>`
+      : html;
   }
-  const told = figures.get(piece.name);
-  if (told === undefined) throw new Error(`No run told the figure {${piece.name}}.`);
-  return `<b class="told">${escaped(told)}</b>`;
+  const value = figures.get(piece.name);
+  if (value === undefined) throw new Error(`No run told the figure {${piece.name}}.`);
+  return `<b class="told">${escaped(value)}</b>`;
 }
 
 /** What a moment looks like, for whoever does not see its picture. */

@@ -99,8 +99,11 @@ describe('the transcript', () => {
   );
 
   it.each([
-    ['corrections', CORRECTIONS.flatMap(({ read, says, source }) => [read, says, source])],
-    ['words', Object.values(GLOSSARY).flatMap(({ term, says }) => [term, says])],
+    [
+      'corrections',
+      CORRECTIONS.flatMap(({ read, correction, source }) => [read, correction, source]),
+    ],
+    ['words', Object.values(GLOSSARY).flatMap(({ term, definition }) => [term, definition])],
     ['puzzles', PUZZLES.flatMap(({ title, goal }) => [title, goal])],
   ])('has all %s', (_, texts) => {
     expect(texts.filter((text) => !shown.includes(text))).toEqual([]);

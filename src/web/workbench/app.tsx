@@ -18,7 +18,7 @@ import { ClusterStage } from './stage/stage.tsx';
 const panels = () => import('./panels.tsx');
 const LinkProblem = loadedLater(async () => (await panels()).LinkProblem);
 const Playback = loadedLater(async () => (await panels()).Playback);
-const Telling = loadedLater(async () => (await panels()).Telling);
+const CaptionBar = loadedLater(async () => (await panels()).CaptionBar);
 const Description = loadedLater(async () => (await panels()).ScenarioDescription);
 const Panels = loadedLater(async () => (await panels()).Panels);
 const StageStory = loadedLater(async () => (await import('./story/stage-story.tsx')).StageStory);
@@ -61,7 +61,7 @@ export function App() {
           header={<PageHeader />}
           description={description}
           stage={<ClusterStage />}
-          telling={<Telling />}
+          caption={<CaptionBar />}
           panels={<Panels />}
           playback={<Playback />}
         />

@@ -6,4 +6,4 @@ export { LinkProblem } from './notices/link-problem.tsx';
 export { ToastNotice } from './notices/toast.tsx';
 export { Playback } from './playback/playback.tsx';
 export { OverlayGrid } from './stage/overlay-grid.tsx';
-export { Telling } from './telling/telling.tsx';
+export { CaptionBar } from './telling/telling.tsx';

@@ -16,7 +16,7 @@ import { listenForKeys } from './keys.ts';
 import { keepSimpleStage } from './layout/keep-simple-stage.ts';
 import { focused, focusOnceThere, focusRegion } from './layout/regions.ts';
 import { listenForLongPresses } from './long-presses.ts';
-import { sayIncomplete } from './notices/incomplete.ts';
+import { showLoadFailure } from './notices/incomplete.ts';
 import { reloadPage } from './offline/reload-page.ts';
 import type { FirstPicture } from './painting/cluster-picture.ts';
 import { sheetReady } from './print/sheet-ready.ts';
@@ -75,7 +75,7 @@ export function start(root: HTMLElement, first?: FirstStage): WholePage {
   const tools = keepSimpleStage(app, showing, first, started);
   page.then(
     ({ mount }) => mount(root, app, picture, showing),
-    () => sayIncomplete(root),
+    () => showLoadFailure(root),
   );
   // Each region says itself that it could not be shown.
   panels.catch(() => {});

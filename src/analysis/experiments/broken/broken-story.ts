@@ -6,7 +6,7 @@ import { carryOutSchedule, type ScheduleOutcome } from '../../../verify/fuzz/car
 import type { Failure } from '../../../verify/fuzz/shrink.ts';
 import type { Evidence, Violation } from '../../../verify/invariants/invariant.ts';
 import { linkOf, runOf } from './broken-run.ts';
-import { type Beat, partedUs, type ToldRun, tellingOf } from './telling.ts';
+import { type Beat, type NarratedRun, narrateRun, partedUs } from './telling.ts';
 
 /** In which run it happened: with the rule broken, with it in place, or in both alike. */
 type Side = 'broken' | 'whole' | 'both';
@@ -45,7 +45,7 @@ export function storyOf(failure: Failure): BrokenStory {
   const sound = { ...schedule, config: { ...config, mutations: [] } };
   const broken = runOf(failure);
   const whole = runOf({ schedule: sound, violation });
-  const [a, b] = [tellingOf(broken, endUs), tellingOf(whole, endUs)];
+  const [a, b] = [narrateRun(broken, endUs), narrateRun(whole, endUs)];
   const lines = [
     ...actsOf(broken, a),
     ...eventsOf(a, b, violation.evidence),
@@ -62,7 +62,7 @@ export function storyOf(failure: Failure): BrokenStory {
   };
 }
 
-const actsOf = ({ interventions }: Run, { writers }: ToldRun): readonly StoryLine[] =>
+const actsOf = ({ interventions }: Run, { writers }: NarratedRun): readonly StoryLine[] =>
   interventions.map(({ at, act }) => {
     const writer = writers.findLast(({ fromUs }) => fromUs <= at.timeUs)?.id ?? '';
     return {
@@ -104,7 +104,11 @@ const TURNS: readonly Beat['beat'][] = [
 ];
 
 /** The beats that have most to do with what was lost, in either run or in both. */
-function eventsOf(broken: ToldRun, whole: ToldRun, evidence: Evidence): readonly StoryLine[] {
+function eventsOf(
+  broken: NarratedRun,
+  whole: NarratedRun,
+  evidence: Evidence,
+): readonly StoryLine[] {
   const inBroken = new Set(broken.beats.map(({ sentence }) => sentence));
   const inWhole = new Set(whole.beats.map(({ sentence }) => sentence));
   const pick = (beats: readonly Beat[], side: Side): readonly StoryLine[] =>

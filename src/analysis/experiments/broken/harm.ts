@@ -6,13 +6,13 @@ interface Harm {
   /** What broken rules do that lead to it, as a heading. */
   readonly title: string;
   /** What happened, by invariant. */
-  readonly says: Readonly<Record<string, string>>;
+  readonly descriptions: Readonly<Record<string, string>>;
 }
 
 const HARMS: readonly Harm[] = [
   {
     title: 'Lost commits',
-    says: {
+    descriptions: {
       I13: 'An acknowledged commit was lost.',
       I15: 'A client read a row that was later lost.',
       H1: 'A transaction was reported as committed, but some of its changes were not committed.',
@@ -20,7 +20,7 @@ const HARMS: readonly Harm[] = [
   },
   {
     title: 'Wrong query results',
-    says: {
+    descriptions: {
       I21: 'A SELECT returned the wrong rows.',
       I14: 'A rolled-back transaction left rows behind.',
       H3: 'A client read a change that was never reported as committed.',
@@ -29,11 +29,11 @@ const HARMS: readonly Harm[] = [
   },
   {
     title: 'Commits that hang',
-    says: { L1: 'A commit hangs forever.' },
+    descriptions: { L1: 'A commit hangs forever.' },
   },
   {
     title: 'Internal damage that clients cannot see yet',
-    says: {
+    descriptions: {
       I2: 'The writer allocated LSNs beyond the range that crash recovery would truncate.',
       I3: 'A consistency point was placed in the middle of a mini-transaction.',
       I12: 'A durable redo record is on so few segments that a read quorum could miss it.',
@@ -50,14 +50,17 @@ const HARMS: readonly Harm[] = [
 
 /** What it means that an invariant does not hold; as it is called where nobody has put it otherwise. */
 export const harmOf = (invariant: string, title: string): string =>
-  HARMS.map(({ says }) => says[invariant]).find((says) => says !== undefined) ??
-  `Invariant violated: ${title}.`;
+  HARMS.map(({ descriptions }) => descriptions[invariant]).find(
+    (description) => description !== undefined,
+  ) ?? `Invariant violated: ${title}.`;
 
 /** Every rule that can be broken, by what comes of that. */
 export const RULES_BY_HARM: readonly {
   readonly title: string;
   readonly rules: readonly Mutation[];
-}[] = HARMS.map(({ title, says }) => ({
+}[] = HARMS.map(({ title, descriptions }) => ({
   title,
-  rules: MUTATIONS.filter(({ id }) => aimAt(id).shows.some((invariant) => invariant in says)),
+  rules: MUTATIONS.filter(({ id }) =>
+    aimAt(id).shows.some((invariant) => invariant in descriptions),
+  ),
 }));

@@ -2,7 +2,7 @@ import { openWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { narrate } from '../../../sim/aurora/narration/narrate.ts';
-import type { Told } from '../../../sim/aurora/narration/told.ts';
+import type { NarrationLine } from '../../../sim/aurora/narration/told.ts';
 import {
   type HostId,
   hostOfSegment,
@@ -15,7 +15,7 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 
 /** Something worth stopping at, in the product's own words. */
-export interface Beat extends Told {
+export interface Beat extends NarrationLine {
   readonly at: Position;
 }
 
@@ -26,7 +26,7 @@ interface Print {
 }
 
 /** A run as it is told. */
-export interface ToldRun {
+export interface NarratedRun {
   readonly beats: readonly Beat[];
   readonly events: readonly Print[];
   /** Who was the writer from when on. */
@@ -34,7 +34,7 @@ export interface ToldRun {
 }
 
 /** Plays a run and tells its beats, those that come several times for one step forward left out. */
-export function tellingOf(run: Run, untilUs: Micros): ToldRun {
+export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   const { config } = run.scenario;
   const hostOf = (segment: SegmentId): HostId => hostOfSegment(config.hostsPerZone, segment);
   const places = { hostOf, groupOf: (page: PageNo) => groupOf(config, page) };
@@ -47,8 +47,8 @@ export function tellingOf(run: Run, untilUs: Micros): ToldRun {
     if (event === null) break;
     const { timeUs, n } = event;
     events.push({ atUs: timeUs, print: printOf(event) });
-    const told = narrate(event, { ...places, writer: writers.at(-1)?.id ?? WRITER });
-    const worthy = told.filter(({ beat, minor }) => beat !== null && !minor);
+    const sentences = narrate(event, { ...places, writer: writers.at(-1)?.id ?? WRITER });
+    const worthy = sentences.filter(({ beat, minor }) => beat !== null && !minor);
     beats.push(...worthy.map((each) => ({ ...each, at: { timeUs, n } })));
     const opened = openedBy(event);
     if (opened !== null) writers.push({ fromUs: timeUs, id: opened });
@@ -66,7 +66,7 @@ const printOf = ({ envelope, notes, sent }: AuroraEvent): string =>
   JSON.stringify([envelope.to, envelope.type, notes, sent.map(({ to, type }) => [to, type])]);
 
 /** When two runs first differ; null when they do not, as far as they were played. */
-export function partedUs(a: ToldRun, b: ToldRun): Micros | null {
+export function partedUs(a: NarratedRun, b: NarratedRun): Micros | null {
   const at = a.events.findIndex(({ atUs, print }, i) => {
     const other = b.events[i];
     return other === undefined || other.atUs !== atUs || other.print !== print;

@@ -51,7 +51,7 @@ class Clients {
   readonly #waiting = new Map<Lsn, Waiting>();
   readonly #commits: CommitWait[] = [];
   /** Commits that a client was told of. */
-  #told: Lsn[] = [];
+  #ackedLsns: Lsn[] = [];
   /** Of them, those that a recovery did not find. */
   #annulled = 0;
 
@@ -80,9 +80,9 @@ class Clients {
           this.#answered(note.lsn, timeUs);
           break;
         case 'recovery-points': {
-          const found = this.#told.filter((lsn) => lsn <= note.vdl);
-          this.#annulled += this.#told.length - found.length;
-          this.#told = found;
+          const found = this.#ackedLsns.filter((lsn) => lsn <= note.vdl);
+          this.#annulled += this.#ackedLsns.length - found.length;
+          this.#ackedLsns = found;
           break;
         }
         case 'fenced':
@@ -102,7 +102,7 @@ class Clients {
 
   #answered(lsn: Lsn, atUs: Micros): void {
     const queuedUs = this.#waiting.get(lsn)?.queuedUs;
-    this.#told.push(lsn);
+    this.#ackedLsns.push(lsn);
     if (queuedUs === undefined) return;
     this.#waiting.delete(lsn);
     if (queuedUs <= this.#untilUs) this.#commits.push({ queuedUs, waitedUs: atUs - queuedUs });
@@ -117,7 +117,7 @@ class Clients {
     const complete = viewOf(world).groups.map(({ segments }) =>
       Math.max(...segments.map(({ scl }) => scl)),
     );
-    const gone = this.#told.filter((lsn) => {
+    const gone = this.#ackedLsns.filter((lsn) => {
       const group = this.#groups.get(lsn);
       return group !== undefined && lsn > (complete[group] ?? 0);
     });

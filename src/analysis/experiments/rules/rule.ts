@@ -9,7 +9,7 @@ interface Rule {
   readonly id: RuleId;
   readonly name: string;
   /** Where its copies are, and which have to answer. */
-  readonly says: string;
+  readonly description: string;
 }
 
 /** Every rule that can be compared, Aurora's first. */
@@ -17,20 +17,29 @@ export const COMPARED_RULES: readonly Rule[] = [
   {
     id: '4/6',
     name: '4 of 6',
-    says: 'Aurora’s quorum: six segments, two in each of three Availability Zones.',
+    description: 'Aurora’s quorum: six segments, two in each of three Availability Zones.',
   },
-  { id: '3/4', name: '3 of 4', says: 'Four segments, two in each of two Availability Zones.' },
-  { id: '2/3', name: '2 of 3', says: 'Three segments, one in each Availability Zone.' },
-  { id: '6/6', name: '6 of 6', says: 'Six segments, all of which must acknowledge every write.' },
+  {
+    id: '3/4',
+    name: '3 of 4',
+    description: 'Four segments, two in each of two Availability Zones.',
+  },
+  { id: '2/3', name: '2 of 3', description: 'Three segments, one in each Availability Zone.' },
+  {
+    id: '6/6',
+    name: '6 of 6',
+    description: 'Six segments, all of which must acknowledge every write.',
+  },
   {
     id: 'full-tail',
     name: 'Full and tail',
-    says: 'Three full segments and three log-only tail segments. A write needs any four, or all three full ones.',
+    description:
+      'Three full segments and three log-only tail segments. A write needs any four, or all three full ones.',
   },
   {
     id: 'mysql',
     name: 'Mirrored MySQL',
-    says: 'A mirrored EBS volume in each of two Availability Zones, written in sequence.',
+    description: 'A mirrored EBS volume in each of two Availability Zones, written in sequence.',
   },
 ];
 

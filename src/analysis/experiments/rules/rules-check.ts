@@ -81,12 +81,12 @@ export function rulesCheck(setup: RulesSetup, result: RulesResult, counts: Count
     const allowed = samplingError + ALLOWED_PART * Math.min(mean, 1 - mean);
     return {
       isNear: Math.abs(found - mean) <= allowed,
-      says: `${comparedRule(rule)?.name}: calculated ${percent(mean)}, simulated ${percent(found)} (tolerance: ${(100 * allowed).toFixed(1)} points).`,
+      text: `${comparedRule(rule)?.name}: calculated ${percent(mean)}, simulated ${percent(found)} (tolerance: ${(100 * allowed).toFixed(1)} points).`,
     };
   });
   if (compared.length === 0) return { verdict: 'none', says: 'There are too few runs to compare.' };
   return {
     verdict: compared.every(({ isNear }) => isNear) ? 'agrees' : 'differs',
-    says: `The calculation estimates write availability by counting reachable segments, without running the protocol. ${compared.map(({ says }) => says).join(' ')}${older}`,
+    says: `The calculation estimates write availability by counting reachable segments, without running the protocol. ${compared.map(({ text }) => text).join(' ')}${older}`,
   };
 }

@@ -12,8 +12,10 @@ export function lostCommit(events: Iterable<AuroraEvent>): Lsn | null {
     found ??=
       newest.flatMap((note) => (note.type === 'recovery-points' ? [note.vdl] : []))[0] ?? null;
     if (found === null) continue;
-    const [told] = newest.flatMap((note) => (note.type === 'commit-returned' ? [note.lsn] : []));
-    if (told !== undefined) return told > found ? told : null;
+    const [ackedLsn] = newest.flatMap((note) =>
+      note.type === 'commit-returned' ? [note.lsn] : [],
+    );
+    if (ackedLsn !== undefined) return ackedLsn > found ? ackedLsn : null;
   }
   return null;
 }

@@ -7,7 +7,7 @@ import { isUp } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { LocalEvent } from './message.ts';
 
-type Told = Pick<LocalEvent, 'action' | 'says'> &
+type LocalEventDescription = Pick<LocalEvent, 'action' | 'text'> &
   Partial<Pick<LocalEvent, 'actor' | 'lsn' | 'page' | 'waitedUs' | 'step'>>;
 
 const RECOVERY_STEPS: Readonly<Record<NoteOf<'recovery'>['phase'], string>> = {
@@ -42,13 +42,13 @@ const NODE_STATES: Readonly<Record<NoteOf<'node'>['state'], string>> = {
 };
 
 /** What a note tells that happened at one actor; null for what only messages show, or nobody needs to see. */
-export function describeLocalEvent(note: AuroraNote, at: ActorId): Told | null {
+export function describeLocalEvent(note: AuroraNote, at: ActorId): LocalEventDescription | null {
   return (
     ofStorage(note) ?? ofWriting(note) ?? ofReading(note) ?? ofRecovery(note) ?? ofFault(note, at)
   );
 }
 
-function ofStorage(note: AuroraNote): Told | null {
+function ofStorage(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'persisted': {
       const { segment, first, last } = note;
@@ -56,24 +56,24 @@ function ofStorage(note: AuroraNote): Told | null {
         action: 'persist',
         actor: segment,
         lsn: last,
-        says: `persists ${lsnRange(first, last)}`,
+        text: `persists ${lsnRange(first, last)}`,
       };
     }
     case 'gap-found': {
       const { segment, after, before } = note;
-      const says = `finds a gap between LSNs ${after} and ${before}`;
-      return { action: 'gap', actor: segment, lsn: before, says };
+      const text = `finds a gap between LSNs ${after} and ${before}`;
+      return { action: 'gap', actor: segment, lsn: before, text };
     }
     case 'gossip-filled': {
       const { segment, peer, first, last, byBlocks } = note;
       const what = byBlocks ? `pages as of LSN ${last}` : lsnRange(first, last);
-      const says = `receives ${what} from segment ${partsOf(peer).member.toUpperCase()} by gossip`;
-      return { action: 'fill', actor: segment, lsn: last, says };
+      const text = `receives ${what} from segment ${partsOf(peer).member.toUpperCase()} by gossip`;
+      return { action: 'fill', actor: segment, lsn: last, text };
     }
     case 'coalesced': {
       const { segment, page, to, records } = note;
-      const says = `coalesces ${formatCount(records, 'redo record')} into page ${page}, up to LSN ${to}`;
-      return { action: 'coalesce', actor: segment, lsn: to, page, says };
+      const text = `coalesces ${formatCount(records, 'redo record')} into page ${page}, up to LSN ${to}`;
+      return { action: 'coalesce', actor: segment, lsn: to, page, text };
     }
     case 'collected': {
       const { segment, floor } = note;
@@ -81,16 +81,16 @@ function ofStorage(note: AuroraNote): Told | null {
         action: 'collect',
         actor: segment,
         lsn: floor,
-        says: `garbage-collects its log up to LSN ${floor}`,
+        text: `garbage-collects its log up to LSN ${floor}`,
       };
     }
     case 'truncated': {
       const { segment, above, dropped } = note;
-      const says = `truncates its log after LSN ${above}, discarding ${formatCount(dropped, 'record')}`;
-      return { action: 'truncate', actor: segment, lsn: above, says };
+      const text = `truncates its log after LSN ${above}, discarding ${formatCount(dropped, 'record')}`;
+      return { action: 'truncate', actor: segment, lsn: above, text };
     }
     case 'epoch-adopted':
-      return { action: 'new epoch', actor: note.segment, says: `adopts volume epoch ${note.to}` };
+      return { action: 'new epoch', actor: note.segment, text: `adopts volume epoch ${note.to}` };
     case 'block-bad': {
       const { segment, page, lsn } = note;
       return {
@@ -98,7 +98,7 @@ function ofStorage(note: AuroraNote): Told | null {
         actor: segment,
         page,
         lsn,
-        says: `finds page ${page} corrupted`,
+        text: `finds page ${page} corrupted`,
       };
     }
     default:
@@ -106,35 +106,35 @@ function ofStorage(note: AuroraNote): Told | null {
   }
 }
 
-function ofWriting(note: AuroraNote): Told | null {
+function ofWriting(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'mtr-closed': {
       const first = note.records[0]?.lsn ?? 0;
       const lsn = note.records.at(-1)?.lsn ?? 0;
-      return { action: 'close', lsn, says: `logs a mini-transaction, ${lsnRange(first, lsn)}` };
+      return { action: 'close', lsn, text: `logs a mini-transaction, ${lsnRange(first, lsn)}` };
     }
     case 'commit-queued':
-      return { action: 'queue', lsn: note.lsn, says: `queues the commit at LSN ${note.lsn}` };
+      return { action: 'queue', lsn: note.lsn, text: `queues the commit at LSN ${note.lsn}` };
     case 'vdl':
-      return { action: 'durable', lsn: note.to, says: `advances the VDL to ${note.to}` };
+      return { action: 'durable', lsn: note.to, text: `advances the VDL to ${note.to}` };
     case 'commit-returned':
       return {
         action: 'return',
         lsn: note.lsn,
-        says: `acknowledges the commit at LSN ${note.lsn}`,
+        text: `acknowledges the commit at LSN ${note.lsn}`,
       };
     case 'allocation-stalled':
       return {
         action: 'stall',
         lsn: note.limit,
-        says: `stalls at the LSN allocation limit, ${note.limit}`,
+        text: `stalls at the LSN allocation limit, ${note.limit}`,
       };
     default:
       return null;
   }
 }
 
-function ofReading(note: AuroraNote): Told | null {
+function ofReading(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'record-applied': {
       const { segment, page, lsn } = note;
@@ -143,13 +143,13 @@ function ofReading(note: AuroraNote): Told | null {
         actor: segment,
         lsn,
         page,
-        says: `applies LSN ${lsn} to page ${page}`,
+        text: `applies LSN ${lsn} to page ${page}`,
       };
     }
     case 'replica-applied': {
       const { replica, page, lsn } = note;
-      const says = `applies LSN ${lsn} to its cached page ${page}`;
-      return { action: 'apply', actor: replica, lsn, page, says };
+      const text = `applies LSN ${lsn} to its cached page ${page}`;
+      return { action: 'apply', actor: replica, lsn, page, text };
     }
     case 'replica-skipped': {
       const { replica, page, lsn } = note;
@@ -158,7 +158,7 @@ function ofReading(note: AuroraNote): Told | null {
         actor: replica,
         lsn,
         page,
-        says: `skips LSN ${lsn}: page ${page} is not cached`,
+        text: `skips LSN ${lsn}: page ${page} is not cached`,
       };
     }
     case 'read-view':
@@ -166,12 +166,12 @@ function ofReading(note: AuroraNote): Told | null {
         action: 'read view',
         actor: note.replica,
         lsn: note.to,
-        says: `reads as of LSN ${note.to}`,
+        text: `reads as of LSN ${note.to}`,
       };
     case 'read-admitted': {
       const { waitedUs, vdl: lsn } = note;
-      const says = `delayed a read by ${span(waitedUs)}`;
-      return waitedUs > 0 ? { action: 'read held', lsn, waitedUs, says } : null;
+      const text = `delayed a read by ${span(waitedUs)}`;
+      return waitedUs > 0 ? { action: 'read held', lsn, waitedUs, text } : null;
     }
     case 'page-admitted': {
       const { instance, page, lsn } = note;
@@ -180,7 +180,7 @@ function ofReading(note: AuroraNote): Told | null {
         actor: instance,
         lsn,
         page,
-        says: `caches page ${page} as of LSN ${lsn}`,
+        text: `caches page ${page} as of LSN ${lsn}`,
       };
     }
     default:
@@ -188,40 +188,40 @@ function ofReading(note: AuroraNote): Told | null {
   }
 }
 
-function ofRecovery(note: AuroraNote): Told | null {
+function ofRecovery(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'recovery': {
       const step = RECOVERY_STEPS[note.phase];
-      return { action: 'recover', actor: note.instance, step, says: `is recovering: ${step}` };
+      return { action: 'recover', actor: note.instance, step, text: `is recovering: ${step}` };
     }
     case 'recovery-points': {
       const { instance, vdl, annulled } = note;
-      const says = `finds the VDL at ${vdl} and truncates ${formatCount(annulled, 'record')}`;
-      return { action: 'recover', actor: instance, lsn: vdl, step: `VDL ${vdl}`, says };
+      const text = `finds the VDL at ${vdl} and truncates ${formatCount(annulled, 'record')}`;
+      return { action: 'recover', actor: instance, lsn: vdl, step: `VDL ${vdl}`, text };
     }
     case 'volume-opened':
       return {
         action: 'open',
         actor: note.instance,
-        says: `opens the volume in epoch ${note.epoch}`,
+        text: `opens the volume in epoch ${note.epoch}`,
       };
     case 'fenced':
-      return { action: 'fenced', actor: note.instance, says: `is fenced by epoch ${note.known}` };
+      return { action: 'fenced', actor: note.instance, text: `is fenced by epoch ${note.known}` };
     case 'failover': {
       const to = note.to === null ? '' : ` to ${note.to}`;
       const step = FAILOVER_STEPS[note.step];
-      return { action: 'failover', step, says: `fails over from ${note.from}${to}: ${step}` };
+      return { action: 'failover', step, text: `fails over from ${note.from}${to}: ${step}` };
     }
     case 'endpoint':
       return {
         action: 'failover',
         step: 'endpoint',
-        says: `points the cluster endpoint at ${note.writer}`,
+        text: `points the cluster endpoint at ${note.writer}`,
       };
     case 'membership':
       return {
         action: 'member',
-        says: `changes the write quorum of PG ${note.group} to ${note.write}`,
+        text: `changes the write quorum of PG ${note.group} to ${note.write}`,
       };
     default:
       return null;
@@ -230,33 +230,33 @@ function ofRecovery(note: AuroraNote): Told | null {
 
 const HEALTHY_NODE_STATES: readonly string[] = ['up', 'normal speed', 'connected'];
 
-function ofFault(note: AuroraNote, at: ActorId): Told | null {
+function ofFault(note: AuroraNote, at: ActorId): LocalEventDescription | null {
   switch (note.type) {
     case 'node':
       return {
         action: HEALTHY_NODE_STATES.includes(note.state) ? 'up' : 'down',
         actor: note.host,
-        says: `is ${NODE_STATES[note.state]}`,
+        text: `is ${NODE_STATES[note.state]}`,
       };
     case 'instance':
       return {
         action: isUp(note) ? 'up' : 'down',
         actor: note.instance,
-        says: `is ${note.state}`,
+        text: `is ${note.state}`,
       };
     case 'segment-state':
       return note.state === 'hydrating' || note.state === 'retired'
-        ? { action: 'member', actor: note.segment, says: `is ${SEGMENT_STATES[note.state]}` }
+        ? { action: 'member', actor: note.segment, text: `is ${SEGMENT_STATES[note.state]}` }
         : null;
     case 'hydrated':
       return {
         action: 'member',
         actor: note.segment,
         lsn: note.scl,
-        says: 'is repaired, and counts toward the read quorum',
+        text: 'is repaired, and counts toward the read quorum',
       };
     case 'control':
-      return { action: note.state, actor: at, says: `is ${note.state}` };
+      return { action: note.state, actor: at, text: `is ${note.state}` };
     default:
       return null;
   }

@@ -175,10 +175,10 @@ export class MessageHistory {
     if (note.type === 'node') this.#fault(note.host, note, atUs);
     if (note.type === 'instance') this.#fault(note.instance, note, atUs);
     if (note.type === 'volume-opened') this.#fault(note.instance, { state: 'up' }, atUs);
-    const told = describeLocalEvent(note, at);
-    if (told === null) return;
+    const description = describeLocalEvent(note, at);
+    if (description === null) return;
     this.#stir(atUs, atUs);
-    this.#events.push({ id, n, atUs, actor: at, lsn: null, page: null, ...told });
+    this.#events.push({ id, n, atUs, actor: at, lsn: null, page: null, ...description });
   }
 
   #learn(records: readonly { readonly lsn: number; readonly txn: TxnId }[]): void {

@@ -62,7 +62,7 @@ export interface LocalEvent {
   /** For a recovery or a failover: a word or two that name this step. */
   readonly step?: string;
   /** The same as a sentence without its subject. */
-  readonly says: string;
+  readonly text: string;
 }
 
 /** A host or an instance being down. */

@@ -151,8 +151,8 @@ const longest = (lines: readonly string[]): number =>
 function ownWidth({ path, name, folded, ports, stays }: Nest): number {
   if (path === '') return 0;
   const title = (name.length + (folded > 0 ? 12 : 0)) * NAME_CHAR + 30;
-  const words = longest([...ports.flatMap(({ lines }) => lines), ...stays]);
-  return Math.max(title, words * EVENT_CHAR + 2 * PAD + 8);
+  const maxChars = longest([...ports.flatMap(({ lines }) => lines), ...stays]);
+  return Math.max(title, maxChars * EVENT_CHAR + 2 * PAD + 8);
 }
 
 const gutterOf = (lanes: readonly Lane[], side: Side): number => {

@@ -13,7 +13,7 @@ import { afterAll, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import { baselineViewOf } from '../../../sim/mysql/view.ts';
 import type { PictureSize } from '../drawing/picture.ts';
-import { illegibleIn, itemsIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
+import { illegibleIn, itemsIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
 import { written } from '../written.testkit.ts';
 import { type ComparedMoment, type Shown, stoppedIn } from './moment.ts';
 import { type Both, pairAt, pairsUpTo } from './pairs.ts';
@@ -175,12 +175,12 @@ describe('what both cost', () => {
 
 describe('the picture', () => {
   it('has six trips above the clock and twelve hops below, each of which can be pointed at', () => {
-    const { spots, says } = drawn(momentAt(300).moment);
+    const { spots, description } = drawn(momentAt(300).moment);
     const hops = spots.filter(({ name }) => name.startsWith('MySQL'));
     const trips = spots.filter((spot) => !hops.includes(spot));
     expect([trips.length, hops.length]).toEqual([6, 12]);
     for (const { y, h } of trips) expect(y + h).toBeLessThanOrEqual(hops[0]!.y + 0.01);
-    expect(says).toBe('One parallel round trip versus 12 sequential hops.');
+    expect(description).toBe('One parallel round trip versus 12 sequential hops.');
   });
 
   it('has both on one clock', () => {
@@ -225,13 +225,13 @@ describe('the picture', () => {
       aurora: both.aurora.all.at(-1)!.returned.timeUs < millis(140),
       mysql: both.mysql.all.at(-1)!.returnedUs < millis(140),
     });
-    const { says, scene } = drawn(moment);
-    expect(says.includes('stopped')).toBe(wordsIn(scene).includes('stopped'));
+    const { description, scene } = drawn(moment);
+    expect(description.includes('stopped')).toBe(sceneTexts(scene).includes('stopped'));
   });
 
   it('says nothing of a MySQL that has not been computed so far', () => {
     const { moment, view } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
-    expect(drawn({ ...moment, stopped: stoppedIn(view, null) }).says).toBe(
+    expect(drawn({ ...moment, stopped: stoppedIn(view, null) }).description).toBe(
       'Writes have stopped on Aurora.',
     );
   });

@@ -44,7 +44,7 @@ export const stoppedIn = (
 });
 
 /** What the comparison says first. */
-export function comparedWords({ stopped, shown, nothing }: ComparedMoment): string {
+export function comparisonHeadline({ stopped, shown, nothing }: ComparedMoment): string {
   if (stopped.aurora && stopped.mysql) return 'Writes have stopped on both systems.';
   if (stopped.mysql) return 'Writes have stopped on MySQL, but continue on Aurora.';
   if (stopped.aurora)

@@ -8,12 +8,12 @@ import type { Micros } from '../drawing/view-types.ts';
 import { lengthText, roundStep } from '../metrics/axis-words.ts';
 import { faces, sized } from '../theme/fonts.ts';
 import { type Arc, hopsOf, tripsOf } from './arcs.ts';
-import { type BarCursor, type ComparedMoment, comparedWords, type Side } from './moment.ts';
+import { type BarCursor, type ComparedMoment, comparisonHeadline, type Side } from './moment.ts';
 import type { Waterfall } from './waterfall.ts';
 
 export interface Comparison extends Picture {
   readonly moment: ComparedMoment;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** The clock that both systems stand on. */
@@ -61,12 +61,12 @@ export function comparisonOf(
   if (marked)
     actors.path('cursor', 'frame', marked.d, AT_ORIGIN, { stroke: actors.ink.focus, width: 5 });
   const spots = [...trips, ...hops].sort((a, b) => b.w - a.w).map((arc) => spotOf(arc, shown?.txn));
-  return { scene, moment, spots, says: comparedWords(moment) };
+  return { scene, moment, spots, description: comparisonHeadline(moment) };
 }
 
 const spotOf = ({ bars, x, y, w, h }: Arc, txn = 0): Spot => ({
   id: bars[0]?.id ?? '',
-  name: `${bars.map(({ says }) => says).join('. ')} (simulated).`,
+  name: `${bars.map(({ description }) => description).join('. ')} (simulated).`,
   stands: { kind: 'transaction', id: String(txn) },
   ...rect(x, y, w, h),
 });
@@ -122,8 +122,8 @@ function drawHops(pen: Pen, hops: readonly Arc[], { narrow, widthPx }: Clock): v
   const [first, last] = [again[0], again.at(-1)];
   if (!first || !last) return;
   const w = last.x + last.w - first.x;
-  const words = pen.wording(['repeated for the binlog', 'binlog'], face, w);
-  write('again', words, first.x + w / 2, max(again, ({ y, h }) => y + h) ?? 0);
+  const label = pen.wording(['repeated for the binlog', 'binlog'], face, w);
+  write('again', label, first.x + w / 2, max(again, ({ y, h }) => y + h) ?? 0);
 }
 
 function drawClock(
@@ -159,12 +159,12 @@ function drawEnds(pen: Pen, { shown, stopped }: ComparedMoment, clock: Clock): v
       width: 2.5,
       dash: [1, 7],
     });
-    const words = pen.wording(
+    const label = pen.wording(
       ['queued behind earlier commits', 'queued', ''],
       'name',
       to - from - 8,
     );
-    pen.text('turn words', words, (from + to) / 2, y + r + 22, {
+    pen.text('turn words', label, (from + to) / 2, y + r + 22, {
       face: 'name',
       fill: ink.redoText,
       align: 'center',

@@ -22,7 +22,7 @@ export interface Bar {
   readonly isAnswer?: boolean;
   /** The commit would have been answered earlier had this been shorter. */
   readonly critical: boolean;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** What one commit waited for. */
@@ -85,7 +85,7 @@ export function auroraWaterfall(
     const storedUs = since(record?.stored.get(copy.id as SegmentView['id'])?.atUs);
     const heardUs = ackUs !== null && queuedUs + ackUs <= nowUs ? ackUs : null;
     const there = storedUs ?? heardUs;
-    const bar = (part: string, fromUs: Micros, toUs: Micros, says: string): Bar => ({
+    const bar = (part: string, fromUs: Micros, toUs: Micros, description: string): Bar => ({
       id: `${id} ${part}`,
       lane,
       fromUs,
@@ -93,7 +93,7 @@ export function auroraWaterfall(
       critical: isCritical,
       isAnswer: toUs === heardUs,
       kind: part === 'there' ? 'redo' : 'back',
-      says: `Aurora, ${says}: ${between(fromUs, toUs)}`,
+      description: `Aurora, ${description}: ${between(fromUs, toUs)}`,
     });
     if (there === null) return [];
     // Under load a record is let go of before its commit is: then one bar stands for both ways.
@@ -136,7 +136,7 @@ const waitOf = (lane: number, fromUs: Micros, toUs: Micros): readonly Bar[] =>
           toUs,
           kind: 'wait',
           critical: true,
-          says: `Aurora, waiting for earlier records in other protection groups: ${between(fromUs, toUs)}`,
+          description: `Aurora, waiting for earlier records in other protection groups: ${between(fromUs, toUs)}`,
         },
       ];
 
@@ -173,7 +173,7 @@ export function mirroredWaterfall(commit: MirroredCommit): Waterfall {
             toUs: ahead,
             kind: 'wait',
             critical: true,
-            says: `MySQL, waiting for the previous group commit: ${between(0, ahead)}`,
+            description: `MySQL, waiting for the previous group commit: ${between(0, ahead)}`,
           },
         ];
   return { counted: [], bars: [...wait, ...bars], waitedUs, hops: bars.length, quorum: null };
@@ -188,6 +188,6 @@ function barOf({ block }: PathWrite, { step, fromUs, toUs }: Hop, queuedUs: Micr
     toUs: to,
     kind: step === 'ack' ? 'back' : block === 'binlog' || block === 'metadata' ? block : 'redo',
     critical: true,
-    says: `MySQL, ${block === 'redo' ? 'redo log' : block} ${STEP_DESCRIPTIONS[step]}: ${between(from, to)}`,
+    description: `MySQL, ${block === 'redo' ? 'redo log' : block} ${STEP_DESCRIPTIONS[step]}: ${between(from, to)}`,
   };
 }

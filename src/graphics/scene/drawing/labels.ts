@@ -73,9 +73,9 @@ export function placeLabels(
   const order = wishes
     .filter(({ priority }) => priority >= minPriority)
     .sort((a, b) => b.priority - a.priority);
-  const said = new Set<string>();
+  const placedTexts = new Set<string>();
   for (const wish of order) {
-    if (!repeats && said.has(wish.text)) continue;
+    if (!repeats && placedTexts.has(wish.text)) continue;
     if (placed.length === maxLabels) break;
     const w = measure(wish.text, FACE.font);
     for (const { x, y } of candidates(wish, w)) {
@@ -84,7 +84,7 @@ export function placeLabels(
       if (!encloses(area, box) || taken.some((other) => overlaps(other, box))) continue;
       taken.push(box);
       placed.push({ wish, ...at, box });
-      said.add(wish.text);
+      placedTexts.add(wish.text);
       break;
     }
   }

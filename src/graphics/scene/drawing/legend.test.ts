@@ -20,6 +20,6 @@ describe.each([
 
   it('has a name and a sentence for each', () => {
     expect(new Set(entries.map(({ name }) => name)).size).toBe(entries.length);
-    for (const { says } of entries) expect(says.length).toBeGreaterThan(8);
+    for (const { description } of entries) expect(description.length).toBeGreaterThan(8);
   });
 });

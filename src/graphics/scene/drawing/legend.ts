@@ -6,7 +6,7 @@ import { Pen } from './pen.ts';
 /** One mark of a view: drawn by what draws it in the view, and told in words. */
 export interface LegendEntry {
   readonly name: string;
-  readonly says: string;
+  readonly description: string;
   /** Draws it around the middle of the small picture. */
   draw(pen: Pen, middle: { readonly x: number; readonly y: number }): void;
 }

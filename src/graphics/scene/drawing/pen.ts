@@ -141,9 +141,11 @@ export class Pen {
   }
 
   /** Of several wordings, longest first, the first that has room; the last where none has. */
-  wording(words: readonly string[], face: FaceName | Face, room: number): string {
+  wording(alternatives: readonly string[], face: FaceName | Face, room: number): string {
     const { font } = typeof face === 'string' ? faces[face] : face;
-    return words.find((each) => this.measure(each, font) <= room) ?? words.at(-1) ?? '';
+    return (
+      alternatives.find((each) => this.measure(each, font) <= room) ?? alternatives.at(-1) ?? ''
+    );
   }
 
   /** Writes a text with its baseline at `y`; returns the width it took, 0 when it was left out. */

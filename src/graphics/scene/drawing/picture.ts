@@ -54,7 +54,7 @@ export interface Picture<S extends Spot = Spot> {
   /** Later ones lie above earlier ones. */
   readonly spots: readonly S[];
   /** What those hear who do not see it. */
-  readonly says?: string;
+  readonly description?: string;
   /** What lies at a place where rectangles do not tell: asked before the spots. */
   at?(px: number, py: number): S | null;
 }

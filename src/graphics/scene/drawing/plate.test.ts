@@ -17,8 +17,12 @@ const TELLING: PlateText = {
   facts: ['12.850 ms, simulated', 'seed 41'],
   link: `https://example.test/#v1.d.${'x'.repeat(4_000)}`,
   legend: [
-    { mark: { d: 'M0 0h1', fill: '#f00' }, name: 'Redo', says: 'a solid line' },
-    { mark: null, name: '', says: 'several words that have to be told on more than one line' },
+    { mark: { d: 'M0 0h1', fill: '#f00' }, name: 'Redo', description: 'a solid line' },
+    {
+      mark: null,
+      name: '',
+      description: 'several words that have to be told on more than one line',
+    },
   ],
 };
 

@@ -12,7 +12,7 @@ export interface LegendRow {
   /** What draws the mark as its view does. */
   readonly draw?: LegendEntry['draw'];
   readonly name: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** Everything a picture has to say about itself once it is alone in the world. */
@@ -54,17 +54,17 @@ interface Paper {
 /** Puts a picture between its title and its legend. */
 export function plateOf(
   picture: Scene,
-  telling: PlateText,
+  text: PlateText,
   { theme, transparent }: { readonly theme: Theme; readonly transparent: boolean },
   measure: Measure,
 ): Plate {
   const w = picture.width;
   const width = w + 2 * EDGE;
   const head = paperOf(theme, measure, w);
-  drawHead(head, telling);
+  drawHead(head, text);
   const foot = paperOf(theme, measure, w);
-  drawLegend(foot, telling.legend);
-  drawLink(foot, telling.link);
+  drawLegend(foot, text.legend);
+  drawLink(foot, text.link);
   const top = EDGE + head.y + GAP;
   const below = top + picture.height + GAP;
   const ground: DisplayItem = {
@@ -161,7 +161,7 @@ function drawLegend(paper: Paper, legend: readonly LegendRow[]): void {
 }
 
 function drawRow(paper: Paper, row: LegendRow, x: number, room: number): void {
-  const { mark, draw, name, says } = row;
+  const { mark, draw, name, description } = row;
   const { pen } = paper;
   const { text, muted } = pen.ink;
   const indent = draw ? LEGEND_PX.width + 8 : mark ? MARK + 8 : 0;
@@ -173,7 +173,7 @@ function drawRow(paper: Paper, row: LegendRow, x: number, room: number): void {
   }
   const at = { x: x + indent, room: room - indent };
   if (name) write(paper, name, { face: 'name', fill: text, line: 18, ...at });
-  write(paper, says, { face: 'caption', fill: muted, line: 16, ...at });
+  write(paper, description, { face: 'caption', fill: muted, line: 16, ...at });
   paper.y += 6;
 }
 

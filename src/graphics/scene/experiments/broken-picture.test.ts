@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { BrokenStory, StoryLine } from '../../../analysis/experiments/broken/broken-story.ts';
-import { illegibleIn, roomOf, wordsIn } from '../texts.testkit.ts';
+import { illegibleIn, roomOf, sceneTexts } from '../texts.testkit.ts';
 import { brokenPicture } from './broken-picture.ts';
 
 const line = (kind: StoryLine['kind'], side: StoryLine['side'], timeUs: number): StoryLine => ({
@@ -43,7 +43,7 @@ describe('the picture of a broken rule', () => {
   });
 
   it('tells where the difference begins, and not what both runs do', () => {
-    const words = wordsIn(drawn(4, 25, 760).scene);
+    const words = sceneTexts(drawn(4, 25, 760).scene);
     expect(words).toContain('event at 500');
     expect(words).not.toContain('event at 600');
   });

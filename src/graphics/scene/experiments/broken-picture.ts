@@ -52,11 +52,11 @@ export function brokenPicture(
   const { ink } = pen;
   const endR = clamp(Math.min(widthPx / 22, heightPx / 12), 16, 44);
   const endX = widthPx - MARGIN_PX - endR;
-  const told = lines.filter(
+  const visibleSteps = lines.filter(
     ({ kind, side }) => kind === 'act' || (kind === 'event' && side !== 'both'),
   );
-  const common = told.filter(({ at, side }) => side === 'both' && at.timeUs < partedUs);
-  const parted = told.filter((line) => !common.includes(line));
+  const common = visibleSteps.filter(({ at, side }) => side === 'both' && at.timeUs < partedUs);
+  const parted = visibleSteps.filter((line) => !common.includes(line));
   const widths = [
     ...common.map(() => 1),
     FORK,

@@ -28,7 +28,7 @@ export interface Icicle {
   readonly lengthUs: Micros | null;
   /** It ends in a cross: an answered write was lost, or no answer came. */
   readonly isCrossed: boolean;
-  readonly says: string;
+  readonly description: string;
   /** Where its run is opened. */
   readonly example: Pick<Example, 'seed' | 'queuedUs'>;
 }
@@ -43,7 +43,7 @@ export function iciclesOf(row: RuleRow, hanging: Hanging, maxPositions: number) 
         place: (dot.part + 0.5) / 101,
         lengthUs: dot.waitedUs,
         isCrossed: dot.waitedUs === null,
-        says: dotText(name, dot),
+        description: dotText(name, dot),
         example: dot,
       }),
     );
@@ -61,13 +61,13 @@ export function iciclesOf(row: RuleRow, hanging: Hanging, maxPositions: number) 
     );
     if (!run) return [];
     const { seed, fromUs: queuedUs, lengthUs, lost } = run;
-    const says = standstillText(name, run);
+    const description = standstillText(name, run);
     return [
       {
         place: (at + 0.5) / places,
         lengthUs,
         isCrossed: lost > 0,
-        says,
+        description,
         example: { seed, queuedUs },
       },
     ];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { spotAt } from '../drawing/picture.ts';
-import { illegibleIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
+import { illegibleIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
 import { quorumPicture } from './quorum-picture.ts';
 import {
   lastingText,
@@ -54,7 +54,9 @@ describe.each(['writes', 'reads', 'data'] as const)(
     );
 
     it('has the figures of the answer', () => {
-      const words = wordsIn(quorumPicture(ROWS, { loss, cursor: null }, roomOf()).scene).join('|');
+      const words = sceneTexts(quorumPicture(ROWS, { loss, cursor: null }, roomOf()).scene).join(
+        '|',
+      );
       const figures = riskAnswer(ROWS, loss).match(/[\d.,]+( billion)? years/g)!;
       expect(figures).toHaveLength(2);
       for (const figure of figures) expect(words).toContain(figure);

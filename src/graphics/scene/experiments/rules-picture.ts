@@ -65,7 +65,14 @@ export function rulesPicture(rows: readonly RuleRow[], look: Look, room: Room): 
         tipY - TOP_PX,
       );
       pen.for(id, 1, () => drawIcicle(pen, icicle, box, look.hanging, look.cursor === id));
-      return { id, name: icicle.says, stands: null, rule: row.id, example: icicle.example, ...box };
+      return {
+        id,
+        name: icicle.description,
+        stands: null,
+        rule: row.id,
+        example: icicle.example,
+        ...box,
+      };
     });
   });
   const at = (px: number, py: number): IcicleSpot | null => {
@@ -96,10 +103,10 @@ function drawScale(pen: Pen, depth: Depth, { x, w }: Rect): void {
 
 function drawLengths(pen: Pen, depth: Depth, x: number): void {
   for (const us of depth.ticks(TICKS).slice(1)) {
-    const words = durationText(us);
-    const paper = rect(x - 2, depth(us) - 18, pen.measure(words, faces.figure.font) + 6, 17);
+    const label = durationText(us);
+    const paper = rect(x - 2, depth(us) - 18, pen.measure(label, faces.figure.font) + 6, 17);
     pen.rect(`${us} paper`, 'label', paper, 2, { fill: pen.ink.band });
-    pen.text(`${us}`, words, x, depth(us) - 5, { face: 'figure', fill: pen.ink.muted });
+    pen.text(`${us}`, label, x, depth(us) - 5, { face: 'figure', fill: pen.ink.muted });
   }
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Estimate, Figures } from '../../../analysis/experiments/rules/figures.ts';
-import { illegibleIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
+import { illegibleIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
 import { hangingIn, iciclesOf, type RuleRow } from './icicles.ts';
 import { rulesPicture } from './rules-picture.ts';
 import { verdictOf } from './rules-words.ts';
@@ -72,7 +72,7 @@ describe('icicles', () => {
     const lengths = spots.filter(({ example }) => example.seed === 150).map(({ h }) => h);
     expect(lengths.map((h) => Math.round((h / lengths[0]!) * 100))).toEqual([100, 200, 300, 400]);
     expect(verdictOf(rows(), () => true)).toContain('99.4%');
-    expect(wordsIn(scene).filter((words) => words.includes('99.4%'))).toHaveLength(4);
+    expect(sceneTexts(scene).filter((words) => words.includes('99.4%'))).toHaveLength(4);
   });
 
   it('are the worst of the runs that share a place: one that lost a write, else the longest', () => {

@@ -21,7 +21,7 @@ import { sectorCentre } from '../drawing/hexagon.ts';
 import { measure } from '../measure.testkit.ts';
 import { cellOf, cellsIn, cellUnder } from './comb.ts';
 import { fleetSketch } from './fleet-sketch.ts';
-import { pagesWords } from './owner-words.ts';
+import { formatPageCounts } from './owner-words.ts';
 import { combFor, type FleetLook, maxFleetZoom } from './plan.ts';
 import { NAMED, sectorTowards } from './shapes.ts';
 
@@ -291,8 +291,12 @@ describe('the stripes of a hexagon', () => {
     );
     const fifth = { ...crm(0), database: 'hr', number: 4 };
     const many = { ...shared.pages(0)!, databases: [...databases, fifth] };
-    expect(pagesWords(many)).toContain('2 crm, 2 hr (database 5, same stripes as database 1), ');
-    expect(pagesWords(shared.pages(0)!)).toBe(`${shop} shop, 2 crm, 5 system, ${free.length} free`);
+    expect(formatPageCounts(many)).toContain(
+      '2 crm, 2 hr (database 5, same stripes as database 1), ',
+    );
+    expect(formatPageCounts(shared.pages(0)!)).toBe(
+      `${shop} shop, 2 crm, 5 system, ${free.length} free`,
+    );
   });
 });
 

@@ -3,7 +3,7 @@ import type { Measure } from '../drawing/display.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Picture, PictureSize, Spot } from '../drawing/picture.ts';
 import { cellUnder } from './comb.ts';
-import { copyWords, fleetWords, groupWords } from './fleet-words.ts';
+import { describeFleet, describeGroup, describeSegment } from './fleet-words.ts';
 import { drawHexagons } from './hexagons.ts';
 import { drawPointedAt } from './marks.ts';
 import { drawMatrix, matrixSpot } from './matrix.ts';
@@ -14,7 +14,7 @@ import { drawTexture } from './texture.ts';
 
 export interface FleetSketch extends Picture {
   readonly plan: FleetPlan;
-  readonly says: string;
+  readonly description: string;
   /** Which group, and which of its places, stands there. */
   pointAt(px: number, py: number): FleetCursor | null;
 }
@@ -52,7 +52,7 @@ export function fleetSketch(
     actors: pen.items,
     front: front.items,
   };
-  return { scene, spots: [], plan, says: fleetWords(fleet), pointAt, at };
+  return { scene, spots: [], plan, description: describeFleet(fleet), pointAt, at };
 }
 
 /** In the picture itself, so that no copy of it goes without. */
@@ -79,7 +79,7 @@ function spotOf(plan: FleetPlan, at: FleetCursor, px: number, py: number): Spot 
   const copy = at.place === null ? null : fleet.copy(at.group, at.place);
   return {
     id: `${at.group}/${at.place ?? ''}`,
-    name: copy ? copyWords(fleet, at.group, copy) : groupWords(fleet, at.group),
+    name: copy ? describeSegment(fleet, at.group, copy) : describeGroup(fleet, at.group),
     stands: standsFor(fleet, at),
     x: px,
     y: py,

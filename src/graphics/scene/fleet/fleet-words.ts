@@ -8,10 +8,10 @@ import {
   spellNumber,
 } from '../../../text/format.ts';
 
-import { ownersWords } from './owner-words.ts';
+import { describePageOwners } from './owner-words.ts';
 
 /** Whether writes go on, in words, in the order of `HEALTHS`. */
-const HEALTH_WORDS = [
+const HEALTH_LABELS = [
   'the read quorum is lost',
   'writes are blocked',
   'writes continue',
@@ -20,24 +20,24 @@ const HEALTH_WORDS = [
 ] as const;
 
 /** One group in a sentence: how it fares, whose its pages are, and how far it has come. */
-export function groupWords(fleet: Fleet, group: number): string {
+export function describeGroup(fleet: Fleet, group: number): string {
   const pages = fleet.pages(group);
   const parts = [
-    fareWords(fleet, group),
-    ...(pages ? [ownersWords(pages)] : []),
-    farWords(fleet, group),
+    describeGroupHealth(fleet, group),
+    ...(pages ? [describePageOwners(pages)] : []),
+    describeGroupProgress(fleet, group),
   ];
   return `PG ${group}: ${parts.join(' ')}`;
 }
 
 /** How many copies of a group answer and what follows from it. */
-function fareWords(fleet: Fleet, group: number): string {
+function describeGroupHealth(fleet: Fleet, group: number): string {
   const held = fleet.held[group] ?? 0;
-  const health = HEALTH_WORDS[fleet.health[group] ?? 0];
+  const health = HEALTH_LABELS[fleet.health[group] ?? 0];
   return `${held} of ${countedIn(fleet, group)} segments are available, so ${health}.`;
 }
 
-function farWords(fleet: Fleet, group: number): string {
+function describeGroupProgress(fleet: Fleet, group: number): string {
   const live = fleet.detail(group);
   return live
     ? `PGCL ${live.pgcl}, membership epoch ${live.membershipEpoch}.`
@@ -50,12 +50,12 @@ function countedIn(fleet: Fleet, group: number): number {
 }
 
 /** One copy of a group in a sentence. */
-export function copyWords(fleet: Fleet, group: number, copy: FleetCopy): string {
-  return `PG ${group}, segment ${copy.slot} on ${copy.host.id}: ${stateWords(fleet, group, copy)}. ${fareWords(fleet, group)} ${farWords(fleet, group)}`;
+export function describeSegment(fleet: Fleet, group: number, copy: FleetCopy): string {
+  return `PG ${group}, segment ${copy.slot} on ${copy.host.id}: ${describeSegmentState(fleet, group, copy)}. ${describeGroupHealth(fleet, group)} ${describeGroupProgress(fleet, group)}`;
 }
 
 /** The state of a copy, and who is on the way to take its place. */
-export function stateWords(
+export function describeSegmentState(
   fleet: Fleet,
   group: number,
   { slot, condition, host }: FleetCopy,
@@ -78,7 +78,7 @@ interface Left {
 }
 
 /** What the loss of a node, or of several, would leave. */
-export function lossWords(name: string, { segments, minCopies, tally, away }: Left): string {
+export function describeNodeLoss(name: string, { segments, minCopies, tally, away }: Left): string {
   const held = formatCount(segments, 'segment');
   const all = tally.reduce((sum, count) => sum + count, 0);
   const few = tally[minCopies] ?? 0;
@@ -89,17 +89,19 @@ export function lossWords(name: string, { segments, minCopies, tally, away }: Le
     : `${name} (${held}): ${away}. Now ${left}.`;
 }
 
-const WHOLE = HEALTH_WORDS.length - 1;
-const said = new WeakMap<Fleet, string>();
+const WHOLE = HEALTH_LABELS.length - 1;
+const descriptionCache = new WeakMap<Fleet, string>();
 
 /** What the fleet says first: what is away, and how far harm or healing has come. */
-export function fleetWords(fleet: Fleet): string {
-  const words = said.get(fleet) ?? `${awayWords(fleet)}${reachWords(fleet)}`;
-  said.set(fleet, words);
-  return words;
+export function describeFleet(fleet: Fleet): string {
+  const text =
+    descriptionCache.get(fleet) ??
+    `${describeUnavailableNodes(fleet)}${describeAffectedGroups(fleet)}`;
+  descriptionCache.set(fleet, text);
+  return text;
 }
 
-function awayWords({ hosts, extrapolated }: Fleet): string {
+function describeUnavailableNodes({ hosts, extrapolated }: Fleet): string {
   const away = hosts.filter((host) => host.away !== null);
   const zones = [...new Set(away.map(({ az }) => az))].filter((az) =>
     hosts.every((host) => host.az !== az || host.away !== null),
@@ -123,7 +125,7 @@ function awayWords({ hosts, extrapolated }: Fleet): string {
   return `${capitalize(formatList(names))} ${plural(zones.length + single.length, 'is', 'are')} ${isStarting ? 'restarting' : 'unavailable'}. `;
 }
 
-function reachWords(fleet: Fleet): string {
+function describeAffectedGroups(fleet: Fleet): string {
   const { size, writesOk, health } = fleet;
   const count = (is: (group: number) => boolean): number =>
     writesOk.reduce((sum, _, group) => sum + Number(is(group)), 0);

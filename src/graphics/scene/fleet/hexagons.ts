@@ -124,8 +124,8 @@ function drawName(
 ): void {
   const { slot, condition, host } = copy;
   const middle = middleOf(slot, NAMED, comb.r / UNIT);
-  const word = comb.r >= FIGURES_R ? badgeOf(condition, percent) : '';
-  const badge = pen.measure(word, faces.micro.font) <= 0.6 * comb.r ? word : '';
+  const label = comb.r >= FIGURES_R ? badgeOf(condition, percent) : '';
+  const badge = pen.measure(label, faces.micro.font) <= 0.6 * comb.r ? label : '';
   const [x, y] = [cell.x + middle.x, cell.y + middle.y + (badge ? -1 : 4.5)];
   const gone = isAway(condition);
   const ground = sectorInk(pen.ink, tones, condition, fleet.health[cell.at] ?? 0, 1).fill;

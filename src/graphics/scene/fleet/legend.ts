@@ -32,43 +32,43 @@ const sector =
 export const FLEET_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Up to date',
-    says: 'a healthy segment, labeled with its storage node',
+    description: 'a healthy segment, labeled with its storage node',
     draw: sector(COPY_CONDITIONS.well),
   },
   {
     name: 'Catching up',
-    says: 'reachable, but missing redo records that gossip will fill in',
+    description: 'reachable, but missing redo records that gossip will fill in',
     draw: sector(COPY_CONDITIONS['catching up']),
   },
   {
     name: 'Being repaired',
-    says: 'a replacement segment; it cannot serve reads until the copy is complete',
+    description: 'a replacement segment; it cannot serve reads until the copy is complete',
     draw: sector(COPY_CONDITIONS.filling),
   },
   {
     name: 'Suspect',
-    says: 'may have failed, so a replacement is being prepared',
+    description: 'may have failed, so a replacement is being prepared',
     draw: sector(COPY_CONDITIONS.suspected),
   },
   {
     name: 'Down',
-    says: 'its storage node or Availability Zone is down',
+    description: 'its storage node or Availability Zone is down',
     draw: sector(COPY_CONDITIONS.down),
   },
   {
     name: 'Partitioned',
-    says: 'its storage node is running, but unreachable',
+    description: 'its storage node is running, but unreachable',
     draw: sector(COPY_CONDITIONS.isolated),
   },
   {
     name: 'Closed outline',
-    says: 'the protection group has a write quorum',
+    description: 'the protection group has a write quorum',
     draw: (pen, { x, y }) =>
       pen.path('seal', 'seal', CLOSED, [x, y, WHOLE], { stroke: pen.ink.ackStroke, width: 2 }),
   },
   {
     name: 'Broken outline',
-    says: 'the protection group has no write quorum, so its writes are blocked',
+    description: 'the protection group has no write quorum, so its writes are blocked',
     draw: (pen, { x, y }) =>
       pen.path('open', 'seal', brokenPath(0b000111), [x, y, WHOLE], {
         stroke: pen.ink.failStroke,
@@ -77,17 +77,17 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
   },
   {
     name: 'Full-height stripes',
-    says: 'pages of the first database, one stripe per page',
+    description: 'pages of the first database, one stripe per page',
     draw: (pen, { x, y }) => drawSample(pen, 0, x, y),
   },
   {
     name: 'Partial stripes',
-    says: 'pages of other databases, with a different shape for each of the first four',
+    description: 'pages of other databases, with a different shape for each of the first four',
     draw: (pen, { x, y }) => drawSample(pen, 1, x, y),
   },
   {
     name: 'Dashes',
-    says: 'system pages (undo, catalog and space maps); a gap is a free page',
+    description: 'system pages (undo, catalog and space maps); a gap is a free page',
     draw: (pen, { x, y }) => drawSample(pen, 'system', x, y),
   },
 ];

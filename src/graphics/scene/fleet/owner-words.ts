@@ -1,13 +1,13 @@
 import type { GroupPages } from '../../../analysis/history/fleet/page-owners.ts';
 import { SHAPE_COUNT } from './stripes.ts';
 
-const databaseWords = ({ databases }: GroupPages): string =>
+const formatDatabasePageCounts = ({ databases }: GroupPages): string =>
   databases
-    .map(({ database, count, number }) => `${count} ${database}${shapeWords(number)}`)
+    .map(({ database, count, number }) => `${count} ${database}${sharedStripeNote(number)}`)
     .join(', ') || '0 user';
 
 /** Which stripes are a database's, where another one has the same. */
-const shapeWords = (number: number): string =>
+const sharedStripeNote = (number: number): string =>
   number < SHAPE_COUNT
     ? ''
     : ` (database ${number + 1}, same stripes as database ${(number % SHAPE_COUNT) + 1})`;
@@ -16,9 +16,9 @@ const systemOf = ({ undo, catalogue, map }: GroupPages): number =>
   undo.length + catalogue.length + map.length;
 
 /** How many pages of a group belong to whom: "5 shop, 2 crm, 5 system, 4 free". */
-export const pagesWords = (pages: GroupPages): string =>
-  `${databaseWords(pages)}, ${systemOf(pages)} system, ${pages.free.length} free`;
+export const formatPageCounts = (pages: GroupPages): string =>
+  `${formatDatabasePageCounts(pages)}, ${systemOf(pages)} system, ${pages.free.length} free`;
 
 /** The same as a sentence, without what is free, and with what storage makes of it. */
-export const ownersWords = (pages: GroupPages): string =>
-  `Pages: ${databaseWords(pages)}, ${systemOf(pages)} system (storage treats them all alike).`;
+export const describePageOwners = (pages: GroupPages): string =>
+  `Pages: ${formatDatabasePageCounts(pages)}, ${systemOf(pages)} system (storage treats them all alike).`;

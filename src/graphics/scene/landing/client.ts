@@ -32,8 +32,8 @@ function drawNews(
   const answered = write.passed.length === 5;
   const face = brief ? 'dense' : 'client';
   if (answered) {
-    const words = brief ? 'committed' : `committed in ${milliseconds(tookUs(write))}`;
-    pen.text('news', words, x, y, { face, fill: ink.ackText });
+    const label = brief ? 'committed' : `committed in ${milliseconds(tookUs(write))}`;
+    pen.text('news', label, x, y, { face, fill: ink.ackText });
   } else if (waits) pen.text('news', 'waiting', x, y, { face, fill: ink.redoText });
   else pen.text('news', shortened(write.text), x, y, { face: 'figure', fill: ink.muted });
 }

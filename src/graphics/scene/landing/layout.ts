@@ -59,10 +59,10 @@ export const mirrored = (left: Shape['plates']): Shape['plates'] => [
 ];
 
 /** A phone held upright, drawn for 390 × 844. Below 700 px the caption uses smaller type. */
-function upright(widthPx: number, heightPx: number, wordsPx: number): Shape {
+function upright(widthPx: number, heightPx: number, extraTextPx: number): Shape {
   const isSmall = heightPx < 700;
   const belowPx = widthPx > heightPx ? heightPx * 0.4 : isSmall ? 236 : 268;
-  const sentenceY = heightPx - wordsPx - belowPx;
+  const sentenceY = heightPx - extraTextPx - belowPx;
   const clientY = Math.min(isSmall ? 72 : 96, sentenceY / 4);
   const down = (sentenceY - clientY) / 480;
   const across = Math.min(widthPx / 390, 1.3);
@@ -82,10 +82,10 @@ function upright(widthPx: number, heightPx: number, wordsPx: number): Shape {
 }
 
 /** Anything broader, drawn for 1440 × 900. */
-function broad(widthPx: number, heightPx: number, wordsPx: number): Shape {
+function broad(widthPx: number, heightPx: number, extraTextPx: number): Shape {
   const [clientY, marginPx, belowPx] =
     heightPx < SHORT_PX ? [24, 14, 128] : heightPx < 800 ? [68, 24, 168] : [84, 36, 212];
-  const sentenceY = heightPx - wordsPx - belowPx;
+  const sentenceY = heightPx - extraTextPx - belowPx;
   const down = (sentenceY - marginPx - clientY) / 568;
   const across = Math.min(widthPx / 1440, down * 1.35);
   const left = [
@@ -130,10 +130,12 @@ function writerRect({ centreY, clientY, r }: Shape, x: number, narrow: boolean):
 }
 
 /** Gives everything its place in the room there is, less what words need beyond a sentence. */
-export function layoutSimple(widthPx: number, heightPx: number, wordsPx = 0): SimpleLayout {
+export function layoutSimple(widthPx: number, heightPx: number, extraTextPx = 0): SimpleLayout {
   const narrow = widthPx < NARROW_PX;
   const short = heightPx < SHORT_PX;
-  const shape = narrow ? upright(widthPx, heightPx, wordsPx) : broad(widthPx, heightPx, wordsPx);
+  const shape = narrow
+    ? upright(widthPx, heightPx, extraTextPx)
+    : broad(widthPx, heightPx, extraTextPx);
   return placed(shape, { widthPx, heightPx, narrow, short });
 }
 

@@ -10,7 +10,7 @@ const SIGNED_PX = 84;
 /** Beside the lead. */
 const BESIDE_PX = 68;
 /** Below an instance stands one line of words. */
-const WORDS_PX = 24;
+const STATUS_LINE_PX = 24;
 
 interface Placed {
   readonly places: readonly InstancePlace[];
@@ -34,7 +34,7 @@ function placeOf(id: string, az: Az, box: Rect, leads: boolean, m: LayoutMetrics
     leads,
     rect: box,
     power: isSigned ? rect(right(box) - FINGER_PX, box.y, FINGER_PX, box.h) : null,
-    words: rect(box.x - gap / 2, bottom(box), box.w + gap, WORDS_PX),
+    statusBox: rect(box.x - gap / 2, bottom(box), box.w + gap, STATUS_LINE_PX),
   };
 }
 

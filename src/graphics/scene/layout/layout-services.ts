@@ -16,7 +16,7 @@ export function placeServices(
   client: Rect,
   { narrow }: LayoutMetrics,
 ): readonly ServicePlace[] {
-  const shown = services.filter(({ id, tells }) => tells || id === selected);
+  const shown = services.filter(({ id, hasStatus }) => hasStatus || id === selected);
   const last = zones.at(-1);
   if (!last) return [];
   if (narrow) {

@@ -10,7 +10,7 @@ export interface Topology {
   /** Whoever writes or opens the volume: the group at hand hangs from it. */
   readonly lead: string | null;
   /** What stands beside the cluster: all there is, and what has something to tell. */
-  readonly services: readonly { readonly id: string; readonly tells: boolean }[];
+  readonly services: readonly { readonly id: string; readonly hasStatus: boolean }[];
   readonly zones: readonly Az[];
   readonly instances: readonly { readonly id: string; readonly az: Az }[];
   readonly hosts: readonly {
@@ -53,7 +53,7 @@ export interface InstancePlace {
   /** A small capsule has no room for it. */
   readonly power: Rect | null;
   /** Where its words stand, below it; the lead's stand beside its client. */
-  readonly words: Rect;
+  readonly statusBox: Rect;
 }
 
 export interface StackPlace {
@@ -154,7 +154,7 @@ export function topologyOf(view: ClusterView): Topology {
   );
   return {
     lead: (recoveringIn(view) ?? writerOf(view))?.id ?? null,
-    services: ids.map((id) => ({ id, tells: news.includes(id) })),
+    services: ids.map((id) => ({ id, hasStatus: news.includes(id) })),
     zones: view.zones.map(({ az }) => az),
     instances: view.instances.map(({ id, az }) => ({ id, az })),
     hosts: view.hosts.map(({ id, az, segments }) => ({ id, az, segments })),

@@ -54,8 +54,8 @@ const hold = (offences: (layout: ClusterLayout) => readonly string[]): void =>
   );
 
 describe('what stands beside the cluster', () => {
-  const marks = (tells: boolean, selected: string | null, widthPx = 1088) => {
-    const services = ['control', 'S3', 'restored'].map((id) => ({ id, tells }));
+  const marks = (hasStatus: boolean, selected: string | null, widthPx = 1088) => {
+    const services = ['control', 'S3', 'restored'].map((id) => ({ id, hasStatus }));
     const topology = { ...topologyOf(restingView()), services };
     const options = { coarse: widthPx < 560, focusGroup: 0, selected };
     const layout = layoutCluster(topology, { widthPx, heightPx: 640 }, options);

@@ -5,7 +5,7 @@ import { durationText } from '../drawing/amount-words.ts';
 
 /** What a service has to tell: longest first, the first that fits is written. */
 export interface ServiceNews {
-  readonly words: readonly string[];
+  readonly variants: readonly string[];
   readonly tone: 'busy' | 'fail';
 }
 
@@ -38,9 +38,9 @@ function changeOf({ control, groups }: ClusterView): readonly string[] | null {
 
 function controlNews(view: ClusterView): ServiceNews | null {
   if (!isControlUp(view))
-    return { words: ['control plane down', 'control down', 'down'], tone: 'fail' };
-  const words = changeOf(view);
-  return words && { words, tone: 'busy' };
+    return { variants: ['control plane down', 'control down', 'down'], tone: 'fail' };
+  const variants = changeOf(view);
+  return variants && { variants, tone: 'busy' };
 }
 
 /** A backup that is younger than this is as it should be, and says nothing. */
@@ -50,7 +50,7 @@ function storeNews({ store, timeUs }: ClusterView): ServiceNews | null {
   const lagUs = store ? timeUs - store.restorableToUs : 0;
   if (store === null || store.behind === 0 || lagUs <= USUAL_LAG_US) return null;
   const behind = durationText(lagUs);
-  return { words: [`S3 backup is ${behind} behind`, `S3 lag ${behind}`], tone: 'busy' };
+  return { variants: [`S3 backup is ${behind} behind`, `S3 lag ${behind}`], tone: 'busy' };
 }
 
 function restoredNews(view: ClusterView): ServiceNews | null {
@@ -58,10 +58,10 @@ function restoredNews(view: ClusterView): ServiceNews | null {
   if (restored === null) return null;
   if (serviceCondition(view, 'restored')?.name === 'well')
     return {
-      words: [`restored as of ${durationText(restored.asOfUs)}`, 'restored'],
+      variants: [`restored as of ${durationText(restored.asOfUs)}`, 'restored'],
       tone: 'busy',
     };
-  return { words: [`restoring: ${restored.percent}%`, `${restored.percent}%`], tone: 'busy' };
+  return { variants: [`restoring: ${restored.percent}%`, `${restored.percent}%`], tone: 'busy' };
 }
 
 const NEWS = { control: controlNews, S3: storeNews, restored: restoredNews } as const;

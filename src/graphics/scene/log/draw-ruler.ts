@@ -66,14 +66,14 @@ export function drawLogRuler(
     fill: isGone ? ink.failText : ink.text,
     room: left - 10,
   });
-  const wordsY = y - Math.min(16, rowPx * 0.25);
-  for (const gap of gaps) drawMissing(pen, gap, y, wordsY);
+  const labelY = y - Math.min(16, rowPx * 0.25);
+  for (const gap of gaps) drawMissing(pen, gap, y, labelY);
   if (!ruler.segment) return;
-  drawCondition(pen, plan, ruler.segment, { x: endX + 12, y: wordsY });
+  drawCondition(pen, plan, ruler.segment, { x: endX + 12, y: labelY });
   if (isOff(ruler.segment)) drawPower(pen, powerAt(plan, row), 18, true);
 }
 
-function drawMissing(pen: Pen, gap: Gap, y: number, wordsY: number): void {
+function drawMissing(pen: Pen, gap: Gap, y: number, labelY: number): void {
   const { fromX, toX, count } = gap;
   const how = {
     face: 'name',
@@ -82,7 +82,7 @@ function drawMissing(pen: Pen, gap: Gap, y: number, wordsY: number): void {
   } as const;
   drawGap(pen, `gap ${fromX}`, fromX, toX, y);
   const text = pen.wording([`${count} missing`, `${count}`, ''], how.face, toX - fromX + 6);
-  pen.text(`missing ${fromX}`, text, (fromX + toX) / 2, wordsY, how);
+  pen.text(`missing ${fromX}`, text, (fromX + toX) / 2, labelY, how);
 }
 
 /** How a copy stands that is not well, behind its last record. */

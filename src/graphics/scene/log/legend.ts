@@ -11,48 +11,49 @@ const bar =
 export const LOG_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Stored',
-    says: 'on this segment’s disk, but its ack has not reached the writer',
+    description: 'on this segment’s disk, but its ack has not reached the writer',
     draw: bar('stored'),
   },
   {
     name: 'Acknowledged',
-    says: 'the writer has received this segment’s ack',
+    description: 'the writer has received this segment’s ack',
     draw: bar('answered'),
   },
   {
     name: 'Acknowledged by all',
-    says: 'every segment has acknowledged the record',
+    description: 'every segment has acknowledged the record',
     draw: bar('everywhere'),
   },
   {
     name: 'Missing',
-    says: 'a gap: the segment has later records, but not these',
+    description: 'a gap: the segment has later records, but not these',
     draw: (pen, { x, y }) => drawGap(pen, 'gap', x - 8, x + 8, y + 2),
   },
   {
     name: 'After a gap',
-    says: 'stored, but does not count toward the write quorum until the gap is filled',
+    description: 'stored, but does not count toward the write quorum until the gap is filled',
     draw: bar('ahead'),
   },
   {
     name: 'Filled by gossip',
-    says: 'the record came from a peer segment, not from the writer',
+    description: 'the record came from a peer segment, not from the writer',
     draw: (pen, { x, y }) => drawGossiped(pen, 'gossip', x, y),
   },
   {
     name: 'Truncated',
-    says: 'truncated by crash recovery; its LSN is never reused',
+    description: 'truncated by crash recovery; its LSN is never reused',
     draw: bar('annulled'),
   },
   {
     name: 'Durable LSN (VDL)',
-    says: 'a dot marks each segment complete up to the VDL; dashed lines show the VCL and PGCL when they are higher',
+    description:
+      'a dot marks each segment complete up to the VDL; dashed lines show the VCL and PGCL when they are higher',
     draw: (pen, { x, y }) =>
       pen.lines('safe', 'seal', [x, 0, x, 2 * y], { stroke: pen.ink.ackStroke, width: 3 }),
   },
   {
     name: 'End of a mini-transaction',
-    says: 'a consistency point LSN (CPL); the VDL always stops on one',
+    description: 'a consistency point LSN (CPL); the VDL always stops on one',
     draw: (pen, { x, y }) => drawConsistencyPoint(pen, 'cpl', x, y),
   },
 ];

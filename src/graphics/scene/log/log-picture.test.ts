@@ -3,9 +3,9 @@ import { LogHistory } from '../../../analysis/history/log-history.ts';
 import { act, played } from '../../../analysis/history/messages/played.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { type PictureSize, spotAt } from '../drawing/picture.ts';
-import { illegibleIn, itemsIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
+import { illegibleIn, itemsIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
 import { logPicture } from './log-picture.ts';
-import { cursorWords } from './log-words.ts';
+import { describeLogCursor } from './log-words.ts';
 import type { LogLook } from './plan.ts';
 
 const LOOK: LogLook = {
@@ -88,13 +88,13 @@ describe('the log as rulers', () => {
     const { scene, plan } = logAt(200, {}, RECOVERED);
     const [range] = plan.view.volume.ranges;
     expect(plan.columns.filter(({ kind }) => kind === 'cancelled')).toHaveLength(1);
-    expect(wordsIn(scene)).toEqual(
+    expect(sceneTexts(scene)).toEqual(
       expect.arrayContaining(['truncated', `${range!.above + 1}–${range!.upTo}`]),
     );
   });
 
   it('says of a group that the volume has not grown to that it is not there', () => {
-    expect(logAt(5, { group: 9 }).says).toBe('PG 9 does not exist yet.');
+    expect(logAt(5, { group: 9 }).description).toBe('PG 9 does not exist yet.');
   });
 
   it('brings a dead node back by its sign of power', () => {
@@ -108,6 +108,6 @@ describe('the log as rulers', () => {
     const [first] = picture.spots;
     expect(spotAt(picture, first!.x + 1, 200)?.name).toMatch(/^Redo record \d+, PG 0, page \d+/);
     const at = picture.plan.columns.findIndex(({ kind }) => kind === 'record');
-    expect(cursorWords(picture.plan, 0, at)).toMatch(/^LSN \d+ on A1: acknowledged/);
+    expect(describeLogCursor(picture.plan, 0, at)).toMatch(/^LSN \d+ on A1: acknowledged/);
   });
 });

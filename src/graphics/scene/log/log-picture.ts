@@ -8,14 +8,14 @@ import type { Picture, Room, Spot } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { drawLogRuler, everywhereIn, powerAt } from './draw-ruler.ts';
-import { recordWords, safeWords } from './log-words.ts';
+import { describeDurableLsn, describeRecord } from './log-words.ts';
 import { type LogLook, type LogPlan, logPlan } from './plan.ts';
 import { annulledIn, drawPoints } from './points.ts';
 import { type Capsule, capsulesOf, drawReaders, readerSpots } from './readers.ts';
 
 export interface LogPicture extends Picture {
   readonly plan: LogPlan;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** What is safe, as a line across the rulers of all copies. */
@@ -39,7 +39,7 @@ export function logPicture(
   drawCursor(actors, plan);
   drawEmpty(actors, plan);
   const spots = [...recordSpots(plan), ...readerSpots(plan, capsules), ...rulerSpots(plan)];
-  return { scene, plan, says: safeWords(plan), spots };
+  return { scene, plan, description: describeDurableLsn(plan), spots };
 }
 
 function drawZones(pen: Pen, { rulers, yOf, rowPx, widthPx }: LogPlan): void {
@@ -122,7 +122,7 @@ function recordSpots(plan: LogPlan): readonly Spot[] {
       id: `record ${id}`,
       // Only what is pointed at is ever asked.
       get name() {
-        return recordWords(column.entry, plan);
+        return describeRecord(column.entry, plan);
       },
       stands: { kind: 'record', id } as const,
       ...rect(xOf(from + i), top, columnPx, heightPx - top),

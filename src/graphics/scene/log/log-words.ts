@@ -5,10 +5,10 @@ import { capitalize, formatCount, plural, spellCount } from '../../../text/forma
 
 import { rangeText } from '../drawing/amount-words.ts';
 import type { LogPlan } from './plan.ts';
-import { cellStateOf, recordAtWords } from './rows.ts';
+import { cellStateOf, describeRecordOnSegment } from './rows.ts';
 
 /** What the log says first: how far it is safe, and who has all of that. */
-export function safeWords({ safe, groups, view, look }: LogPlan): string {
+export function describeDurableLsn({ safe, groups, view, look }: LogPlan): string {
   if (groups.length === 0) return `PG ${look.group} does not exist yet.`;
   if (safe === null) {
     const id = recoveringIn(view)?.id;
@@ -23,7 +23,7 @@ export function safeWords({ safe, groups, view, look }: LogPlan): string {
 }
 
 /** A record and who has it, in a sentence. */
-export function recordWords(entry: LogEntry, { view }: LogPlan): string {
+export function describeRecord(entry: LogEntry, { view }: LogPlan): string {
   const { lsn, group, page, cpl, volumeUs, durableUs, annulled } = entry;
   const of = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
   if (annulled) return `${of}: truncated by crash recovery.`;
@@ -41,7 +41,7 @@ export function recordWords(entry: LogEntry, { view }: LogPlan): string {
 }
 
 /** What stands under the cursor, in words. */
-export function cursorWords(plan: LogPlan, row: number, column: number): string {
+export function describeLogCursor(plan: LogPlan, row: number, column: number): string {
   const at = plan.columns[column];
   if (at === undefined) return '';
   if (at.kind === 'others')
@@ -50,6 +50,7 @@ export function cursorWords(plan: LogPlan, row: number, column: number): string 
     return `LSNs ${at.first} to ${at.last} were truncated by crash recovery`;
   const { entry } = at;
   const segment = plan.rulers[row]?.segmentOf(entry.group);
-  const here = segment && `LSN ${entry.lsn} on ${segment.host}: ${recordAtWords(segment, entry)}. `;
-  return `${here ?? ''}${recordWords(entry, plan)}`;
+  const here =
+    segment && `LSN ${entry.lsn} on ${segment.host}: ${describeRecordOnSegment(segment, entry)}. `;
+  return `${here ?? ''}${describeRecord(entry, plan)}`;
 }

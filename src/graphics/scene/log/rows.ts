@@ -41,7 +41,7 @@ export function cellStateOf(segment: SegmentView, entry: LogEntry): CellState {
   return segment.highest > lsn ? 'gap' : 'sent';
 }
 
-const SAID: Readonly<Record<CellState, string>> = {
+const CELL_STATE_LABELS: Readonly<Record<CellState, string>> = {
   elsewhere: 'in another protection group',
   annulled: 'truncated by crash recovery',
   acknowledged: 'acknowledged',
@@ -52,7 +52,7 @@ const SAID: Readonly<Record<CellState, string>> = {
 };
 
 /** How a record stands at a copy, in words. */
-export function recordAtWords(segment: SegmentView, entry: LogEntry): string {
+export function describeRecordOnSegment(segment: SegmentView, entry: LogEntry): string {
   const how = entry.stored.get(segment.id)?.how;
   const by =
     how === 'gossip'
@@ -60,11 +60,11 @@ export function recordAtWords(segment: SegmentView, entry: LogEntry): string {
       : how === 'base page'
         ? ', received as part of a page image'
         : '';
-  return `${SAID[cellStateOf(segment, entry)]}${by}`;
+  return `${CELL_STATE_LABELS[cellStateOf(segment, entry)]}${by}`;
 }
 
 /** One cell in words. */
-export function cellWords(row: LogRow, entry: LogEntry): string {
-  if (row.kind === 'copy') return recordAtWords(row.segment, entry);
+export function describeLogCell(row: LogRow, entry: LogEntry): string {
+  if (row.kind === 'copy') return describeRecordOnSegment(row.segment, entry);
   return entry.sentUs === null ? 'waiting in a batch' : 'sent';
 }

@@ -24,7 +24,7 @@ const RECOVERY: Readonly<Record<RecoveryPhase, string>> = {
 interface Line {
   readonly icon: IconName | null;
   /** Longest first. */
-  readonly words: readonly string[];
+  readonly variants: readonly string[];
   readonly tone: 'quiet' | 'warn' | 'fail';
 }
 
@@ -36,18 +36,18 @@ function lagOf({ lagUs, readPoint, oldestReadView }: InstanceView, narrow: boole
   if (readPoint - oldestReadView > LONG_VIEW)
     return {
       icon: null,
-      words: [`snapshot at ${oldestReadView}`, `at ${oldestReadView}`],
+      variants: [`snapshot at ${oldestReadView}`, `at ${oldestReadView}`],
       tone: 'warn',
     };
   if (narrow || lagUs <= 0) return null;
   const lag = lagUs < 1_000_000 ? `${(lagUs / 1_000).toFixed(1)} ms` : durationText(lagUs);
-  return { icon: null, words: [`lag ${lag}`, lag], tone: 'quiet' };
+  return { icon: null, variants: [`lag ${lag}`, lag], tone: 'quiet' };
 }
 
 /** Whoever took over says so; the first writer is called that. */
 function atRest(instance: InstanceView, narrow: boolean): Line | null {
   if (instance.role === 'replica') return lagOf(instance, narrow);
-  return instance.id === 'W' ? null : { icon: null, words: ['writer'], tone: 'quiet' };
+  return instance.id === 'W' ? null : { icon: null, variants: ['writer'], tone: 'quiet' };
 }
 
 /** What is wrong with an instance or going on with it, the gravest first, else how far it is behind. */
@@ -62,13 +62,16 @@ function lineOf(instance: InstanceView, narrow: boolean): Line | null {
       ...(refusedBy === null ? [] : [`${expert}: epoch ${epoch} is stale`]),
       ...(recovery ? [`${expert}: ${RECOVERY[recovery.phase]}`, RECOVERY[recovery.phase]] : []),
     ];
-    return { icon, words: [...more, expert], tone: tone === 'fail' ? 'fail' : 'warn' };
+    return { icon, variants: [...more, expert], tone: tone === 'fail' ? 'fail' : 'warn' };
   }
-  if (stalled !== null) return { icon: 'hourglass', words: ['stalled'], tone: 'warn' };
+  if (stalled !== null) return { icon: 'hourglass', variants: ['stalled'], tone: 'warn' };
   if (undoLeft > 0)
     return {
       icon: 'undo',
-      words: [`rolling back ${formatCount(undoLeft, 'transaction')}`, `${undoLeft} to roll back`],
+      variants: [
+        `rolling back ${formatCount(undoLeft, 'transaction')}`,
+        `${undoLeft} to roll back`,
+      ],
       tone: 'warn',
     };
   return isUp(instance) ? atRest(instance, narrow) : null;
@@ -78,15 +81,15 @@ const SIGN_PX = 14;
 
 function drawLine(pen: Pen, line: Line, place: InstancePlace, layout: ClusterLayout): void {
   const { ink } = pen;
-  const { icon, words, tone } = line;
+  const { icon, variants, tone } = line;
   const { client, narrow, zones } = layout;
   const face = narrow ? 'dense' : 'client';
   const fill = { quiet: ink.muted, warn: ink.warnText, fail: ink.failText }[tone];
-  const { x, w, y, h } = place.words;
+  const { x, w, y, h } = place.statusBox;
   const zone = zones.find(({ az }) => az === place.az);
   const room = place.leads && zone ? right(zone.band) - client.x - client.r - 12 : w;
   const aside = icon ? SIGN_PX + 4 : 0;
-  const fits = words.find((each) => pen.measure(each, faces[face].font) + aside <= room) ?? '';
+  const fits = variants.find((each) => pen.measure(each, faces[face].font) + aside <= room) ?? '';
   const took = pen.measure(fits, faces[face].font) + aside;
   const left = place.leads ? client.x + client.r + 9 : x + (w - took) / 2;
   const baseline = place.leads ? client.y + 5 : y + h;

@@ -5,7 +5,7 @@ import type { Pen } from '../drawing/pen.ts';
 import { faces } from '../theme/fonts.ts';
 
 /** How a copy stands, in as few words as there are; its sign says the rest. */
-function wordsOf({ percent, damage, state }: SegmentView): string {
+function badgeText({ percent, damage, state }: SegmentView): string {
   const [damaged] = damage;
   if (state === 'hydrating' && percent !== null) return `${percent}%`;
   return damaged ? `page ${damaged.page}` : '';
@@ -35,9 +35,9 @@ export function drawNote(
   }
   if (sign === null || isAway(condition) || condition.name === 'catching up') return end - x;
   const fill = { warn: ink.warnText, fail: ink.failText, well: ink.muted }[tone];
-  const words = wordsOf(segment);
-  if (words && pen.measure(words, faces.dense.font) + ICON_PX + 4 <= room / 2)
-    x -= pen.text('state', words, x, y, { face: 'dense', fill, align: 'right' }) + 3;
+  const text = badgeText(segment);
+  if (text && pen.measure(text, faces.dense.font) + ICON_PX + 4 <= room / 2)
+    x -= pen.text('state', text, x, y, { face: 'dense', fill, align: 'right' }) + 3;
   drawIcon(pen, sign, x - ICON_PX / 2, y - 4.5, ICON_PX, fill);
   return end - x + ICON_PX + 5;
 }

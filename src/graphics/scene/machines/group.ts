@@ -114,7 +114,7 @@ function drawIdle(
 }
 
 /** What the hexagon tells: who has answered a recovery, or who has the newest record; nothing before the first. */
-function told(group: GroupView, recovery: RecoveryView | null) {
+function displayedQuorumSets(group: GroupView, recovery: RecoveryView | null) {
   if (recovery) return answersOf(group, recovery);
   return group.meter ? readingsOf(group, group.meter) : [];
 }
@@ -131,7 +131,7 @@ export function drawGroup(
 ): void {
   const isSmall = place.r < WORDED_PX;
   const recovery = recoveringIn(view)?.recovery ?? null;
-  const readings = told(group, recovery);
+  const readings = displayedQuorumSets(group, recovery);
   const [only, second] = readings;
   if (!only) {
     drawIdle(pen, view, group, place, isSmall);

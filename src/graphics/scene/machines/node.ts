@@ -100,8 +100,8 @@ function drawCopy(pen: Pen, place: CopyPlace, pad: number, scene: NodeScene, gon
   pen.for(segment.id, isNear ? 1 : QUIET, () => {
     const log = logIn(place.rect, pad);
     const noted = drawNote(pen, view, segment, right(log), bottom(log) - 1, log.w);
-    const told = { ranges: view.volume.ranges, settled: logsOf(group).settled, gone };
-    drawLog(pen, segment, group, { ...log, w: log.w - noted }, told);
+    const trackState = { ranges: view.volume.ranges, settled: logsOf(group).settled, gone };
+    drawLog(pen, segment, group, { ...log, w: log.w - noted }, trackState);
   });
 }
 
@@ -131,8 +131,8 @@ function drawName(pen: Pen, place: HostPlace, standing: Standing): void {
   const end = power && !isBelow && !isSmall ? power.x + 10 : right(box) - 4;
   drawState(pen, standing.condition, { x, y: isBelow ? y + 18 : y - 1, room: end - x });
   if (more === 0 || standing.condition.sign !== null) return;
-  const words = { face: 'dense', fill: pen.ink.faint, room: end - x, role: 'detail' } as const;
-  pen.text('more', `+${more}`, x, y - 1, words);
+  const textStyle = { face: 'dense', fill: pen.ink.faint, room: end - x, role: 'detail' } as const;
+  pen.text('more', `+${more}`, x, y - 1, textStyle);
 }
 
 const padOf = ({ rect: box }: HostPlace): number => (box.w < SMALL_PX ? 7 : 14);

@@ -30,9 +30,9 @@ type Expression = GroupView['write'];
 /** The outermost parts of an expression, in reading order. */
 function partsOf(quorum: Expression): readonly (readonly [QuorumReading['joiner'], Expression])[] {
   if ('k' in quorum) return [[null, quorum]];
-  const [word, parts] =
+  const [operator, parts] =
     'and' in quorum ? (['and', quorum.and] as const) : (['or', quorum.or] as const);
-  return parts.map((part, k) => [k === 0 ? null : word, part] as const);
+  return parts.map((part, k) => [k === 0 ? null : operator, part] as const);
 }
 
 /** Whether these members satisfy an expression. */

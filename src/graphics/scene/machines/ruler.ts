@@ -111,7 +111,7 @@ function drawRange(
   drawAnnulled(pen, `cancelled-${range.epoch}`, area, knows(segment, range));
 }
 
-interface Told {
+interface TrackState {
   readonly ranges: readonly RangeView[];
   /** What lies above it stands out. */
   readonly settled: Lsn;
@@ -140,7 +140,7 @@ export function drawLog(
   segment: SegmentView,
   group: GroupView,
   { x, y, w, h }: Rect,
-  { ranges, settled, gone }: Told,
+  { ranges, settled, gone }: TrackState,
 ): void {
   const { ink } = pen;
   const base = y + h;

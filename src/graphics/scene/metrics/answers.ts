@@ -79,8 +79,8 @@ export function answersPlot(
       const then = last
         ? `; the last ack, from ${last.host}, took ${lengthText(tookUs(last))}`
         : '';
-      const says = `Transaction ${txn} committed in ${lengthText(waitedUs)}${then}`;
-      return { timeUs: queuedUs, value: msOf(waitedUs), at: returned, txn, says };
+      const description = `Transaction ${txn} committed in ${lengthText(waitedUs)}${then}`;
+      return { timeUs: queuedUs, value: msOf(waitedUs), at: returned, txn, description };
     }),
   };
 }

@@ -87,8 +87,8 @@ function drawHead(pen: Pen, { plot, size, x, y, w }: Chart): void {
     [[plot.name, ...units].join(' · '), muted] as const,
     ...(plot.seeds ? [[plot.seeds, gossipText] as const] : []),
   ];
-  lines.forEach(([words, fill], i) => {
-    pen.text(`head ${i}`, words, x + EDGE_PX, y + 23 + i * LINE_PX, {
+  lines.forEach(([content, fill], i) => {
+    pen.text(`head ${i}`, content, x + EDGE_PX, y + 23 + i * LINE_PX, {
       face: i === 0 ? 'name' : 'dense',
       fill,
       room,
@@ -102,9 +102,9 @@ function drawPanel(pen: Pen, panel: Panel, chart: Chart, y: Scale, barPx: number
   const [left = 0, right = 0] = chart.time.range();
   const [bottom = 0] = y.range();
   const across = (py: number) => [left, Math.round(py) + 0.5, right, Math.round(py) + 0.5];
-  for (const { at, text: words } of isSmall ? [] : valueTicks(panel, y)) {
+  for (const { at, text: content } of isSmall ? [] : valueTicks(panel, y)) {
     pen.lines(`tick ${at}`, 'ruler', across(y(at)), { stroke: line, width: 1 });
-    pen.text(`value ${at}`, words, left - 8, y(at) + MIDDLE_PX, {
+    pen.text(`value ${at}`, content, left - 8, y(at) + MIDDLE_PX, {
       face: 'figure',
       fill: muted,
       align: 'right',
@@ -118,9 +118,9 @@ function drawPanel(pen: Pen, panel: Panel, chart: Chart, y: Scale, barPx: number
     width: isSmall ? 1 : 1.5,
   });
   if (isSmall) return;
-  for (const { text: words, y: at } of labelsOf(panel, y)) {
+  for (const { text: content, y: at } of labelsOf(panel, y)) {
     const room = chart.x + chart.w - right - 8;
-    pen.text(`${words} label`, words, right + 6, at + MIDDLE_PX, {
+    pen.text(`${content} label`, content, right + 6, at + MIDDLE_PX, {
       face: 'dense',
       fill: muted,
       room,

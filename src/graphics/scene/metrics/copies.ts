@@ -60,7 +60,7 @@ export function copiesPlot(
       value: sample.healthy,
       at: sample.at,
       txn: null,
-      says: `${findingOf(sample, write)}. The write quorum is ${write} and the read quorum is ${read}`,
+      description: `${findingOf(sample, write)}. The write quorum is ${write} and the read quorum is ${read}`,
     })),
   };
 }

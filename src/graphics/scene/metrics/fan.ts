@@ -68,7 +68,13 @@ export function fanPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
     ],
     points: drawn.map((commit) => {
       const { returned, queuedUs, txn } = commit;
-      return { timeUs: queuedUs, value: sealMs(commit), at: returned, txn, says: saysOf(commit) };
+      return {
+        timeUs: queuedUs,
+        value: sealMs(commit),
+        at: returned,
+        txn,
+        description: describeCommit(commit),
+      };
     }),
   };
 }
@@ -117,7 +123,7 @@ function findingOf(commits: readonly Sealed[]): string {
     : `A write quorum needs all ${full} acks and takes a median of ${seal} ms`;
 }
 
-function saysOf(commit: Sealed): string {
+function describeCommit(commit: Sealed): string {
   const { txn, group, acks, queuedUs, quorumUs } = commit;
   const named = acks.map((ack) => `${ack.member}\u00a0${figure(msAfter(commit, ack.atUs))}`);
   const counted = acks.filter(isCounted(commit)).length;

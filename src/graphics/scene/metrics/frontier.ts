@@ -32,7 +32,7 @@ export function frontierPlot(metrics: Metrics, stretch: TimeRange, nowUs: number
         value: sample.vdl,
         at: sample.at,
         txn: null,
-        says: saysOf(sample),
+        description: describeSample(sample),
       })),
   };
 }
@@ -146,7 +146,7 @@ function findingOf(samples: readonly FrontierSample[]): string {
     : `${formatCount(now, 'redo record is', 'redo records are')} in flight. The maximum was ${formatNumber(maxInFlight)}`;
 }
 
-function saysOf(sample: FrontierSample): string {
+function describeSample(sample: FrontierSample): string {
   const { allocated, vcl, vdl, reads } = sample;
   const read = [...reads].toSorted().map(([id, lsn]) => `${id} read point ${lsn}`);
   return [

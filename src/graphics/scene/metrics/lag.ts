@@ -46,7 +46,7 @@ export function lagPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
       value: msOf(lagUs),
       at,
       txn: null,
-      says: `Replica ${replica} advanced its read point, ${lengthText(lagUs)} behind the writer`,
+      description: `Replica ${replica} advanced its read point, ${lengthText(lagUs)} behind the writer`,
     })),
   };
 }

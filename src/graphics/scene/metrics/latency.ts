@@ -81,7 +81,7 @@ export function latencyPlot(
         at: returned,
         txn,
         value: msOf(waitedUs),
-        says: `Transaction ${txn} (commit LSN ${lsn}) committed in ${lengthText(waitedUs)}`,
+        description: `Transaction ${txn} (commit LSN ${lsn}) committed in ${lengthText(waitedUs)}`,
       };
     }),
   };

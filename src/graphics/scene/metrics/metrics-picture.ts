@@ -58,7 +58,7 @@ export function metricsPicture(
       chartIn(plot, range, rect(i * (w + GAP_PX), heightPx - smallPx, w, smallPx), 'small'),
     ),
   ];
-  return { ...pictureOf(charts, charted, look, room), says: `${open.finding}.` };
+  return { ...pictureOf(charts, charted, look, room), description: `${open.finding}.` };
 }
 
 const COLUMN_PX = 320;
@@ -68,8 +68,8 @@ const BILL_LINE_PX = 18;
 /** The lines below a sheet of charts, wrapped to its width. */
 function billLines({ bill }: Charted, { widthPx, measure }: Room) {
   if (!bill) return [];
-  const linesOf = (words: string, face: 'name' | 'dense') =>
-    wrapped(words, faces[face].font, widthPx - 32, measure).map((text) => ({ text, face }));
+  const linesOf = (paragraph: string, face: 'name' | 'dense') =>
+    wrapped(paragraph, faces[face].font, widthPx - 32, measure).map((text) => ({ text, face }));
   return [...linesOf(bill.finding, 'name'), ...linesOf(bill.origin, 'dense')];
 }
 
@@ -94,7 +94,7 @@ export function chartSheet(charted: Charted, room: Room, look?: MetricsLook): Pi
   const heightPx = rows * (h + GAP_PX) - GAP_PX + billPx;
   return {
     ...pictureOf(charts, charted, look ?? UNTOUCHED, { ...room, heightPx }, bill),
-    says: `${plots[0]?.finding}.`,
+    description: `${plots[0]?.finding}.`,
   };
 }
 
@@ -129,14 +129,14 @@ function pictureOf(
   return { scene, spots: [], at };
 }
 
-export const readingWords = ({ point, timeUs }: ChartReading): string =>
-  `At ${lengthText(timeUs)}: ${point.says}`;
+export const describeReadout = ({ point, timeUs }: ChartReading): string =>
+  `At ${lengthText(timeUs)}: ${point.description}`;
 
 function spotOf({ plot, x, y, w, h }: Chart, reading: ChartReading | null): ChartSpot {
   const txn = reading?.point.txn ?? null;
   return {
     id: `${plot.id} ${reading?.timeUs}`,
-    name: reading ? readingWords(reading) : `${plot.finding}.`,
+    name: reading ? describeReadout(reading) : `${plot.finding}.`,
     stands: txn === null ? null : { kind: 'transaction', id: String(txn) },
     ...{ plot: plot.id, reading, x, y, w, h },
   };

@@ -79,14 +79,14 @@ describe('the charts of a calm run', () => {
     for (const { points, name } of Object.values(plots)) {
       expect(points.length, name).toBeGreaterThan(0);
       expect(points.length, name).toBeLessThanOrEqual(300);
-      for (const { says, at, value } of points) {
-        expect(says).toMatch(/\d/);
-        expect(says).not.toMatch(/NaN|undefined|null/);
+      for (const { description, at, value } of points) {
+        expect(description).toMatch(/\d/);
+        expect(description).not.toMatch(/NaN|undefined|null/);
         expect(at.timeUs).toBeLessThanOrEqual(UNTIL_US);
         expect(value).toBeGreaterThanOrEqual(0);
       }
     }
-    expect(plots.fan.points[0]!.says).toMatch(
+    expect(plots.fan.points[0]!.description).toMatch(
       /quorum after .*then [a-f].[\d.]+ · [a-f].[\d.]+\. The last came from [ABC]\d\.$/,
     );
   });

@@ -105,7 +105,7 @@ export interface PlotPoint {
   readonly at: PlotMoment;
   /** Whose commit it is; null where it is nobody's. */
   readonly txn: number | null;
-  readonly says: string;
+  readonly description: string;
 }
 
 export interface Plot {

@@ -58,7 +58,13 @@ export function trafficPlot(metrics: Metrics, range: TimeRange, nowUs: number): 
     points: costs.map((cost) => {
       const { returned, txn } = cost.commit;
       const value = messageCount(cost);
-      return { timeUs: returned.timeUs, value, at: returned, txn, says: saysOf(cost) };
+      return {
+        timeUs: returned.timeUs,
+        value,
+        at: returned,
+        txn,
+        description: describeTraffic(cost),
+      };
     }),
   };
 }
@@ -104,7 +110,7 @@ function findingOf(cost: CommitCost | undefined): string {
   return `Each commit takes ${figure(messageCount(cost))} messages and ${bytesText(cost.bytes)} of redo records`;
 }
 
-function saysOf(cost: CommitCost): string {
+function describeTraffic(cost: CommitCost): string {
   const { writes, acks, streams, bytes, other } = cost;
   return [
     `Per commit: ${figure(writes)} writes, ${figure(acks)} acks`,

@@ -4,7 +4,7 @@ import type { Spot } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { eventSubject, messageSubject } from './hit.ts';
 import type { Lane } from './lanes.ts';
-import { eventWords, messageWords } from './message-words.ts';
+import { describeLocalEvent, describeMessage } from './message-words.ts';
 import type { SpacetimePlan } from './seen.ts';
 
 /** Something on a lane that the cursor can stand on: an end of a message, or a deed. */
@@ -24,9 +24,9 @@ export const laneOf = ({ lanes }: SpacetimePlan, name: string): Lane | null =>
 
 /** All that can be read on a lane, in order, seen or not. */
 export function stopsOf(plan: SpacetimePlan, lane: string): readonly CursorStop[] {
-  const { telling, lanes } = plan;
-  const stops = telling.messages.flatMap((message) => endsOn(plan, message, lane));
-  for (const event of telling.events)
+  const { history, lanes } = plan;
+  const stops = history.messages.flatMap((message) => endsOn(plan, message, lane));
+  for (const event of history.events)
     if (lanes.of(event.actor)?.id === lane)
       stops.push({
         mark: `e${event.id}`,
@@ -56,12 +56,12 @@ function endsOn(
 }
 
 /** What stands there, in a sentence. */
-export function stopWords(
-  { view, look, telling }: SpacetimePlan,
+export function describeCursorStop(
+  { view, look, history }: SpacetimePlan,
   { message, event }: CursorStop,
 ): string {
-  if (message) return messageWords(view, message, look.nowUs, telling.isSlow(message));
-  return event ? eventWords(view, event) : '';
+  if (message) return describeMessage(view, message, look.nowUs, history.isSlow(message));
+  return event ? describeLocalEvent(view, event) : '';
 }
 
 /** What is selected by it. */

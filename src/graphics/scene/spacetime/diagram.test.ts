@@ -3,13 +3,13 @@ import type { LocalEvent, SentMessage } from '../../../analysis/history/messages
 import { act, played } from '../../../analysis/history/messages/played.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { type PictureSize, spotAt } from '../drawing/picture.ts';
-import { illegibleIn, itemsIn, roomOf, SIZES, wordsIn } from '../texts.testkit.ts';
-import { stopsOf, stopWords } from './cursor.ts';
+import { illegibleIn, itemsIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
+import { describeCursorStop, stopsOf } from './cursor.ts';
 import { type Diagram, diagramOf } from './diagram.ts';
 
 import { lineOf } from './lines.ts';
 import { runsOf } from './marks.ts';
-import { cargoWords } from './message-words.ts';
+import { describePayload } from './message-words.ts';
 import { runAt } from './opened.ts';
 import type { SpacetimeLook } from './seen.ts';
 import { waitParts } from './write-words.ts';
@@ -64,7 +64,7 @@ describe('the space-time diagram', () => {
   });
 
   it('says so before anything has happened', () => {
-    expect(diagramAt(0).diagram.says).toBe('Nothing has happened yet.');
+    expect(diagramAt(0).diagram.description).toBe('Nothing has happened yet.');
   });
 
   it('has every line run to the right, and end at the present when it is under way', () => {
@@ -93,7 +93,7 @@ describe('the space-time diagram', () => {
     const ids = all(diagram).map(({ id }) => id);
     expect(ids).toContain(`m${lost!.order}.cross`);
     expect(ids).not.toContain(`m${lost!.order}.glyph`);
-    expect(wordsIn(diagram.scene)).toContain('dropped by the user');
+    expect(sceneTexts(diagram.scene)).toContain('dropped by the user');
   });
 
   it('has a sail for each of the four answers that counted, and their parts make the whole wait', () => {
@@ -153,10 +153,10 @@ describe('the space-time diagram', () => {
   });
 
   it('describes an ack by its batch, since a segment with a gap is not complete up to it', () => {
-    const { messages } = diagramAt(61).diagram.plan.telling;
+    const { messages } = diagramAt(61).diagram.plan.history;
     const ack = messages.find(({ kind }) => kind === 'ack')!;
-    expect(cargoWords({ ...ack, first: 1058, last: 1060, count: 3 })).toBe('LSN 1058–1060 ×3');
-    expect(cargoWords({ ...ack, first: 1040, last: 1040, count: 0 })).toBe('SCL 1040');
+    expect(describePayload({ ...ack, first: 1058, last: 1060, count: 3 })).toBe('LSN 1058–1060 ×3');
+    expect(describePayload({ ...ack, first: 1040, last: 1040, count: 0 })).toBe('SCL 1040');
   });
 
   it('reads every end and deed of a lane in order', () => {
@@ -165,7 +165,7 @@ describe('the space-time diagram', () => {
     expect(stops.length).toBeGreaterThan(50);
     const ns = stops.map(({ n }) => n);
     expect(ns).toEqual(ns.toSorted((a, b) => a - b));
-    expect(stops.every((stop) => stopWords(diagram.plan, stop).endsWith('.'))).toBe(true);
+    expect(stops.every((stop) => describeCursorStop(diagram.plan, stop).endsWith('.'))).toBe(true);
   });
 });
 

@@ -11,23 +11,23 @@ import { drawLaneMarks, type Pill } from './marks.ts';
 import { drawOpened, pillAt } from './opened.ts';
 import { spacetimePlan } from './plan.ts';
 import { drawHeldReads, drawSails, drawWrite } from './sails.ts';
-import type { SpacetimeLook, SpacetimePlan, SpacetimeTelling } from './seen.ts';
-import { diagramWords } from './write-words.ts';
+import type { SpacetimeHistory, SpacetimeLook, SpacetimePlan } from './seen.ts';
+import { spacetimeCaption } from './write-words.ts';
 
 export interface Diagram extends Picture {
   readonly plan: SpacetimePlan;
   readonly pills: readonly Pill[];
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A run as a space-time diagram: who down, when across, every message a slanted line. */
 export function diagramOf(
   view: ClusterView,
-  telling: SpacetimeTelling,
+  history: SpacetimeHistory,
   look: SpacetimeLook,
   room: Room,
 ): Diagram {
-  const plan = spacetimePlan(view, telling, look, room);
+  const plan = spacetimePlan(view, history, look, room);
   const { ground, actors, front, scene } = sheetsFor(room);
   drawLaneFrame(ground, plan);
   drawSails(actors, plan);
@@ -50,7 +50,7 @@ export function diagramOf(
     scene: { ...scene, scrolls },
     plan,
     pills,
-    says: diagramWords(plan),
+    description: spacetimeCaption(plan),
     spots: laneSpots(plan),
     at,
   };

@@ -12,13 +12,13 @@ import type { SpacetimePlan } from './seen.ts';
 /** Zones, lanes, and what was down. */
 export function drawLaneFrame(pen: Pen, plan: SpacetimePlan): void {
   const { ink } = pen;
-  const { lanes, widthPx, leftPx, bottomPx, telling } = plan;
+  const { lanes, widthPx, leftPx, bottomPx, history } = plan;
   drawBands(pen, plan, 'zone', widthPx);
   for (const { fromUs, x } of foldsIn(plan))
     pen.rect(`cut ${fromUs}`, 'band', rect(x - 3, 0, 6, bottomPx), 0, { fill: ink.stage });
   for (const lane of lanes.all) if (lane.kind !== 'clients') drawLane(pen, plan, lane);
-  for (const outage of [...telling.outages, ...olderOutages(plan)]) drawOutage(pen, plan, outage);
-  if (telling.stirs.length > 0) return;
+  for (const outage of [...history.outages, ...olderOutages(plan)]) drawOutage(pen, plan, outage);
+  if (history.stirs.length > 0) return;
   const how = { face: 'client', fill: ink.muted, align: 'center', room: widthPx - leftPx } as const;
   pen.text('nothing', 'Press W to write a row.', (leftPx + widthPx) / 2, bottomPx / 2, how);
 }
@@ -59,8 +59,8 @@ function drawOutage(pen: Pen, plan: SpacetimePlan, { id, fromUs, toUs }: Outage)
 }
 
 /** What is down now, though nothing that is kept tells since when. */
-function olderOutages({ view, telling, axis }: SpacetimePlan): readonly Outage[] {
-  const known = new Set(telling.outages.flatMap(({ id, toUs }) => (toUs === null ? id : [])));
+function olderOutages({ view, history, axis }: SpacetimePlan): readonly Outage[] {
+  const known = new Set(history.outages.flatMap(({ id, toUs }) => (toUs === null ? id : [])));
   const down = [...view.hosts, ...view.instances].filter(
     (machine) => isOff(machine) && !known.has(machine.id),
   );

@@ -3,7 +3,7 @@ import { rect } from '../drawing/geometry.ts';
 import type { Spot } from '../drawing/picture.ts';
 import { lineOf, type MessageLine } from './lines.ts';
 import { MIN_PILL_EVENTS, runsOf } from './marks.ts';
-import { actorWords, messageWords, runWords } from './message-words.ts';
+import { actorDisplayName, describeEventStreak, describeMessage } from './message-words.ts';
 import type { SpacetimePlan } from './seen.ts';
 
 type Stands = Spot['stands'];
@@ -11,8 +11,10 @@ type Stands = Spot['stands'];
 /** What a message is about: the page it is after, its newest record, or whom it comes from. */
 export function messageSubject({ page, last, kind, from }: SentMessage): Stands {
   if (page !== null) return { kind: 'page', id: String(page) };
-  const tellsRecords = kind !== 'recovery' && kind !== 'gossip';
-  return last !== null && tellsRecords ? { kind: 'record', id: String(last) } : actorStands(from);
+  const refersToRecords = kind !== 'recovery' && kind !== 'gossip';
+  return last !== null && refersToRecords
+    ? { kind: 'record', id: String(last) }
+    : actorStands(from);
 }
 
 export function eventSubject({ page, lsn, actor, action }: LocalEvent): Stands {
@@ -37,7 +39,7 @@ export const laneSpots = ({ lanes, view, leftPx }: SpacetimePlan): readonly Spot
       name:
         kind === 'others'
           ? `Lane for everything else${more}`
-          : `Lane for ${kind === 'instance' ? id : actorWords(view, id)}${more}`,
+          : `Lane for ${kind === 'instance' ? id : actorDisplayName(view, id)}${more}`,
       stands,
       ...rect(0, y - lanes.stepPx / 2, leftPx, lanes.stepPx),
     }));
@@ -57,7 +59,10 @@ function markAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
   if (!run || !event) return null;
   return {
     id: `e${event.id}`,
-    name: runWords(plan.view, run.events.length >= MIN_PILL_EVENTS ? run.events : [event]),
+    name: describeEventStreak(
+      plan.view,
+      run.events.length >= MIN_PILL_EVENTS ? run.events : [event],
+    ),
     stands: eventSubject(event),
     ...rect(px, py, 1, 1),
   };
@@ -76,14 +81,14 @@ function lineAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
 }
 
 function messageSpot(
-  { view, look, telling }: SpacetimePlan,
+  { view, look, history }: SpacetimePlan,
   message: SentMessage,
   px: number,
   py: number,
 ): Spot {
   return {
     id: `m${message.order}`,
-    name: messageWords(view, message, look.nowUs, telling.isSlow(message)),
+    name: describeMessage(view, message, look.nowUs, history.isSlow(message)),
     stands: messageSubject(message),
     ...rect(px, py, 1, 1),
   };

@@ -43,7 +43,7 @@ const heads = (plan: SpacetimePlan): readonly Rect[] =>
   });
 
 /** Deeds that have a word, and how much it matters. */
-const SAID: Partial<Readonly<Record<LocalEventKind, number>>> = {
+const LABEL_PRIORITIES: Partial<Readonly<Record<LocalEventKind, number>>> = {
   down: 10,
   open: 10,
   fenced: 10,
@@ -62,10 +62,10 @@ const SAID: Partial<Readonly<Record<LocalEventKind, number>>> = {
 
 function* eventWishes({ ink }: Pen, plan: SpacetimePlan): Generator<LabelWish> {
   for (const { event, lane } of plan.events) {
-    const priority = SAID[event.action];
+    const priority = LABEL_PRIORITIES[event.action];
     if (priority === undefined) continue;
     const anchors = [{ x: plan.xOf(event.atUs), y: lane.y }];
-    const text = wordOf(event);
+    const text = shortEventText(event);
     const fill = eventStrength(plan, event) < 1 ? ink.faint : ink.text;
     const wish = { id: `e${event.id}`, text, fill, anchors, clear: 15, priority };
     yield isPicked(plan, eventStrength(plan, event)) ? picked(wish) : wish;
@@ -73,15 +73,15 @@ function* eventWishes({ ink }: Pen, plan: SpacetimePlan): Generator<LabelWish> {
 }
 
 /** One word or two: of what has steps, which one. */
-function wordOf({ action, step, page, says }: LocalEvent): string {
+function shortEventText({ action, step, page, text }: LocalEvent): string {
   switch (action) {
     case 'read held':
-      return says;
+      return text;
     case 'page in':
       return `page ${page}`;
     case 'recover':
     case 'failover':
-      return step ?? says;
+      return step ?? text;
     default:
       return eventLabel(action);
   }
@@ -113,7 +113,7 @@ function fateWish({ ink }: Pen, plan: SpacetimePlan, seen: SeenMessage): LabelWi
     const anchors = [{ x: x1, y: y1 }];
     return { id, text: lost, fill: ink.failText, anchors, clear: 9, priority: 12 };
   }
-  if (state !== 'arrived' || !plan.telling.isSlow(seen.message)) return null;
+  if (state !== 'arrived' || !plan.history.isSlow(seen.message)) return null;
   const text = `slow, ${durationText(dueUs - sentUs)}`;
   const anchors = [{ x: (x0 + x1) / 2, y: (y0 + y1) / 2 }];
   return { id, text, fill: ink.warnText, anchors, clear: 4, priority: 8 };

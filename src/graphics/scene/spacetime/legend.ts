@@ -15,13 +15,17 @@ const message =
 export const SPACETIME_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Redo records',
-    says: 'sent from the writer to a segment; the thick bar is the disk write',
+    description: 'sent from the writer to a segment; the thick bar is the disk write',
     draw: message('redo'),
   },
-  { name: 'Acknowledgment', says: 'sent from a segment to the writer', draw: message('ack') },
+  {
+    name: 'Acknowledgment',
+    description: 'sent from a segment to the writer',
+    draw: message('ack'),
+  },
   {
     name: 'Round trip',
-    says: 'shaded if it counted toward the write quorum, gray and dashed if it ended later',
+    description: 'shaded if it counted toward the write quorum, gray and dashed if it ended later',
     draw: (pen, { x, y }) => {
       const cloth = { fill: pen.ink.redo, fade: pen.ink.ack };
       pen.poly('sail', 'edge', [x - 16, y + 8, x + 4, y - 8, x + 16, y + 8], cloth, true);
@@ -29,33 +33,35 @@ export const SPACETIME_LEGEND: readonly LegendEntry[] = [
   },
   {
     name: 'Durable',
-    says: 'the VDL reaches this write; green sectors are the segments that formed the quorum',
+    description:
+      'the VDL reaches this write; green sectors are the segments that formed the quorum',
     draw: (pen, middle) => drawSeal(pen, middle, 10, [...'abde']),
   },
   {
     name: 'Page read',
-    says: 'an instance requests a page, and a segment returns it',
+    description: 'an instance requests a page, and a segment returns it',
     draw: message('page'),
   },
   {
     name: 'Gossip',
-    says: 'segments compare logs and fill each other’s gaps',
+    description: 'segments compare logs and fill each other’s gaps',
     draw: message('gossip', [1.5, 3]),
   },
   {
     name: 'Lost message',
-    says: 'the cross marks where it was dropped',
+    description: 'the cross marks where it was dropped',
     draw: (pen, { x, y }) => drawLoss(pen, x, y, 1),
   },
   {
     name: 'Delayed read',
-    says: 'a replica held a read until it had caught up with the writes that the session must see',
+    description:
+      'a replica held a read until it had caught up with the writes that the session must see',
     draw: (pen, { x, y }) =>
       pen.lines('held', 'edge', [x - 14, y, x + 14, y], { stroke: pen.ink.page, width: 8 }, 0.7),
   },
   {
     name: 'Down',
-    says: 'a storage node or instance is down for this interval',
+    description: 'a storage node or instance is down for this interval',
     draw: (pen, { x, y }) =>
       pen.lines('down', 'state', [x - 16, y, x + 16, y], {
         stroke: pen.ink.failStroke,

@@ -66,7 +66,7 @@ function drawMessage(pen: Pen, plan: SpacetimePlan, seen: SeenMessage): void {
   const { message } = seen;
   const { x0, y0, x1, y1, state } = lineOf(plan, seen);
   const { stroke } = tint(pen.ink, glyphs[message.kind].colour);
-  const ink = { stroke, width: 1.5, ...dashOf(message, plan.telling.isSlow(message)) };
+  const ink = { stroke, width: 1.5, ...dashOf(message, plan.history.isSlow(message)) };
   pen.lines('line', 'flight', [x0, y0, x1, y1], ink);
   if (state === 'lost') drawLoss(pen, x1, y1, 1);
   else

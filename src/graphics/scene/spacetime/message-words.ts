@@ -25,7 +25,7 @@ const KINDS: Readonly<Record<FlightKind, string>> = {
   order: 'Control message',
 };
 
-export const kindWords = (kind: FlightKind): string => KINDS[kind];
+export const messageKindLabel = (kind: FlightKind): string => KINDS[kind];
 
 type Actors = Pick<ClusterView, 'groups' | 'instances'>;
 
@@ -37,7 +37,7 @@ const SERVICES: Readonly<Record<string, string>> = {
 };
 
 /** An actor as it is called on screen: `PG 0 segment c on B2`, `R1`, `app1`. */
-export function actorWords({ groups, instances }: Actors, actor: string): string {
+export function actorDisplayName({ groups, instances }: Actors, actor: string): string {
   if (actor === 'W' && instances.some(({ id, role }) => id === actor && role === 'writer'))
     return 'the writer';
   const [group, member] = actor.split('/');
@@ -52,7 +52,7 @@ const recordsText = (first: number | null, last: number | null, count: number): 
     : `LSN ${rangeText(first, last, count)}`;
 
 /** What a message carries, in words; empty when that says nothing. */
-export function cargoWords({ kind, first, last, count, page, label }: SentMessage): string {
+export function describePayload({ kind, first, last, count, page, label }: SentMessage): string {
   if (page !== null)
     return `page ${page}${kind === 'page' && last !== null ? ` as of LSN ${last}` : ''}`;
 
@@ -76,16 +76,16 @@ export function fateOf(message: SentMessage, nowUs: Micros, slow: boolean): Fate
 export const momentText = (us: Micros): string => `${(us / 1_000).toFixed(3)} ms`;
 
 /** A message in a sentence. */
-export function messageWords(
+export function describeMessage(
   view: Actors,
   message: SentMessage,
   nowUs: Micros,
   slow: boolean,
 ): string {
   const { kind, from, to, sentUs, dueUs, lost } = message;
-  const cargo = cargoWords(message);
+  const cargo = describePayload(message);
   const what = `${KINDS[kind]}${cargo ? ` (${cargo})` : ''}`;
-  const way = `${actorWords(view, from)} to ${actorWords(view, to)}`;
+  const way = `${actorDisplayName(view, from)} to ${actorDisplayName(view, to)}`;
   const took = durationText(dueUs - sentUs);
   const ends = {
     'in flight': 'still in flight',
@@ -98,15 +98,15 @@ export function messageWords(
 }
 
 /** What somebody did, in a sentence. */
-export const eventWords = (view: Actors, { actor, says, atUs }: LocalEvent): string =>
-  `At ${momentText(atUs)}, ${actorWords(view, actor)} ${says}.`;
+export const describeLocalEvent = (view: Actors, { actor, text, atUs }: LocalEvent): string =>
+  `At ${momentText(atUs)}, ${actorDisplayName(view, actor)} ${text}.`;
 
 /** A run of deeds of one kind. */
-export function runWords(view: Actors, events: readonly LocalEvent[]): string {
+export function describeEventStreak(view: Actors, events: readonly LocalEvent[]): string {
   const [first] = events;
   const last = events.at(-1);
   if (first === undefined || last === undefined) return '';
-  if (events.length === 1) return eventWords(view, first);
+  if (events.length === 1) return describeLocalEvent(view, first);
   const span = last.atUs > first.atUs ? ` within ${durationText(last.atUs - first.atUs)}` : '';
-  return `${events.length} “${eventLabel(first.action)}” events in a row${span}. ${eventWords(view, last)}`;
+  return `${events.length} “${eventLabel(first.action)}” events in a row${span}. ${describeLocalEvent(view, last)}`;
 }

@@ -3,7 +3,7 @@ import type { Pen } from '../drawing/pen.ts';
 import type { Spot } from '../drawing/picture.ts';
 import { faces } from '../theme/fonts.ts';
 import type { Pill } from './marks.ts';
-import { momentText, runWords } from './message-words.ts';
+import { describeEventStreak, momentText } from './message-words.ts';
 import type { SpacetimePlan } from './seen.ts';
 
 /** How a run of deeds is called. */
@@ -25,7 +25,7 @@ export function pillAt(
   const pill = pills.find(({ box }) => contains(box, { x: px, y: py }));
   if (pill === undefined || px < plan.leftPx) return null;
   const how = plan.look.opened === nameOfRun(pill) ? 'Click to collapse.' : 'Click to expand.';
-  const name = `${runWords(plan.view, pill.run.events)} ${how}`;
+  const name = `${describeEventStreak(plan.view, pill.run.events)} ${how}`;
   return { id: `${PREFIX}${nameOfRun(pill)}`, name, stands: null, ...pill.box };
 }
 
@@ -38,7 +38,7 @@ export function drawOpened(pen: Pen, plan: SpacetimePlan, pills: readonly Pill[]
   const pill = pills.find((each) => nameOfRun(each) === plan.look.opened);
   if (pill === undefined) return;
   const { events } = pill.run;
-  const rows = events.slice(0, MAX_ROWS).map(({ atUs, says }) => `${momentText(atUs)}  ${says}`);
+  const rows = events.slice(0, MAX_ROWS).map(({ atUs, text }) => `${momentText(atUs)}  ${text}`);
   if (events.length > MAX_ROWS) rows.push(`and ${events.length - MAX_ROWS} more`);
   const maxWidth = plan.widthPx - plan.leftPx - 2 * PAD_PX - 8;
   const wide = Math.min(

@@ -12,9 +12,9 @@ import { type Lanes, lanesOf } from './lanes.ts';
 import type {
   SeenEvent,
   SeenMessage,
+  SpacetimeHistory,
   SpacetimeLook,
   SpacetimePlan,
-  SpacetimeTelling,
 } from './seen.ts';
 
 /** What is seen at once when nobody has chosen a scale: a write from its statement to its last answer. */
@@ -27,7 +27,7 @@ const AHEAD_PX = 40;
 
 export function spacetimePlan(
   view: ClusterView,
-  telling: SpacetimeTelling,
+  history: SpacetimeHistory,
   look: SpacetimeLook,
   { widthPx, heightPx }: PictureSize,
 ): SpacetimePlan {
@@ -37,8 +37,8 @@ export function spacetimePlan(
   const insidePx = Math.max(2 * AHEAD_PX, widthPx - leftPx);
   const lanes = lanesFor(view, look.group, bottomPx);
   const pxPerMs = look.pxPerMs ?? (insidePx - AHEAD_PX) / USUAL_MS;
-  const span = { fromUs: beginOf(telling), toUs: look.nowUs };
-  const axis = axisOf(telling.stirs, span, pxPerMs / 1_000, look.folds);
+  const span = { fromUs: beginOf(history), toUs: look.nowUs };
+  const axis = axisOf(history.stirs, span, pxPerMs / 1_000, look.folds);
   const maxScrollPx = Math.max(0, axis.lengthPx + AHEAD_PX - insidePx);
   const scrollPx = clamp(
     look.endUs === null ? maxScrollPx : axis.pxOf(look.endUs) - insidePx,
@@ -48,20 +48,20 @@ export function spacetimePlan(
   const fromUs = axis.usAt(scrollPx);
   const toUs = Math.min(look.nowUs, axis.usAt(scrollPx + insidePx));
   const seen = {
-    messages: messagesIn(telling, lanes, fromUs, toUs),
-    events: eventsIn(telling, lanes, fromUs, toUs),
+    messages: messagesIn(history, lanes, fromUs, toUs),
+    events: eventsIn(history, lanes, fromUs, toUs),
   };
   const chosen = markNamed(seen, look.cursor?.mark ?? null) ?? lastAbout(seen, look.selected);
-  const commit = commitToFollow(telling.commits, look, chosen, { fromUs, toUs });
+  const commit = commitToFollow(history.commits, look, chosen, { fromUs, toUs });
   const end =
     commit &&
-    telling.events.findLast(({ action, lsn }) => action === 'return' && lsn === commit.lsn);
+    history.events.findLast(({ action, lsn }) => action === 'return' && lsn === commit.lsn);
   const tip = markNamed(seen, look.pointed) ?? (commit && !look.cursor ? end : chosen);
   return {
-    ...{ view, telling, look, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
+    ...{ view, history, look, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
     ...{ scrollPx, toUs, chosen, ...seen },
-    write: commit && followed(commit, telling.messages, view),
-    cone: tip ? telling.coneOf(tip) : null,
+    write: commit && followed(commit, history.messages, view),
+    cone: tip ? history.coneOf(tip) : null,
     xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
   };
 }
@@ -79,16 +79,16 @@ function lanesFor(view: ClusterView, group: SpacetimeLook['group'], heightPx: nu
 }
 
 /** A breath before the first thing that is kept. */
-const beginOf = ({ stirs }: SpacetimeTelling): Micros => Math.max(0, (stirs[0]?.fromUs ?? 0) - 100);
+const beginOf = ({ stirs }: SpacetimeHistory): Micros => Math.max(0, (stirs[0]?.fromUs ?? 0) - 100);
 
 function messagesIn(
-  telling: SpacetimeTelling,
+  history: SpacetimeHistory,
   lanes: Lanes,
   fromUs: Micros,
   toUs: Micros,
 ): readonly SeenMessage[] {
   const seen: SeenMessage[] = [];
-  for (const message of telling.between(fromUs, toUs)) {
+  for (const message of history.between(fromUs, toUs)) {
     if (message.kind === 'heartbeat') continue;
     const from = lanes.of(message.from);
     const to = lanes.of(message.to);
@@ -100,7 +100,7 @@ function messagesIn(
 const byTime = bisector((event: LocalEvent) => event.atUs);
 
 function eventsIn(
-  { events }: SpacetimeTelling,
+  { events }: SpacetimeHistory,
   lanes: Lanes,
   fromUs: Micros,
   toUs: Micros,

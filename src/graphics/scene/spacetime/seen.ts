@@ -10,7 +10,7 @@ import type { Axis } from './axis.ts';
 import type { Lane, Lanes } from './lanes.ts';
 
 /** What was said and done: what the picture is made of. */
-export type SpacetimeTelling = Pick<
+export type SpacetimeHistory = Pick<
   MessageHistory,
   'messages' | 'events' | 'commits' | 'outages' | 'stirs' | 'between' | 'isSlow' | 'coneOf'
 >;
@@ -55,7 +55,7 @@ export interface FollowedWrite {
 /** Where everything in the diagram stands, and what of it can be seen. */
 export interface SpacetimePlan extends PictureSize {
   readonly view: ClusterView;
-  readonly telling: SpacetimeTelling;
+  readonly history: SpacetimeHistory;
   readonly look: SpacetimeLook;
   readonly lanes: Lanes;
   readonly axis: Axis;

@@ -4,33 +4,33 @@ import { capitalize, plural, spellCount, spellNumber } from '../../../text/forma
 import { durationText } from '../drawing/amount-words.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { isRoutine } from './emphasis.ts';
-import { actorWords, kindWords } from './message-words.ts';
+import { actorDisplayName, messageKindLabel } from './message-words.ts';
 import type { FollowedWrite, SpacetimePlan } from './seen.ts';
 
 /** What the diagram says first: of its write, else of what is chosen, else of the last thing out of the ordinary. */
-export function diagramWords(plan: SpacetimePlan): string {
-  const { write, chosen, events, messages, telling } = plan;
-  if (write) return writeWords(write);
+export function spacetimeCaption(plan: SpacetimePlan): string {
+  const { write, chosen, events, messages, history } = plan;
+  if (write) return describeWrite(write);
   const mark = chosen ?? events.findLast(({ event }) => !isRoutine(event))?.event;
-  if (mark) return markWords(plan, mark);
-  if (telling.stirs.length === 0) return 'Nothing has happened yet.';
+  if (mark) return describeMark(plan, mark);
+  if (history.stirs.length === 0) return 'Nothing has happened yet.';
   const count = messages.length;
   return `This time range has ${spellCount(count, 'message')} and no commits on these segments.`;
 }
 
-function markWords({ view, lanes }: SpacetimePlan, mark: LocalEvent | SentMessage): string {
+function describeMark({ view, lanes }: SpacetimePlan, mark: LocalEvent | SentMessage): string {
   const who = (actor: string): string => {
     const lane = lanes.of(actor);
     if (actor === 'W') return 'the writer';
-    return lane?.kind === 'member' ? lane.name : actorWords(view, actor);
+    return lane?.kind === 'member' ? lane.name : actorDisplayName(view, actor);
   };
-  if ('action' in mark) return capitalize(`${who(mark.actor)} ${mark.says}.`);
-  return `${kindWords(mark.kind)} from ${who(mark.from)} to ${who(mark.to)}.`;
+  if ('action' in mark) return capitalize(`${who(mark.actor)} ${mark.text}.`);
+  return `${messageKindLabel(mark.kind)} from ${who(mark.from)} to ${who(mark.to)}.`;
 }
 
 const answers = (count: number): string => spellCount(count, 'ack');
 
-function writeWords({ commit, trips }: FollowedWrite): string {
+function describeWrite({ commit, trips }: FollowedWrite): string {
   const { quorumUs, durableUs, brokenUs, acks } = commit;
   if (brokenUs !== null) return 'The writer stopped before this write was durable.';
   if (quorumUs === null && durableUs === null)
@@ -42,11 +42,11 @@ function writeWords({ commit, trips }: FollowedWrite): string {
   if (durableUs !== quorumUs)
     return `This write had ${answers(count)}, then waited for earlier writes to be durable.`;
   if (deciding < 0) return `This write is durable with ${answers(count)}.`;
-  return `The ${nth(count)} ack completed the write quorum.${restWords({ commit, trips }, count)}`;
+  return `The ${nth(count)} ack completed the write quorum.${describeRemainingAcks({ commit, trips }, count)}`;
 }
 
 /** What became of the answers that were not among so many. */
-function restWords(
+function describeRemainingAcks(
   { commit, trips }: Pick<FollowedWrite, 'commit' | 'trips'>,
   count: number,
 ): string {
@@ -81,7 +81,7 @@ export function waitParts({
 }
 
 /** How a write stands, in a few words. */
-export function stateWords({ commit }: FollowedWrite): string {
+export function writeStatusLabel({ commit }: FollowedWrite): string {
   const { durableUs, brokenUs, closedUs } = commit;
   if (durableUs !== null) return `durable after ${durationText(durableUs - closedUs)}`;
   return brokenUs === null ? 'not durable yet' : 'writer stopped';

@@ -25,16 +25,19 @@ interface Actor {
 export const FRAMES = 'frames';
 
 /** Room for the words beside a client. */
-const WORDS_PX = 340;
+const STATUS_WIDTH_PX = 340;
 
 /** Room for the number of groups that are not shown. */
 const MORE_PX = 60;
 
 /** A capsule with its words, which stand below it, or beside the client. */
-function capsuleArea({ rect: box, words, leads }: InstancePlace, { client }: ClusterLayout): Rect {
-  if (!leads) return rect(words.x, box.y, words.w, box.h + words.h);
+function capsuleArea(
+  { rect: box, statusBox, leads }: InstancePlace,
+  { client }: ClusterLayout,
+): Rect {
+  if (!leads) return rect(statusBox.x, box.y, statusBox.w, box.h + statusBox.h);
   const top = client.y - client.r;
-  return rect(box.x, top, Math.max(box.w, WORDS_PX), box.y + box.h - top);
+  return rect(box.x, top, Math.max(box.w, STATUS_WIDTH_PX), box.y + box.h - top);
 }
 
 function instancesOf(view: ClusterView, layout: ClusterLayout, look: Look): readonly Actor[] {

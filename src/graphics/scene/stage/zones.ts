@@ -33,13 +33,13 @@ function drawName(
   const { ink } = pen;
   const { az, band, header } = place;
   const isDown = condition.name === 'down';
-  const [word, letter] = narrow
+  const [prefixFont, letter] = narrow
     ? (['dense', 'name'] as const)
     : (['client', 'clientName'] as const);
   const x = band.x + (narrow ? 8 : 16);
   const y = centre(header).y + 5;
   const faint = isDown ? ink.failText : ink.muted;
-  const took = pen.text('word', 'AZ', x, y, { face: word, fill: faint }) + 4;
+  const took = pen.text('word', 'AZ', x, y, { face: prefixFont, fill: faint }) + 4;
   const fill = isDown ? ink.failText : ink.text;
   const end = x + took + pen.text('name', az, x + took, y, { face: letter, fill });
   const power = { x: right(header) - header.h / 2, y: y - 5 };

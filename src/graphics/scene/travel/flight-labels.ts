@@ -101,7 +101,7 @@ function standing(layout: ClusterLayout): readonly Rect[] {
     ...groups.map(around),
     ...layout.zones.map(({ header }) => header),
     ...[...layout.services, ...layout.stacks, ...layout.hosts.values()].map((place) => place.rect),
-    ...[...layout.instances.values()].flatMap((place) => [place.rect, place.words]),
+    ...[...layout.instances.values()].flatMap((place) => [place.rect, place.statusBox]),
   ];
   fixed.set(layout, fresh);
   return fresh;

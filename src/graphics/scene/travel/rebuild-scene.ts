@@ -150,13 +150,13 @@ function drawRecord(pen: Pen, record: Waiting, at: Point, room: number, strength
 /** The end: what the page is now, and for whom. */
 function drawOutcome(pen: Pen, rebuild: RebuildView, box: Rect): void {
   const { ink } = pen;
-  const word = pen.wording(
+  const status = pen.wording(
     rebuild.hit ? ['already current', 'current'] : ['reconstructed', 'ready'],
     'title',
     box.w,
   );
   const y = box.y + Math.min(26, box.h / 2);
-  pen.text('done', word, box.x, y, { face: 'title', fill: ink.pageText, room: box.w });
+  pen.text('done', status, box.x, y, { face: 'title', fill: ink.pageText, room: box.w });
   const view = pen.wording(
     [`as of LSN ${rebuild.readPoint}`, `LSN ${rebuild.readPoint}`],
     'figure',

@@ -45,10 +45,10 @@ const CHANGES_PX = 32;
 
 /** On a phone the reader takes the top right corner, and the small hexagon moves below the name. */
 export function copyFrame(room: QuestionRoom, hasReader: boolean): CopyFrame {
-  const { narrow, k, at, widthPx, heightPx, wordsY } = room;
+  const { narrow, k, at, widthPx, heightPx, captionY } = room;
   const { edge, top, log, radius, name, group, sheet, pages } = narrow ? PHONE : WIDE;
   const { y } = at(0, top);
-  const logY = Math.min(at(0, log).y, wordsY - NUMBERS_PX);
+  const logY = Math.min(at(0, log).y, captionY - NUMBERS_PX);
   const above = (of: Rect, minW: number): Rect => {
     const from = at(of.x, of.y);
     const w = Math.max(minW, of.w * k);

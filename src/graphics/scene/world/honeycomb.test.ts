@@ -29,7 +29,7 @@ describe('a honeycomb around a large hexagon', () => {
   it.each(ROOMS)('stays between the head of the page and its words', (room) => {
     const { y, h } = honeycombIn(room, 26_214).area;
     expect(y).toBeGreaterThanOrEqual(room.top);
-    expect(y + h).toBeLessThanOrEqual(room.wordsY);
+    expect(y + h).toBeLessThanOrEqual(room.captionY);
   });
 
   it.each(ROOMS)('gives every group a place of its own, however many there are', (room) => {

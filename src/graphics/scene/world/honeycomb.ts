@@ -48,8 +48,8 @@ function rowWithin(large: Hexagon, r: number, n: number, halfPx: number): Row {
 }
 
 /** Hexagons of one size that fill the room, whatever their number. */
-function filled({ top, wordsY, widthPx }: QuestionRoom, large: Hexagon, r: number): Cells {
-  const maxRow = Math.floor(((wordsY - top) / 2 - MARGIN_PX - r) / (1.5 * r));
+function filled({ top, captionY, widthPx }: QuestionRoom, large: Hexagon, r: number): Cells {
+  const maxRow = Math.floor(((captionY - top) / 2 - MARGIN_PX - r) / (1.5 * r));
   const numbers = Array.from({ length: 2 * maxRow + 1 }, (_, i) => i - maxRow);
   const clear = large.r * CLEAR + r;
   const gap = numbers.flatMap((n) => {
@@ -94,8 +94,8 @@ const made = new WeakMap<QuestionRoom, Honeycomb>();
 export function honeycombIn(room: QuestionRoom, count: number): Honeycomb {
   const known = made.get(room);
   if (known?.count === count) return known;
-  const { widthPx, top, wordsY, narrow, k } = room;
-  const large = { x: widthPx / 2, y: (top + wordsY) / 2, r: (narrow ? 76 : 116) * k };
+  const { widthPx, top, captionY, narrow, k } = room;
+  const large = { x: widthPx / 2, y: (top + captionY) / 2, r: (narrow ? 76 : 116) * k };
   let [low, high] = [0.5, large.r];
   for (let i = 0; i < HALVINGS; i++) {
     const r = (low + high) / 2;

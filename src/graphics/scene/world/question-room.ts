@@ -13,7 +13,7 @@ export interface QuestionRoom {
   /** The picture may begin there. */
   readonly top: number;
   /** Words begin there. */
-  readonly wordsY: number;
+  readonly captionY: number;
 }
 
 const NARROW_PX = 600;
@@ -34,24 +34,28 @@ const WIDE: Drawn = { w: 1_440, top: 72, bottom: 628 };
 const PHONE: Drawn = { w: 390, top: 60, bottom: 480 };
 
 /** Where words stand: below the picture, as one large sentence for the last row, or beside it. */
-export type WordsPlace = 'below' | 'hall' | 'beside';
+export type CaptionPlacement = 'below' | 'hall' | 'beside';
 
 export function questionRoom(
   widthPx: number,
   heightPx: number,
-  words: WordsPlace = 'below',
+  placement: CaptionPlacement = 'below',
 ): QuestionRoom {
   const narrow = widthPx < NARROW_PX;
   const isLow = heightPx < LOW_PX;
   const drawn = narrow ? PHONE : WIDE;
-  const top = words === 'hall' ? 12 : narrow || isLow ? 56 : 72;
+  const top = placement === 'hall' ? 12 : narrow || isLow ? 56 : 72;
   const under = narrow ? 356 : isLow ? 246 : 266;
-  const below = { below: under, hall: HALL_SHARE * heightPx, beside: 0 }[words];
-  const wordsY = Math.max(top + 120, heightPx - below);
-  const k = Math.min(widthPx / drawn.w, (wordsY - 6 - top) / (drawn.bottom - drawn.top), MAX_SCALE);
+  const below = { below: under, hall: HALL_SHARE * heightPx, beside: 0 }[placement];
+  const captionY = Math.max(top + 120, heightPx - below);
+  const k = Math.min(
+    widthPx / drawn.w,
+    (captionY - 6 - top) / (drawn.bottom - drawn.top),
+    MAX_SCALE,
+  );
   const left = (widthPx - drawn.w * k) / 2;
   // A picture that is bounded by its width stands in the middle of its height.
-  const above = top + (wordsY - 6 - top - (drawn.bottom - drawn.top) * k) / 2;
+  const above = top + (captionY - 6 - top - (drawn.bottom - drawn.top) * k) / 2;
   return {
     widthPx,
     heightPx,
@@ -59,7 +63,7 @@ export function questionRoom(
     k,
     at: (x, y) => ({ x: left + x * k, y: above + (y - drawn.top) * k }),
     top,
-    wordsY,
+    captionY,
   };
 }
 

@@ -24,7 +24,7 @@ function seatsApart(
   maxCount: number,
 ): readonly Hexagon[] {
   const { large, freeR } = comb;
-  const half = { w: room.widthPx / 2 - px / 2, h: (room.wordsY - room.top) / 2 - px / 2 };
+  const half = { w: room.widthPx / 2 - px / 2, h: (room.captionY - room.top) / 2 - px / 2 };
   const seats: Hexagon[] = [];
   const farthest = reachOf(half.w, half.h);
   for (

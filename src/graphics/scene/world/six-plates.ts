@@ -20,7 +20,7 @@ const APART = 1.3;
 
 /** The six machines of the first stage, moved up to make room for the words. */
 export function sixPlates(room: QuestionRoom): SimpleLayout {
-  const { narrow, k, at, widthPx, heightPx, wordsY } = room;
+  const { narrow, k, at, widthPx, heightPx, captionY } = room;
   const across = narrow ? k : Math.min(widthPx / 1_440, APART * k);
   const plates = (narrow ? PHONE : WIDE).map(([x, y]) => [x * across, y * k] as const);
   const shape = {
@@ -29,7 +29,7 @@ export function sixPlates(room: QuestionRoom): SimpleLayout {
     r: (narrow ? 78 : 124) * k,
     centreY: at(0, narrow ? 276 : 350).y,
     clientY: at(0, narrow ? 86 : 92).y,
-    sentenceY: wordsY,
+    sentenceY: captionY,
   };
   return placed(shape, { widthPx, heightPx, narrow, short: false });
 }

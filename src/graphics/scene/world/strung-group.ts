@@ -122,9 +122,9 @@ function drawClients(
     pen.for(`client-${i}`, 1, () => pen.circle('dot', 'port', at, y, r, ink_));
   }
   if (types) return;
-  const words = isServed ? 'clients' : 'clients waiting';
+  const label = isServed ? 'clients' : 'clients waiting';
   const how = { face: 'client', fill: ink.muted, align: 'right' } as const;
-  pen.text('clients', words, x - apart - r - 10, y + 5, how);
+  pen.text('clients', label, x - apart - r - 10, y + 5, how);
 }
 
 /** The label of an instance. The original writer is named by its role, so its label changes after a failover. */

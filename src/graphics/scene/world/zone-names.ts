@@ -39,11 +39,11 @@ export function drawZoneNames(pen: Pen, zones: readonly ZoneView[], places: Zone
     if (!place) continue;
     const isDown = state === 'down';
     const y = place.y + HEIGHT_PX / 2;
-    const word = pen.measure('AZ ', faces.dense.font);
+    const prefixWidth = pen.measure('AZ ', faces.dense.font);
     pen.for(`zone:${az}`, 1, () => {
       const fill = isDown ? ink.failText : ink.muted;
       pen.text('word', 'AZ', place.x + 8, y + 5, { face: 'dense', fill });
-      pen.text('name', az, place.x + 8 + word, y + 5, { face: 'name', fill });
+      pen.text('name', az, place.x + 8 + prefixWidth, y + 5, { face: 'name', fill });
       const x = place.x + WIDTH_PX - 12;
       drawIcon(pen, 'power', x, y, 15, isDown ? ink.failText : ink.faint);
     });

@@ -104,5 +104,5 @@ export const copyPicture = (measure: Measure, sightOf: (moment: Moment) => Sight
     places: placesOf,
     spots: (layout, { view }) =>
       machineSpots(view, { [layout.segment.host]: layout.name, ...readerPlace(layout) }),
-    says: (_, layout) => described(layout),
+    describe: (_, layout) => described(layout),
   });

@@ -22,7 +22,7 @@ import type { PageNo } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { instanceIn } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
-import { type Change, type PageWords, pageWords } from './page-lines.ts';
+import { type Change, describePageContents, type PageDescription } from './page-lines.ts';
 import { ROWS } from './pages.ts';
 
 /** Which copy is shown, and what of it. */
@@ -42,7 +42,7 @@ export interface CopyLayout extends CopyFrame {
   readonly copy: CopyView;
   readonly ruler: LogRuler;
   /** The page that is looked at, or all. */
-  readonly shown: readonly PageWords[];
+  readonly shown: readonly PageDescription[];
   readonly rebuild: RebuildView | null;
   readonly asks: InstanceView | null;
 }
@@ -59,7 +59,7 @@ export function layoutOf(moment: Moment, room: QuestionRoom, sight: Sight): Copy
     null;
   const maxLines = sight.page === null ? ROWS : linesIn(place.sheet);
   const pages = sight.page === null ? copy.pages : [sight.page];
-  const shown = pages.map((no) => pageWords(copy.page(no), rebuild !== null, maxLines));
+  const shown = pages.map((no) => describePageContents(copy.page(no), rebuild !== null, maxLines));
   const first = sight.page === null ? undefined : shown[0]?.changes[0];
   return {
     ...place,

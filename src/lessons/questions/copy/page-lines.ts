@@ -15,7 +15,7 @@ export interface Change {
 }
 
 /** A page in words, and which change wrote what. */
-export interface PageWords extends PageLook {
+export interface PageDescription extends PageLook {
   readonly no: PageNo;
   /** It belongs to a table, and no other part of the database. */
   readonly hasRows: boolean;
@@ -111,7 +111,11 @@ function chosen(
 }
 
 /** A page as it is to be read, with `maxLines` lines. */
-export function pageWords(page: CopiedPage, isAsked: boolean, maxLines: number): PageWords {
+export function describePageContents(
+  page: CopiedPage,
+  isAsked: boolean,
+  maxLines: number,
+): PageDescription {
   const { no, stored, later, made } = page;
   const before = new Map(linesOf(stored).map((line) => [line.id, line]));
   const written = writtenBy(page);

@@ -5,7 +5,7 @@ import { outlineOf } from '../../../graphics/scene/world/page-rows.ts';
 import { boxAround } from '../../../graphics/scene/world/question-room.ts';
 import { drawSheet } from '../../../graphics/scene/world/sheet.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
-import type { PageWords } from './page-lines.ts';
+import type { PageDescription } from './page-lines.ts';
 
 /** What a page is called among the places of a picture. */
 export const placeOfPage = (no: PageNo): string => `page ${no}`;
@@ -38,7 +38,7 @@ export const ROWS = 8;
 /** Each with its number and a line for each row; in colour what the log has newer. */
 export function drawPages(
   pen: Pen,
-  pages: readonly PageWords[],
+  pages: readonly PageDescription[],
   places: Readonly<Record<string, Rect>>,
 ): void {
   const { ink } = pen;

@@ -6,7 +6,7 @@ import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START, seconds } from '../../../sim/engine/time.ts';
 import { isOff, machineAnswers, writerOf } from '../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
-import type { Moment, Opening, Question, QuestionAction, Telling } from '../question.ts';
+import type { Moment, Opening, Question, QuestionAction, QuestionCaption } from '../question.ts';
 import { commits } from '../until.ts';
 import { VOLUME_LIMIT, volumePicture } from '../volume-picture.ts';
 import { fillAt } from '../write-at.ts';
@@ -67,18 +67,18 @@ const isFounded = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'group-founded');
 
 /** Rows are being written. */
-function underWay({ view, run }: Moment): Telling {
+function underWay({ view, run }: Moment): QuestionCaption {
   const dead = view.hosts.find(isOff);
   const growsOnQuorum = playsBy(run.scenario.config.engine, 'a write quorum founds a group');
   if (view.control.growing && dead && growsOnQuorum) {
     return {
-      says: `The new protection group waits for ${dead.id}.`,
+      headline: `The new protection group waits for ${dead.id}.`,
       why: 'After a short timeout, a write quorum of its segments is enough.',
     };
   }
   if (view.control.growing && dead) {
     return {
-      says: 'The new protection group cannot be created yet.',
+      headline: 'The new protection group cannot be created yet.',
       why: `It needs six storage nodes, and ${dead.id} is down. The write waits too.`,
       action: {
         label: `Restart ${dead.id}`,
@@ -89,16 +89,16 @@ function underWay({ view, run }: Moment): Telling {
   }
   return view.groups.length === 1
     ? {
-        says: 'No page is free, so the write waits for a new protection group.',
+        headline: 'No page is free, so the write waits for a new protection group.',
         why: 'Aurora creates its six segments, two in each Availability Zone.',
       }
     : {
-        says: 'When one protection group is full, Aurora adds another.',
+        headline: 'When one protection group is full, Aurora adds another.',
         why: 'The volume grows automatically, with no downtime.',
       };
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { view } = moment;
   const writer = writerOf(view);
   if (!writer || !machineAnswers(writer) || view.groups.some(({ writesOk }) => !writesOk))
@@ -107,13 +107,13 @@ function tell(moment: Moment): Telling | null {
   const { length } = view.groups;
   if (length === 1) {
     return {
-      says: `This volume’s only protection group is full: ${GROUP_GB} GB.`,
+      headline: `This volume’s only protection group is full: ${GROUP_GB} GB.`,
       why: `In this simulation, ${PAGES} pages stand for ${GROUP_GB} GB. Where do new rows go?`,
       action: { label: 'Insert more rows', ...fill(moment, writer.id, FEW) },
     };
   }
   return {
-    says:
+    headline:
       length === 2
         ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
         : `${formatCount(length, 'protection group')} hold up to ${formatNumber(length * GROUP_GB)} GB.`,
@@ -126,6 +126,6 @@ function tell(moment: Moment): Telling | null {
 /** How does the volume grow? */
 export const growth: Question = {
   opening,
-  tell,
+  caption,
   picture: (measure) => volumePicture(measure, ({ view, group }) => view.groups[0] ?? group),
 };

@@ -1,8 +1,8 @@
 import type { Measure } from '../../../graphics/scene/drawing/display.ts';
 import { spellCount } from '../../../text/format.ts';
 import { copyPicture } from '../copy/copy-picture.ts';
-import { own, tellCluster } from '../own/own.ts';
-import type { DrawMoment, Moment, Question, Telling } from '../question.ts';
+import { clusterCaption, own } from '../own/own.ts';
+import type { DrawMoment, Moment, Question, QuestionCaption } from '../question.ts';
 import { volumePicture } from '../volume-picture.ts';
 import { groupOf, type Height } from './height.ts';
 
@@ -10,7 +10,7 @@ export { closer, farther, heightOf } from './height.ts';
 
 const BACK = { label: 'Back to the question', returns: true } as const;
 
-function told(height: Height, moment: Moment): Telling {
+function zoomCaption(height: Height, moment: Moment): QuestionCaption {
   const { view } = moment;
   const segment = view.groups
     .flatMap((group) => group.segments)
@@ -19,22 +19,22 @@ function told(height: Height, moment: Moment): Telling {
   switch (height.is) {
     case 'volume':
       return {
-        says: `This volume has ${spellCount(view.groups.length, 'protection group')}.`,
+        headline: `This volume has ${spellCount(view.groups.length, 'protection group')}.`,
         why: 'A protection group keeps six copies of 10 GB of the volume.',
       };
     case 'group':
-      return tellCluster(
+      return clusterCaption(
         inGroup(height.group, moment),
         'Zoom in on a node to see its segment, or use its power icon to kill it.',
       );
     case 'copy':
       return {
-        says: `${host}’s segment holds a redo log and the pages built from it.`,
+        headline: `${host}’s segment holds a redo log and the pages built from it.`,
         why: `It has every redo record of its protection group up to LSN ${segment?.scl ?? 0}, which is its SCL.`,
       };
     case 'page':
       return {
-        says: `This is page ${height.page} on ${host}.`,
+        headline: `This is page ${height.page} on ${host}.`,
         why: 'Amber marks redo records that are newer than the page on disk.',
       };
   }
@@ -68,9 +68,9 @@ function drawn(height: Height, measure: Measure): DrawMoment {
 /** Any run, looked at from some height. */
 export const lookFrom = (height: Height): Question => ({
   opening: () => null,
-  tell: (moment) => {
-    const { says, why } = told(height, moment);
-    return { says, why, action: BACK };
+  caption: (moment) => {
+    const { headline, why } = zoomCaption(height, moment);
+    return { headline, why, action: BACK };
   },
   picture: (measure) => drawn(height, measure),
 });

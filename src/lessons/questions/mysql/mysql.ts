@@ -3,7 +3,7 @@ import { PUBLISHED } from '../../../scenario/comparison/compare.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { type Micros, millis, START } from '../../../sim/engine/time.ts';
-import type { Moment, Opening, Question, QuestionAction, Telling } from '../question.ts';
+import type { Moment, Opening, Question, QuestionAction, QuestionCaption } from '../question.ts';
 import { writeAt } from '../write-at.ts';
 import { mysqlPicture } from './picture.ts';
 import { newestWrite, type Race, raceAt, raceOf } from './race.ts';
@@ -64,16 +64,16 @@ function write(moment: Moment, label: string, rateUs: number, first?: Act): Ques
 const msText = (us: number): string => (us / 1_000).toFixed(1);
 const times = Math.round(PUBLISHED.aurora.transactions / PUBLISHED.mysql.transactions);
 
-function decided({ aurora, mysql }: Race, moment: Moment, isSlow: boolean): Telling {
+function decided({ aurora, mysql }: Race, moment: Moment, isSlow: boolean): QuestionCaption {
   if (isSlow) {
     return {
-      says: `With one slow disk, Aurora takes ${msText(aurora.waitedUs)} ms and MySQL ${msText(mysql.waitedUs)} ms.`,
+      headline: `With one slow disk, Aurora takes ${msText(aurora.waitedUs)} ms and MySQL ${msText(mysql.waitedUs)} ms.`,
       why: `Aurora waits only for the four fastest acks. AWS measured ${times} times as many transactions (SIGMOD 2017, Table 1).`,
       answers: true,
     };
   }
   return {
-    says: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
+    headline: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
     why: 'MySQL writes its redo log through a chain of mirrors, then its binlog through the same chain.',
     action: write(moment, 'Slow down one disk', SLOW_RATE_US, {
       op: 'slow',
@@ -84,13 +84,13 @@ function decided({ aurora, mysql }: Race, moment: Moment, isSlow: boolean): Tell
   };
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { run, view } = moment;
   const begun = raceAt(moment);
   if (!begun) {
     if (newestWrite(moment)) return null;
     return {
-      says: 'Two databases commit the same update.',
+      headline: 'Two databases commit the same update.',
       why: 'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. Which commits first?',
       action: write(moment, 'Update a row', RATE_US),
     };
@@ -99,13 +99,13 @@ function tell(moment: Moment): Telling | null {
   const sinceUs = view.timeUs - begun.beganUs;
   if (sinceUs < race.aurora.waitedUs) {
     return {
-      says: 'Both are writing the update.',
+      headline: 'Both are writing the update.',
       why: 'Neither commits until the write is durable.',
     };
   }
   if (sinceUs < race.mysql.waitedUs) {
     return {
-      says: 'Aurora has committed. MySQL is still waiting.',
+      headline: 'Aurora has committed. MySQL is still waiting.',
       why: 'Each hop starts only when the previous one ends.',
     };
   }
@@ -115,4 +115,4 @@ function tell(moment: Moment): Telling | null {
 }
 
 /** Why is Aurora faster than mirrored MySQL? */
-export const mysql: Question = { opening, tell, picture: mysqlPicture };
+export const mysql: Question = { opening, caption, picture: mysqlPicture };

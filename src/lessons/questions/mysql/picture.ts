@@ -265,5 +265,5 @@ export const mysqlPicture = (measure: Measure): DrawMoment =>
     },
     places: (stand) => ({ group: hexagonRect(sealOf(stand)) }),
     spots: () => [],
-    says: described,
+    describe: described,
   });

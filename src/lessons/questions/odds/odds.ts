@@ -6,9 +6,9 @@ import {
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { START } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
-import type { Moment, Opening, Question, Telling } from '../question.ts';
+import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
 import { hasSix, oddsPicture } from './picture.ts';
-import { askedFor, risksFor, slidersFor, wordsOf } from './risks.ts';
+import { askedFor, formatRiskSetting, risksFor, slidersFor } from './risks.ts';
 
 const GROUP_TB = 0.01;
 
@@ -28,8 +28,8 @@ function assumptions(chosen: readonly number[]): string {
   const { groups, down, repair } = askedFor(chosen);
   return [
     `These figures are computed, not measured, for ${formatNumber(Number(groups))} protection groups of 10 GB.`,
-    `A failed node loses its segment, and the repair takes ${wordsOf('repair', repair)} (SIGMOD 2017, §2.2).`,
-    `A failed AZ returns after ${wordsOf('down', down)} with its data.`,
+    `A failed node loses its segment, and the repair takes ${formatRiskSetting('repair', repair)} (SIGMOD 2017, §2.2).`,
+    `A failed AZ returns after ${formatRiskSetting('down', down)} with its data.`,
     'Failures are assumed to be independent. Real failures can be correlated, so the real risk is higher.',
   ].join(' ');
 }
@@ -42,25 +42,25 @@ function timesSafer(chosen: readonly number[]): string {
   return roughText(Math.floor(times / digit) * digit);
 }
 
-function tell(moment: Moment): Telling {
+function caption(moment: Moment): QuestionCaption {
   const { chosen } = moment;
   const common = { fields: slidersFor(chosen), assumes: assumptions(chosen) };
   if (!hasSix(moment)) {
     const terabytes = Number(askedFor(chosen).groups) * GROUP_TB;
     return {
       ...common,
-      says: `With three copies, data is lost ${oftenText(risksFor(chosen).three)}.`,
+      headline: `With three copies, data is lost ${oftenText(risksFor(chosen).three)}.`,
       why: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
       action: { label: 'Add three copies', opens: under('4/6') },
     };
   }
   return {
     ...common,
-    says: `Six copies are over ${timesSafer(chosen)} times safer than three.`,
-    why: `Assuming independent failures and repair in ${wordsOf('repair', askedFor(chosen).repair)}.`,
+    headline: `Six copies are over ${timesSafer(chosen)} times safer than three.`,
+    why: `Assuming independent failures and repair in ${formatRiskSetting('repair', askedFor(chosen).repair)}.`,
     answers: true,
   };
 }
 
 /** How likely is data loss? */
-export const odds: Question = { opening: () => under('2/3'), tell, picture: oddsPicture };
+export const odds: Question = { opening: () => under('2/3'), caption, picture: oddsPicture };

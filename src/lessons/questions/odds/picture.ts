@@ -144,9 +144,9 @@ function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionR
   const margin = narrow ? 20 : 48;
   let right = widthPx - margin;
   for (const fate of fates.toReversed()) {
-    const words = everyText(fate) || OVER;
+    const label = everyText(fate) || OVER;
     const lines =
-      narrow && pen.measure(words, face.font) > widthPx / 2 ? inTwoLines(words) : [words];
+      narrow && pen.measure(label, face.font) > widthPx / 2 ? inTwoLines(label) : [label];
     const w = Math.max(...lines.map((line) => pen.measure(line, face.font)));
     const x = clamp(fate.hexagon.x, margin + w / 2, right - w / 2);
     right = x - w / 2 - margin;
@@ -170,9 +170,9 @@ function placesOf({ fates, ruler }: Years): Readonly<Record<string, Rect>> {
 
 function described(moment: Moment): string {
   const { three, six } = risksFor(moment.chosen);
-  const says = (copies: string, perYear: number): string =>
+  const describeRisk = (copies: string, perYear: number): string =>
     `With ${copies} copies, data is lost ${oftenText(perYear)}.`;
-  return says('three', three) + (hasSix(moment) ? ` ${says('six', six)}` : '');
+  return describeRisk('three', three) + (hasSix(moment) ? ` ${describeRisk('six', six)}` : '');
 }
 
 /** Years on a ruler, and where on it each number of copies is expected to lose something. */
@@ -188,5 +188,5 @@ export const oddsPicture = (measure: Measure): DrawMoment =>
     front: () => {},
     places: placesOf,
     spots: () => [],
-    says: described,
+    describe: described,
   });

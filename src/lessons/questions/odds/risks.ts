@@ -32,7 +32,7 @@ export function askedFor(chosen: readonly number[]): QuorumAsked {
 }
 
 /** A setting in words. */
-export const wordsOf = (name: SettingName, value: string): string =>
+export const formatRiskSetting = (name: SettingName, value: string): string =>
   settingText(name, lengthOf(value));
 
 export function slidersFor(chosen: readonly number[]): readonly Field[] {
@@ -42,7 +42,7 @@ export function slidersFor(chosen: readonly number[]): readonly Field[] {
     return {
       kind: 'slider',
       label,
-      steps: steps.map((step) => wordsOf(name, step)),
+      steps: steps.map((step) => formatRiskSetting(name, step)),
       at: steps.indexOf(asked[name]),
     };
   });

@@ -1,8 +1,8 @@
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { writerOf } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
-import type { Moment, Opening, Question, Telling } from '../question.ts';
-import { situationTold } from '../told.ts';
+import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
+import { clusterStatusCaption } from '../told.ts';
 import { ownPicture } from './picture.ts';
 
 /** Nothing happens by itself: all that comes is the reader's own doing. */
@@ -21,18 +21,18 @@ const opening = (): Opening => {
 };
 
 /** What everybody waits for, or that nobody waits. */
-export function tellCluster(moment: Moment, idle: string): Telling {
+export function clusterCaption(moment: Moment, idle: string): QuestionCaption {
   const writer = writerOf(moment.view)?.id;
   const who = writer === 'W' ? 'The writer' : writer;
-  const says = `${who} and all ${spellCount(moment.group.copies, 'storage node')} are up.`;
-  return situationTold(moment) ?? { says, why: idle, awaits: false };
+  const headline = `${who} and all ${spellCount(moment.group.copies, 'storage node')} are up.`;
+  return clusterStatusCaption(moment) ?? { headline, why: idle, awaits: false };
 }
 
 /** A cluster of one's own: whatever is typed or killed, the sentence says what everybody waits for. */
 export const own: Question = {
   opening,
-  tell: (moment) =>
-    tellCluster(
+  caption: (moment) =>
+    clusterCaption(
       moment,
       'Run SQL above, or use the power icons to kill a node, an instance, or an AZ.',
     ),

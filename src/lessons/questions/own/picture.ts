@@ -89,5 +89,5 @@ export const ownPicture = (measure: Measure): DrawMoment =>
       // All of it is there to be switched off: nobody has to turn to the picture first.
       return machineSpots(moment.view, places).map((spot) => ({ ...spot, comesLater: false }));
     },
-    says: described,
+    describe: described,
   });

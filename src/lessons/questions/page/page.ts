@@ -15,10 +15,10 @@ import {
 } from '../../../status/components/machines.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import { copyPicture } from '../copy/copy-picture.ts';
-import { pageWords } from '../copy/page-lines.ts';
+import { describePageContents } from '../copy/page-lines.ts';
 import { ROWS } from '../copy/pages.ts';
 import type { LackedRow } from '../lacked-rows.ts';
-import type { Moment, Opening, Question, Telling, Until } from '../question.ts';
+import type { Moment, Opening, Question, QuestionCaption, Until } from '../question.ts';
 import { type Next, type Seen, seenIn } from './seen.ts';
 
 /** So many stations a page has passed that is built. */
@@ -69,7 +69,7 @@ const isBuilt = ({ row, changes }: Next, isSilent: boolean): Until => ({
 });
 
 /** What is left to read; nothing where a replica has every page that was changed lately. */
-function reading({ next, read }: Seen, isSilent: boolean): Pick<Telling, 'action'> {
+function reading({ next, read }: Seen, isSilent: boolean): Pick<QuestionCaption, 'action'> {
   if (!next) return {};
   const [row] = next.row.where;
   const label =
@@ -80,15 +80,15 @@ function reading({ next, read }: Seen, isSilent: boolean): Pick<Telling, 'action
 }
 
 /** Whoever reads is gone, or not back yet; null while it serves. */
-function aboutReader(reader: InstanceView): Telling | null {
+function aboutReader(reader: InstanceView): QuestionCaption | null {
   if (isUp(reader)) return null;
   const { id } = reader;
   const why = 'No data is lost: the pages and the redo log are on the storage nodes.';
-  if (!isOff(reader)) return { says: `${id} is restarting with an empty cache.`, why };
+  if (!isOff(reader)) return { headline: `${id} is restarting with an empty cache.`, why };
   const isBack: Until['comes'] = ({ notes }) =>
     notes.some((note) => note.type === 'instance' && note.instance === id && note.state === 'up');
   return {
-    says: `${id} is down. It held only cached pages.`,
+    headline: `${id} is down. It held only cached pages.`,
     why,
     action: {
       label: `Restart ${id}`,
@@ -112,35 +112,35 @@ const othersText = (count: number): string =>
     : `${capitalize(spellCount(count, 'other storage node'))} can reconstruct the same page from the same redo records.`;
 
 /** A page is asked for, and not there yet. */
-function underWay({ instance, changes }: PageReadLifecycle, host: string): Telling {
+function underWay({ instance, changes }: PageReadLifecycle, host: string): QuestionCaption {
   return changes === null
     ? {
-        says: `${instance} asks ${host} for this page.`,
+        headline: `${instance} asks ${host} for this page.`,
         why: 'Any storage node with an up-to-date redo log can serve it.',
       }
     : {
-        says: `${host} applies the redo records to its old page.`,
+        headline: `${host} applies the redo records to its old page.`,
         why: 'It applies them one at a time, in LSN order.',
       };
 }
 
 /** The copy that is shown has no power; what is read meanwhile has to come from another. */
-function aboutDead({ id, state }: HostView, others: number, isAsked: boolean): Telling {
+function aboutDead({ id, state }: HostView, others: number, isAsked: boolean): QuestionCaption {
   const why = othersText(others);
-  if (isAsked) return { says: `${id} does not respond.`, why };
+  if (isAsked) return { headline: `${id} does not respond.`, why };
   return state === 'lost'
-    ? { says: `${id} was destroyed, along with its disk.`, why }
-    : { says: `${id} is down. Its log and pages are still on disk.`, why };
+    ? { headline: `${id} was destroyed, along with its disk.`, why }
+    : { headline: `${id} is down. Its log and pages are still on disk.`, why };
 }
 
 /** Nobody has read anything yet. */
-function before({ page, sight }: Seen, host: string): Telling {
+function before({ page, sight }: Seen, host: string): QuestionCaption {
   const count = page?.later.length ?? 0;
   const asks = `Read replica ${sight.reader} has not cached this page, so it must ask a storage node.`;
   return count === 0
-    ? { says: `${host} has the latest version of this page.`, why: asks }
+    ? { headline: `${host} has the latest version of this page.`, why: asks }
     : {
-        says: `${host} has an old page and ${spellCount(count, 'newer redo record')}.`,
+        headline: `${host} has an old page and ${spellCount(count, 'newer redo record')}.`,
         why: `The numbers on its log are LSNs. ${asks}`,
       };
 }
@@ -150,7 +150,7 @@ function before({ page, sight }: Seen, host: string): Telling {
  * into its stored page since the read.
  */
 function appliedText(records: number, page: CopiedPage | null): string {
-  const { lines = [], changes = [] } = page ? pageWords(page, false, ROWS) : {};
+  const { lines = [], changes = [] } = page ? describePageContents(page, false, ROWS) : {};
   if (changes.filter(({ isApplied }) => isApplied).length !== records)
     return 'It applied the newer redo records to the old page, in LSN order.';
   const rows = lines.filter(({ isNew }) => isNew).length;
@@ -161,19 +161,19 @@ function appliedText(records: number, page: CopiedPage | null): string {
 
 const ONE_NODE = 'Normal reads use one node, not a quorum.';
 
-const after = ({ changes }: PageReadLifecycle, { page }: Seen, host: string): Telling =>
+const after = ({ changes }: PageReadLifecycle, { page }: Seen, host: string): QuestionCaption =>
   changes
     ? {
-        says: `${host} reconstructed this page from its redo log.`,
+        headline: `${host} reconstructed this page from its redo log.`,
         why: `${appliedText(changes, page)} ${ONE_NODE}`,
       }
     : {
-        says: `${host} already had the latest version of this page.`,
+        headline: `${host} already had the latest version of this page.`,
         why: `There were no newer redo records to apply. ${ONE_NODE}`,
       };
 
 /** What the copy that is shown has, or makes. */
-function aboutCopy(moment: Moment, seen: Seen, machine: HostView): Telling {
+function aboutCopy(moment: Moment, seen: Seen, machine: HostView): QuestionCaption {
   const { read } = seen;
   const isUnderWay = read !== null && read.passed.length < BUILT;
   const answers = read !== null && !isUnderWay;
@@ -183,11 +183,11 @@ function aboutCopy(moment: Moment, seen: Seen, machine: HostView): Telling {
     return { ...aboutDead(machine, others, isUnderWay), answers, ...action };
   }
   if (isUnderWay) return underWay(read, machine.id);
-  const told = read ? after(read, seen, machine.id) : before(seen, machine.id);
-  return { ...told, answers, ...reading(seen, false) };
+  const baseCaption = read ? after(read, seen, machine.id) : before(seen, machine.id);
+  return { ...baseCaption, answers, ...reading(seen, false) };
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const seen = seenIn(moment);
   const { sight, page } = seen;
@@ -201,6 +201,6 @@ function tell(moment: Moment): Telling | null {
 /** Where do pages come from? */
 export const page: Question = {
   opening,
-  tell,
+  caption,
   picture: (measure: Measure) => copyPicture(measure, (moment) => seenIn(moment).sight),
 };

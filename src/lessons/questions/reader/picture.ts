@@ -230,5 +230,5 @@ export const readerPicture = (measure: Measure): DrawMoment =>
     front: drawFront,
     places: placesOf,
     spots: (stand, moment) => machineSpots(moment.view, placesOf(stand, moment)),
-    says: described,
+    describe: described,
   });

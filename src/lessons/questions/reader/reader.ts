@@ -9,7 +9,14 @@ import {
   machineAnswers,
   writerOf,
 } from '../../../status/components/machines.ts';
-import type { Moment, Opening, Question, QuestionAction, Telling, Until } from '../question.ts';
+import type {
+  Moment,
+  Opening,
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  Until,
+} from '../question.ts';
 import { readerPicture } from './picture.ts';
 import { behindUs, type Change, medianUs, msText, type Pursuit, pursuitOf } from './pursuit.ts';
 
@@ -91,25 +98,25 @@ const waitOf = (changes: readonly Change[]): number =>
 const half = (changes: readonly Change[]): string => msText(waitOf(changes));
 
 /** It is ten times slower than usual: so is whoever asks it, and nobody else. */
-function slow({ reader, changes }: Pursuit, sinceUs: number): Telling {
+function slow({ reader, changes }: Pursuit, sinceUs: number): QuestionCaption {
   const before = changes.filter(({ atUs }) => atUs <= sinceUs);
   const since = changes.filter(({ atUs }) => atUs > sinceUs);
   const stale = `Only queries sent to ${reader.id} see stale rows, until it catches up.`;
   const isKnown = since.length > 0 && waitOf(since) < STILL * waitOf(before);
   return {
-    says: 'Replica lag grows, and the writer does not wait.',
+    headline: 'Replica lag grows, and the writer does not wait.',
     why: isKnown ? `Commits still take ${half(since)}. ${stale}` : stale,
     action: speedUp(reader.id),
     answers: true,
   };
 }
 
-function follows(moment: Moment, pursuit: Pursuit): Telling {
+function follows(moment: Moment, pursuit: Pursuit): QuestionCaption {
   const { id } = pursuit.reader;
   const speed = speedOf(moment, id);
   if (!speed) {
     return {
-      says: `Read replica ${id} shares the writer’s storage.`,
+      headline: `Read replica ${id} shares the writer’s storage.`,
       why: 'It applies the writer’s stream of redo records to its own cache. What if it slows down?',
       action: slowDown(id),
     };
@@ -118,20 +125,20 @@ function follows(moment: Moment, pursuit: Pursuit): Telling {
   const lateUs = behindUs(pursuit, moment.view.timeUs);
   if (lateUs > FAR_US) {
     return {
-      says: `${id} is catching up.`,
+      headline: `${id} is catching up.`,
       why: 'The redo records sent while it was slow have yet to arrive.',
       action: { label: 'Let it catch up', until: caughtUp(id) },
       answers: true,
     };
   }
   return {
-    says: `${id} has caught up: replica lag is ${msText(lateUs)}.`,
+    headline: `${id} has caught up: replica lag is ${msText(lateUs)}.`,
     why: `AWS measured ${REPLICA_LAG} on real clusters under load (SIGMOD 2017, Table 4).`,
     answers: true,
   };
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const writer = writerOf(view);
   const pursuit = pursuitOf(moment);
@@ -142,7 +149,7 @@ function tell(moment: Moment): Telling | null {
   if (isUp(reader)) return null;
   if (isOff(reader)) {
     return {
-      says: `${reader.id} is down. Writes continue.`,
+      headline: `${reader.id} is down. Writes continue.`,
       why: 'A read replica holds only a cache, so no data is lost.',
       action: {
         label: `Restart ${reader.id}`,
@@ -153,7 +160,7 @@ function tell(moment: Moment): Telling | null {
     };
   }
   return {
-    says: `${reader.id} is restarting.`,
+    headline: `${reader.id} is restarting.`,
     why: 'No data has to be copied, because it shares the writer’s storage.',
     action: {
       label: 'Continue',
@@ -164,4 +171,4 @@ function tell(moment: Moment): Telling | null {
 }
 
 /** How far behind are read replicas? */
-export const reader: Question = { opening, tell, picture: readerPicture };
+export const reader: Question = { opening, caption, picture: readerPicture };

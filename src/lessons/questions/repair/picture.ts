@@ -140,5 +140,5 @@ export const repairPicture = (measure: Measure): DrawMoment =>
     front: (pen, sets, _, look) => drawFilling(pen, sets, look),
     places: placesOf,
     spots: (sets, moment) => machineSpots(moment.view, placesOf(sets, moment)),
-    says: described,
+    describe: described,
   });

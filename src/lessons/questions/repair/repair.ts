@@ -11,7 +11,7 @@ import {
   writerOf,
 } from '../../../status/components/machines.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
-import type { Moment, Opening, Question, Telling, Until } from '../question.ts';
+import type { Moment, Opening, Question, QuestionCaption, Until } from '../question.ts';
 import { type LastRepair, lastRepair, newestReplacement } from './last-repair.ts';
 import { repairPicture } from './picture.ts';
 import { deadIn, type Repair, repairsOf, sparesOf } from './repairs.ts';
@@ -56,25 +56,25 @@ const settled = (step: NoteOf<'membership'>['step']): Until => ({
 const kill = (target: string): Act => ({ op: 'crash', target });
 
 /** Nobody takes the place of a dead machine yet. */
-function missed(dead: readonly HostView[], { view, group }: Moment): Telling | null {
+function missed(dead: readonly HostView[], { view, group }: Moment): QuestionCaption | null {
   const [first] = dead;
   if (!first) return null;
   const { id, az } = first;
   if (!sparesOf(view, group).some((host) => host.az === az && !isOff(host))) {
     return {
-      says: `No spare node can replace ${id}.`,
+      headline: `No spare node can replace ${id}.`,
       why: `Every other storage node in AZ ${az} is down or already holds a segment.`,
     };
   }
   return {
-    says: `${id} is not responding, but is not replaced yet.`,
+    headline: `${id} is not responding, but is not replaced yet.`,
     why: 'It may only be slow. After a timeout, a spare node takes its place.',
     action: { label: 'Continue', until: partly },
   };
 }
 
 /** A new copy is on its way. */
-function repaired({ old, next, source }: Repair, { view }: Moment): Telling {
+function repaired({ old, next, source }: Repair, { view }: Moment): QuestionCaption {
   const why =
     'Writes continue during this membership change. Each must reach a write quorum of both the old six and the new six.';
   const isDead = (id: string | null): boolean => {
@@ -83,24 +83,24 @@ function repaired({ old, next, source }: Repair, { view }: Moment): Telling {
   };
   const goOn = { label: 'Continue', until: settled('forward') };
   if (isDead(next.host)) {
-    return { says: `${next.host} is down too, so the repair is stalled.`, why, action: goOn };
+    return { headline: `${next.host} is down too, so the repair is stalled.`, why, action: goOn };
   }
   if (isDead(source)) {
     return {
-      says: `${source} is down too. Another peer will continue the copy.`,
+      headline: `${source} is down too. Another peer will continue the copy.`,
       why: 'A segment is copied in parts. Parts that have arrived are not sent again.',
       action: goOn,
     };
   }
   if (!isDead(old)) {
     return {
-      says: `${old} came back before ${next.host} finished copying.`,
+      headline: `${old} came back before ${next.host} finished copying.`,
       why: 'The old set of six is still valid, so the membership change can be reversed.',
       action: { label: 'Continue', until: settled('back') },
     };
   }
   return {
-    says: source
+    headline: source
       ? `${next.host} is copying the segment from ${source}.`
       : `${next.host} is replacing ${old}.`,
     why,
@@ -108,28 +108,28 @@ function repaired({ old, next, source }: Repair, { view }: Moment): Telling {
   };
 }
 
-function finished({ host, sources, tookUs, gossipPeer }: LastRepair): Telling {
+function finished({ host, sources, tookUs, gossipPeer }: LastRepair): QuestionCaption {
   const took = formatCount(Math.round(tookUs / seconds(1)), 'second');
   const from = sources.length > 0 ? formatList(sources) : 'its peers';
   const gossip = gossipPeer
     ? `It got the newest redo records from ${gossipPeer} by gossip, which is how peers fill small gaps.`
     : 'Peers fill small gaps by gossip.';
   return {
-    says: `${host} copied the 10 GB segment from ${from} in ${took}.`,
+    headline: `${host} copied the 10 GB segment from ${from} in ${took}.`,
     why: `${gossip} The repair needed no operator.`,
     answers: true,
   };
 }
 
 /** Six copies, and nobody is missed. */
-function whole(moment: Moment): Telling {
+function whole(moment: Moment): QuestionCaption {
   const { view, group, run } = moment;
   const repair = lastRepair(moment);
   if (repair) return finished(repair);
   const newest = newestReplacement(moment);
   if (newest) {
     return {
-      says: `${newest.host} now holds the sixth segment.`,
+      headline: `${newest.host} now holds the sixth segment.`,
       why: 'The repair needed no operator.',
       answers: true,
     };
@@ -137,7 +137,7 @@ function whole(moment: Moment): Telling {
   const starts = view.hosts.find(isStarting);
   if (starts) {
     return {
-      says: `${starts.id} is restarting.`,
+      headline: `${starts.id} is restarting.`,
       why: 'Its data is still on its disk.',
       action: { label: 'Continue', until: { comes: () => false, withinUs: seconds(0.5) } },
     };
@@ -151,20 +151,20 @@ function whole(moment: Moment): Telling {
   if (back?.act.op === 'restore') {
     const { target } = back.act;
     return {
-      says: `${target} is back and keeps its segment.`,
+      headline: `${target} is back and keeps its segment.`,
       why: 'It catches up by gossip. Any unfinished replacement is canceled.',
       action: { label: `Kill ${target} again`, acts: [kill(target)], until: settled('forward') },
       answers: true,
     };
   }
   return {
-    says: 'Six segments with the same 10 GB form a protection group.',
+    headline: 'Six segments with the same 10 GB form a protection group.',
     why: 'Each segment is on a different storage node. What if a node never comes back?',
     action: { label: 'Kill A2', acts: [kill('A2')], until: partly },
   };
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const writer = writerOf(view);
   if (!writer || !machineAnswers(writer) || !group.writesOk) return null;
@@ -173,4 +173,4 @@ function tell(moment: Moment): Telling | null {
 }
 
 /** How is a lost segment repaired? */
-export const repair: Question = { opening, tell, picture: repairPicture };
+export const repair: Question = { opening, caption, picture: repairPicture };

@@ -123,9 +123,9 @@ function described(moment: Moment): string {
   const { length } = moment.view.groups;
   if (!row)
     return `A volume of ${formatCount(length, 'protection group')}. Your row is not on a page yet.`;
-  const words = linesOf(row).map(({ text, isNew }) => (isNew ? `${text} (your row)` : text));
+  const rowTexts = linesOf(row).map(({ text, isNew }) => (isNew ? `${text} (your row)` : text));
   const hosts = formatList(row.holders.map(({ host }) => host));
-  return `Page ${row.leaf.no} holds ${formatList(words)}. It belongs to protection group ${row.group.id}. ${hosts ? `Stored on ${hosts}.` : 'No storage node has your row yet.'}`;
+  return `Page ${row.leaf.no} holds ${formatList(rowTexts)}. It belongs to protection group ${row.group.id}. ${hosts ? `Stored on ${hosts}.` : 'No storage node has your row yet.'}`;
 }
 
 /** The whole way from a row down to its machines in one picture. */
@@ -147,5 +147,5 @@ export const rowPicture = (measure: Measure): DrawMoment =>
       const places = placesOf(layout, moment);
       return [...groupSpots(places), ...machineSpots(moment.view, places)];
     },
-    says: described,
+    describe: described,
   });

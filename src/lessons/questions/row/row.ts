@@ -4,7 +4,14 @@ import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START } from '../../../sim/engine/time.ts';
 import { isOff, machineAnswers, writerOf } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
-import type { Field, Moment, Opening, Question, QuestionAction, Telling } from '../question.ts';
+import type {
+  Field,
+  Moment,
+  Opening,
+  Question,
+  QuestionAction,
+  QuestionCaption,
+} from '../question.ts';
 import { commits } from '../until.ts';
 import { insertAt } from '../write-at.ts';
 import { type FoundRow, foundRow } from './found.ts';
@@ -56,7 +63,7 @@ function typing(
   { run }: Moment,
   writer: string,
   label: string,
-): Pick<Telling, 'action' | 'fields'> {
+): Pick<QuestionCaption, 'action' | 'fields'> {
   const nth = run.interventions.length + 1;
   const actionFor = (typed: string): QuestionAction => ({
     label,
@@ -69,19 +76,19 @@ function typing(
 }
 
 /** Where the row is, once it is safe there. */
-function found({ leaf, group, holders }: FoundRow, { view }: Moment): Telling {
+function found({ leaf, group, holders }: FoundRow, { view }: Moment): QuestionCaption {
   const nodes = spellCount(holders.length, 'storage node');
   const away = view.hosts.find((host) => isOff(host));
   // A number stays beside what it counts.
   const [page, its] = [`page\u00a0${leaf.no}`, `protection group ${group.id}`];
-  const says = `On ${page}, in ${its}, on ${nodes}.`;
+  const headline = `On ${page}, in ${its}, on ${nodes}.`;
   const why = away
     ? `${away.id} is down. Once it restarts, it will catch up by gossip.`
     : `PG ${group.id} holds pages ${group.firstPage} to ${group.lastPage}. Only its six segments receive the row’s redo record.`;
-  return { says, why, answers: true };
+  return { headline, why, answers: true };
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { view } = moment;
   const writer = writerOf(view);
   if (!writer || !machineAnswers(writer) || view.groups.some(({ writesOk }) => !writesOk))
@@ -92,21 +99,21 @@ function tell(moment: Moment): Telling | null {
     return { ...found(row, moment), ...typing(moment, writer.id, 'Insert another row') };
   if (row && isAsked) {
     return {
-      says: `The row goes on page ${row.leaf.no}, in key order.`,
+      headline: `The row goes on page ${row.leaf.no}, in key order.`,
       why: `That page is in protection group ${row.group.id}, so the redo record goes to that group’s six segments.`,
     };
   }
   if (isAsked)
     return {
-      says: 'The writer looks up the page for the new row.',
+      headline: 'The writer looks up the page for the new row.',
       why: 'A B+tree keeps the rows in key order.',
     };
   return {
-    says: 'Type a word to insert it as a row.',
+    headline: 'Type a word to insert it as a row.',
     why: `This volume has ${spellCount(view.groups.length, 'protection group')} (PGs). Which one will hold your row?`,
     ...typing(moment, writer.id, 'Insert the row'),
   };
 }
 
 /** Where is my row? */
-export const row: Question = { opening, tell, picture: rowPicture };
+export const row: Question = { opening, caption, picture: rowPicture };

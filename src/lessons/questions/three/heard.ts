@@ -8,14 +8,14 @@ const CHECK = 'M-4.4 0.2 -1.2 3.6 4.6 -2.8';
 const CROSS = 'M-3.4 -3.4 3.4 3.4M3.4 -3.4 -3.4 3.4';
 
 /** The color, icon and label of each reply that a client can get. */
-const TOLD = {
+const REPLY_STYLES = {
   waits: ['redo', '', 'waiting'],
   committed: ['ack', CHECK, '“committed”'],
   found: ['ack', CHECK, '“row found”'],
   missing: ['fail', CROSS, '“no such row”'],
 } as const;
 
-export type Heard = keyof typeof TOLD;
+export type Heard = keyof typeof REPLY_STYLES;
 
 /** A client and what it heard, beside it to the left or to the right. */
 export function drawHeard(
@@ -24,7 +24,7 @@ export function drawHeard(
   heard: Heard,
   { side, sizePx }: { readonly side: 1 | -1; readonly sizePx: number },
 ): void {
-  const [colour, sign, label] = TOLD[heard];
+  const [colour, sign, label] = REPLY_STYLES[heard];
   const { fill, stroke, text, on } = tint(pen.ink, colour);
   const isSuccess = colour === 'ack';
   const inside = isSuccess ? fill : pen.ink.surface;

@@ -148,5 +148,5 @@ export const threePicture = (measure: Measure): DrawMoment =>
     },
     places: placesOf,
     spots: (stage, moment) => machineSpots(moment.view, placesOf(stage, moment)),
-    says: described,
+    describe: described,
   });

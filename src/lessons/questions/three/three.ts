@@ -5,7 +5,14 @@ import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/
 import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { machineName } from '../describe-machines.ts';
-import type { Moment, Opening, Question, QuestionAction, Telling, Until } from '../question.ts';
+import type {
+  Moment,
+  Opening,
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  Until,
+} from '../question.ts';
 import { CLAIMED, isOpened, writePasses } from '../until.ts';
 import { insertAt } from '../write-at.ts';
 import { holdersOf, isTorn, neededIn, reachedBy } from './holders.ts';
@@ -86,25 +93,25 @@ const reconnectAction = (until: Until): QuestionAction => ({
 });
 
 /** Its client heard that the row is safe, and nobody has taken over yet. */
-function committed(moment: Moment): Telling {
+function committed(moment: Moment): QuestionCaption {
   const action = { ...killWriter, until: takenOver };
   const needed = neededIn(moment.group);
   if (isTorn(moment)) {
     return {
-      says: `With a write quorum of ${spellNumber(needed)}, this row is committed.`,
+      headline: `With a write quorum of ${spellNumber(needed)}, this row is committed.`,
       why: `The network is partitioned, so the row is on only ${spellCount(holdersOf(moment).length, 'storage node')}. What if the writer crashes now?`,
       action,
     };
   }
   return {
-    says: `This commit had to wait for ${spellCount(needed, 'ack')}.`,
+    headline: `This commit had to wait for ${spellCount(needed, 'ack')}.`,
     why: 'The row was committed only after the partition ended. What if the writer crashes now?',
     action,
   };
 }
 
 /** Somebody needs more answers than there can be, or has to wait for them. */
-function reaching(name: string, id: string, moment: Moment, until: Until): Telling {
+function reaching(name: string, id: string, moment: Moment, until: Until): QuestionCaption {
   const { run, view, group } = moment;
   const reached = reachedBy(id, moment).length;
   const needed = neededIn(group);
@@ -113,7 +120,7 @@ function reaching(name: string, id: string, moment: Moment, until: Until): Telli
   );
   const isStuck = reached < needed && isTorn(moment) && !willReconnect;
   return {
-    says: `${name} can reach ${spellCount(reached, 'storage node')}.`,
+    headline: `${name} can reach ${spellCount(reached, 'storage node')}.`,
     why:
       reached < needed
         ? `It needs a write quorum of ${spellNumber(needed)}, so it waits. Nothing commits until then.`
@@ -125,10 +132,10 @@ function reaching(name: string, id: string, moment: Moment, until: Until): Telli
 }
 
 /** Another has opened the volume. */
-function handedOver(newWriter: string, { lost, write, group }: Moment): Telling {
+function handedOver(newWriter: string, { lost, write, group }: Moment): QuestionCaption {
   if (lost !== null) {
     return {
-      says: 'A committed row was lost.',
+      headline: 'A committed row was lost.',
       why: `Two sets of three nodes need not overlap: ${newWriter} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,
       action: { label: 'Try a quorum of four', opens: written(4) },
       answers: true,
@@ -136,13 +143,13 @@ function handedOver(newWriter: string, { lost, write, group }: Moment): Telling 
   }
   if (write?.passed.length !== 5) {
     return {
-      says: 'No commit was lost.',
+      headline: 'No commit was lost.',
       why: 'The client was never told that the row had committed.',
       answers: true,
     };
   }
   return {
-    says: 'The committed row survived.',
+    headline: 'The committed row survived.',
     why:
       neededIn(group) > 3
         ? `Any write quorum (4 of 6) overlaps any read quorum (3 of 6), so ${newWriter} always finds the row.`
@@ -151,7 +158,7 @@ function handedOver(newWriter: string, { lost, write, group }: Moment): Telling 
   };
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { view, write } = moment;
   const opens = recoveringIn(view);
   if (opens) return reaching(capitalize(machineName(opens.id)), opens.id, moment, opened);
@@ -160,7 +167,7 @@ function tell(moment: Moment): Telling | null {
   if (isOff(writer)) {
     if (!isFailoverPending(view)) return null;
     return {
-      says: 'The writer is down. Will the row survive?',
+      headline: 'The writer is down. Will the row survive?',
       why: FAILOVER_DELAY_TEXT,
       action: { label: 'Continue', until: takenOver },
     };
@@ -173,6 +180,6 @@ function tell(moment: Moment): Telling | null {
 /** Why not a write quorum of three? */
 export const three: Question = {
   opening: (run) => written(run?.scenario.config.mutations.length === 0 ? 4 : 3),
-  tell,
+  caption,
   picture: threePicture,
 };

@@ -4,7 +4,14 @@ import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { machineAnswers, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
-import type { Moment, Opening, Question, QuestionAction, Telling, Until } from '../question.ts';
+import type {
+  Moment,
+  Opening,
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  Until,
+} from '../question.ts';
 import { writePasses } from '../until.ts';
 import { writeAt } from '../write-at.ts';
 import { ownWrite } from './own-write.ts';
@@ -48,7 +55,7 @@ const isSent = (write: WriteLifecycle | null): Until => ({
 });
 
 /** Nothing has been written yet. */
-function before({ run, view, group }: Moment, writer: string): Telling {
+function before({ run, view, group }: Moment, writer: string): QuestionCaption {
   const { left, copies, needed } = standingOf(view, group, null);
   const action = {
     label: 'Update a row',
@@ -57,13 +64,13 @@ function before({ run, view, group }: Moment, writer: string): Telling {
   };
   if (left < copies) {
     return {
-      says: `${left} of ${copies} storage nodes are up.`,
+      headline: `${left} of ${copies} storage nodes are up.`,
       why: `The write quorum is ${needed}, so you can still update a row. What does the writer send?`,
       action,
     };
   }
   return {
-    says: 'You update one row on a 16 KB page.',
+    headline: 'You update one row on a 16 KB page.',
     why: 'Six storage nodes each keep a copy of that page. What does the writer send them?',
     action,
   };
@@ -79,43 +86,43 @@ const nextStep = (
 });
 
 /** Where the reader's write is. */
-function underWay(write: WriteLifecycle, moment: Moment): Telling {
+function underWay(write: WriteLifecycle, moment: Moment): QuestionCaption {
   const { needed, copies } = standingOf(moment.view, moment.group, write);
   switch (write.passed.length) {
     case 1:
       return {
-        says: 'The writer changes the page in its buffer cache.',
+        headline: 'The writer changes the page in its buffer cache.',
         why: 'It logs the change as redo records. Nothing has been sent yet.',
         action: { label: 'Next step', until: isSent(write) },
       };
     case 2:
       return {
-        says: `The writer sends redo records to all ${spellNumber(copies)} storage nodes.`,
+        headline: `The writer sends redo records to all ${spellNumber(copies)} storage nodes.`,
         why: 'Each record has a log sequence number (LSN). The page stays in the writer’s memory.',
         action: nextStep(write, 'stored', 40),
       };
     case 3:
       return {
-        says: `${write.storedBy} writes the records to disk, then acknowledges.`,
+        headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
         why: 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
         action: nextStep(write, 'durable'),
       };
     case 4:
       return {
-        says: `${capitalize(spellCount(needed, 'ack'))} make a write quorum: the write is durable.`,
+        headline: `${capitalize(spellCount(needed, 'ack'))} make a write quorum: the write is durable.`,
         why: `The volume durable LSN (VDL) advances to ${write.commit}. The writer does not wait for more acks.`,
         action: nextStep(write, 'answered'),
       };
     default:
       return {
-        says: 'Committed. A write sends redo records, never pages.',
+        headline: 'Committed. A write sends redo records, never pages.',
         why: `The writer sent each storage node ${formatCount(bytesOf(write, moment), 'byte')} instead of a 16 KB page.`,
         answers: true,
       };
   }
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const writer = writerOf(view);
   const write = ownWrite(moment);
@@ -126,9 +133,9 @@ function tell(moment: Moment): Telling | null {
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
   );
   return isAsked
-    ? { says: 'Your UPDATE is on its way to the writer.', why: 'Nothing has changed yet.' }
+    ? { headline: 'Your UPDATE is on its way to the writer.', why: 'Nothing has changed yet.' }
     : before(moment, writer.id);
 }
 
 /** What does a write send? */
-export const write: Question = { opening, tell, picture: writePicture };
+export const write: Question = { opening, caption, picture: writePicture };

@@ -20,19 +20,19 @@ import { describeMachines } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
 import { machineSpots } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
-import { toldOf } from './told.ts';
+import { segmentsReportedToRecovery } from './told.ts';
 
 /** Those who told the one that takes over where the log ends have a say; the others are as they were. */
 function copiesAt(moment: Moment): readonly Copy[] {
-  const told = toldOf(moment);
-  return copiesOf(moment, ({ id }) => (told.includes(id) ? 'safe' : 'rest'));
+  const responders = segmentsReportedToRecovery(moment);
+  return copiesOf(moment, ({ id }) => (responders.includes(id) ? 'safe' : 'rest'));
 }
 
 function middleOf(moment: Moment): Middle {
   const { view, lost } = moment;
   const recovery = recoveringIn(view)?.recovery;
   if (recovery) {
-    const replies = toldOf(moment).length;
+    const replies = segmentsReportedToRecovery(moment).length;
     return recovery.vcl === null
       ? { big: String(replies), small: plural(replies, 'reply', 'replies') }
       : { big: String(recovery.vcl), small: 'VCL' };
@@ -89,5 +89,5 @@ export const writerPicture = (measure: Measure): DrawMoment =>
       drawStrung(pen, view, strung, hostsOf(group), look, 1.5),
     places: (group, moment) => placesOf(group, copiesAt(moment)),
     spots: (group, moment) => machineSpots(moment.view, placesOf(group, copiesAt(moment))),
-    says: described,
+    describe: described,
   });

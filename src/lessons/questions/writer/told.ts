@@ -3,7 +3,7 @@ import { recoveringIn } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
 
 /** The segments that have reported where their log ends to the instance that is recovering. */
-export function toldOf({ view, group, back }: Moment): readonly string[] {
+export function segmentsReportedToRecovery({ view, group, back }: Moment): readonly string[] {
   if (!recoveringIn(view)) return [];
   const segments: string[] = [];
   for (const { notes } of back()) {

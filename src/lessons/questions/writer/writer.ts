@@ -12,7 +12,7 @@ import {
 } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, formatList, plural } from '../../../text/format.ts';
 import { machineName } from '../describe-machines.ts';
-import type { Moment, Opening, Question, Telling, Until } from '../question.ts';
+import type { Moment, Opening, Question, QuestionCaption, Until } from '../question.ts';
 import { commits, isOpened } from '../until.ts';
 import { writeAt } from '../write-at.ts';
 import { writerPicture } from './picture.ts';
@@ -40,10 +40,10 @@ const findsVcl: Until = {
 };
 
 /** The writer lives, and is the one that the run began with. */
-function whole({ view }: Moment): Telling {
+function whole({ view }: Moment): QuestionCaption {
   const replicas = openReplicas(view).map(({ id }) => id);
   return {
-    says: 'Every write goes through one writer.',
+    headline: 'Every write goes through one writer.',
     why:
       replicas.length === 0
         ? 'No read replica is available for a failover.'
@@ -52,11 +52,11 @@ function whole({ view }: Moment): Telling {
   };
 }
 
-function recovering({ id, recovery }: InstanceView): Telling {
+function recovering({ id, recovery }: InstanceView): QuestionCaption {
   const name = capitalize(machineName(id));
   const vcl = recovery?.vcl ?? null;
   return {
-    says:
+    headline:
       vcl === null
         ? `${name} asks the storage nodes where the log ends.`
         : `${name} finds the end of the log: the volume complete LSN (VCL).`,
@@ -69,17 +69,17 @@ function recovering({ id, recovery }: InstanceView): Telling {
 }
 
 /** Another writes now. */
-function handedOver({ id, epoch }: InstanceView, moment: Moment): Telling {
+function handedOver({ id, epoch }: InstanceView, moment: Moment): QuestionCaption {
   const { lost, run } = moment;
   if (lost !== null) {
     return {
-      says: 'A committed write was lost.',
+      headline: 'A committed write was lost.',
       why: 'Recovery could not reach any storage node that had it.',
     };
   }
   if (run.interventions.some(({ act }) => act.op === 'sql' && act.endpoint === id)) {
     return {
-      says: `${id} now writes to the same six storage nodes.`,
+      headline: `${id} now writes to the same six storage nodes.`,
       why: `No data was copied. The nodes now reject writes from any epoch before ${epoch}.`,
       answers: true,
     };
@@ -90,14 +90,14 @@ function handedOver({ id, epoch }: InstanceView, moment: Moment): Telling {
       ? ''
       : `Writes paused for ${formatCount(Math.round(tookUs / seconds(1)), 'second')}. `;
   return {
-    says: `Failover: ${id} is promoted, and no commit is lost.`,
+    headline: `Failover: ${id} is promoted, and no commit is lost.`,
     why: `${pause}${id} raised the epoch to ${epoch}, which fences off the old writer. It replays no log.`,
     action: { label: `Update a row on ${id}`, ...writeAt(id, run) },
     answers: true,
   };
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const opens = recoveringIn(view);
   if (opens) return group.writesOk ? recovering(opens) : null;
@@ -105,7 +105,7 @@ function tell(moment: Moment): Telling | null {
   if (!writer) return null;
   if (isOff(writer) && isFailoverPending(view)) {
     return {
-      says: 'The writer is down. The storage nodes still have the data.',
+      headline: 'The writer is down. The storage nodes still have the data.',
       why: FAILOVER_DELAY_TEXT,
     };
   }
@@ -116,4 +116,4 @@ function tell(moment: Moment): Telling | null {
 }
 
 /** What if the writer crashes? */
-export const writer: Question = { opening, tell, picture: writerPicture };
+export const writer: Question = { opening, caption, picture: writerPicture };

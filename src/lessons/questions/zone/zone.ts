@@ -17,7 +17,14 @@ import { zonesDown } from '../../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { COMES_BACK } from '../outcome.ts';
 import { platesPicture } from '../plates.ts';
-import type { Moment, Opening, Question, QuestionAction, Telling, Until } from '../question.ts';
+import type {
+  Moment,
+  Opening,
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  Until,
+} from '../question.ts';
 import { writePasses } from '../until.ts';
 
 const RATE_US = 700;
@@ -85,22 +92,22 @@ const doneIn = ({ run, view }: Moment) =>
 const breaks = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
 
 /** Brings back the one that everybody waits for. */
-function bringBack({ view, write }: Moment): Pick<Telling, 'action'> {
+function bringBack({ view, write }: Moment): Pick<QuestionCaption, 'action'> {
   const help = copyToBringBack(view);
   if (!help) return {};
   const until = { ...writePasses('answered', write, COMES_BACK.withinUs), ...COMES_BACK };
-  return { action: { label: help.words, acts: [help.act], until } };
+  return { action: { label: help.label, acts: [help.act], until } };
 }
 
 /** Too few are left to write, by one. */
-function lacking(moment: Moment, { left, needed }: GroupStanding, writer: string): Telling {
+function lacking(moment: Moment, { left, needed }: GroupStanding, writer: string): QuestionCaption {
   const brokeUs = doneIn(moment).findLast(({ act }) => breaks(act))?.at.timeUs ?? 0;
   const { page } = moment;
   const [askedAt] = page?.passed ?? [];
   const isRead = page !== null && page.passed.length > 2 && (askedAt?.timeUs ?? 0) >= brokeUs;
   if (!isRead) {
     return {
-      says:
+      headline:
         zonesDown(moment.view).length > 0
           ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
           : `${capitalize(spellCount(left, 'node'))} left: writes stop, but the data survives.`,
@@ -111,7 +118,7 @@ function lacking(moment: Moment, { left, needed }: GroupStanding, writer: string
   }
   const from = moment.group.segments.find(({ id }) => id === page.segment)?.host;
   return {
-    says: 'Reads continue. Writes wait for one more node.',
+    headline: 'Reads continue. Writes wait for one more node.',
     why: `${from} sent a page: a normal read needs one up-to-date node. A write needs ${spellCount(needed, 'ack')}.`,
     ...bringBack(moment),
     answers: true,
@@ -119,22 +126,22 @@ function lacking(moment: Moment, { left, needed }: GroupStanding, writer: string
 }
 
 /** One of the dead is back, and enough are left again. */
-function returned({ write, lost }: Moment, host: string, sinceUs: Micros): Telling {
+function returned({ write, lost }: Moment, host: string, sinceUs: Micros): QuestionCaption {
   const heard = write?.passed[4];
   if (!write || !heard || write.sinceUs > sinceUs) {
     const why = 'Its peers send it any missed redo records by gossip.';
-    return { says: `${host} is back, and writes continue.`, why, answers: true };
+    return { headline: `${host} is back, and writes continue.`, why, answers: true };
   }
   const waited = `The write waited ${Math.round((heard.timeUs - write.sinceUs) / 1_000)} ms.`;
   return {
-    says: `${host} is back, and the write commits.`,
+    headline: `${host} is back, and the write commits.`,
     why: lost === null ? `${waited} Nothing was lost.` : waited,
     answers: true,
   };
 }
 
 /** Enough are left, and a whole zone is gone. */
-function surviving(moment: Moment, { left, needed }: GroupStanding, zone: string): Telling {
+function surviving(moment: Moment, { left, needed }: GroupStanding, zone: string): QuestionCaption {
   const last = doneIn(moment).at(-1);
   if (last?.act.op === 'restore') return returned(moment, last.act.target, last.at.timeUs);
   const { view, group } = moment;
@@ -144,7 +151,7 @@ function surviving(moment: Moment, { left, needed }: GroupStanding, zone: string
   });
   const target = alive.at(-1)?.host;
   return {
-    says: `Availability Zone ${zone} is down. Writes continue.`,
+    headline: `Availability Zone ${zone} is down. Writes continue.`,
     why: `${capitalize(spellCount(left, 'storage node'))} are left, and the write quorum is ${spellNumber(needed)}. What if one more fails?`,
     ...(target
       ? {
@@ -158,7 +165,7 @@ function surviving(moment: Moment, { left, needed }: GroupStanding, zone: string
   };
 }
 
-function tell(moment: Moment): Telling | null {
+function caption(moment: Moment): QuestionCaption | null {
   const { view, group, write } = moment;
   const writer = writerOf(view);
   if (!writer || !machineAnswers(writer)) return null;
@@ -170,7 +177,7 @@ function tell(moment: Moment): Telling | null {
   const [zone] = zonesDown(view);
   if (zone) return surviving(moment, standing, zone);
   return {
-    says:
+    headline:
       left === copies
         ? 'Each Availability Zone (AZ) holds two of the six copies.'
         : `${left} of ${copies} storage nodes are up.`,
@@ -180,4 +187,4 @@ function tell(moment: Moment): Telling | null {
 }
 
 /** What if an Availability Zone fails? */
-export const zone: Question = { opening, tell, picture: (measure) => platesPicture(measure) };
+export const zone: Question = { opening, caption, picture: (measure) => platesPicture(measure) };

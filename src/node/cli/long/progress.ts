@@ -12,12 +12,12 @@ interface Passed {
 
 /** Is shown every event of a run, and tells every few seconds how far that is: of a short run nothing. */
 export function progressTo(untilUs: () => Micros): (passed: Passed) => void {
-  let toldMs = performance.now();
+  let lastReportMs = performance.now();
   return ({ count, timeUs }) => {
     if (count % CHUNK > 0) return;
     const nowMs = performance.now();
-    if (nowMs - toldMs < APART_MS) return;
-    toldMs = nowMs;
+    if (nowMs - lastReportMs < APART_MS) return;
+    lastReportMs = nowMs;
     const percent = Math.floor((100 * timeUs) / Math.max(1, untilUs()));
     console.error(`${percent}% done, ${formatCount(count, 'event')}`);
   };

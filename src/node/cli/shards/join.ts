@@ -55,7 +55,7 @@ export async function joinCommand(
   const { first, lines } = gathered.value;
   const engine = engineFor(first.header.engine);
   const question = asked(first.header.asked, engine);
-  const now = question.ok && headerOf(question.value.words, WHOLE_SHARD);
+  const now = question.ok && headerOf(question.value.argv, WHOLE_SHARD);
   if (!question.ok || !now || !isSame({ ...now, engine }, first.header))
     return err(
       `${first.path} was made by another version of Redoscope: use that version to join it.`,
@@ -118,7 +118,7 @@ const isSame = (a: ResultsHeader, b: ResultsHeader): boolean =>
 
 function differText(a: Source, b: Source): string {
   const [asked, other] = [a, b].map(({ header }) =>
-    header.asked.map((word) => inShell(word)).join(' '),
+    header.asked.map((arg) => inShell(arg)).join(' '),
   );
   return asked === other
     ? `${a.path} and ${b.path} were made by different versions of Redoscope.`
@@ -147,16 +147,16 @@ function isWhole(pieces: Iterable<ShardPiece>, lines: Gathered['lines']): boolea
   return true;
 }
 
-const commandOf = ({ words }: ShardedQuestion, shard: Shard, file: string): string =>
-  ['npx', 'redoscope', ...words, '--shard', printShard(shard), '--results', file]
-    .map((word) => inShell(word))
+const commandOf = ({ argv }: ShardedQuestion, shard: Shard, file: string): string =>
+  ['npx', 'redoscope', ...argv, '--shard', printShard(shard), '--results', file]
+    .map((arg) => inShell(arg))
     .join(' ');
 
 /** A word as the shells of this system have to be given it. */
-export function inShell(word: string, platform: string = process.platform): string {
-  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
-  if (platform === 'win32') return /^[\w:.\\-]+$/.test(word) ? word : `"${word}"`;
-  return `'${word.replaceAll("'", `'\\''`)}'`;
+export function inShell(arg: string, platform: string = process.platform): string {
+  if (/^[\w@%+=:,./-]+$/.test(arg)) return arg;
+  if (platform === 'win32') return /^[\w:.\\-]+$/.test(arg) ? arg : `"${arg}"`;
+  return `'${arg.replaceAll("'", `'\\''`)}'`;
 }
 
 const MS_IN_HOUR = 3_600_000;

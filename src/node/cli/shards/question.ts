@@ -4,7 +4,7 @@ import type { ShardPiece } from './shard.ts';
 /** A question whose parts can be carried out anywhere, in any order, and answered from what came of them. */
 export interface ShardedQuestion {
   /** The command that asks it, from whatever file or link it came. */
-  readonly words: readonly string[];
+  readonly argv: readonly string[];
   /** How many parts there are. */
   readonly size: number;
   order(piece: ShardPiece): PartsOrder;
@@ -23,10 +23,10 @@ export interface Asking<Setup, Batch, Result> {
 }
 
 export const shardedQuestion = <Setup, Batch, Result>(
-  words: readonly string[],
+  argv: readonly string[],
   { experiment, setup, report, remarks }: Asking<Setup, Batch, Result>,
 ): ShardedQuestion => ({
-  words,
+  argv,
   size: experiment.size(setup),
   order: ({ from, to }) => ({ experiment: experiment.id, setup, from, to }),
   remarks: (batch) => remarks?.(batch as Batch) ?? [],

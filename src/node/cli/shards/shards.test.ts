@@ -27,7 +27,7 @@ function write(name: string, question: ShardedQuestion, number: number, of: numb
     const { data: batch, cpuMs } = doneHere(question.order(piece));
     return printLine({ ...piece, batch, cpuMs });
   });
-  writeFileSync(path, [printLine(headerOf(question.words, shard)), ...lines].join(''));
+  writeFileSync(path, [printLine(headerOf(question.argv, shard)), ...lines].join(''));
   return path;
 }
 
@@ -90,7 +90,7 @@ describe('files of results', () => {
   it('name what is missing by the command that makes it', async () => {
     const question = asked('lab first-write --ask quorum?groups=1');
     const path = join(folder, "it's one.jsonl");
-    writeFileSync(path, printLine(headerOf(question.words, { number: 2, of: 2 })));
+    writeFileSync(path, printLine(headerOf(question.argv, { number: 2, of: 2 })));
     const joined = await joinCommand([path], questionIn);
     if (!joined.ok) throw new Error(joined.problem);
     expect(joined.value.isWhole).toBe(false);
@@ -148,7 +148,7 @@ describe('files of results', () => {
   });
 
   it('are refused by name where they answer something else, or nothing', async () => {
-    const header = (line: string) => printLine(headerOf(asked(line).words, WHOLE_SHARD));
+    const header = (line: string) => printLine(headerOf(asked(line).argv, WHOLE_SHARD));
     const [a, b, c] = ['a', 'b', 'c'].map((name) => join(folder, name)) as [string, string, string];
     writeFileSync(a, header('fuzz --seeds 1..9'));
     writeFileSync(b, header('fuzz --seeds 1..8'));
@@ -244,7 +244,7 @@ describe('a recipe', () => {
   );
 
   it('stands beside a file as it is written', () => {
-    const header = headerOf(asked('fuzz --seeds 1..1000000').words, { number: 3, of: 100 });
+    const header = headerOf(asked('fuzz --seeds 1..1000000').argv, { number: 3, of: 100 });
     expect(readFileSync('docs/shards.md', 'utf8')).toContain(printLine(header));
   });
 });

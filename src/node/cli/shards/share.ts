@@ -19,7 +19,7 @@ export async function shareCommand(
   { shard, results }: Share,
   workers: number | null,
 ): Promise<Result<null>> {
-  const known = await begun(results, printLine(headerOf(question.words, shard)));
+  const known = await begun(results, printLine(headerOf(question.argv, shard)));
   if (!known.ok) return known;
   const size = partsIn(shardPieces(question.size, shard));
   let done = partsIn(known.value.values());

@@ -42,12 +42,12 @@ function assemble(volume: RestoredVolume, { message }: Delivery<Restore>): Outco
   next.records = 0;
   next.pages = null;
   next.history = emptyHistory;
-  const told = { lsn: mark.vdl, atUs: mark.atUs, wantedUs, isLatest, groups: groups.length };
+  const details = { lsn: mark.vdl, atUs: mark.atUs, wantedUs, isLatest, groups: groups.length };
   return [
     next,
     [
       arm('build', volume.copyUs, signal('BUILD')),
-      note({ type: 'restore-begun', volume: volume.id, ...told }),
+      note({ type: 'restore-begun', volume: volume.id, ...details }),
     ],
   ];
 }

@@ -18,7 +18,7 @@ describe('a read at a replica that cannot reach storage', () => {
     trial.to(2_500);
     const reads = (instance: string, fromMs: number, toMs: number): number =>
       trial
-        .told('statement')
+        .notesOf('statement')
         .filter((each) => each.instance === instance && each.text.startsWith('SELECT'))
         .filter(({ atUs }) => atUs > millis(fromMs) && atUs < millis(toMs)).length;
     expect(reads('R1', 300, 400)).toBe(0);
@@ -30,7 +30,7 @@ describe('a read at a replica that cannot reach storage', () => {
   it('keeps a console session waiting, with its statements for the writer', () => {
     const acts = [isolate(10, true), at(20, sql(101, [select()], 'R1'))];
     const trial = new Trial(quiet(COLD), [...acts, at(30, sql(101, [select()], 'cluster'))]);
-    expect(trial.to(500).told('statement')).toMatchObject([{ instance: 'R1' }]);
-    expect(trial.told('replied')).toEqual([]);
+    expect(trial.to(500).notesOf('statement')).toMatchObject([{ instance: 'R1' }]);
+    expect(trial.notesOf('replied')).toEqual([]);
   });
 });

@@ -140,9 +140,9 @@ function askAnew(client: Client): Outcome<Client> {
 
 /** The writer was looked up: the statement goes there. */
 function askAt(client: Client, delivery: Delivery<Endpoint>): Outcome<Client> {
-  const [known, told] = learnWriter(client, delivery);
+  const [known, lookupEffects] = learnWriter(client, delivery);
   const [asking, asked] = askAnew(known);
-  return [asking, [...told, ...asked]];
+  return [asking, [...lookupEffects, ...asked]];
 }
 
 export type ClientEvent =

@@ -122,7 +122,7 @@ const forward = (load: Load, { message }: Delivery<Raw>): Outcome<Load> => [
 ];
 
 /** Bare records are durable: nobody waits for that. */
-const told = (load: Load, _: Delivery<Reply>): Outcome<Load> => [load, []];
+const ignoreReply = (load: Load, _: Delivery<Reply>): Outcome<Load> => [load, []];
 
 export type LoadEvent =
   | Delivery<Endpoint>
@@ -150,7 +150,7 @@ export const loadMachine = setup({
         READ_ONCE: { actions: step(readOnce) },
         ENDPOINT: { actions: step(endpoint) },
         RAW: { actions: step(forward) },
-        REPLY: { actions: step(told) },
+        REPLY: { actions: step(ignoreReply) },
       },
     },
   },

@@ -33,7 +33,7 @@ export const launchUsOf = ({ detection }: Control): Micros => LAUNCH_FACTOR * de
 const heardOf = ({ heardUs, instances }: Control, id: ActorId): Micros =>
   heardUs[instances.indexOf(id)] ?? 0;
 
-const tell = (step: FailoverStep, { from, target }: Failover): Effect =>
+const failoverNote = (step: FailoverStep, { from, target }: Failover): Effect =>
   note({ type: 'failover', step, from, to: target });
 
 /**
@@ -51,7 +51,7 @@ export function heartbeat(
   const { failover } = control;
   const isBack = failover?.from === instance && failover.target === null;
   if (isBack && failover !== null)
-    return [{ ...heard, failover: null }, [tell('cancelled', failover)]];
+    return [{ ...heard, failover: null }, [failoverNote('cancelled', failover)]];
   const isLate = epoch < control.endpointEpoch && instance !== failover?.target;
   if (!isLate || (role === 'writer' && instance === control.writer)) return [heard, []];
   return [heard, [send(instance, endpointOf(control))]];
@@ -67,12 +67,12 @@ export function watch(control: Control, { atUs }: Delivery<Signal<'WATCH'>>): Ou
     const missed = atUs - heardOf(control, writer) > 2 * detection.heartbeatUs;
     if (!missed) return [control, effects];
     const begun = beginning(writer, 'detecting', atUs);
-    effects.push(tell('detecting', begun), disarm('reconnected'));
+    effects.push(failoverNote('detecting', begun), disarm('reconnected'));
     return [{ ...control, failover: begun }, effects];
   }
   if (failover.phase === 'detecting') {
     if (!silent(failover.from)) return [control, effects];
-    effects.push(tell('electing', failover));
+    effects.push(failoverNote('electing', failover));
     return [{ ...control, failover: inPhase(failover, 'electing', atUs) }, effects];
   }
   if (failover.phase === 'electing') return elect(control, failover, atUs, effects);
@@ -168,7 +168,7 @@ function block(
 ): Outcome<Control> {
   if (failover.isBlocked) return [control, effects];
   const blocked = { ...inPhase(failover, 'electing', atUs), tried: [], isBlocked: true };
-  return [{ ...control, failover: blocked }, [...effects, tell('blocked', blocked)]];
+  return [{ ...control, failover: blocked }, [...effects, failoverNote('blocked', blocked)]];
 }
 
 function launch(
@@ -203,7 +203,7 @@ function appoint(
     claimed: false,
     isBlocked: false,
   };
-  effects.push(tell(step, chosen));
+  effects.push(failoverNote(step, chosen));
   return askToTakeOver({ ...control, failover: chosen }, chosen, effects);
 }
 
@@ -253,7 +253,7 @@ export function settledOn(
   // Somebody passed over may have had the volume open before the one that was chosen then.
   const next = { ...inPhase(failover, 'reconnecting', atUs), target: instance, isBlocked: false };
   effects.push(
-    tell('reconnecting', next),
+    failoverNote('reconnecting', next),
     arm('reconnected', detection.endpointUs, signal('RECONNECTED')),
   );
   return [{ ...control, failover: next }, effects];
@@ -263,7 +263,7 @@ export function settledOn(
 export function reconnected(control: Control): Outcome<Control> {
   const { failover } = control;
   if (failover?.phase !== 'reconnecting') return [control, []];
-  return [{ ...control, failover: null }, [tell('done', failover)]];
+  return [{ ...control, failover: null }, [failoverNote('done', failover)]];
 }
 
 /** The control plane is back: nobody is blamed for what it did not hear meanwhile. */

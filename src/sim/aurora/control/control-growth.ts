@@ -203,13 +203,13 @@ function founded(control: Control, growth: Growth): Outcome<Control> {
     ...membersOf(membership).filter((id) => !there.includes(id)),
   ];
   const next: Control = { ...control, repair, geometryEpoch: epoch, growth: null, lateMembers };
-  const told = new Set([control.writer, ...(by === null ? [] : [by])]);
+  const recipients = new Set([control.writer, ...(by === null ? [] : [by])]);
   return [
     next,
     [
       lateMembers.length > 0 ? arm('grow', GROW_AGAIN_US, signal('GROW_AGAIN')) : disarm('grow'),
       note({ type: 'group-founded', group, epoch, segments: there.length }),
-      ...[...told].map((id) => geometry(next, id, group)),
+      ...[...recipients].map((id) => geometry(next, id, group)),
       ...effects,
     ],
   ];

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { at, config, quiet, type Told, Trial } from '../integration/trial.testkit.ts';
+import { at, config, quiet, type TimestampedNote, Trial } from '../integration/trial.testkit.ts';
 import type { GossipFill } from '../messages/messages.ts';
 import { receiveFillToCatchUp } from '../storage/segment-gossip.ts';
 import { controlIn } from '../view/view-actors.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { joined } from './control-membership.ts';
 
-const isCatchingUp = ({ state }: Told<'segment-state'>): boolean => state === 'catching up';
+const isCatchingUp = ({ state }: TimestampedNote<'segment-state'>): boolean =>
+  state === 'catching up';
 
 describe('a word that a new member has begun, which comes a second time', () => {
   const order = at(20, { op: 'replace', target: '0/f', reason: 'hot' });
@@ -23,7 +24,7 @@ describe('a word that a new member has begun, which comes a second time', () => 
     });
 
   it('erases nothing when it has become a member', () => {
-    const { subject, step } = trial.told('membership').at(-1)!;
+    const { subject, step } = trial.notesOf('membership').at(-1)!;
     expect(step).toBe('forward');
     expect(again(subject!)[1]).toEqual([]);
   });
@@ -47,10 +48,10 @@ describe('a writer that was started in the place of another', () => {
       at(10, { op: 'crash', target: 'W' }),
       at(600, { op: 'replace', target: '0/f', reason: 'hot' }),
     ]).to(2_000);
-    expect(trial.told('volume-opened').map(({ instance }) => instance)).toEqual(['W2']);
-    const adopted = trial.told('membership-adopted').filter(({ actor }) => actor === 'W2');
+    expect(trial.notesOf('volume-opened').map(({ instance }) => instance)).toEqual(['W2']);
+    const adopted = trial.notesOf('membership-adopted').filter(({ actor }) => actor === 'W2');
     expect(adopted.map(({ epoch }) => epoch)).toEqual([2, 3]);
-    expect(trial.told('membership').at(-1)?.step).toBe('forward');
+    expect(trial.notesOf('membership').at(-1)?.step).toBe('forward');
   });
 });
 
@@ -60,9 +61,9 @@ describe('two new members that ask each other what they missed', () => {
       at(20, { op: 'replace', target: '0/f', reason: 'hot' }),
       at(20, { op: 'replace', target: '0/d', reason: 'hot' }),
     ]);
-    const both = (): boolean => trial.told('segment-state').filter(isCatchingUp).length === 2;
+    const both = (): boolean => trial.notesOf('segment-state').filter(isCatchingUp).length === 2;
     expect(trial.until(both, 2)).toBe(true);
-    const [one, other] = trial.told('segment-state').filter(isCatchingUp);
+    const [one, other] = trial.notesOf('segment-state').filter(isCatchingUp);
     const asking = trial.segment(one!.segment);
     const { epochs, ranges, scl } = trial.segment(other!.segment);
     const segment = other!.segment;

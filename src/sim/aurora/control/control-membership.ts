@@ -48,11 +48,11 @@ export function round(control: Control, { message }: Delivery<Round>): Outcome<C
   let repair = withWork(control.repair, { ...work, rounds: work.rounds + 1 });
   for (const { slot } of work.wanted) repair = withCandidate(repair, group, slot, effects);
   const membership = membershipIn(repair, group);
-  effects.push(...tell(membersOf(membership), membership, control));
+  effects.push(...sendMembership(membersOf(membership), membership, control));
   return proceed({ ...control, repair }, group, effects, true);
 }
 
-const tell = (
+const sendMembership = (
   to: readonly ActorId[],
   membership: Membership,
   { geometryEpoch: geometry, volumeEpoch: volume }: Control,
@@ -134,23 +134,23 @@ function proceed(
     if (isRound) next = restOrGoOn(next, work, effects);
     return [next, effects];
   }
-  const { membership, work: after, told } = step;
+  const { membership, work: after, noteEffect } = step;
   const before = membershipIn(next.repair, group);
   const repair = withWork(withMembership(next.repair, membership), after);
   next = { ...next, repair };
-  if (told !== null) effects.push(told);
+  if (noteEffect !== null) effects.push(noteEffect);
   if (mutated(repair.settings.mutations, 'erase-before-recorded'))
     effects.push(...after.retired.map(erase));
   if (membership.epoch !== before.epoch) {
     effects.push(
-      ...tell(membersOf(membership), membership, next),
+      ...sendMembership(membersOf(membership), membership, next),
       roundSoon(group, repair.settings.repairRoundUs),
     );
     return [next, effects];
   }
-  if (told !== null) {
+  if (noteEffect !== null) {
     const everyone = [...membersOf(membership), ...next.instances];
-    effects.push(...tell(everyone, membership, next));
+    effects.push(...sendMembership(everyone, membership, next));
   }
   return proceed(next, group, effects, isRound);
 }
@@ -163,7 +163,7 @@ function counted(control: Control, group: GroupId, effects: Effect[]): Control {
   const membership = membershipIn(repair, group);
   const { recorded: enough, settled } = recordedBy(membership, work);
   if (!enough) return control;
-  if (!work.recorded) effects.push(...tell(control.instances, membership, control));
+  if (!work.recorded) effects.push(...sendMembership(control.instances, membership, control));
   if (!work.recorded || settled)
     effects.push(
       note({

@@ -41,14 +41,18 @@ export function patch(control: Control, { message, atUs }: Delivery<Patch>): Out
 }
 
 /** The next host of the queue goes down, once every group is whole. */
-function nextHost(control: Control, atUs: Micros, told: readonly Effect[] = []): Outcome<Control> {
+function nextHost(
+  control: Control,
+  atUs: Micros,
+  effects: readonly Effect[] = [],
+): Outcome<Control> {
   const { repair } = control;
   const { patching, works } = repair;
   const host = patching?.queue[0];
   if (patching === null || host === undefined)
-    return [{ ...control, repair: { ...repair, patching: null } }, told];
+    return [{ ...control, repair: { ...repair, patching: null } }, effects];
   if (works.length > 0)
-    return [control, [...told, arm('patch', PATCH_AGAIN_US, signal('PATCH_NEXT'))]];
+    return [control, [...effects, arm('patch', PATCH_AGAIN_US, signal('PATCH_NEXT'))]];
   const queue = patching.queue.slice(1);
   const next = {
     ...control,
@@ -57,7 +61,7 @@ function nextHost(control: Control, atUs: Micros, told: readonly Effect[] = []):
   return [
     next,
     [
-      ...told,
+      ...effects,
       send(host, signal('TAKE_DOWN')),
       note({ type: 'patch', host, state: 'begun', left: queue.length, tookUs: 0 }),
       arm('patch', PATCH_TIMEOUT_US, signal('PATCH_NEXT')),

@@ -34,7 +34,7 @@ const MAX_CONCURRENT_REPLACEMENTS = 2;
 interface Step {
   readonly membership: Membership;
   readonly work: GroupWork;
-  readonly told: Effect | null;
+  readonly noteEffect: Effect | null;
 }
 
 /**
@@ -109,7 +109,7 @@ function boundKnown(control: Control, membership: Membership, work: GroupWork): 
     (changed, { slot }) => filled(changed, slot, { joinedAt: bound, hydrated: false }),
     membership,
   );
-  return { membership: next, work: { ...work, before: null, bound }, told: null };
+  return { membership: next, work: { ...work, before: null, bound }, noteEffect: null };
 }
 
 function stepFor(
@@ -128,7 +128,11 @@ function stepFor(
       ...begun(work, membership),
       wanted: replaced(work, { ...wanted, added: true }),
     };
-    return { membership: next, work: after, told: stepNote(next, 'added', candidate, segment) };
+    return {
+      membership: next,
+      work: after,
+      noteEffect: stepNote(next, 'added', candidate, segment),
+    };
   }
   if (candidate === null) return null;
   if (answered || wanted.silent >= REPAIR_TIMEOUT_ROUNDS) return back(membership, work, wanted);
@@ -139,11 +143,12 @@ function stepFor(
 function isMistaken(
   { repair }: Control,
   { reports }: GroupWork,
-  { reason, joined, waited, segment, said }: Wanted,
+  { reason, joined, waited, segment, priorReport }: Wanted,
 ): boolean {
   if (reason !== 'suspected' || joined || waited < REPAIR_TIMEOUT_ROUNDS) return false;
   const report = reports.find((each) => each.segment === segment);
-  const isNews = report !== said || !playsBy(repair.settings.engine, 'old words clear nobody');
+  const isNews =
+    report !== priorReport || !playsBy(repair.settings.engine, 'old words clear nobody');
   return isNews && (report?.based ?? false);
 }
 
@@ -154,7 +159,7 @@ const isHydrated = ({ places }: Membership, id: SegmentId): boolean =>
 function dropped(membership: Membership, work: GroupWork, { slot, candidate }: Wanted): Step {
   const wanted = work.wanted.filter((each) => each.slot !== slot);
   const retired = candidate === null ? work.retired : [...work.retired, candidate];
-  return { membership, work: { ...work, wanted, retired }, told: null };
+  return { membership, work: { ...work, wanted, retired }, noteEffect: null };
 }
 
 /** The member is back, or the new one is gone: the old one keeps its place (SIGMOD'18 §4.1). */
@@ -174,7 +179,7 @@ function back(membership: Membership, work: GroupWork, wanted: Wanted): Step {
   return {
     membership: next,
     work: { ...begun(work, membership), wanted: left, retired },
-    told: stepNote(next, 'back', segment, candidate),
+    noteEffect: stepNote(next, 'back', segment, candidate),
   };
 }
 
@@ -194,14 +199,14 @@ function fill(
     report?.based === true && report.scl >= surviving(control, membership.group, joinedAt);
   const early = mutated(control.repair.settings.mutations, 'count-empty-member');
   if (!isFull && !early) return null;
-  const told = note({
+  const noteEffect = note({
     type: 'hydrated',
     group: membership.group,
     segment: replacement.segment,
     scl: report?.scl ?? 0,
     joinedAt,
   });
-  return { membership: filled(membership, slot, { joinedAt, hydrated: true }), work, told };
+  return { membership: filled(membership, slot, { joinedAt, hydrated: true }), work, noteEffect };
 }
 
 /** The new member holds everything that can be durable: it takes the place. */
@@ -227,7 +232,7 @@ function finish(
       wanted: work.wanted.filter((each) => each.slot !== slot),
       retired: [...work.retired, segment],
     },
-    told: stepNote(next, 'forward', candidate, segment),
+    noteEffect: stepNote(next, 'forward', candidate, segment),
   };
 }
 
@@ -242,13 +247,13 @@ function reformStep(control: Control, membership: Membership, work: GroupWork): 
     return {
       membership: next,
       work: begun(work, membership),
-      told: stepNote(next, 'keeping the zone'),
+      noteEffect: stepNote(next, 'keeping the zone'),
     };
   }
   if (towards === null) {
     const next = reforming(membership, reform);
     const step = leaves ? 'leaving the zone' : 'returning to the zone';
-    return { membership: next, work: begun(work, membership), told: stepNote(next, step) };
+    return { membership: next, work: begun(work, membership), noteEffect: stepNote(next, step) };
   }
   if (!isComplete(control, membership, work) || control.repair.reform?.done !== true) return null;
   const next = reformed(membership);
@@ -256,7 +261,7 @@ function reformStep(control: Control, membership: Membership, work: GroupWork): 
   return {
     membership: next,
     work: { ...begun(work, membership), reform: null },
-    told: stepNote(next, step),
+    noteEffect: stepNote(next, step),
   };
 }
 

@@ -98,7 +98,7 @@ export function want(
   return [repair === control.repair ? control : { ...control, repair }, effects];
 }
 
-const saidBy = (work: GroupWork | undefined, segment: SegmentId): Report | null =>
+const findReport = (work: GroupWork | undefined, segment: SegmentId): Report | null =>
   work?.reports.find((report) => report.segment === segment) ?? null;
 
 /** Whoever is suspected once more has to answer once more. */
@@ -106,7 +106,7 @@ function suspectedAnew(repair: Repair, segment: SegmentId): Repair {
   const work = workIn(repair, partsOf(segment).group);
   const known = work?.wanted.find((each) => each.segment === segment);
   if (work === undefined || known === undefined) return repair;
-  return withWanted(repair, work, { ...known, said: saidBy(work, segment) });
+  return withWanted(repair, work, { ...known, priorReport: findReport(work, segment) });
 }
 
 /** What is wanted in the place of a member; null when that is under way, or it is not one. */
@@ -129,6 +129,6 @@ function newWanted(repair: Repair, segment: SegmentId, reason: ReplaceReason): W
     answered: false,
     silent: 0,
     waited: 0,
-    said: saidBy(work, segment),
+    priorReport: findReport(work, segment),
   };
 }

@@ -47,7 +47,7 @@ export interface Wanted {
   /** Rounds since it was wanted. */
   readonly waited: number;
   /** What the member had said by then: it may have been lost since. */
-  readonly said: Report | null;
+  readonly priorReport: Report | null;
 }
 
 /** What a member said when it recorded the present epoch, or later. */

@@ -106,10 +106,10 @@ const rememberLost = (control: Control, delivery: Delivery<HostLost>): Outcome<C
 /** It goes on with what it had begun: its knowledge is in a service that keeps it (SIGMOD'17 §5). */
 function comeUp(control: Control, { atUs }: Delivery): Outcome<Control> {
   const [next, effects] = watchAgain(control, atUs);
-  const told = note({ type: 'control', state: 'up' });
+  const upNote = note({ type: 'control', state: 'up' });
   return [
     next,
-    [told, ...effects, ...growthResumed(next), ...resumed(next.repair), ...missedAgain(next)],
+    [upNote, ...effects, ...growthResumed(next), ...resumed(next.repair), ...missedAgain(next)],
   ];
 }
 

@@ -8,7 +8,7 @@ function replacedAfterMs(engine: 4 | 5): readonly number[] {
   );
   return new Trial(records({ engine, segmentBytes: 10_000_000 }), acts)
     .to(1_000)
-    .told('membership')
+    .notesOf('membership')
     .filter(({ step }) => step === 'forward')
     .map(({ atUs }, i) => atUs / 1_000 - 50 * i);
 }

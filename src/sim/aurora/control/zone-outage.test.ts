@@ -16,7 +16,7 @@ function idle(interventions: readonly Intervention[], changes: Changes = {}): Tr
 
 const CRASH_A: Act = { op: 'crash-zone', az: 'A' };
 const RESTORE_A: Act = { op: 'restore-zone', az: 'A' };
-const openers = (trial: Trial) => trial.told('volume-opened').map(({ instance }) => instance);
+const openers = (trial: Trial) => trial.notesOf('volume-opened').map(({ instance }) => instance);
 
 describe('AZ+1, where the AZ is that of the writer', () => {
   it.each(['lose', 'crash'] as const)('heals in about ten seconds after "%s B1"', (op) => {
@@ -26,7 +26,7 @@ describe('AZ+1, where the AZ is that of the writer', () => {
       at(3, { op: 'write', count: 4 }),
     ]).to(12_000);
     expect(openers(trial)).toEqual(['R1']);
-    expect(trial.to(18_000).told('commit-returned')).toHaveLength(4);
+    expect(trial.to(18_000).notesOf('commit-returned')).toHaveLength(4);
   });
 
   it('waits without a spare node, and recovers when the node returns', () => {
@@ -52,7 +52,7 @@ describe('a cluster without replicas whose AZ is down', () => {
     (outage) => {
       const trial = alone(at(1, outage)).to(140_000);
       expect(instanceIds(trial.kernel)).toEqual(['W']);
-      expect(trial.told('failover').map(({ step }) => step)).toEqual([
+      expect(trial.notesOf('failover').map(({ step }) => step)).toEqual([
         'detecting',
         'electing',
         'blocked',
@@ -63,7 +63,7 @@ describe('a cluster without replicas whose AZ is down', () => {
   it('cannot restart the writer before the AZ', () => {
     const trial = alone(at(1, CRASH_A), at(10, { op: 'restore', target: 'W' })).to(1_000);
     expect(trial.stateOf('W')).toBe('down');
-    expect(trial.told('instance-not-started')).toMatchObject([{ reason: 'zone-down' }]);
+    expect(trial.notesOf('instance-not-started')).toMatchObject([{ reason: 'zone-down' }]);
   });
 
   it.each([20_000, 20_950])('has its own writer back when the AZ returns at %d ms', (ms) => {
@@ -77,7 +77,7 @@ describe('a cluster without replicas whose AZ is down', () => {
     expect(trial.until(() => openers(trial).length > 0, 150)).toBe(true);
     expect(openers(trial)).toEqual(['R2']);
     expect(trial.kernel.position.timeUs).toBeGreaterThan(ms * 1_000 + seconds(120));
-    expect(trial.told('failover').filter(({ step }) => step === 'launching')).toHaveLength(1);
+    expect(trial.notesOf('failover').filter(({ step }) => step === 'launching')).toHaveLength(1);
   });
 
   it('gives up an instance that was being created there', () => {
@@ -112,7 +112,7 @@ describe('adding an instance', () => {
     ['limit', 15, []],
   ] as const)('is refused for the reason %s', (reason, replicas, faults) => {
     const trial = idle([...faults, at(2, { op: 'add-instance', az: 'B' })], { replicas }).to(10);
-    expect(trial.told('instance-not-started')).toMatchObject([{ az: 'B', reason }]);
+    expect(trial.notesOf('instance-not-started')).toMatchObject([{ az: 'B', reason }]);
     expect(instanceIds(trial.kernel)).toHaveLength(replicas + 1);
   });
 });

@@ -1,7 +1,7 @@
 import type { SessionId } from '../../database/ids.ts';
 import { settled } from '../../database/reads/values.ts';
 import type { ReadConsistency } from '../../database/statements/statement.ts';
-import { told } from '../../database/transactions/outcome.ts';
+import { messageResult } from '../../database/transactions/outcome.ts';
 import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -84,9 +84,9 @@ function setLevel(
   return done(replica, id, `Write forwarding is on; ${PROMISES[level]}.`);
 }
 
-const done = ({ id: instance }: Replica, session: SessionId, says: string): readonly Effect[] => [
+const done = ({ id: instance }: Replica, session: SessionId, text: string): readonly Effect[] => [
   note({ type: 'replied', instance, session, rows: 0 }),
-  answered(session, told(says)),
+  answered(session, messageResult(text)),
 ];
 
 /** Sends a statement on its route. */

@@ -48,7 +48,7 @@ const knownOf = ({ forwarded }: Writer, id: SessionId) => forwarded.find((each) 
 const isInUse = ({ answer }: ForwardedSession): boolean =>
   answer.kind === 'working' || (answer.kind === 'ran' && answer.open !== null);
 
-function tell({ id: session, replica, askedUs }: ForwardedSession, answer: Answer): Effect {
+function sendResult({ id: session, replica, askedUs }: ForwardedSession, answer: Answer): Effect {
   const message: Forwarded = { type: 'FORWARDED', session, askedUs, answer };
   return send(replica, message);
 }
@@ -65,15 +65,16 @@ export function takeRequest(writer: Writer, delivery: Delivery<Forward>): Outcom
   const { session: id, epoch, askedUs, begunUs, wants } = delivery.message;
   const asked = { id, replica: delivery.from, askedUs, begunUs, answer: WORKING };
   if (wants === 'end') return end(writer, asked);
-  if (epoch !== writer.epoch) return [writer, [tell(asked, RESTARTED)]];
-  if (wants === 'vdl') return [writer, [tell(asked, { kind: 'vdl', vdl: writer.volume.vdl })]];
+  if (epoch !== writer.epoch) return [writer, [sendResult(asked, RESTARTED)]];
+  if (wants === 'vdl')
+    return [writer, [sendResult(asked, { kind: 'vdl', vdl: writer.volume.vdl })]];
   const known = knownOf(writer, id);
   const forgetsAnswer =
     known?.answer.kind === 'ran' && mutated(writer.settings.mutations, 'forward-runs-twice');
   if (!known || known.askedUs < askedUs || forgetsAnswer)
     return hindered(writer, asked) ?? run(writer, asked, wants, delivery);
   const alive = known.answer.kind === 'working' ? [dueIn(id, IDLE_US)] : [];
-  return [writer, [tell(known, known.answer), ...alive]];
+  return [writer, [sendResult(known, known.answer), ...alive]];
 }
 
 /** What happens instead when a new request cannot be run now; null when it can. */
@@ -82,7 +83,7 @@ function hindered(writer: Writer, asked: ForwardedSession): Outcome<Writer> | nu
   const known = knownOf(writer, id);
   const refused = (problem: string): Outcome<Writer> => [
     writer,
-    [tell(asked, { kind: 'refused', problem })],
+    [sendResult(asked, { kind: 'refused', problem })],
   ];
   if (known && isInUse(known)) {
     if (known.replica !== replica) return refused(openAt(known.replica));
@@ -163,7 +164,7 @@ function redirect(
     if (effect?.kind !== 'send') continue;
     const done = { ...known, answer: answerTo(known, effect.message as Reply) };
     writer.forwarded = replacing(writer.forwarded, done);
-    effects[at] = tell(done, done.answer);
+    effects[at] = sendResult(done, done.answer);
     effects.push(isInUse(done) ? dueIn(done.id, IDLE_US) : notDue(done.id));
   }
 }

@@ -6,7 +6,7 @@ describe('the one sender of an instance', () => {
     const waits = (engine: 4 | 5) =>
       new Trial(records({ engine }))
         .to(200)
-        .told('commit-returned')
+        .notesOf('commit-returned')
         .map(({ waitedUs }) => waitedUs);
     expect(waits(5).length).toBeGreaterThan(60);
     expect(waits(5)).toEqual(waits(4));
@@ -15,7 +15,7 @@ describe('the one sender of an instance', () => {
   it('takes 0.95 I/Os a transaction at the rate of SIGMOD’17 Table 1, and six at a low one', () => {
     const ios = (perSecond: number) => {
       const trial = new Trial(records({ workload: { perSecond } })).to(200);
-      return (6 * trial.told('batch-sent').length) / trial.told('mtr-closed').length;
+      return (6 * trial.notesOf('batch-sent').length) / trial.notesOf('mtr-closed').length;
     };
     expect(ios(200)).toBeCloseTo(6, 0);
     expect(ios(27_378_000 / 1_800)).toBeCloseTo(0.95, 1);
@@ -26,7 +26,7 @@ describe('the one sender of an instance', () => {
     const batches = (engine: 4 | 5) =>
       new Trial(config({ engine, connections: 64, cachePages: 64, replicas: 0, workload }))
         .to(100)
-        .told('batch-sent');
+        .notesOf('batch-sent');
     const sent = batches(5);
     expect(new Set(sent.map(({ group }) => group)).size).toBeGreaterThan(1);
     expect(sent.length).toBeLessThanOrEqual(241);
@@ -39,7 +39,7 @@ describe.each(['W', 'R1'])('the vCPUs of %s', (target) => {
   const reads = Array.from({ length: 640 }, () => at(1, { op: 'read', target }));
   const tookUs = (vcpus: number, engine: 4 | 5 = 5) => {
     const cluster = quiet({ engine, vcpus, connections: 64, cachePages: 64 });
-    const replies = new Trial(cluster, reads).to(100).told('replied');
+    const replies = new Trial(cluster, reads).to(100).notesOf('replied');
     expect(replies).toHaveLength(640);
     return (replies.at(-1)?.atUs ?? 0) - (replies[0]?.atUs ?? 0);
   };

@@ -53,7 +53,7 @@ import { lazyWriterForwarding } from '../writer/writer-forwarding.ts';
 import { lazyWriterGrowth } from '../writer/writer-geometry.ts';
 import { flush } from '../writer/writer-issue.ts';
 import { adoptMembership, refresh } from '../writer/writer-membership.ts';
-import { tellPoints } from '../writer/writer-points.ts';
+import { sendPointsToIdleGroups } from '../writer/writer-points.ts';
 import * as writer from '../writer/writer-reads.ts';
 import { resend } from '../writer/writer-resend.ts';
 import type { Flush } from '../writer/writer-sender.ts';
@@ -214,7 +214,7 @@ const OPEN = {
     WATCH: { actions: step(asWriter(watch)) },
     MEMBERSHIP: { actions: step(asWriter(adoptMembership)) },
     ASK_MEMBERSHIP: { actions: step(asWriter(answerMembership)) },
-    TELL_POINTS: { actions: step(asWriter(tellPoints)) },
+    TELL_POINTS: { actions: step(asWriter(sendPointsToIdleGroups)) },
     GEOMETRY: { actions: step(asWriter(lazyWriterGrowth.forward('adoptGeometry'))) },
     ASK_AGAIN_TO_GROW: { actions: step(asWriter(lazyWriterGrowth.forward('askForGroupAgain'))) },
     READY_AGAIN: { actions: step(asWriter(readyAgain)) },

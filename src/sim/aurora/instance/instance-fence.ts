@@ -31,11 +31,11 @@ export const epochIn = ({ message }: News): number =>
  */
 export function fence(instance: Instance, news: News): Outcome<Instance> {
   const { id, epoch, settings } = instance;
-  const [next, told] = emptied(instance);
+  const [next, clientEffects] = emptied(instance);
   const effects: Effect[] = [
     disarm('*'),
     note({ type: 'fenced', instance: id, epoch, known: epochIn(news) }),
-    ...told,
+    ...clientEffects,
     ...heartbeatSoon(next),
     arm('start over', settings.detection.heartbeatUs, signal('START_OVER')),
   ];
@@ -53,17 +53,17 @@ export const followEndpoint = (
 ): Outcome<Replica> => attachTo(replica, message.writer, message.epoch);
 
 function attachTo(replica: Replica, writer: string, epoch: number): Outcome<Replica> {
-  const [abandoned, told] = abandonReads(replica, REPLACED);
+  const [abandoned, clientEffects] = abandonReads(replica, REPLACED);
   const [next, asked] = askToAttach({ ...abandoned, writer, epoch, early: [] });
-  const effects: Effect[] = [disarm('*'), ...heartbeatSoon(next), ...told, ...asked];
+  const effects: Effect[] = [disarm('*'), ...heartbeatSoon(next), ...clientEffects, ...asked];
   return [{ ...next, feedbackDue: false }, effects];
 }
 
 /** Part of the stream is lost, or storage has given up what is read here: the writer knows how to go on. */
 export function fallOut(replica: Replica): Outcome<Replica> {
-  const [next, told] = interruptReads(replica, OUT_OF_STREAM);
+  const [next, clientEffects] = interruptReads(replica, OUT_OF_STREAM);
   const [asking, asked] = askToAttach(next);
-  return [asking, [...told, ...asked]];
+  return [asking, [...clientEffects, ...asked]];
 }
 
 /** The stream may begin before the writer's answer arrives: kept for then. */

@@ -49,11 +49,11 @@ export const refuse = (instance: Instance, { message }: Delivery<Query>): Outcom
  * waited see their connections end.
  */
 export function crash(instance: Instance, { message }: Delivery<Crash>): Outcome<Instance> {
-  const [stopped, told] = emptied(instance);
+  const [stopped, clientEffects] = emptied(instance);
   const next = message.engineOnly ? withSurvivingCache(stopped, instance) : stopped;
   const kept = message.engineOnly && { cachedPages: cacheOf(next).size };
   const down = note({ type: 'instance', instance: instance.id, state: 'down', ...kept });
-  return [next, [disarm('*'), down, ...told]];
+  return [next, [disarm('*'), down, ...clientEffects]];
 }
 
 /** The instance without its memory, and its clients without their connections. */
@@ -88,11 +88,11 @@ function emptiedWriter(writer: Writer): Outcome<Instance> {
 }
 
 function emptiedReader(before: Replica): Outcome<Instance> {
-  const [replica, told] = abandonReads(before, LOST_READER);
+  const [replica, clientEffects] = abandonReads(before, LOST_READER);
   const cache = emptyCache(replica.cache.capacity);
   const queue = AppendLog.empty<never>();
   const sessions = replica.sessions.filter(({ lost }) => lost).map(reconnected);
-  return [{ ...replica, cache, queue, sessions, early: [], feedbackDue: false }, told];
+  return [{ ...replica, cache, queue, sessions, early: [], feedbackDue: false }, clientEffects];
 }
 
 /** A new connection in place of one that was inside a transaction. */
@@ -112,8 +112,8 @@ export const launch = (
 
 /** Its claim to the volume was refused: it asks anew which part it plays. */
 export function standBack(instance: Instance): Outcome<Instance> {
-  const [next, told] = emptied(instance);
-  return booting(next, 0, [disarm('*'), ...told]);
+  const [next, clientEffects] = emptied(instance);
+  return booting(next, 0, [disarm('*'), ...clientEffects]);
 }
 
 function booting(instance: Instance, inUs: Micros, effects: Effect[]): Outcome<Instance> {

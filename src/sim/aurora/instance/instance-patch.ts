@@ -48,7 +48,7 @@ function inTheWay(writer: Writer): readonly (SessionId | null)[] {
 
 export const isQuiet = (writer: Writer): boolean => inTheWay(writer).length === 0;
 
-const told = (
+const patchNote = (
   { id }: Writer,
   state: NoteOf<'writer-patch'>['state'],
   sessions: number,
@@ -68,7 +68,7 @@ export function lookAgain(writer: Writer, { atUs }: Delivery): Outcome<Writer> {
   const phase = isWaiting ? 'given up' : 'waiting';
   return [
     { ...writer, patch: { phase, sinceUs: atUs } },
-    [isWaiting ? disarm('patch') : again, told(writer, phase, inTheWay(writer).length, forUs)],
+    [isWaiting ? disarm('patch') : again, patchNote(writer, phase, inTheWay(writer).length, forUs)],
   ];
 }
 
@@ -80,7 +80,7 @@ export function spool(writer: Writer, { atUs }: Delivery): Outcome<Instance> {
   const [next, started] = restart(withSurvivingCache(stopped, writer));
   // The heartbeat that was due goes with the timers, and must not be missed.
   const lives = writer.settings.detection.on ? beat(writer)[1] : [];
-  const begun = told(writer, 'restarting', sessions.length, waitedUs(writer, atUs));
+  const begun = patchNote(writer, 'restarting', sessions.length, waitedUs(writer, atUs));
   return [next, [disarm('*'), ...lives, begun, ...started]];
 }
 
@@ -114,7 +114,7 @@ function reload(
   const { id, db, nextLsn } = writer;
   const kept = sessions.length;
   const patch = { phase: 'done', sinceUs: atUs, kept, nextLsn } as const;
-  const done = told(writer, 'done', kept, atUs - sinceUs, held.length);
+  const done = patchNote(writer, 'done', kept, atUs - sinceUs, held.length);
   return [
     { ...writer, db: sessions.reduce(withSession, db), patch },
     [...effects, done, ...held.map((query) => send(id, query))],
@@ -132,7 +132,7 @@ function abandon(
   if (patch?.phase !== 'waiting' && patch?.phase !== 'restarting') return [without, effects];
   const { held, sessions } =
     patch.phase === 'restarting' ? patch : { held: [], sessions: sessionsOf(writer) };
-  const ended = told(writer, 'abandoned', sessions.length, atUs - patch.sinceUs, held.length);
+  const ended = patchNote(writer, 'abandoned', sessions.length, atUs - patch.sinceUs, held.length);
   const refusals = held.map(({ session }) => refusedAt(session, NOT_RUN, 'not-serving'));
   return [without, [...effects, ended, ...refusals]];
 }

@@ -33,9 +33,9 @@ export function takeOver(
   { message, atUs }: Delivery<TakeOver>,
 ): Outcome<Instance> {
   const warm = snapshotPoint(replica);
-  const [, told] = abandonReads(replica, PROMOTED);
+  const [, clientEffects] = abandonReads(replica, PROMOTED);
   const [writer, effects] = claim(candidateOf(replica, replica.cache), message.epoch, warm, atUs);
-  return [writer, [...told, ...effects]];
+  return [writer, [...clientEffects, ...effects]];
 }
 
 /** An instance that has started is still the writer: crash recovery, in place, with any cache that survived. */

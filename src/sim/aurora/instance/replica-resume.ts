@@ -40,7 +40,7 @@ export function fallBehind(
   replica: Replica,
   { message }: Delivery<FallenBehind>,
 ): Outcome<Instance> {
-  const [left, told] = abandonReads(replica, BEHIND);
+  const [left, clientEffects] = abandonReads(replica, BEHIND);
   const next = copyOf(left);
   next.cache = emptyCache(replica.cache.capacity);
   next.queue = AppendLog.empty();
@@ -55,7 +55,7 @@ export function fallBehind(
     [
       disarm('*'),
       note({ type: 'fallen-behind', replica: replica.id, lagUs, limitUs }),
-      ...told,
+      ...clientEffects,
       ...boot,
     ],
   ];

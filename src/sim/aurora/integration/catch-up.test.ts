@@ -15,7 +15,7 @@ describe('gossip', () => {
     ]);
     checked(trial);
     trial.to(300);
-    expect(trial.told('gap-found').length).toBeGreaterThan(3);
+    expect(trial.notesOf('gap-found').length).toBeGreaterThan(3);
     expect(new Set(SLOTS.map((slot) => trial.segment(`0/${slot}`).scl)).size).toBeGreaterThan(1);
     expect(
       trial.until(
@@ -23,7 +23,7 @@ describe('gossip', () => {
         5,
       ),
     ).toBe(true);
-    const filled = trial.told('gossip-filled');
+    const filled = trial.notesOf('gossip-filled');
     expect(filled.length).toBeGreaterThan(3);
     expect(filled.every(({ byBlocks }) => !byBlocks)).toBe(true);
   });
@@ -31,10 +31,10 @@ describe('gossip', () => {
   it('falls silent when all six have everything', () => {
     const lossy = records({ lossPpm: 50_000, workload: { perSecond: 100 } });
     const trial = new Trial(lossy, [at(200, off)]).to(2_000);
-    const asked = trial.told('gossip-asked').length;
+    const asked = trial.notesOf('gossip-asked').length;
     expect(asked).toBeGreaterThan(0);
     trial.to(10_000);
-    expect(trial.told('gossip-asked').length).toBe(asked);
+    expect(trial.notesOf('gossip-asked').length).toBe(asked);
   });
 });
 
@@ -56,7 +56,7 @@ describe('a storage node that comes back', () => {
       'up › normal · connected',
       'complete',
     ]);
-    const states = trial.told('segment-state').filter(({ segment }) => segment === '0/e');
+    const states = trial.notesOf('segment-state').filter(({ segment }) => segment === '0/e');
     expect(states.map(({ state }) => state)).toEqual(['down', 'catching up', 'complete']);
     expect(trial.segment('0/e').scl).toBeGreaterThan(scl + 30);
   });
@@ -75,7 +75,7 @@ describe('a storage node that comes back', () => {
     trial.to(69_900);
     expect(trial.segment('0/a').floor).toBeGreaterThan(trial.segment('0/e').scl);
     trial.to(73_000);
-    const filled = trial.told('gossip-filled').filter(({ segment }) => segment === '0/e');
+    const filled = trial.notesOf('gossip-filled').filter(({ segment }) => segment === '0/e');
     expect(filled.some(({ byBlocks }) => byBlocks)).toBe(true);
     expect(trial.segment('0/e').scl).toBe(trial.writer.prevVolumeLsn);
     expect(trial.stateOf('0/e')).toBe('complete');

@@ -90,7 +90,7 @@ const epochs = { volume: 1, membership: 1, geometry: 1 };
 const newer = { volume: 1, membership: 3, geometry: 1 };
 const order = { membership: one, kind: 'full', sources: ['0/a'], copyUs: 16 };
 const asks = { type: 'ASK_MEMBERSHIP', group: 0 };
-const tells = { type: 'MEMBERSHIP', membership: three, geometry: 1, volume: 1 };
+const membershipMessage = { type: 'MEMBERSHIP', membership: three, geometry: 1, volume: 1 };
 const writes = { type: 'WRITE', group: 0, batch: 1, records: [], epochs, ranges: [] };
 const reads = { type: 'READ_PAGE', request: 1, page: 1, readPoint: 1, tail: 1, epochs, ranges: [] };
 const gossips = { type: 'GOSSIP', segment: '0/a', scl: 1, epochs, ranges: [] };
@@ -107,7 +107,7 @@ const HANDED: readonly Handed[] = [
   ...['complete', 'catchingUp'].flatMap((state): readonly Handed[] => [
     ['0/f', 'segment', state, join],
     ['0/f', 'segment', state, asks],
-    ['0/f', 'segment', state, tells],
+    ['0/f', 'segment', state, membershipMessage],
     ['0/f', 'segment', state, stale],
     ['0/f', 'segment', state, { type: 'COPY', segment: '0/g@C3', part: 0 } as Handed[3]],
     ['0/f', 'segment', state, plain('RETIRED'), 'retired'],
@@ -133,10 +133,10 @@ const HANDED: readonly Handed[] = [
   ['W', 'instance', 'open', stale],
   ['W', 'instance', 'recovering', asks],
   ['W', 'instance', 'recovering', stale],
-  ['W', 'instance', 'recovering', tells],
+  ['W', 'instance', 'recovering', membershipMessage],
   ['R1', 'instance', 'following', asks],
-  ['R1', 'instance', 'following', tells],
-  ['R1', 'instance', 'attaching', tells],
+  ['R1', 'instance', 'following', membershipMessage],
+  ['R1', 'instance', 'attaching', membershipMessage],
   ['A1', 'storage node', 'restarting', plain('LOSE'), 'lost'],
   [
     'control',

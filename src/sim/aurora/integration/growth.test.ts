@@ -62,14 +62,14 @@ describe('a volume that is filled by three databases', () => {
   it('grows group by group, and every statement gets through', () => {
     expect(replies.filter(({ problem }) => problem !== null)).toEqual([]);
     expect(replies).toHaveLength(90);
-    expect(trial.told('group-founded').map(({ group }) => group)).toEqual(
+    expect(trial.notesOf('group-founded').map(({ group }) => group)).toEqual(
       Array.from({ length: trial.writer.groups.length - 1 }, (_, i) => i + 1),
     );
     expect(trial.writer.groups.length).toBeGreaterThan(2);
   });
 
   it('has each new group on six hosts, two in each zone', () => {
-    for (const { hosts } of trial.told('growth-placed')) {
+    for (const { hosts } of trial.notesOf('growth-placed')) {
       expect(new Set(hosts).size).toBe(6);
       for (const zone of ['A', 'B', 'C'])
         expect(hosts.filter((host) => zoneOfHost(host) === zone)).toHaveLength(2);
@@ -77,7 +77,7 @@ describe('a volume that is filled by three databases', () => {
   });
 
   it('raises the geometry epoch by one for each, and the writer presents it', () => {
-    const epochs = trial.told('group-founded').map(({ epoch }) => epoch);
+    const epochs = trial.notesOf('group-founded').map(({ epoch }) => epoch);
     expect(epochs).toEqual(epochs.map((_, i) => i + 2));
     for (const { epochs: presented } of trial.writer.groups)
       expect(presented.geometry).toBe(epochs.at(-1));
@@ -85,7 +85,7 @@ describe('a volume that is filled by three databases', () => {
 
   it('mixes pages of all three databases in one group, and keeps what was written', () => {
     const used = new Map<number, Set<string>>();
-    for (const { records } of trial.told('mtr-closed'))
+    for (const { records } of trial.notesOf('mtr-closed'))
       for (const { group, delta } of records) {
         const owners = used.get(group) ?? new Set();
         used.set(group, owners);
@@ -143,7 +143,7 @@ describe('growth', () => {
     trial.to(6_000);
     const members = trial.writer.groups.at(1)?.members ?? [];
     expect(members.map((id) => partsOf(id).host)).not.toContain('B3');
-    expect(trial.told('growth-placed').length).toBeGreaterThan(0);
+    expect(trial.notesOf('growth-placed').length).toBeGreaterThan(0);
   });
 
   it.each([2, 4])(
@@ -157,7 +157,7 @@ describe('growth', () => {
       checked(trial);
       trial.to(1_999);
       expect(replies.filter(({ problem }) => problem === null)).toHaveLength(90);
-      expect(trial.told('group-founded')[0]).toMatchObject({ segments: 4 });
+      expect(trial.notesOf('group-founded')[0]).toMatchObject({ segments: 4 });
       trial.to(6_000);
       for (const { members, points } of trial.writer.groups)
         expect(members.map((id) => trial.segment(id).scl)).toEqual(members.map(() => points.tail));
@@ -170,7 +170,7 @@ describe('growth', () => {
       at(1_000, { op: 'lose', target: 'C1' }),
       at(1_100, { op: 'restore', target: 'C1' }),
     ]);
-    expect(trial.to(999).told('group-founded')[0]).toMatchObject({ segments: 5 });
+    expect(trial.to(999).notesOf('group-founded')[0]).toMatchObject({ segments: 5 });
     const late = trial.writer.groups.at(1)?.members.find((id) => partsOf(id).host === 'C1');
     expect(trial.to(4_000).stateOf(late ?? '')).toBe('absent');
   });
@@ -182,9 +182,9 @@ describe('growth', () => {
       at(20, { op: 'grow' }),
       at(30, { op: 'lose', target: 'B3' }),
     ]).to(3_000);
-    const asked = trial.told('growth-placed').map(({ hosts }) => hosts);
+    const asked = trial.notesOf('growth-placed').map(({ hosts }) => hosts);
     expect(asked[0]).toEqual(expect.arrayContaining(['B3', 'C3']));
-    expect(trial.told('group-founded')).toHaveLength(1);
+    expect(trial.notesOf('group-founded')).toHaveLength(1);
     const { members = [] } = trial.writer.groups.at(1) ?? {};
     expect(members.map((id) => partsOf(id).host)).not.toContain('B3');
     expect(members.map((id) => trial.stateOf(id))).toEqual(members.map(() => 'complete'));
@@ -192,7 +192,7 @@ describe('growth', () => {
 
   it('can be asked for by hand, and the new hosts carry the new segments through a crash', () => {
     const trial = new Trial(quiet({ maxGroups: 6 }), [at(10, { op: 'grow' })]).to(500);
-    expect(trial.told('growth-asked')).toMatchObject([{ group: 4, by: null }]);
+    expect(trial.notesOf('growth-asked')).toMatchObject([{ group: 4, by: null }]);
     const [member] = trial.writer.groups.at(4)?.members ?? [];
     expect(trial.stateOf(member!)).toBe('complete');
     const host = partsOf(member!).host!;
@@ -226,7 +226,7 @@ describe('a group that is founded while another claims the volume', () => {
       at(10, { op: 'promote', target: 'R1' }),
       at(10 + ms, { op: 'grow' }),
     ]);
-    const isFounded = (): boolean => trial.told('group-founded').length > 0;
+    const isFounded = (): boolean => trial.notesOf('group-founded').length > 0;
     expect(trial.until(isFounded, 1)).toBe(true);
     const { volumeEpoch, repair } = controlIn(trial.kernel).context;
     const members = membersOf(membershipIn(repair, 1));

@@ -54,7 +54,7 @@ it.each(['W', 'R1'])('%s soon reads no more from a node that has become slow', (
   });
   const trial = new Trial(cluster, [at(200, { op: 'slow', target: near, on: true })]);
   const askedFirst = (fromMs: number, toMs: number): number =>
-    trial.told('page-requested').filter(({ atUs, instance, hedged, segment }) => {
+    trial.notesOf('page-requested').filter(({ atUs, instance, hedged, segment }) => {
       const isThere = trial.segment(segment).host === near;
       const isThen = atUs >= millis(fromMs) && atUs < millis(toMs);
       return isThen && isThere && instance === reader && !hedged;

@@ -8,21 +8,21 @@ describe('a writer that crashes and is restored', () => {
       at(200, { op: 'crash', target: 'W' }),
       at(300, { op: 'restore', target: 'W' }),
     ]).to(1_000);
-    expect(trial.told('recovery').map(({ phase }) => phase)).toEqual([
+    expect(trial.notesOf('recovery').map(({ phase }) => phase)).toEqual([
       'claiming',
       'polling',
       'truncating',
       'completing',
       'opening',
     ]);
-    const [found] = trial.told('recovery-points');
-    const [range] = trial.told('range-recorded');
-    const [opened] = trial.told('volume-opened');
+    const [found] = trial.notesOf('recovery-points');
+    const [range] = trial.notesOf('range-recorded');
+    const [opened] = trial.notesOf('volume-opened');
     expect(range).toMatchObject({ epoch: 2, above: found!.vdl, upTo: found!.vdl + 1_000 });
     expect(opened).toMatchObject({ epoch: 2, vdl: range!.upTo, next: range!.upTo + 1 });
-    const acked = trial.told('commit-returned').filter(({ atUs }) => atUs < 300_000);
+    const acked = trial.notesOf('commit-returned').filter(({ atUs }) => atUs < 300_000);
     expect(Math.max(...acked.map(({ lsn }) => lsn))).toBeLessThanOrEqual(found!.vdl);
-    const after = trial.told('commit-returned').filter(({ atUs }) => atUs > opened!.atUs);
+    const after = trial.notesOf('commit-returned').filter(({ atUs }) => atUs > opened!.atUs);
     expect(after.length).toBeGreaterThan(100);
     expect([trial.stateOf('W'), trial.stateOf('R1')]).toEqual(['open', 'following']);
   });
@@ -34,7 +34,7 @@ describe('a writer that the control plane misses', () => {
       at(200, { op: 'crash', target: 'W' }),
       at(2_300, { op: 'restore', target: 'W' }),
     ]).to(3_000);
-    expect(trial.told('failover').map(({ step }) => step)).toEqual([
+    expect(trial.notesOf('failover').map(({ step }) => step)).toEqual([
       'detecting',
       'electing',
       'promoting',
@@ -46,10 +46,10 @@ describe('a writer that the control plane misses', () => {
       'open',
       'following',
     ]);
-    expect(trial.told('endpoint')).toMatchObject([{ writer: 'R1', epoch: 2 }]);
-    const found = trial.told('reconnect').filter(({ state }) => state === 'found');
+    expect(trial.notesOf('endpoint')).toMatchObject([{ writer: 'R1', epoch: 2 }]);
+    const found = trial.notesOf('reconnect').filter(({ state }) => state === 'found');
     expect(found.map(({ endpoint }) => endpoint)).toEqual(['R1', 'R1', 'R1', 'R1']);
-    const later = trial.told('commit-returned').filter(({ atUs }) => atUs > 1_500_000);
+    const later = trial.notesOf('commit-returned').filter(({ atUs }) => atUs > 1_500_000);
     expect(later.length).toBeGreaterThan(200);
   });
 });

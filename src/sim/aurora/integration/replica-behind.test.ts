@@ -43,18 +43,18 @@ describe('a replica that missed part of the stream', () => {
     trial.to(1_700 + ms);
     expect(trial.stateOf('R1')).toBe('following');
     expect(isCurrent(trial)).toBe(true);
-    expect(trial.told('stream-resumed')).toHaveLength(1);
-    expect(trial.told('fallen-behind')).toEqual([]);
+    expect(trial.notesOf('stream-resumed')).toHaveLength(1);
+    expect(trial.notesOf('fallen-behind')).toEqual([]);
     expect(cachedIn(trial)).toBeGreaterThanOrEqual(pages);
   });
 
   it('for longer than the limit restarts, drops its outdated pages, and says so', () => {
     const trial = cutOff(200, 3_000, [], { replicaBehindUs: seconds(2) });
     checked(trial);
-    expect(trial.until(() => trial.told('fallen-behind').length > 0)).toBe(true);
+    expect(trial.until(() => trial.notesOf('fallen-behind').length > 0)).toBe(true);
     expect(trial.stateOf('R1')).toBe('restarting');
     const survived = cachedIn(trial);
-    const { lagUs, limitUs, atUs } = trial.told('fallen-behind')[0]!;
+    const { lagUs, limitUs, atUs } = trial.notesOf('fallen-behind')[0]!;
     expect(limitUs).toBe(seconds(2));
     expect(lagUs).toBeGreaterThan(limitUs);
     expect(atUs).toBeGreaterThan(millis(3_000));
@@ -122,7 +122,7 @@ it('a replica that storage refuses an old page asks the writer where to go on', 
   const trial = cutOff(200, 9_000, reads, { cachePages: 16, backupEveryUs: 200_000 });
   checked(trial);
   const refused = (): boolean =>
-    trial.told('page-refused').some(({ reason }) => reason === 'below-floor');
+    trial.notesOf('page-refused').some(({ reason }) => reason === 'below-floor');
   expect(trial.until(refused, 8)).toBe(true);
   trial.to(trial.kernel.position.timeUs / 1_000 + 5);
   expect(trial.stateOf('R1')).toBe('attaching');
@@ -142,7 +142,7 @@ it('fifteen replicas attach, and come back after a crash, without a page being c
     if (envelope.type === 'ATTACHED') attached.push(envelope.message);
   });
   trial.to(599);
-  const asked = trial.told('page-requested').length;
+  const asked = trial.notesOf('page-requested').length;
   trial.to(1_500);
   expect(attached).toHaveLength(15);
   for (const message of attached) expect(message).not.toHaveProperty('pages');
@@ -152,8 +152,8 @@ it('fifteen replicas attach, and come back after a crash, without a page being c
     expect(trial.writer.volume.vdl - trial.replica(name).vdl).toBeLessThan(20);
   }
   // Nobody reads, so nobody asks storage for anything.
-  expect(trial.told('page-requested').filter(({ instance }) => instance !== 'W')).toEqual([]);
-  expect(trial.told('page-requested').length).toBeLessThan(asked + 20);
+  expect(trial.notesOf('page-requested').filter(({ instance }) => instance !== 'W')).toEqual([]);
+  expect(trial.notesOf('page-requested').length).toBeLessThan(asked + 20);
 });
 
 it('replicas keep their caches when the writer restarts, as the recovered volume has them', () => {
@@ -167,7 +167,7 @@ it('replicas keep their caches when the writer restarts, as the recovered volume
   expect(pages).toBeGreaterThan(10);
   trial.to(800);
   expect(trial.replica('R1').epoch).toBe(2);
-  expect(trial.told('cache-kept')).toMatchObject([
+  expect(trial.notesOf('cache-kept')).toMatchObject([
     { pages, dropped: 0 },
     { pages, dropped: 0 },
   ]);

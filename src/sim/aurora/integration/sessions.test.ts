@@ -125,7 +125,7 @@ describe('statements on console sessions', () => {
         [1_010, 'rug'],
       ],
     ]);
-    expect(run.trial.told('rolled-back').length).toBe(1);
+    expect(run.trial.notesOf('rolled-back').length).toBe(1);
   });
 });
 
@@ -138,11 +138,11 @@ describe('row locks', () => {
       [150, 103, [select(1_000)]],
     ]);
     expect(run.by(99, 102)).toEqual([]);
-    const [wait] = run.trial.told('lock-wait');
+    const [wait] = run.trial.notesOf('lock-wait');
     expect(wait).toMatchObject({ session: 102, what: 'row 1000 of orders' });
     expect(run.by(200, 102)).toEqual(['1 row updated.']);
     expect(run.of(103)).toEqual([[[1_000, 'bell']]]);
-    const [first, second] = run.trial.told('commit-returned').map(({ session }) => session);
+    const [first, second] = run.trial.notesOf('commit-returned').map(({ session }) => session);
     expect([first, second]).toEqual([101, 102]);
   });
 
@@ -156,7 +156,7 @@ describe('row locks', () => {
       [150, 103, [select(1_000, 1_010)]],
     ]);
     run.trial.to(200);
-    expect(run.trial.told('deadlock').map(({ victim }) => victim)).toEqual([102]);
+    expect(run.trial.notesOf('deadlock').map(({ victim }) => victim)).toEqual([102]);
     expect(run.of(102)[2]).toMatch(/deadlock.*\.$/i);
     expect(run.of(101)).toEqual([
       'Transaction started.',
@@ -195,13 +195,13 @@ describe('a writer that crashes', () => {
     expect(run.of(102)).toEqual([lost]);
     expect(run.of(103)).toEqual([lost]);
     const { vdl } = run.trial.writer.volume;
-    const issued = run.trial.told('mtr-closed').length;
+    const issued = run.trial.notesOf('mtr-closed').length;
     run.trial.to(500);
     expect(run.of(101)[2]).toMatch(/^The writer is unavailable\./);
     expect(run.of(104)).toEqual([[[1_000, 'book']]]);
     expect(run.trial.writer.volume.vdl).toBe(vdl);
-    expect(run.trial.told('mtr-closed').length).toBe(issued);
-    expect(run.trial.told('commit-returned')).toEqual([]);
+    expect(run.trial.notesOf('mtr-closed').length).toBe(issued);
+    expect(run.trial.notesOf('commit-returned')).toEqual([]);
     expect(run.trial.stateOf('W')).toBe('down');
   });
 });
@@ -224,7 +224,7 @@ describe('a replica', () => {
     run.trial.to(60);
     const seen = looks.map(([, session]) => run.of(session).flat().length);
     expect(new Set(seen).has(0) && new Set(seen).has(2)).toBe(true);
-    const views = run.trial.told('read-view');
+    const views = run.trial.notesOf('read-view');
     for (const { lagUs } of views) expect(lagUs).toBeGreaterThan(0);
   });
 
@@ -263,7 +263,7 @@ describe('bare records beside statements', () => {
     const { trial } = told([[401, 101, puts]], [...again, ...later]);
     const txns = trial
       .to(500)
-      .told('commit-returned')
+      .notesOf('commit-returned')
       .map(({ txn }) => txn);
     expect(txns.length).toBeGreaterThan(60);
     expect(new Set(txns).size).toBe(txns.length);

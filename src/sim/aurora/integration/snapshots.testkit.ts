@@ -47,7 +47,7 @@ export class Snapshots {
     for (const note of notes)
       if (note.type === 'mtr-closed') for (const record of note.records) this.#wrote(record);
     if (envelope.type === 'QUERY' && accepted) this.#ask(envelope.to, envelope.message);
-    for (const { type, message } of sent) if (type === 'REPLY') this.#told(message);
+    for (const { type, message } of sent) if (type === 'REPLY') this.#onReply(message);
   }
 
   #wrote({ lsn, txn, kind, delta }: LogRecord): void {
@@ -91,7 +91,7 @@ export class Snapshots {
     return this.trial.replica(instance).sessions.find((each) => each.id === id)?.view ?? null;
   }
 
-  #told({ session, result }: Reply): void {
+  #onReply({ session, result }: Reply): void {
     if (session === null) return;
     const asked = this.#asked.get(session);
     this.#asked.delete(session);

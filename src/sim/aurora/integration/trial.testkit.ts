@@ -110,7 +110,7 @@ export function healing(ms: number, cluster: ClusterConfig): readonly Interventi
 }
 
 /** A note with the moment it was told. */
-export type Told<T extends NoteType = NoteType> = NoteOf<T> & { readonly atUs: Micros };
+export type TimestampedNote<T extends NoteType = NoteType> = NoteOf<T> & { readonly atUs: Micros };
 
 type See = (event: AuroraEvent, trial: Trial) => void;
 
@@ -118,7 +118,7 @@ type See = (event: AuroraEvent, trial: Trial) => void;
 export class Trial {
   readonly kernel: Kernel<Aurora>;
   readonly config: ClusterConfig;
-  readonly #told = new Map<NoteType, (AuroraNote & { atUs: Micros })[]>();
+  readonly #notes = new Map<NoteType, (AuroraNote & { atUs: Micros })[]>();
   readonly #sees: See[] = [];
 
   constructor(
@@ -175,17 +175,17 @@ export class Trial {
   }
 
   #keep(note: AuroraNote, atUs: Micros): void {
-    let list = this.#told.get(note.type);
+    let list = this.#notes.get(note.type);
     if (list === undefined) {
       list = [];
-      this.#told.set(note.type, list);
+      this.#notes.set(note.type, list);
     }
     list.push({ ...note, atUs });
   }
 
   /** Everything told of one kind so far. */
-  told<T extends NoteType>(type: T): readonly Told<T>[] {
-    return (this.#told.get(type) ?? []) as unknown as readonly Told<T>[];
+  notesOf<T extends NoteType>(type: T): readonly TimestampedNote<T>[] {
+    return (this.#notes.get(type) ?? []) as unknown as readonly TimestampedNote<T>[];
   }
 
   get writer(): Writer {

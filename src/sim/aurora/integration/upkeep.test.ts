@@ -90,7 +90,7 @@ describe('a restore', () => {
     const { trial, book, volume } = restored(toMs, atMs);
     const { vdl, atUs } = volume.mark!;
     expect(atUs).toBeLessThanOrEqual(millis(toMs));
-    expect(trial.told('vdl').find(({ to }) => to === vdl)?.atUs ?? 0).toBe(atUs);
+    expect(trial.notesOf('vdl').find(({ to }) => to === vdl)?.atUs ?? 0).toBe(atUs);
     for (let no = 0; no < 64; no++) expect(pageIn(volume, no)).toEqual(book.pageAt(no, vdl));
   });
 
@@ -103,9 +103,9 @@ describe('a restore', () => {
   it('is within milliseconds of the time asked for, or says that it is the latest there is', () => {
     const early = restored(500, 1_000);
     expect(millis(500) - early.volume.mark!.atUs).toBeLessThan(30_000);
-    expect(early.trial.told('restore-begun')[0]?.isLatest).toBe(false);
+    expect(early.trial.notesOf('restore-begun')[0]?.isLatest).toBe(false);
     const late = restored(999_999, 1_000);
-    expect(late.trial.told('restore-begun')[0]?.isLatest).toBe(true);
+    expect(late.trial.notesOf('restore-begun')[0]?.isLatest).toBe(true);
     expect(late.volume.mark!.atUs).toBeGreaterThan(millis(800));
   });
 
@@ -235,14 +235,14 @@ describe('a block that goes bad', () => {
     );
     const book = new Book(trial);
     trial.to(2_000);
-    expect(trial.told('block-damaged')).toHaveLength(5);
-    expect(trial.told('block-bad').length).toBeGreaterThan(0);
-    expect(trial.told('page-refused').some(({ reason }) => reason === 'corrupt')).toBe(true);
+    expect(trial.notesOf('block-damaged')).toHaveLength(5);
+    expect(trial.notesOf('block-bad').length).toBeGreaterThan(0);
+    expect(trial.notesOf('page-refused').some(({ reason }) => reason === 'corrupt')).toBe(true);
     for (const { page: image } of book.answers)
       expect(image).toEqual(book.pageAt(image.no, image.lsn));
     expect(book.replies[0]?.result).toMatchObject({ rows: book.rowsAt(9_999) });
-    const repaired = trial.told('block-repaired');
-    expect(repaired.length).toBe(trial.told('block-bad').length);
+    const repaired = trial.notesOf('block-repaired');
+    expect(repaired.length).toBe(trial.notesOf('block-bad').length);
     for (const { segment, lsn } of repaired) {
       const { versions, written } = trial.segment(segment).pages[page - 16]!;
       const index = versions.findIndex((version) => version.lsn === lsn);
@@ -255,9 +255,11 @@ describe('a block that goes bad', () => {
     const trial = new Trial(quiet({ replicas: 0, scrubEveryUs: 500_000 }), [
       at(10, { op: 'corrupt', target: '2/d', page: 35 }),
     ]).to(2_000);
-    expect(trial.told('block-bad')).toMatchObject([{ segment: '2/d', page: 35, found: 'scrub' }]);
-    expect(trial.told('block-repaired')).toMatchObject([{ segment: '2/d', page: 35 }]);
-    expect(trial.told('scrubbed').at(-1)?.bad).toBe(0);
+    expect(trial.notesOf('block-bad')).toMatchObject([
+      { segment: '2/d', page: 35, found: 'scrub' },
+    ]);
+    expect(trial.notesOf('block-repaired')).toMatchObject([{ segment: '2/d', page: 35 }]);
+    expect(trial.notesOf('scrubbed').at(-1)?.bad).toBe(0);
   });
 
   it('waits for a peer when all of them are away', () => {
@@ -269,10 +271,10 @@ describe('a block that goes bad', () => {
       ...hosts.map((target) => at(1_000, { op: 'restore', target } as const)),
     ]).to(900);
     expect(trial.segment('0/a').host).toBe('A1');
-    expect(trial.told('block-bad')).toHaveLength(1);
-    expect(trial.told('block-repaired')).toEqual([]);
+    expect(trial.notesOf('block-bad')).toHaveLength(1);
+    expect(trial.notesOf('block-repaired')).toEqual([]);
     trial.to(1_500);
-    expect(trial.told('block-repaired')).toMatchObject([{ segment: '0/a', page: 4 }]);
+    expect(trial.notesOf('block-repaired')).toMatchObject([{ segment: '0/a', page: 4 }]);
   });
 });
 
@@ -291,17 +293,17 @@ describe('background work', () => {
     const slow = (ms: number, on: boolean) => at(ms, { op: 'slow', target: 'B1', on });
     const trial = new Trial(config(busy), [slow(50, true), slow(1_500, false)]);
     trial.to(1_500);
-    expect(trial.told('background-deferred').some(({ host }) => host === 'B1')).toBe(true);
-    const [first] = trial.told('throttled');
+    expect(trial.notesOf('background-deferred').some(({ host }) => host === 'B1')).toBe(true);
+    const [first] = trial.notesOf('throttled');
     expect(first).toMatchObject({ host: 'B1', on: true });
     trial.to(3_000);
-    const throttled = trial.told('throttled').filter(({ host }) => host === 'B1');
+    const throttled = trial.notesOf('throttled').filter(({ host }) => host === 'B1');
     expect(throttled.at(-1)?.on).toBe(false);
   });
 
   it('takes its turn on every host that keeps up, and every step is counted', () => {
     const trial = new Trial(config({ ...busy, scrubEveryUs: 200_000 })).to(2_500);
-    expect(trial.told('throttled')).toEqual([]);
+    expect(trial.notesOf('throttled')).toEqual([]);
     for (const slot of ['a', 'b', 'c', 'd', 'e', 'f'] as const)
       for (const step of [0, 1, 2, 4, 5, 6, 7])
         expect(trial.segment(`0/${slot}`).steps[step]).toBeGreaterThan(0);
@@ -309,7 +311,7 @@ describe('background work', () => {
 
   it('of one host that cannot keep up is not noticed by commits', () => {
     const wait = (trial: Trial): number => {
-      const waits = trial.told('commit-returned').map(({ waitedUs }) => waitedUs);
+      const waits = trial.notesOf('commit-returned').map(({ waitedUs }) => waitedUs);
       return waits.toSorted((a, b) => a - b)[Math.floor(waits.length / 2)] ?? 0;
     };
     const healthy = wait(new Trial(config(busy)).to(1_500));

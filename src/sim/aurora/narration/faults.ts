@@ -118,17 +118,17 @@ const SIMULATED = {
 const INSTANCE: Readonly<Record<NoteOf<'instance'>['state'], Omit<StateText, 'rule'>>> = {
   down: {
     glyph: 'fail',
-    says: 'crashed: its buffer cache and sessions are lost',
+    phrase: 'crashed: its buffer cache and sessions are lost',
     why: 'All durable data is in storage. Only the contents of its memory are lost.',
   },
   restarting: {
     glyph: 'heal',
-    says: 'boots and asks the control plane for its role',
+    phrase: 'boots and asks the control plane for its role',
     why: 'Only the control plane knows which instance is the writer now.',
   },
   up: {
     glyph: 'heal',
-    says: 'is up, with an empty buffer cache',
+    phrase: 'is up, with an empty buffer cache',
     why: 'It does not copy the database: it reads pages from the shared volume on demand.',
   },
 };
@@ -136,15 +136,15 @@ const INSTANCE: Readonly<Record<NoteOf<'instance'>['state'], Omit<StateText, 'ru
 /** What differs when only the engine restarts, so that `pages` stay in the buffer cache. */
 const withSurvivingCache = (pages: string) => ({
   down: {
-    says: 'crashed: its sessions are lost, but its buffer cache survives',
+    phrase: 'crashed: its sessions are lost, but its buffer cache survives',
     why: `The cache runs in its own process. It keeps the ${pages} whose changes are all durable.`,
   },
   restarting: {
-    says: `restarts its engine, with ${pages} still in its buffer cache`,
+    phrase: `restarts its engine, with ${pages} still in its buffer cache`,
     why: 'It asks the control plane for its role: another instance may be the writer by now.',
   },
   up: {
-    says: `is up again, with ${pages} still in its buffer cache`,
+    phrase: `is up again, with ${pages} still in its buffer cache`,
     why: 'It applied the redo that it missed, and dropped any pages that it could not update.',
   },
 });
@@ -153,18 +153,18 @@ function instance(note: NoteOf<'instance'>, { nameOf }: Setting): NoteDescriptio
   const { instance: id, state, cachedPages } = note;
   const survives = cachedPages !== undefined;
   const { glyph } = INSTANCE[state];
-  const { says, why } = (
+  const { phrase, why } = (
     survives ? withSurvivingCache(formatCount(cachedPages, 'page')) : INSTANCE
   )[state];
   const rule = survives ? RULES.survivableCache : RULES.instanceFails;
-  return { glyph, sentence: `${nameOf(id)} ${says}`, why, rule, refs: { instances: [id] } };
+  return { glyph, sentence: `${nameOf(id)} ${phrase}`, why, rule, refs: { instances: [id] } };
 }
 
 type NodeState = NoteOf<'node'>['state'];
 
 interface StateText {
   readonly glyph: Glyph;
-  readonly says: string;
+  readonly phrase: string;
   readonly why: string;
   readonly rule: PublishedRule;
 }
@@ -172,63 +172,63 @@ interface StateText {
 const NODE: Readonly<Record<NodeState, StateText>> = {
   down: {
     glyph: 'fail',
-    says: 'is down',
+    phrase: 'is down',
     why: 'Its segments stop responding. Records on disk are kept, and records queued in memory are lost.',
     rule: RULES.nodeFails,
   },
   restarting: {
     glyph: 'heal',
-    says: 'is restarting',
+    phrase: 'is restarting',
     why: 'Its segments return with the data that is on disk.',
     rule: RULES.restartedNode,
   },
   up: {
     glyph: 'heal',
-    says: 'is up: its segments catch up from their peers',
+    phrase: 'is up: its segments catch up from their peers',
     why: 'Gossip fills in the redo records that were sent while it was down.',
     rule: RULES.restartedNode,
   },
   slow: {
     glyph: 'fail',
-    says: 'is slow',
+    phrase: 'is slow',
     why: 'Its segments still acknowledge writes, but later than the others.',
     rule: RULES.slowNode,
   },
   'normal speed': {
     glyph: 'heal',
-    says: 'runs at normal speed again',
+    phrase: 'runs at normal speed again',
     why: 'Its acks are no longer delayed, so they can again help form the write quorum.',
     rule: RULES.slowNode,
   },
   isolated: {
     glyph: 'fail',
-    says: 'is partitioned: it cannot send or receive messages',
+    phrase: 'is partitioned: it cannot send or receive messages',
     why: 'To the rest of the cluster, it looks the same as a node that is down.',
     rule: RULES.nodeFails,
   },
   patching: {
     glyph: 'setting',
-    says: 'restarts for a patch',
+    phrase: 'restarts for a patch',
     why: 'It is down only briefly, and keeps all the data on its disk.',
     rule: RULES.patching,
   },
   lost: {
     glyph: 'fail',
-    says: 'is destroyed, along with its disk',
+    phrase: 'is destroyed, along with its disk',
     why: 'Each of its segments must be rebuilt from the remaining segments of its protection group.',
     rule: RULES.nodeFails,
   },
   connected: {
     glyph: 'heal',
-    says: 'is reconnected',
+    phrase: 'is reconnected',
     why: 'Gossip fills in the redo records that it missed.',
     rule: RULES.restartedNode,
   },
 };
 
 function node({ host, state }: NoteOf<'node'>): NoteDescription {
-  const { glyph, says, why, rule } = NODE[state];
-  return { glyph, sentence: `${host} ${says}`, why, rule, refs: { hosts: [host] } };
+  const { glyph, phrase, why, rule } = NODE[state];
+  return { glyph, sentence: `${host} ${phrase}`, why, rule, refs: { hosts: [host] } };
 }
 
 const listed = (names: readonly string[], { nameOf }: Setting): string =>

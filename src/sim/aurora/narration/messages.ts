@@ -6,7 +6,7 @@ import type { Level } from './beats.ts';
 import { nameIn } from './name-in.ts';
 import { completeRefs } from './refs.ts';
 import { type PublishedRule, RULES } from './rules.ts';
-import type { Lookups, Refs, Told } from './told.ts';
+import type { Lookups, NarrationLine, Refs } from './told.ts';
 import { clip, LONGEST, lsnRange } from './words.ts';
 
 /** Messages that a paper describes. How all others came about is this program's own. */
@@ -34,22 +34,28 @@ const nameOf = (actor: string, { hostOf, writer }: Lookups): string =>
  * What became of the message itself: lost, refused, or arrived with nothing to report. Null when the
  * notes of the event say it all.
  */
-export function tellMessage(event: AuroraEvent, lookups: Lookups): Told | null {
+export function narrateMessage(event: AuroraEvent, lookups: Lookups): NarrationLine | null {
   const { envelope, accepted, notes } = event;
   const what = clip(whatOf(envelope), 38);
   const from = nameOf(envelope.from, lookups);
   const to = nameOf(envelope.to, lookups);
   if (envelope.lost !== null) {
     const why = `It never arrives: ${envelope.lost}.`;
-    return told(envelope, lookups, 'beat', `Network drops the ${what} from ${from} to ${to}`, why);
+    return messageLine(
+      envelope,
+      lookups,
+      'beat',
+      `Network drops the ${what} from ${from} to ${to}`,
+      why,
+    );
   }
   if (!accepted && envelope.timer === null && envelope.from !== 'outside') {
     const why = `${to} does not accept this message in its current state.`;
-    return told(envelope, lookups, 'event', `${to} ignores the ${what} from ${from}`, why);
+    return messageLine(envelope, lookups, 'event', `${to} ignores the ${what} from ${from}`, why);
   }
   if (notes.length > 0) return null;
   if (envelope.type === 'INTERVENTION')
-    return told(
+    return messageLine(
       envelope,
       lookups,
       'trace',
@@ -63,7 +69,7 @@ export function tellMessage(event: AuroraEvent, lookups: Lookups): Told | null {
       : `${to} receives the ${what} from ${from}`;
   const sentence = own ? `Timer fires on ${to}: ${what}` : arrives;
   const why = own ? 'It set this timer earlier.' : 'The message causes no notable change.';
-  return told(envelope, lookups, 'trace', clip(sentence, LONGEST), why);
+  return messageLine(envelope, lookups, 'trace', clip(sentence, LONGEST), why);
 }
 
 /** A message's name, with the records it carries: "redo batch (LSNs 1040–1042)". */
@@ -92,15 +98,15 @@ function refsOf(envelope: AuroraEnvelope): Partial<Refs> {
   };
 }
 
-function told(
+function messageLine(
   envelope: AuroraEnvelope,
   at: Lookups,
   level: Level,
   sentence: string,
   why: string,
-): Told {
+): NarrationLine {
   const published = envelope.lost === null ? PUBLISHED[envelope.type] : RULES.messages;
-  const { says, source } = published ?? RULES.ownWay;
+  const { text, source } = published ?? RULES.ownWay;
   return {
     beat: level === 'beat' ? 'lost' : null,
     level,
@@ -108,7 +114,7 @@ function told(
     glyph: level === 'trace' ? 'node' : 'fail',
     sentence,
     why,
-    rule: says,
+    rule: text,
     source,
     refs: completeRefs(refsOf(envelope), at),
   };

@@ -5,7 +5,7 @@ import { FAULTS } from './faults.ts';
 import { FORWARDING } from './forwarding.ts';
 import { GROWTH } from './growth.ts';
 import { MEMBERSHIP } from './membership.ts';
-import { tellMessage } from './messages.ts';
+import { narrateMessage } from './messages.ts';
 import { nameIn } from './name-in.ts';
 import { PAGES } from './pages.ts';
 import { RECOVERY } from './recovery.ts';
@@ -13,7 +13,7 @@ import { completeRefs } from './refs.ts';
 import { REPLICAS } from './replicas.ts';
 import { SQL } from './sql.ts';
 import { STORAGE } from './storage.ts';
-import type { Lookups, NoteDescription, NoteMap, Setting, Tellers, Told } from './told.ts';
+import type { Lookups, NarrationLine, NoteDescription, NoteMap, Setting, Tellers } from './told.ts';
 import { UPKEEP } from './upkeep.ts';
 import { WRITE_PATH } from './write-path.ts';
 
@@ -42,8 +42,8 @@ const describeNote = <T extends NoteType>(
  * The story of one event, in order: what became of the message if that needs saying, then each fact
  * that the rules reported. Never empty: an event with nothing to report is told at level 'trace'.
  */
-export function narrate(event: AuroraEvent, lookups: Lookups): readonly Told[] {
-  const message = tellMessage(event, lookups);
+export function narrate(event: AuroraEvent, lookups: Lookups): readonly NarrationLine[] {
+  const message = narrateMessage(event, lookups);
   const { notes } = event;
   const setting: Setting = {
     ...lookups,
@@ -51,11 +51,11 @@ export function narrate(event: AuroraEvent, lookups: Lookups): readonly Told[] {
     at: event.envelope.to,
     nameOf: (actor) => nameIn(actor, lookups.writer),
   };
-  const facts = notes.map((note) => tellNote(note, setting));
+  const facts = notes.map((note) => narrateNote(note, setting));
   return message === null ? facts : [message, ...facts];
 }
 
-function tellNote(note: AuroraNote, setting: Setting): Told {
+function narrateNote(note: AuroraNote, setting: Setting): NarrationLine {
   const {
     rule,
     refs,
@@ -71,7 +71,7 @@ function tellNote(note: AuroraNote, setting: Setting): Told {
     glyph,
     sentence,
     why,
-    rule: rule.says,
+    rule: rule.text,
     source: rule.source,
     refs: completeRefs(refs, setting),
   };

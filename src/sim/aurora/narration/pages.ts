@@ -146,10 +146,10 @@ const REFUSALS: Readonly<
 
 function refused(note: NoteOf<'page-refused'>, { hostOf, nameOf }: Setting): NoteDescription {
   const { segment, instance, page, reason } = note;
-  const [says, why, rule] = REFUSALS[reason];
+  const [phrase, why, rule] = REFUSALS[reason];
   return {
     glyph: 'fail',
-    sentence: `${hostOf(segment)} rejects ${nameOf(instance)}’s read of page ${page}: ${says}`,
+    sentence: `${hostOf(segment)} rejects ${nameOf(instance)}’s read of page ${page}: ${phrase}`,
     why,
     rule,
     refs: { segments: [segment], pages: [page], instances: [instance] },

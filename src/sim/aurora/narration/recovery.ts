@@ -132,48 +132,48 @@ function refused(
 }
 
 interface PhaseText {
-  readonly says: string;
+  readonly phrase: string;
   readonly why: string;
   readonly rule: PublishedRule;
 }
 
 const PHASES: Readonly<Record<RecoveryPhase, PhaseText>> = {
   claiming: {
-    says: 'requests a new volume epoch',
+    phrase: 'requests a new volume epoch',
     why: 'An instance can open the volume for writing only in an epoch of its own.',
     rule: RULES.volumeEpoch,
   },
   polling: {
-    says: 'asks every protection group where its redo log ends',
+    phrase: 'asks every protection group where its redo log ends',
     why: 'The VCL and VDL were only in the old writer’s memory. Recovery recomputes them from a read quorum of each protection group.',
     rule: RULES.promiseOnRead,
   },
   truncating: {
-    says: 'truncates the redo log after the VDL',
+    phrase: 'truncates the redo log after the VDL',
     why: 'The old writer’s in-flight records must never take effect, no matter when they arrive.',
     rule: RULES.truncate,
   },
   completing: {
-    says: 'copies the surviving records to a write quorum',
+    phrase: 'copies the surviving records to a write quorum',
     why: 'A surviving record may be on only one segment. It must be durable before any query sees it.',
     rule: RULES.completeFirst,
   },
   opening: {
-    says: 'reads the catalog and the undo pages',
+    phrase: 'reads the catalog and the undo pages',
     why: 'The undo pages list the interrupted transactions, which keep their locks until they are rolled back.',
     rule: RULES.undoBehind,
   },
 };
 
 function recovery({ instance, phase }: NoteOf<'recovery'>, { nameOf }: Setting): NoteDescription {
-  const { says, why, rule } = PHASES[phase];
-  const sentence = `${nameOf(instance)} ${says}`;
+  const { phrase, why, rule } = PHASES[phase];
+  const sentence = `${nameOf(instance)} ${phrase}`;
   return { glyph: 'setting', sentence, why, rule, refs: { instances: [instance] } };
 }
 
 interface StepText {
   readonly glyph: Glyph;
-  readonly says: (from: string, to: string) => string;
+  readonly phrase: (from: string, to: string) => string;
   readonly why: string;
   readonly rule: PublishedRule;
 }
@@ -181,56 +181,56 @@ interface StepText {
 const STEPS: Readonly<Record<FailoverStep, StepText>> = {
   detecting: {
     glyph: 'wait',
-    says: (from) => `Control plane misses a heartbeat from ${from}`,
+    phrase: (from) => `Control plane misses a heartbeat from ${from}`,
     why: 'The heartbeat may just be late, so the control plane waits before it starts a failover.',
     rule: RULES.failover,
   },
   electing: {
     glyph: 'fail',
-    says: (from) => `Control plane considers ${from} down and starts a failover`,
+    phrase: (from) => `Control plane considers ${from} down and starts a failover`,
     why: 'It cannot tell a crashed writer from a partitioned one. The new epoch fences the old writer either way.',
     rule: RULES.failover,
   },
   promoting: {
     glyph: 'setting',
-    says: (from, to) => `Control plane promotes ${to} to replace ${from}`,
+    phrase: (from, to) => `Control plane promotes ${to} to replace ${from}`,
     why: 'It promotes the lowest-numbered available replica, unless the user names one.',
     rule: RULES.promote,
   },
   launching: {
     glyph: 'setting',
-    says: (from, to) => `Control plane creates ${to} to replace ${from}: no replica is available`,
+    phrase: (from, to) => `Control plane creates ${to} to replace ${from}: no replica is available`,
     why: 'Creating an instance takes longer than promoting a replica, but no data is copied either way.',
     rule: RULES.failover,
   },
   blocked: {
     glyph: 'wait',
-    says: (from) => `Control plane cannot replace ${from}: no other instance is available`,
+    phrase: (from) => `Control plane cannot replace ${from}: no other instance is available`,
     why: 'It creates writers only in Availability Zone A, which is unavailable. Restart or reconnect that AZ, or create an instance in another.',
     rule: RULES.failover,
   },
   reconnecting: {
     glyph: 'heal',
-    says: (_, to) => `${to} has opened the volume; clients connect when their DNS cache expires`,
+    phrase: (_, to) => `${to} has opened the volume; clients connect when their DNS cache expires`,
     why: 'A client keeps using the cached address of the cluster endpoint until the connection fails or the cache expires.',
     rule: RULES.endpoint,
   },
   done: {
     glyph: 'heal',
-    says: (from, to) => `Failover from ${from} to ${to} is complete`,
+    phrase: (from, to) => `Failover from ${from} to ${to} is complete`,
     why: 'The cluster endpoint now resolves to the new writer for all clients.',
     rule: RULES.endpoint,
   },
   cancelled: {
     glyph: 'heal',
-    says: (from) => `Control plane receives a heartbeat from ${from} and cancels the failover`,
+    phrase: (from) => `Control plane receives a heartbeat from ${from} and cancels the failover`,
     why: 'The writer was slow or briefly partitioned, and no other instance had been promoted yet.',
     rule: RULES.failover,
   },
 };
 
 function failover({ step, from, to }: NoteOf<'failover'>, { nameOf }: Setting): NoteDescription {
-  const { glyph, says, why, rule } = STEPS[step];
-  const sentence = says(nameOf(from), to === null ? 'another instance' : nameOf(to));
+  const { glyph, phrase, why, rule } = STEPS[step];
+  const sentence = phrase(nameOf(from), to === null ? 'another instance' : nameOf(to));
   return { glyph, sentence, why, rule, refs: { instances: to === null ? [from] : [from, to] } };
 }

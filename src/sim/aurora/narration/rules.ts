@@ -1,6 +1,6 @@
 /** A general rule of the system, and where it is published. Sources are listed in docs/sources.md. */
 export interface PublishedRule {
-  readonly says: string;
+  readonly text: string;
   readonly source: string;
 }
 
@@ -10,7 +10,7 @@ export const OWN_CHOICE = 'Our choice';
 /** A page of the service's documentation, by its name in docs/sources.md. */
 const documented = (page: string): string => `AWS documentation: ${page}`;
 
-const rule = (source: string, says: string): PublishedRule => ({ source, says });
+const rule = (source: string, text: string): PublishedRule => ({ source, text });
 
 /** Every rule that narration leans on, told once. */
 export const RULES = {

@@ -39,7 +39,7 @@ export interface Refs {
 }
 
 /** One line of the story: what happened, why, by which rule, and who says so. */
-export interface Told {
+export interface NarrationLine {
   readonly beat: BeatKind | null;
   readonly level: Level;
   /** Of a kind that comes several times for one step forward: acknowledgements short of the quorum. */
@@ -64,7 +64,7 @@ export interface Lookups {
   readonly writer: ActorId;
 }
 
-/** What a teller says of one note; the rest of `Told` follows from the note's type. */
+/** What a teller says of one note; the rest of `NarrationLine` follows from the note's type. */
 export interface NoteDescription {
   readonly glyph: Glyph;
   readonly sentence: string;

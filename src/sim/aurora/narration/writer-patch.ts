@@ -6,7 +6,12 @@ import { span } from './words.ts';
 
 type Patch = NoteOf<'writer-patch'>;
 
-function wordsOf({ state, sessions, held, tookUs }: Patch): [Glyph, says: string, why: string] {
+function patchStateText({
+  state,
+  sessions,
+  held,
+  tookUs,
+}: Patch): [Glyph, phrase: string, why: string] {
   switch (state) {
     case 'waiting':
       return [
@@ -42,7 +47,7 @@ function wordsOf({ state, sessions, held, tookUs }: Patch): [Glyph, says: string
 }
 
 export function writerPatch(patch: Patch, { nameOf }: Setting): NoteDescription {
-  const [glyph, says, why] = wordsOf(patch);
-  const sentence = `${nameOf(patch.instance)} ${says}`;
+  const [glyph, phrase, why] = patchStateText(patch);
+  const sentence = `${nameOf(patch.instance)} ${phrase}`;
   return { glyph, sentence, why, rule: RULES.zeroDowntime, refs: { instances: [patch.instance] } };
 }

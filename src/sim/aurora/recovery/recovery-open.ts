@@ -29,7 +29,7 @@ import { foundBy, recoveryOf } from '../writer/recovery.ts';
 import { copyOf, type ReplicaLink, type Writer } from '../writer/writer.ts';
 import { admission, fetchPage } from '../writer/writer-reads.ts';
 import { streamToAll } from '../writer/writer-stream.ts';
-import { durableMoved, TELL_AFTER_US } from '../writer/writer-wake.ts';
+import { durableMoved, POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
 import { refreshed } from './recovery-cache.ts';
 
 /** That the volume is open is told the control plane again until it has answered. */
@@ -162,16 +162,16 @@ export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): Ou
       attached: false,
     }),
   );
-  tellReady(next, effects);
+  sendVolumeReady(next, effects);
   effects.push(...sessions.map(runSoon));
   durableMoved(next, effects);
   next.untold = [...next.groups].map((group) => group.id);
   next.unread = [];
-  effects.push(arm('points', TELL_AFTER_US, signal('TELL_POINTS')));
+  effects.push(arm('points', POINTS_UPDATE_DELAY_US, signal('TELL_POINTS')));
   return others.length === 0 ? [next, effects] : streamToAll(next, atUs, effects);
 }
 
-function tellReady({ id, epoch }: Writer, effects: Effect[]): void {
+function sendVolumeReady({ id, epoch }: Writer, effects: Effect[]): void {
   const ready: VolumeReady = { type: 'VOLUME_READY', instance: id, epoch };
   effects.push(send(CONTROL, ready), arm('ready', READY_AGAIN_US, signal('READY_AGAIN')));
 }
@@ -179,7 +179,7 @@ function tellReady({ id, epoch }: Writer, effects: Effect[]): void {
 /** The control plane has not answered yet. */
 export function readyAgain(writer: Writer, _: Delivery<Signal<'READY_AGAIN'>>): Outcome<Writer> {
   const effects: Effect[] = [];
-  tellReady(writer, effects);
+  sendVolumeReady(writer, effects);
   return [writer, effects];
 }
 

@@ -61,7 +61,7 @@ it('each commit is noticed once, and before a read view includes it', () => {
     }
   });
   trial.to(500);
-  const returned = trial.told('commit-returned').filter(({ lsn }) => lsn <= behind);
+  const returned = trial.notesOf('commit-returned').filter(({ lsn }) => lsn <= behind);
   expect(returned.length).toBeGreaterThan(100);
   for (const { lsn } of returned) expect(noticed.has(lsn)).toBe(true);
 });

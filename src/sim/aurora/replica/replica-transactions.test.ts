@@ -84,7 +84,7 @@ describe('a transaction on a replica', () => {
       'one',
       'Transaction rolled back.',
     ]);
-    expect(trial.told('mtr-closed').every(({ session }) => session !== 101)).toBe(true);
+    expect(trial.notesOf('mtr-closed').every(({ session }) => session !== 101)).toBe(true);
   });
 
   it('that a crash cut off says so once, and the session starts anew', () => {
@@ -118,7 +118,7 @@ describe('an idle transaction on a replica', () => {
     expect(view).toBeGreaterThan(0);
     const floor = (): number =>
       Math.max(...([0, 1, 2, 3] as const).map((group) => trial.segment(`${group}/a`).floor));
-    const purged = (): number => trial.told('purged').length;
+    const purged = (): number => trial.notesOf('purged').length;
     trial.to(600);
     const before = purged();
     trial.to(1_990);

@@ -37,8 +37,8 @@ export function damage(segment: Segment, { message }: Delivery<Corrupt>): Outcom
   next.pages = segment.pages.with(index, { versions, written, head, chain });
   next.scrub = { ...segment.scrub, soundAt: 0 };
   const { id, firstPage } = segment;
-  const told = { segment: id, page: firstPage + index, lsn: newest.lsn } as const;
-  return [next, [note({ type: 'block-damaged', ...told })]];
+  const details = { segment: id, page: firstPage + index, lsn: newest.lsn } as const;
+  return [next, [note({ type: 'block-damaged', ...details })]];
 }
 
 /** The same while the segment's host is up: the next scrub will look at it. */
@@ -138,8 +138,8 @@ export function takeBlock(segment: Segment, { message, atUs }: Delivery<Block>):
   next.pages = segment.pages.with(index, replaced(segment, stored, lsn, image));
   next.scrub = { ...segment.scrub, bad: left };
   const tookUs = atUs - bad.sinceUs;
-  const told = { segment: segment.id, peer: message.segment, page, lsn: image.lsn, tookUs };
-  const effects: Effect[] = [note({ type: 'block-repaired', ...told })];
+  const details = { segment: segment.id, peer: message.segment, page, lsn: image.lsn, tookUs };
+  const effects: Effect[] = [note({ type: 'block-repaired', ...details })];
   if (left.length === 0) effects.push(disarm('repair'));
   return [next, effects];
 }

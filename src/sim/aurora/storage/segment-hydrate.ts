@@ -36,8 +36,8 @@ export function join(segment: Segment, { message }: Delivery<Join>): Outcome<Seg
   next.epochs = { ...segment.epochs, membership: membership.epoch };
   const partUs = Math.ceil(copyUs / PARTS);
   next.hydration = { sources, part: 0, parts, partUs, sinceUs: null };
-  const told = note({ type: 'segment-state', segment: next.id, state: 'hydrating' });
-  return [next, [told, joined(next), ...askPart(next)]];
+  const stateNote = note({ type: 'segment-state', segment: next.id, state: 'hydrating' });
+  return [next, [stateNote, joined(next), ...askPart(next)]];
 }
 
 /** Asked once more to begin: it has begun. */
@@ -84,10 +84,10 @@ export function partDone(segment: Segment): Outcome<Segment> {
   const part = hydration.part + 1;
   const { parts } = hydration;
   const next = copyOf(segment);
-  const told = note({ type: 'copied', segment: id, source, part, parts });
+  const progressNote = note({ type: 'copied', segment: id, source, part, parts });
   next.hydration = { ...hydration, part, sinceUs: null };
-  if (part < parts) return [next, [told, ...askPart(next)]];
-  return [next, [told, send(id, signal('COPIED'))]];
+  if (part < parts) return [next, [progressNote, ...askPart(next)]];
+  return [next, [progressNote, send(id, signal('COPIED'))]];
 }
 
 /** The peer does not answer: the next one that is still a member is asked for the same part. */

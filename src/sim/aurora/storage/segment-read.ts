@@ -173,7 +173,7 @@ export function applyNext(segment: Segment, { message }: Delivery<ApplyNext>): O
   applied.image = image;
   applied.left = read.left.slice(1);
   applied.done = [...read.done, record];
-  const told = note({
+  const appliedNote = note({
     type: 'record-applied',
     segment: segment.id,
     instance: read.instance,
@@ -184,7 +184,7 @@ export function applyNext(segment: Segment, { message }: Delivery<ApplyNext>): O
     after: rowsOf(image),
     left: applied.left.length,
   });
-  return proceed(replaced(segment, applied), applied, [told]);
+  return proceed(replaced(segment, applied), applied, [appliedNote]);
 }
 
 function replaced(segment: Segment, read: Rebuild): Mutable<Segment> {

@@ -22,10 +22,10 @@ function host(node: StorageNode, { message }: Delivery<Host>): Outcome<StorageNo
 
 /** Power lost: what waited in memory or had not reached the disk is gone; the disk itself stays. */
 function crash(node: StorageNode): Outcome<StorageNode> {
-  const told = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
+  const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
   return [
     newNode(node.id, node.segments),
-    [disarm('*'), ...told, note({ type: 'node', host: node.id, state: 'down' })],
+    [disarm('*'), ...segmentSignals, note({ type: 'node', host: node.id, state: 'down' })],
   ];
 }
 
@@ -60,21 +60,21 @@ function gone(node: StorageNode, { message }: Delivery<Gone>): Outcome<StorageNo
 
 /** The machine is lost for good, with its disks and everything on them. */
 function lose(node: StorageNode): Outcome<StorageNode> {
-  const told = node.segments.map((segment) => send(segment, signal('LOST')));
+  const segmentSignals = node.segments.map((segment) => send(segment, signal('LOST')));
   return [
     newNode(node.id, []),
-    [disarm('*'), ...told, note({ type: 'node', host: node.id, state: 'lost' })],
+    [disarm('*'), ...segmentSignals, note({ type: 'node', host: node.id, state: 'lost' })],
   ];
 }
 
 /** Taken down for a patch: it restarts at once, and says when its segments are complete again. */
 function takeDown(node: StorageNode): Outcome<StorageNode> {
-  const told = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
+  const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
   return [
     { ...newNode(node.id, node.segments), patching: node.segments },
     [
       disarm('*'),
-      ...told,
+      ...segmentSignals,
       arm('restart', RESTART_US, signal('STARTED')),
       note({ type: 'node', host: node.id, state: 'patching' }),
     ],
@@ -102,13 +102,13 @@ const reportHealthy = (node: StorageNode): Outcome<StorageNode> => [
 
 /** Serving again, with the segments as the disk has them. */
 function started(node: StorageNode): Outcome<StorageNode> {
-  const told = node.segments.map((segment) => send(segment, signal('HOST_UP')));
+  const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_UP')));
   const changes = node.onceUp.map((change) => send(node.id, signal(change)));
   const next = copyOf(node);
   next.onceUp = [];
   const [last, patched] = patchedIfAll(next);
   const up = note({ type: 'node', host: node.id, state: 'up' });
-  return [last, [...told, up, ...changes, ...patched]];
+  return [last, [...segmentSignals, up, ...changes, ...patched]];
 }
 
 const remember = <T extends HostChange>(change: T) =>
@@ -125,15 +125,16 @@ function forget(node: StorageNode): Outcome<StorageNode> {
   return [next, NO_EFFECTS];
 }
 
-type Told = 'slow' | 'normal speed' | 'isolated' | 'connected';
-const tell =
-  (state: Told) =>
+type NodeStateChange = 'slow' | 'normal speed' | 'isolated' | 'connected';
+const reportState =
+  (state: NodeStateChange) =>
   (node: StorageNode): Outcome<StorageNode> => [
     node,
     [note({ type: 'node', host: node.id, state })],
   ];
 
-const on = <T extends string>(state: Told) => step<StorageNode, Delivery<Signal<T>>>(tell(state));
+const on = <T extends string>(state: NodeStateChange) =>
+  step<StorageNode, Delivery<Signal<T>>>(reportState(state));
 
 export type StorageNodeEvent =
   | Delivery<Disk>

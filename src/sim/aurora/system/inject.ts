@@ -4,7 +4,7 @@ import { formatList } from '../../../text/format.ts';
 import type { SessionId } from '../../database/ids.ts';
 import { clientOf } from '../../database/statements/connections.ts';
 import type { Disks } from '../../database/statements/system.ts';
-import { told } from '../../database/transactions/outcome.ts';
+import { messageResult } from '../../database/transactions/outcome.ts';
 import { type ActorId, type Effect, send } from '../../engine/effect.ts';
 import { redraw } from '../../engine/random/chance.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
@@ -31,11 +31,11 @@ export function crashAsAsked(
     return err(
       'Only the writer has a dispatcher (the component that writes to the volume): send this statement to the writer.',
     );
-  const says = `The connection was lost: ${id} crashed as requested and will restart automatically.`;
+  const message = `The connection was lost: ${id} crashed as requested and will restart automatically.`;
   const engineOnly =
     what !== 'node' && playsBy(settings.engine, 'cache survives an engine restart');
   const crash: Crash = { type: 'CRASH', ...(engineOnly && { engineOnly }) };
-  return ok([disconnected(session, says), send(id, crash), send(id, signal('RESTORE'))]);
+  return ok([disconnected(session, message), send(id, crash), send(id, signal('RESTORE'))]);
 }
 
 /** The instance chooses whom a fault meets; its client has the network do it. */
@@ -71,9 +71,9 @@ export function simulate(
       ? {
           ...NOTHING,
           session,
-          result: told('No fault was injected, because the failure rate is 0%.'),
+          result: messageResult('No fault was injected, because the failure rate is 0%.'),
         }
-      : { ...NOTHING, session, result: told(`For ${forS} s, ${what}.`), fault };
+      : { ...NOTHING, session, result: messageResult(`For ${forS} s, ${what}.`), fault };
   return ok([send(clientOf(session), reply)]);
 }
 

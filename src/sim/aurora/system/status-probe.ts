@@ -19,8 +19,8 @@ const TIMEOUT_US = 128_000;
 export const pendingQuery = (server: Server, { session }: Query): StatusQuery | undefined =>
   server.statusQueries.find((each) => each.session === session);
 
-export const hasAnswered = ({ told }: ReplicaLink, { sequence }: StatusQuery): boolean =>
-  told !== undefined && told.sequence >= sequence;
+export const hasAnswered = ({ feedback }: ReplicaLink, { sequence }: StatusQuery): boolean =>
+  feedback !== undefined && feedback.sequence >= sequence;
 
 export const allAnswered = (server: Server, pending: StatusQuery): boolean =>
   server.role === 'writer'
@@ -32,7 +32,7 @@ export function awaitProbe(server: Server, query: Delivery<Query>): Outcome<Serv
   const { message, atUs } = query;
   const again = (delayUs: number) => arm(statusTimer(message.session), delayUs, message);
   if (!playsBy(server.settings.engine, 'replica status is probed')) {
-    const isUnknown = server.role === 'writer' && server.replicas.some(({ told }) => !told);
+    const isUnknown = server.role === 'writer' && server.replicas.some(({ feedback }) => !feedback);
     if (!isUnknown || query.from === server.id) return null;
     const [next, effects] = probe(server, atUs);
     return [next, [...effects, again(FIRST_WAIT_US)]];

@@ -51,9 +51,9 @@ const rowOf = (id: ActorId, role: Server['role'], atUs: Micros | null, lagUs: Mi
 const STALE_US = 1_000_000;
 
 /** What it told last; later, for how long it has not had the whole stream. */
-function lagOf({ told, silentSinceUs }: ReplicaLink, atUs: Micros): Micros | null {
-  const isFresh = atUs - (silentSinceUs ?? told?.atUs ?? 0) < STALE_US;
-  return isFresh ? (told?.lagUs ?? null) : atUs - (silentSinceUs ?? atUs);
+function lagOf({ feedback, silentSinceUs }: ReplicaLink, atUs: Micros): Micros | null {
+  const isFresh = atUs - (silentSinceUs ?? feedback?.atUs ?? 0) < STALE_US;
+  return isFresh ? (feedback?.lagUs ?? null) : atUs - (silentSinceUs ?? atUs);
 }
 
 /** The writer lists every instance; a replica lists itself and the writer. `pending` is the query's probe, if any. */
@@ -74,7 +74,7 @@ function hostsKnownTo(
     .map((link) =>
       pending
         ? probedRow(server, link, pending, atUs)
-        : rowOf(link.id, 'replica', link.told?.atUs ?? null, lagOf(link, atUs)),
+        : rowOf(link.id, 'replica', link.feedback?.atUs ?? null, lagOf(link, atUs)),
     )
     .toSorted(([a], [b]) => Number(String(a).slice(1)) - Number(String(b).slice(1)));
   return [rowOf(server.id, 'writer', atUs, 0), ...replicas];
@@ -91,12 +91,12 @@ function probedRow(
   pending: StatusQuery,
   atUs: Micros,
 ): readonly Value[] {
-  const { id, told, silentSinceUs } = link;
-  if (told === undefined) return rowOf(id, 'replica', null, atUs - (silentSinceUs ?? atUs));
+  const { id, feedback, silentSinceUs } = link;
+  if (feedback === undefined) return rowOf(id, 'replica', null, atUs - (silentSinceUs ?? atUs));
   if (hasAnswered(link, pending))
-    return rowOf(id, 'replica', told.atUs, recentLag(told.lagUs ?? 0, vdlAtUs, atUs));
+    return rowOf(id, 'replica', feedback.atUs, recentLag(feedback.lagUs ?? 0, vdlAtUs, atUs));
   // Feedback from a replica that no longer receives the stream does not count as contact.
-  const contactUs = Math.min(told.atUs, silentSinceUs ?? told.atUs);
+  const contactUs = Math.min(feedback.atUs, silentSinceUs ?? feedback.atUs);
   return rowOf(id, 'replica', contactUs, atUs - contactUs);
 }
 

@@ -51,7 +51,7 @@ function done(
   { message, atUs, random }: Delivery<Query>,
 ): Result<readonly Effect[]> {
   const { session } = message;
-  const told = (result: Result<QueryResult>): Result<readonly Effect[]> => {
+  const replyWith = (result: Result<QueryResult>): Result<readonly Effect[]> => {
     if (!result.ok) return result;
     const rows = result.value.kind === 'rows' ? result.value.rows.length : 0;
     const replied = note({ type: 'replied', instance: server.id, session, rows });
@@ -59,13 +59,15 @@ function done(
   };
   switch (statement.does) {
     case 'select-variables':
-      return told(selectVariables(server, session, statement, atUs));
+      return replyWith(selectVariables(server, session, statement, atUs));
     case 'show-variables':
-      return told(showVariables(server, session, statement));
+      return replyWith(showVariables(server, session, statement));
     case 'show-volume-status':
-      return told(volumeStatus(server));
+      return replyWith(volumeStatus(server));
     case 'select-replicas':
-      return told(replicaStatus(server, statement.select, atUs, pendingQuery(server, message)));
+      return replyWith(
+        replicaStatus(server, statement.select, atUs, pendingQuery(server, message)),
+      );
     case 'crash':
       return crashAsAsked(server, session, statement);
     case 'simulate':

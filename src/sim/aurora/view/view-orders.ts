@@ -27,13 +27,13 @@ export function orderContent(message: AuroraMessage): About | null {
       return { group, label: reason.replaceAll('-', ' ') };
     }
     default: {
-      const label = wordOf(message);
+      const label = controlMessageLabel(message);
       return label === null ? null : { group: null, label };
     }
   }
 }
 
-function wordOf(message: AuroraMessage): string | null {
+function controlMessageLabel(message: AuroraMessage): string | null {
   switch (message.type) {
     case 'OPEN_VOLUME':
       return `request epoch ${message.expected + 1}`;

@@ -26,8 +26,8 @@ const back = (ms: number): readonly Intervention[] =>
 describe('four of six', () => {
   it('commits go on without a whole Availability Zone', () => {
     const trial = new Trial(writes(), [at(100, { op: 'crash-zone', az: 'C' })]).to(400);
-    const queued = trial.told('commit-queued').filter(({ atUs }) => atUs < 390_000);
-    const returned = new Set(trial.told('commit-returned').map(({ txn }) => txn));
+    const queued = trial.notesOf('commit-queued').filter(({ atUs }) => atUs < 390_000);
+    const returned = new Set(trial.notesOf('commit-returned').map(({ txn }) => txn));
     expect(queued.length).toBeGreaterThan(50);
     expect(queued.filter(({ txn }) => !returned.has(txn))).toEqual([]);
   });
@@ -48,17 +48,17 @@ describe('four of six', () => {
     const { vdl } = trial.writer.volume;
     trial.to(400);
     expect(trial.writer.volume.vdl).toBe(vdl);
-    expect(trial.told('commit-returned').filter(({ atUs }) => atUs > 105_000)).toEqual([]);
+    expect(trial.notesOf('commit-returned').filter(({ atUs }) => atUs > 105_000)).toEqual([]);
     expect(trial.writer.commits.length).toBeGreaterThan(0);
-    const stalls = trial.told('allocation-stalled');
+    const stalls = trial.notesOf('allocation-stalled');
     expect(stalls.length).toBeGreaterThan(0);
     for (const { wanted, limit } of stalls) expect(wanted).toBeGreaterThan(limit);
-    const answers = trial.told('replied').filter(({ session }) => session >= 110);
+    const answers = trial.notesOf('replied').filter(({ session }) => session >= 110);
     expect(answers.map(({ rows }) => rows)).toEqual(answers.map(() => 1));
     expect(new Set(answers.map(({ instance }) => instance))).toEqual(new Set(['W', 'R1']));
-    expect(trial.told('page-admitted').filter(({ atUs }) => atUs > 160_000).length).toBeGreaterThan(
-      0,
-    );
+    expect(
+      trial.notesOf('page-admitted').filter(({ atUs }) => atUs > 160_000).length,
+    ).toBeGreaterThan(0);
   });
 
   it('answers every waiting commit once the fourth member is back', () => {
@@ -69,10 +69,10 @@ describe('four of six', () => {
     const waiting = [...trial.writer.commits].map(({ txn }) => txn);
     expect(waiting.length).toBeGreaterThan(0);
     trial.to(900);
-    const returned = new Set(trial.told('commit-returned').map(({ txn }) => txn));
+    const returned = new Set(trial.notesOf('commit-returned').map(({ txn }) => txn));
     expect(waiting.filter((txn) => !returned.has(txn))).toEqual([]);
-    expect(trial.told('allocation-resumed').length).toBeGreaterThan(0);
-    expect(trial.told('commit-returned').some(({ atUs }) => atUs > 800_000)).toBe(true);
+    expect(trial.notesOf('allocation-resumed').length).toBeGreaterThan(0);
+    expect(trial.notesOf('commit-returned').some(({ atUs }) => atUs > 800_000)).toBe(true);
   });
 
   it('hides a node that is ten times slower', () => {
@@ -80,7 +80,7 @@ describe('four of six', () => {
       median(
         new Trial(writes({ workload: { perSecond: 400 } }), acts)
           .to(500)
-          .told('commit-returned')
+          .notesOf('commit-returned')
           .map(({ waitedUs }) => waitedUs),
       );
     const slow = waits([at(0, { op: 'slow', target: 'C1', on: true })]);
@@ -104,7 +104,7 @@ describe('a write batch', () => {
     });
     trial.to(150);
     expect(batches).toBeGreaterThan(40);
-    expect(trial.told('batch-sent').length).toBe(batches);
+    expect(trial.notesOf('batch-sent').length).toBe(batches);
   });
 
   it('takes along what is issued while it waits for the network, and nothing waits for company', () => {
@@ -114,14 +114,14 @@ describe('a write batch', () => {
       if (envelope.type === 'FLUSH') waits.push(timeUs - envelope.sentUs);
     });
     trial.to(100);
-    const sent = trial.told('batch-sent');
+    const sent = trial.notesOf('batch-sent');
     expect(Math.max(...sent.map(({ count }) => count))).toBeGreaterThan(4);
     // At worst the batches of all four groups are before it at the sender.
     const longestUs = 4 * SEND_US + 500;
     expect(Math.max(...waits)).toBeLessThan(longestUs);
     const boarded = new Map(
       trial
-        .told('mtr-closed')
+        .notesOf('mtr-closed')
         .flatMap(({ records, atUs }) => records.map(({ lsn }) => [lsn, atUs])),
     );
     for (const { first, atUs } of sent)
@@ -138,9 +138,9 @@ describe('a write batch', () => {
     trial.to(1_500);
     expect(trial.writer.volume.vdl).toBe(trial.writer.prevVolumeLsn);
     const { vdl } = trial.writer.volume;
-    const batches = trial.told('batch-sent').length;
+    const batches = trial.notesOf('batch-sent').length;
     trial.to(5_000);
-    expect(trial.told('batch-sent').length).toBe(batches);
+    expect(trial.notesOf('batch-sent').length).toBe(batches);
     expect(SLOTS.map((slot) => trial.segment(`0/${slot}`).scl)).toEqual(SLOTS.map(() => vdl));
   });
 });
@@ -149,7 +149,7 @@ describe('replicas and commits', () => {
   it('no commit waits for a replica: without all of them each returns in the same microsecond', () => {
     const isolation = ['R1', 'R2'].map((target) => at(20, { op: 'isolate', target, on: true }));
     const returned = (acts: readonly Intervention[]) =>
-      new Trial(writes(), acts).to(300).told('commit-returned');
+      new Trial(writes(), acts).to(300).notesOf('commit-returned');
     const alone = returned(isolation);
     expect(alone.length).toBeGreaterThan(40);
     expect(alone).toEqual(returned([]));

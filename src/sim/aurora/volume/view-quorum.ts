@@ -7,9 +7,9 @@ import { partsOf, type SegmentId } from './topology.ts';
  */
 export function quorumText(quorum: Quorum, inner = false): string {
   if ('k' in quorum) return `${quorum.k}/${quorum.of.length} of ${quorum.of.join('')}`;
-  const [word, parts] =
+  const [operator, parts] =
     'and' in quorum ? ([' AND ', quorum.and] as const) : ([' OR ', quorum.or] as const);
-  const text = parts.map((part) => quorumText(part, true)).join(word);
+  const text = parts.map((part) => quorumText(part, true)).join(operator);
   return inner && parts.length > 1 ? `(${text})` : text;
 }
 

@@ -39,7 +39,13 @@ export function watchQuorums(
   const known = new Set(still.map(({ group }) => group));
   for (const group of overdue)
     if (!known.has(group))
-      still.push({ group, sinceUs: atUs, heard: [], writesTold: false, readsTold: false });
+      still.push({
+        group,
+        sinceUs: atUs,
+        heard: [],
+        writeLossReported: false,
+        readLossReported: false,
+      });
   if (still.length > 0 || writer.stuck.length > 0) writer.stuck = still;
 }
 
@@ -47,20 +53,29 @@ function looked(group: WriterGroup, stuck: StuckGroup, effects: Effect[]): Stuck
   const isHeard = (id: SegmentId): boolean => stuck.heard.includes(id);
   const writes = satisfies(group.quorum, (at) => isHeard(group.members[at] ?? '0/a'));
   const reads = satisfies(readSet(group.membership), isHeard);
-  const told = { group: group.id, heard: stuck.heard };
-  if (!writes && !stuck.writesTold) effects.push(note({ type: 'write-quorum-lost', ...told }));
-  if (!reads && !stuck.readsTold) effects.push(note({ type: 'read-quorum-lost', ...told }));
-  if (reads && stuck.readsTold) effects.push(note({ type: 'read-quorum-regained', ...told }));
-  const { group: id, sinceUs, writesTold } = stuck;
-  return { group: id, sinceUs, heard: [], writesTold: writesTold || !writes, readsTold: !reads };
+  const details = { group: group.id, heard: stuck.heard };
+  if (!writes && !stuck.writeLossReported)
+    effects.push(note({ type: 'write-quorum-lost', ...details }));
+  if (!reads && !stuck.readLossReported)
+    effects.push(note({ type: 'read-quorum-lost', ...details }));
+  if (reads && stuck.readLossReported)
+    effects.push(note({ type: 'read-quorum-regained', ...details }));
+  const { group: id, sinceUs, writeLossReported } = stuck;
+  return {
+    group: id,
+    sinceUs,
+    heard: [],
+    writeLossReported: writeLossReported || !writes,
+    readLossReported: !reads,
+  };
 }
 
 /** Its records have a quorum now. */
 function regained(stuck: StuckGroup, atUs: Micros): readonly Effect[] {
-  const { group, sinceUs, heard, writesTold, readsTold } = stuck;
+  const { group, sinceUs, heard, writeLossReported, readLossReported } = stuck;
   const effects: Effect[] = [];
-  if (readsTold) effects.push(note({ type: 'read-quorum-regained', group, heard }));
-  if (writesTold)
+  if (readLossReported) effects.push(note({ type: 'read-quorum-regained', group, heard }));
+  if (writeLossReported)
     effects.push(note({ type: 'write-quorum-regained', group, waitedUs: atUs - sinceUs }));
   return effects;
 }

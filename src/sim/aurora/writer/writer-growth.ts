@@ -66,8 +66,8 @@ export function adoptGeometry(writer: Writer, { message }: Delivery<GeometryIs>)
   next.unstreamed = true;
   streamSoon(next, effects);
   next.db = grown(writer.db, groups.length);
-  const told = { instance: writer.id, epoch, groups: groups.length };
-  effects.push(note({ type: 'geometry-learnt', ...told }));
+  const details = { instance: writer.id, epoch, groups: groups.length };
+  effects.push(note({ type: 'geometry-learnt', ...details }));
   // Whoever waited for a page goes on, also when another took the wake-up before.
   wake(next, effects);
   return [next, effects];

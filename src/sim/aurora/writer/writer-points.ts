@@ -5,14 +5,14 @@ import { playsBy } from '../settings/engine-version.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { lowestReadPoint } from './read-floor.ts';
 import { copyOf, type Writer, type WriterGroup } from './writer.ts';
-import { TELL_AFTER_US } from './writer-wake.ts';
+import { POINTS_UPDATE_DELAY_US } from './writer-wake.ts';
 
 /**
  * Points travel with the log. Where no more log follows, they are sent on their own, or the end of a
  * group's log would never be known to be durable, backed up and collected (protocol choice). Members that
  * keep log for a read that is still under way hear of its end.
  */
-export function tellPoints(
+export function sendPointsToIdleGroups(
   writer: Writer,
   { atUs }: Delivery<Signal<'TELL_POINTS'>>,
 ): Outcome<Writer> {
@@ -23,13 +23,15 @@ export function tellPoints(
   next.untold = writer.untold.filter((id) => {
     const group = writer.groups.at(id);
     if (group === undefined) return false;
-    if (atUs - group.sentAtUs < TELL_AFTER_US || writer.volume.vdl < group.points.tail) return true;
+    if (atUs - group.sentAtUs < POINTS_UPDATE_DELAY_US || writer.volume.vdl < group.points.tail)
+      return true;
     effects.push(...pointsTo(group.members, writer, group));
     if (floor < group.durableTail) unread.add(id);
     return false;
   });
   if (playsBy(writer.settings.engine, 'read floor told to idle groups')) next.unread = [...unread];
-  if (next.untold.length > 0) effects.push(arm('points', TELL_AFTER_US, signal('TELL_POINTS')));
+  if (next.untold.length > 0)
+    effects.push(arm('points', POINTS_UPDATE_DELAY_US, signal('TELL_POINTS')));
   return [next, effects];
 }
 

@@ -101,10 +101,10 @@ const isForgotten = ({ silentSinceUs }: ReplicaLink, atUs: Micros): boolean =>
 
 /** The link after word from its replica, or none. Written out, because this goes on all the time. */
 const heard = (
-  { id, sequence, attached, told }: ReplicaLink,
+  { id, sequence, attached, feedback }: ReplicaLink,
   readPoint: Lsn,
   silentSinceUs: Micros | null,
-): ReplicaLink => ({ id, readPoint, sequence, silentSinceUs, attached, told });
+): ReplicaLink => ({ id, readPoint, sequence, silentSinceUs, attached, feedback });
 
 const detached = (link: ReplicaLink): ReplicaLink => ({ ...link, attached: false });
 
@@ -151,12 +151,14 @@ function silentSince(
 export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): Outcome<Writer> {
   const { replica, readPoint, sequence, lagUs } = message;
   const next = copyOf(writer);
-  const told = { lagUs, sequence, atUs };
+  const feedback = { lagUs, sequence, atUs };
   next.replicas = writer.replicas.map((link) => {
     if (link.id !== replica) return link;
     // A detached replica's read point no longer counts, but its feedback still shows that it is alive.
     if (!link.attached)
-      return playsBy(writer.settings.engine, 'replica status is probed') ? { ...link, told } : link;
+      return playsBy(writer.settings.engine, 'replica status is probed')
+        ? { ...link, feedback }
+        : link;
     return {
       ...heard(
         link,
@@ -164,7 +166,7 @@ export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): Out
         silentSince(writer, link, sequence, atUs),
       ),
       sequence: Math.max(link.sequence, sequence),
-      told,
+      feedback,
     };
   });
   const effects: Effect[] = [];

@@ -15,7 +15,7 @@ export const PURGE_PAUSE_US = 500;
 const RESEND_US = 200_000;
 
 /** So long after a group's last batch its members hear what became of it (protocol choice). */
-export const TELL_AFTER_US = 100_000;
+export const POINTS_UPDATE_DELAY_US = 100_000;
 
 /** VDL moved: what waited for durability, for LSNs or for room in the cache may go on. */
 export function durableMoved(writer: Mutable<Writer>, effects: Effect[]): void {
@@ -69,6 +69,7 @@ export function resendSoon(writer: Mutable<Writer>, effects: Effect[]): void {
 /** A batch left for a group: its members will have to hear how far the volume is durable then. */
 export function pointsLater(writer: Mutable<Writer>, group: GroupId, effects: Effect[]): void {
   if (writer.untold.includes(group)) return;
-  if (writer.untold.length === 0) effects.push(arm('points', TELL_AFTER_US, signal('TELL_POINTS')));
+  if (writer.untold.length === 0)
+    effects.push(arm('points', POINTS_UPDATE_DELAY_US, signal('TELL_POINTS')));
   writer.untold = [...writer.untold, group];
 }

@@ -34,8 +34,8 @@ export interface StuckGroup {
   /** Members that acknowledged anything since the last turn. */
   readonly heard: readonly SegmentId[];
   /** It was told that writes, or reads, have no quorum. */
-  readonly writesTold: boolean;
-  readonly readsTold: boolean;
+  readonly writeLossReported: boolean;
+  readonly readLossReported: boolean;
 }
 
 /** One protection group as the writer's storage driver sees it. */
@@ -81,7 +81,7 @@ export interface ReplicaLink {
   /** False once it has been silent too long: its reads count no more until it attaches again. */
   readonly attached: boolean;
   /** Its latest feedback: the lag, the last part of the stream that it had, and when that arrived. */
-  readonly told?:
+  readonly feedback?:
     | { readonly lagUs: Micros | undefined; readonly sequence: number; readonly atUs: Micros }
     | undefined;
 }
@@ -170,7 +170,7 @@ export interface WriterInput {
 export function newWriter(input: WriterInput): Writer {
   const { id, lsn, settings, db } = input;
   // The replicas that a run starts with are in contact at time 0.
-  const told = playsBy(settings.engine, 'replica status is probed')
+  const feedback = playsBy(settings.engine, 'replica status is probed')
     ? { lagUs: 0, sequence: 0, atUs: 0 }
     : undefined;
   return {
@@ -201,7 +201,7 @@ export function newWriter(input: WriterInput): Writer {
       sequence: 0,
       silentSinceUs: null,
       attached: true,
-      told,
+      feedback,
     })),
     forwarded: [],
     statusQueries: [],

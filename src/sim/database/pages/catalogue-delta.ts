@@ -93,7 +93,7 @@ const emptied = (table: Table, root: PageNo, txn: number): Table => ({
 });
 
 /** The change in plain words. */
-export function wordsOf(delta: CatalogueDelta): string {
+export function describeCatalogDelta(delta: CatalogueDelta): string {
   switch (delta.kind) {
     case 'open-group':
       return `protection group ${delta.group} added`;

@@ -10,11 +10,11 @@ const DESCRIPTION_LIMIT = 60;
 
 /** Describes a change in at most 60 characters: "row 123 written". */
 export function describeDelta(delta: Delta): string {
-  const words = wordsOf(delta);
-  return words.length <= DESCRIPTION_LIMIT ? words : `${words.slice(0, DESCRIPTION_LIMIT - 1)}…`;
+  const text = deltaText(delta);
+  return text.length <= DESCRIPTION_LIMIT ? text : `${text.slice(0, DESCRIPTION_LIMIT - 1)}…`;
 }
 
-function wordsOf(delta: Delta): string {
+function deltaText(delta: Delta): string {
   switch (delta.kind) {
     case 'put-row':
       return `row ${delta.row.key} ${delta.row.deleted ? 'marked as deleted' : 'written'}`;
@@ -33,7 +33,7 @@ function wordsOf(delta: Delta): string {
     case 'use-page':
       return `page ${delta.index} of the protection group allocated`;
     case 'append-undo':
-      return `${undoWords(delta.entry)}${delta.newPage ? ', on a new undo page' : ''}`;
+      return `${undoEntryText(delta.entry)}${delta.newPage ? ', on a new undo page' : ''}`;
     case 'end':
       return `transaction ${delta.txn} ${delta.outcome === 'committed' ? 'committed' : 'rolled back'}`;
     case 'reset-undo':
@@ -45,11 +45,11 @@ function wordsOf(delta: Delta): string {
     case 'free-pages':
       return `${plural(pagesIn(delta.freed).length, 'page')} ${formatList(pagesIn(delta.freed).map(String))} of the protection group freed`;
     default:
-      return lazyCatalogDeltas.module.wordsOf(delta);
+      return lazyCatalogDeltas.module.describeCatalogDelta(delta);
   }
 }
 
-const undoWords = ({ key, before }: UndoEntry): string =>
+const undoEntryText = ({ key, before }: UndoEntry): string =>
   before === null ? `undo record for new row ${key}` : `undo record with the old row ${key}`;
 
 /**

@@ -145,13 +145,13 @@ export function answerOf(answer: Answer, found: readonly Row[]): QueryResult {
   const rows = sums
     ? [parts.map((part) => valueForAll(part, found))]
     : inOrder(found, order).map((row) => parts.map((part) => valueIn(part, row)));
-  const told = distinct
+  const uniqueRows = distinct
     ? distinctBy(rows, (row) => row.map((value, i) => ranked(value, isTextAt(parts, i))))
     : rows;
   return {
     kind: 'rows',
     columns: parts.map(({ title }) => title),
-    rows: told.slice(offset, limit === null ? undefined : offset + limit),
+    rows: uniqueRows.slice(offset, limit === null ? undefined : offset + limit),
   };
 }
 

@@ -50,7 +50,7 @@ const guard = (ifMissing: boolean): string => (ifMissing ? 'IF NOT EXISTS ' : ''
 
 function columnText(column: ColumnDefinition): string {
   const { name: called, type, notNull, default: given, counts, renews, comment } = column;
-  const words = [
+  const parts = [
     name(called),
     typeText(type),
     ...(notNull ? ['NOT NULL'] : []),
@@ -59,7 +59,7 @@ function columnText(column: ColumnDefinition): string {
     ...(counts ? ['AUTO_INCREMENT'] : []),
     ...(comment === undefined ? [] : [`COMMENT ${literal(comment)}`]),
   ];
-  return words.join(' ');
+  return parts.join(' ');
 }
 
 const defaultText = (given: NonNullable<ColumnDefinition['default']> | null): string =>

@@ -6,14 +6,14 @@ import { type Session, sessionWith, type Wait } from '../session.ts';
 import { runIn } from '../turn.ts';
 import { awake } from './locks.ts';
 import { on, type Step } from './mini-transaction.ts';
-import { failed, told } from './outcome.ts';
+import { failed, messageResult } from './outcome.ts';
 
 /** The default of `innodb_lock_wait_timeout` (MySQL Reference Manual). */
 export const LOCK_WAIT_S = 50;
 const SECOND_US = 1_000_000;
 
 export function setLockWait(db: Database, session: Session, seconds: number): Step {
-  const result = told(`Lock wait timeout set to ${seconds} s for this session.`);
+  const result = messageResult(`Lock wait timeout set to ${seconds} s for this session.`);
   const own = sessionWith(session, { lockWaitS: seconds });
   return on(withSession(db, inPhase(own, { kind: 'reply', result })));
 }

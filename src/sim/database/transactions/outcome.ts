@@ -42,4 +42,4 @@ export const rowsText = (count: number, verb: string): string =>
   `${formatCount(count, 'row')} ${verb}.`;
 
 /** A statement that changed no row, with the sentence that says what it did. */
-export const told = (says: string): QueryResult => ({ kind: 'done', changed: 0, says });
+export const messageResult = (says: string): QueryResult => ({ kind: 'done', changed: 0, says });

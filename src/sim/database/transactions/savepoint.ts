@@ -3,9 +3,9 @@ import { type Phase, type Session, sessionWith, transactionWith } from '../sessi
 import type { Statement } from '../statements/statement.ts';
 import { sameName } from '../statements/table.ts';
 import { on, type Step } from './mini-transaction.ts';
-import { failed, told } from './outcome.ts';
+import { failed, messageResult } from './outcome.ts';
 
-const reply = (says: string): Phase => ({ kind: 'reply', result: told(says) });
+const reply = (message: string): Phase => ({ kind: 'reply', result: messageResult(message) });
 
 /** SAVEPOINT and what leads back to one: only what is in memory changes, and rows by their undo. */
 export function save(

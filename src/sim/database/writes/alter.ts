@@ -42,7 +42,7 @@ export function alterTable(
   }
   const { name, root } = table;
   const schema = { version: versionOf(table.schema) + 1, fill };
-  const says = [
+  const messages = [
     `Table ${name} altered to schema version ${schema.version}. No rows were copied: each page is upgraded the next time it is modified.`,
     ...columns.flatMap((column) =>
       column.required ? `Every INSERT must now give a value for ${column.name}.` : [],
@@ -53,7 +53,7 @@ export function alterTable(
     session,
     [],
     { kind: 'add-columns', name, root, columns, schema },
-    says.join(' '),
+    messages.join(' '),
   );
 }
 

@@ -26,8 +26,8 @@ export function runChange(
 ): Step {
   if (phase.rest === null) {
     const { set, changed, same } = phase;
-    const says = [rowsText(changed, set === null ? 'deleted' : 'updated'), ...unchanged(same)];
-    return finished(before, session, { kind: 'done', changed, says: says.join(' ') });
+    const messages = [rowsText(changed, set === null ? 'deleted' : 'updated'), ...unchanged(same)];
+    return finished(before, session, { kind: 'done', changed, says: messages.join(' ') });
   }
   const { db, session: own } = withTransaction(before, session, false);
   const leaf = rowsFrom(getPage, phase.table, phase.rest);

@@ -12,7 +12,7 @@ import { isTextType } from '../statements/column-type.ts';
 import type { CreateDatabase, CreateTable } from '../statements/definition.ts';
 import { CATALOGUE_LIMITS, sameName, type Table } from '../statements/table.ts';
 import { miniTransaction, missed, on, type Step } from '../transactions/mini-transaction.ts';
-import { failed, finished, told } from '../transactions/outcome.ts';
+import { failed, finished, messageResult } from '../transactions/outcome.ts';
 import { planTable, problemOfName } from './plan-table.ts';
 import { outOfPages, takePages } from './space.ts';
 
@@ -25,10 +25,10 @@ export function defined(
   session: Session,
   drafts: readonly Draft[],
   catalogueChange: Draft['delta'],
-  says: string,
+  message: string,
 ): Step {
   const txn = db.nextTxn;
-  const done = inPhase(session, { kind: 'reply', result: told(says) });
+  const done = inPhase(session, { kind: 'reply', result: messageResult(message) });
   const next = databaseWith(withSession(db, done), { nextTxn: txn + 1 });
   return miniTransaction(db, next, session, [
     ...drafts,
@@ -44,7 +44,8 @@ export function createDatabase(
   { name, ifMissing }: CreateDatabase,
 ): Step {
   const exists = catalogue.databases.some((each) => sameName(each.name, name));
-  if (exists && ifMissing) return finished(db, session, told(`Database ${name} already exists.`));
+  if (exists && ifMissing)
+    return finished(db, session, messageResult(`Database ${name} already exists.`));
   if (exists) return failed(db, session, `Database ${name} already exists: choose another name.`);
   const problem = problemOfName(name);
   if (problem !== null) return failed(db, session, problem);
@@ -67,7 +68,7 @@ export function createTable(
   if (!database.ok) return failed(db, session, database.problem);
   const exists = database.value.tables.some((each) => sameName(each.name, name.table));
   if (exists && statement.ifMissing) {
-    return finished(db, session, told(`Table ${name.table} already exists.`));
+    return finished(db, session, messageResult(`Table ${name.table} already exists.`));
   }
   const problem = exists
     ? `Table ${name.table} already exists: choose another name.`
@@ -77,10 +78,10 @@ export function createTable(
   if (!plan.ok) return failed(db, session, plan.problem);
   const key = plan.value.columns[plan.value.key];
   const hasTextKey = goesByManual(db, session.id) && key !== undefined && isTextType(key.type);
-  const says = `Table ${name.table} created.${withoutText(statement)}${hasTextKey ? TEXT_KEY : ''}`;
+  const message = `Table ${name.table} created.${withoutText(statement)}${hasTextKey ? TEXT_KEY : ''}`;
   // Somebody may still read as of when another table had this name.
   const since = catalogue.dropped?.length ? { since: db.nextTxn } : {};
-  return withRoot(db, session, getPage, database.value.name, { ...plan.value, ...since }, says);
+  return withRoot(db, session, getPage, database.value.name, { ...plan.value, ...since }, message);
 }
 
 const TEXT_KEY = ' Unlike in MySQL, its primary key is case- and accent-sensitive.';
@@ -99,7 +100,7 @@ function withRoot(
   getPage: GetPage,
   database: string,
   plan: Omit<Table, 'root'>,
-  says: string,
+  message: string,
 ): Step {
   const taken = takePages(db, getPage, 1);
   if (taken.kind === 'miss') return missed(db, taken);
@@ -117,7 +118,7 @@ function withRoot(
     session,
     [...taken.drafts, leaf],
     { kind: 'add-table', database, table: { ...plan, root } },
-    says,
+    message,
   );
 }
 

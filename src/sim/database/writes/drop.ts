@@ -12,7 +12,7 @@ import type { Table } from '../statements/table.ts';
 import { waitsFor } from '../transactions/deadlock.ts';
 import { lockOn } from '../transactions/locks.ts';
 import { miniTransaction, missed, on, type Step } from '../transactions/mini-transaction.ts';
-import { failed, finished, told } from '../transactions/outcome.ts';
+import { failed, finished, messageResult } from '../transactions/outcome.ts';
 import { outOfPages, takePages } from './space.ts';
 
 /** What a removal concerns, and what is said of it. */
@@ -20,7 +20,7 @@ interface Plan {
   readonly tables: readonly Table[];
   /** The database that goes with its tables. */
   readonly database: string | null;
-  readonly says: string;
+  readonly message: string;
 }
 
 /**
@@ -36,21 +36,22 @@ export function removeTables(
 ): Step {
   const plan = planRemoval(catalogue, statement, session.database);
   if (!plan.ok) return failed(before, session, plan.problem);
-  const { tables, database, says } = plan.value;
-  if (tables.length === 0 && database === null) return finished(before, session, told(says));
+  const { tables, database, message } = plan.value;
+  if (tables.length === 0 && database === null)
+    return finished(before, session, messageResult(message));
   // Locks that it waits for become its own, and a transaction's end gives them on.
   const { db, session: own } = withTransaction(before, session, false);
   for (const table of tables) {
     const wait = lockOn(db, own.id, table);
     if (wait !== null) return waitsFor(db, own.id, wait);
   }
-  if (statement.kind === 'truncate-table') return truncate(db, own, tables, says, getPage);
+  if (statement.kind === 'truncate-table') return truncate(db, own, tables, message, getPage);
   const drops = tables.map(
     ({ root, name }): Delta => ({ kind: 'drop-table', root, name, txn: db.nextTxn }),
   );
   const last: readonly Delta[] =
     database === null ? [] : [{ kind: 'drop-database', name: database }];
-  return removed(db, own, [], [...drops, ...last], says);
+  return removed(db, own, [], [...drops, ...last], message);
 }
 
 function planRemoval(
@@ -65,7 +66,7 @@ function planRemoval(
       return ok({
         tables: [table.value],
         database: null,
-        says: `Table ${table.value.name} truncated.`,
+        message: `Table ${table.value.name} truncated.`,
       });
     }
     case 'drop-database': {
@@ -76,12 +77,12 @@ function planRemoval(
           ? ok({
               tables: [],
               database: null,
-              says: `Database ${name} does not exist, so it was skipped.`,
+              message: `Database ${name} does not exist, so it was skipped.`,
             })
           : found;
       }
       const { tables } = found.value;
-      return ok({ tables, database: found.value.name, says: `Database ${name} dropped.` });
+      return ok({ tables, database: found.value.name, message: `Database ${name} dropped.` });
     }
     case 'drop-table':
       return planDrop(catalogue, statement, current);
@@ -103,11 +104,11 @@ function planDrop(
       return err(`Table ${name.table} is listed twice: remove one.`);
     else tables.push(table.value);
   }
-  const says = [
+  const messages = [
     ...tables.map(({ name }) => `Table ${name} dropped.`),
     ...missing.map((name) => `Table ${name} does not exist, so it was skipped.`),
   ];
-  return ok({ tables, database: null, says: says.join(' ') });
+  return ok({ tables, database: null, message: messages.join(' ') });
 }
 
 /** The table gets a new, empty root, and the old tree is dropped. */
@@ -115,7 +116,7 @@ function truncate(
   db: Database,
   session: Session,
   tables: readonly Table[],
-  says: string,
+  message: string,
   getPage: GetPage,
 ): Step {
   const taken = takePages(db, getPage, 1);
@@ -134,7 +135,7 @@ function truncate(
   const changes = tables.map(
     ({ root, name }): Delta => ({ kind: 'truncate-table', root, name, to, txn: db.nextTxn }),
   );
-  return removed(next, session, [...taken.drafts, leaf], changes, says);
+  return removed(next, session, [...taken.drafts, leaf], changes, message);
 }
 
 /** The last change of the catalogue is the commit record; then the locks go. */
@@ -143,10 +144,10 @@ function removed(
   session: Session,
   drafts: readonly Draft[],
   changes: readonly Delta[],
-  says: string,
+  message: string,
 ): Step {
   const txn = db.nextTxn;
-  const onward = { kind: 'reply', result: told(says) } as const;
+  const onward = { kind: 'reply', result: messageResult(message) } as const;
   const done = inPhase(session, { kind: 'commit', onward });
   const next = databaseWith(withSession(db, done), { nextTxn: txn + 1 });
   const records = changes.map((delta, i): Draft => {

@@ -53,13 +53,14 @@ function inserted(db: Database, session: Session, phase: Insert): Step {
   const count = rows.length - skipped;
   const onlyUpdates = typeof mode !== 'string' && count === updated && rows.length > 0;
   const verb = mode === 'replace' ? 'written' : 'inserted';
-  const says = onlyUpdates ? [] : [rowsText(count - updated, verb)];
-  if (onlyUpdates || updated > 0) says.push(rowsText(updated, 'updated'));
-  if (mode !== 'ignore') says.push(...unchanged(skipped));
-  else if (skipped > 0) says.push(`${formatCount(skipped, 'row')} skipped: duplicate key.`);
-  if (firstId !== null) says.push(`AUTO_INCREMENT assigned ${numbersFrom(firstId, rows.length)}.`);
+  const messages = onlyUpdates ? [] : [rowsText(count - updated, verb)];
+  if (onlyUpdates || updated > 0) messages.push(rowsText(updated, 'updated'));
+  if (mode !== 'ignore') messages.push(...unchanged(skipped));
+  else if (skipped > 0) messages.push(`${formatCount(skipped, 'row')} skipped: duplicate key.`);
+  if (firstId !== null)
+    messages.push(`AUTO_INCREMENT assigned ${numbersFrom(firstId, rows.length)}.`);
   const own = sessionWith(session, { lastId: firstId ?? session.lastId });
-  return finished(db, own, { kind: 'done', changed: count, says: says.join(' ') });
+  return finished(db, own, { kind: 'done', changed: count, says: messages.join(' ') });
 }
 
 const numbersFrom = (first: number, rows: number): string =>

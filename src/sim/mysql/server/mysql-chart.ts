@@ -43,7 +43,7 @@ import {
   readmit,
   receiveCopy,
   repeatWrites,
-  sayHello,
+  retryRoleRequest,
   stage,
   startSync,
   stored,
@@ -189,7 +189,7 @@ const instance = (initial: 'open' | 'standing by') =>
       starting: {
         on: {
           QUERY: { actions: step(refuse) },
-          SAY_HELLO: { actions: step(sayHello) },
+          SAY_HELLO: { actions: step(retryRoleRequest) },
           HELLO: { actions: step(greet) },
           ROLE: [
             { guard: 'isActive', target: 'recovering', actions: step(resume) },

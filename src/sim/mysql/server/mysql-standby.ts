@@ -66,7 +66,7 @@ export const beating = ({ setup }: Mysql): readonly Effect[] => [
 ];
 
 /** Power is back, but the other one may have taken over since: it is asked, again and again. */
-export const sayHello = (mysql: Mysql): Outcome<Mysql> => [mysql, greeting(mysql)];
+export const retryRoleRequest = (mysql: Mysql): Outcome<Mysql> => [mysql, greeting(mysql)];
 
 /** Who one is and in which term, said to the other instance, again and again until that answers. */
 export function greeting({ setup, role, term }: Mysql): readonly Effect[] {

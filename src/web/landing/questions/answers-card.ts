@@ -67,7 +67,7 @@ export class AnswersCard {
       if (next) void asking.open(next);
     };
     const bar = new QuestionBar(player, { go, skip: () => {} });
-    bar.show('answers', { says: this.says, why: '', answers: true });
+    bar.show('answers', { headline: this.says, why: '', answers: true });
     stage.append(this.#head(), ...this.#answers((name) => void asking.open(name)));
     const regions = { header, stage, playback: bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });

@@ -1,15 +1,15 @@
 import { standingOf } from '../../../analysis/history/group-standing.ts';
-import type { Moment, Telling } from '../../../lessons/questions/question.ts';
-import { situationTold } from '../../../lessons/questions/told.ts';
+import type { Moment, QuestionCaption } from '../../../lessons/questions/question.ts';
+import { clusterStatusCaption } from '../../../lessons/questions/told.ts';
 import { sentenceOf } from '../sentence.ts';
 
 /** What is true of any cluster: said where a question has nothing of its own to say. */
-export function anythingTold(moment: Moment): Telling {
+export function fallbackCaption(moment: Moment): QuestionCaption {
   const { view, group, write, run, lost } = moment;
-  const situation = lost === null ? situationTold(moment) : null;
+  const situation = lost === null ? clusterStatusCaption(moment) : null;
   if (situation) return situation;
   const standing = standingOf(view, group, write);
   const done = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-  const { says, detail } = sentenceOf({ view, group, standing, done, lost });
-  return { says, why: detail };
+  const { headline, detail } = sentenceOf({ view, group, standing, done, lost });
+  return { headline, why: detail };
 }

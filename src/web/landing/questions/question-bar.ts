@@ -1,7 +1,7 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { button, element, iconSvg } from '../../../graphics/host/dom.ts';
 import { numberOf, type StopName, stopBeside } from '../../../lessons/questions/names.ts';
-import type { Telling } from '../../../lessons/questions/question.ts';
+import type { QuestionCaption } from '../../../lessons/questions/question.ts';
 import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
 import simple from '../simple.module.css';
@@ -56,7 +56,7 @@ export class QuestionBar {
     if (event) this.#player.seek({ timeUs: event.timeUs, n: event.n });
   }
 
-  show(name: StopName, { answers = false, awaits, fields = [] }: Telling): void {
+  show(name: StopName, { answers = false, awaits, fields = [] }: QuestionCaption): void {
     // What sliders tell is true at any time.
     const hasTime = !fields.some(({ kind }) => kind === 'slider');
     if (name !== this.#name) this.#turn(name, hasTime);

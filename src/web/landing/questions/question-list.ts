@@ -69,14 +69,14 @@ export class QuestionList {
     return made;
   }
 
-  #closes(words: string, then: () => void): HTMLButtonElement {
+  #closes(label: string, then: () => void): HTMLButtonElement {
     return button(
       undefined,
       () => {
         this.root.close();
         then();
       },
-      element('span', undefined, words),
+      element('span', undefined, label),
     );
   }
 

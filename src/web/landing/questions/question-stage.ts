@@ -21,20 +21,20 @@ import type {
   DrawMoment,
   Question,
   QuestionAction,
-  Telling,
+  QuestionCaption,
   WorldPicture,
 } from '../../../lessons/questions/question.ts';
 import { readPlace } from '../../../lessons/steps/place.ts';
 import simple from '../simple.module.css';
 import type { SimpleStage, StageLook, Surrounding } from '../simple-stage.ts';
-import { anythingTold } from './anything-told.ts';
+import { fallbackCaption } from './anything-told.ts';
 import { Camera } from './camera.ts';
 import { listenForClicker } from './clicker.ts';
 import { QuestionBar } from './question-bar.ts';
 import { QuestionList } from './question-list.ts';
 import styles from './questions.module.css';
 import { SqlLine } from './sql-line.ts';
-import { TellingBox } from './telling-box.ts';
+import { QuestionCaptionBox } from './telling-box.ts';
 import { listenForZoom } from './zoom-input.ts';
 
 /** Between the line for SQL and the client that it stands for. */
@@ -60,7 +60,7 @@ export class QuestionStage {
   readonly #parts: StageParts;
   readonly #container: HTMLElement;
   readonly #host: PictureHost<Spot>;
-  readonly #words: TellingBox;
+  readonly #captionBox: QuestionCaptionBox;
   readonly #sql: SqlLine;
   readonly #bar: QuestionBar;
   readonly #list: QuestionList;
@@ -82,7 +82,7 @@ export class QuestionStage {
     const { playing, asking, store, story } = parts;
     this.#container = container;
     this.#parts = parts;
-    this.#words = new TellingBox({
+    this.#captionBox = new QuestionCaptionBox({
       press: (action) => this.#press(action),
       choose: (slider, step) => {
         // Where a slider leads is shown at once.
@@ -126,7 +126,7 @@ export class QuestionStage {
     this.#camera = new Camera(this.#host.drawing, (on) => this.#host.cover(on));
     this.#host.drawing.after(this.#fade);
     this.#sql = new SqlLine({ ...parts, player: playing.player });
-    stage.append(this.#sql.root, this.#words.root);
+    stage.append(this.#sql.root, this.#captionBox.root);
     this.#room = questionRoom(this.#host.room.widthPx, this.#host.room.heightPx);
     playing.player.subscribe(() => this.paint());
     asking.subscribe(() => this.paint());
@@ -149,7 +149,7 @@ export class QuestionStage {
 
   /** Does what is proposed; where nothing is, or it was done, the next question comes. */
   #onward(): void {
-    const { action, answers } = this.#telling();
+    const { action, answers } = this.#currentCaption();
     if (action && !answers) this.#press(action);
     else this.#go(1);
   }
@@ -186,22 +186,23 @@ export class QuestionStage {
     this.#sight = from;
     const isSideways =
       this.root.clientWidth >= SIDEWAYS.minWidthPx && heightPx < SIDEWAYS.maxHeightPx;
-    const words = this.#isInHall ? 'hall' : isSideways ? 'beside' : 'below';
-    this.#room = questionRoom(widthPx, heightPx, words);
-    const { narrow, wordsY } = this.#room;
+    const captionPlacement = this.#isInHall ? 'hall' : isSideways ? 'beside' : 'below';
+    this.#room = questionRoom(widthPx, heightPx, captionPlacement);
+    const { narrow, captionY } = this.#room;
     this.root.toggleAttribute('data-narrow', narrow);
     // The picture has half of the width then, and is arranged once more.
-    this.root.toggleAttribute('data-sideways', words === 'beside');
-    this.#words.root.style.insetBlockStart = words === 'beside' ? '' : `${wordsY}px`;
+    this.root.toggleAttribute('data-sideways', captionPlacement === 'beside');
+    this.#captionBox.root.style.insetBlockStart =
+      captionPlacement === 'beside' ? '' : `${captionY}px`;
     this.#sql.root.style.insetBlockEnd = `calc(100% - ${clientY(this.#room) - SQL_GAP_PX}px)`;
-    this.#fade.hidden = words === 'beside';
-    this.#fade.style.blockSize = `${heightPx - wordsY + 56}px`;
+    this.#fade.hidden = captionPlacement === 'beside';
+    this.#fade.style.blockSize = `${heightPx - captionY + 56}px`;
     this.paint();
   }
 
-  #telling(): Telling {
+  #currentCaption(): QuestionCaption {
     const { asking } = this.#parts;
-    return asking.telling() ?? anythingTold(asking.moment());
+    return asking.caption() ?? fallbackCaption(asking.moment());
   }
 
   /** Paints the present moment: called for every frame in which something moves. */
@@ -222,10 +223,10 @@ export class QuestionStage {
     };
     this.#host.show(({ theme }) => this.#seen(draw(moment, this.#room, { ...time, theme })));
     const { question: name } = store.getState();
-    const telling = this.#telling();
-    this.#words.show(name, telling, player.canUndo());
-    this.#bar.show(name, telling);
-    if (telling.answers) store.getState().keepSeen(name);
+    const caption = this.#currentCaption();
+    this.#captionBox.show(name, caption, player.canUndo());
+    this.#bar.show(name, caption);
+    if (caption.answers) store.getState().keepSeen(name);
     this.#prepare(name);
     this.#sql.root.hidden = name !== 'own';
   }
@@ -262,14 +263,14 @@ export class QuestionStage {
 
   /** The sentence about this moment. */
   get says(): string {
-    return this.#words.says;
+    return this.#captionBox.says;
   }
 
   /** The picture of this moment, for whoever takes it elsewhere. */
   snapshot(theme: Theme): Scene | null {
     const scene = this.#host.snapshot(theme);
     // Words begin there.
-    return scene && { ...scene, height: this.#room.wordsY };
+    return scene && { ...scene, height: this.#room.captionY };
   }
 
   /** Everything drawn last, bottom first. */

@@ -32,11 +32,11 @@ export class Sliders {
 
   #set(i: number, { steps, at }: FieldOf<'slider'>): void {
     const [value, input] = this.root.children[i]?.children ?? [];
-    const words = steps[at] ?? '';
-    if (!value || !(input instanceof HTMLInputElement) || value.textContent === words) return;
-    value.textContent = words;
+    const valueText = steps[at] ?? '';
+    if (!value || !(input instanceof HTMLInputElement) || value.textContent === valueText) return;
+    value.textContent = valueText;
     input.max = String(steps.length - 1);
     input.valueAsNumber = at;
-    input.ariaValueText = words;
+    input.ariaValueText = valueText;
   }
 }

@@ -1,14 +1,14 @@
 import { button, element, svg } from '../../../graphics/host/dom.ts';
 import { withTerms } from '../../../graphics/host/terms.ts';
 import { numberOf, type StopName } from '../../../lessons/questions/names.ts';
-import type { QuestionAction, Telling } from '../../../lessons/questions/question.ts';
+import type { QuestionAction, QuestionCaption } from '../../../lessons/questions/question.ts';
 import { chapterAbout, titleOf } from '../../../lessons/questions/words.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
 import simple from '../simple.module.css';
 import styles from './questions.module.css';
 import { type FieldOf, Sliders } from './sliders.ts';
 
-interface TellingActs {
+interface CaptionBoxCallbacks {
   press(action: QuestionAction): void;
   choose(slider: number, step: number): void;
   undo(): void;
@@ -21,9 +21,9 @@ interface TellingActs {
 const LINES = 'M4 6h16M4 12h16M4 18h10';
 
 /** What figures rest on, over the picture until somebody presses elsewhere. */
-function assumptions(words: string): HTMLElement {
+function assumptions(text: string): HTMLElement {
   const link = element('summary', simple['link'], 'Assumptions');
-  const made = element('details', styles['assumes'], link, element('p', undefined, words));
+  const made = element('details', styles['assumes'], link, element('p', undefined, text));
   made.addEventListener('focusout', () => {
     made.open = false;
   });
@@ -31,23 +31,23 @@ function assumptions(words: string): HTMLElement {
 }
 
 /** The question, one sentence, one line of why, and what to do. */
-export class TellingBox {
+export class QuestionCaptionBox {
   readonly root = element('section', styles['telling']);
-  readonly #acts: TellingActs;
+  readonly #acts: CaptionBoxCallbacks;
   readonly #number = element('b', undefined);
   readonly #asks = new Text();
-  readonly #says = element('h2', styles['says']);
+  readonly #headline = element('h2', styles['says']);
   readonly #why = element('p', styles['why']);
   readonly #does = element('form', styles['does']);
   readonly #sliders: Sliders;
   readonly #rendered = new Map<HTMLElement, string>();
-  #telling: Telling | null = null;
+  #caption: QuestionCaption | null = null;
   /** What somebody types; null where there is nothing to type. */
   #input: HTMLInputElement | null = null;
   #shown = '';
   #example: string | undefined;
 
-  constructor(acts: TellingActs) {
+  constructor(acts: CaptionBoxCallbacks) {
     this.#acts = acts;
     this.#sliders = new Sliders(acts.choose);
     const list = button(
@@ -58,40 +58,49 @@ export class TellingBox {
       this.#asks,
     );
     list.ariaHasPopup = 'dialog';
-    this.#says.id = 'says';
-    this.#says.tabIndex = -1;
-    this.#says.ariaLive = 'polite';
-    const told = element('div', undefined, this.#says, this.#why);
+    this.#headline.id = 'says';
+    this.#headline.tabIndex = -1;
+    this.#headline.ariaLive = 'polite';
+    const lines = element('div', undefined, this.#headline, this.#why);
     this.#does.addEventListener('submit', (event) => {
       event.preventDefault();
       this.#press();
     });
-    this.root.append(list, told, this.#sliders.root, this.#does);
+    this.root.append(list, lines, this.#sliders.root, this.#does);
   }
 
   get says(): string {
-    return this.#says.textContent;
+    return this.#headline.textContent;
   }
 
-  show(name: StopName, telling: Telling, canUndo: boolean): void {
-    const { says, why, action, fields = [], assumes, answers } = telling;
-    this.#telling = telling;
+  show(name: StopName, caption: QuestionCaption, canUndo: boolean): void {
+    const { headline, why, action, fields = [], assumes, answers } = caption;
+    this.#caption = caption;
     this.#sliders.show(fields.filter((field) => field.kind === 'slider'));
     const typed = fields.find((field) => field.kind === 'text');
-    const key = JSON.stringify([name, says, why, action?.label, typed, assumes, canUndo, answers]);
+    const key = JSON.stringify([
+      name,
+      headline,
+      why,
+      action?.label,
+      typed,
+      assumes,
+      canUndo,
+      answers,
+    ]);
     if (key === this.#shown) return;
     this.#shown = key;
     this.#number.textContent = String(numberOf(name) ?? '');
     this.#asks.data = titleOf(name);
-    this.#showCaption(says, why);
-    this.#offer(telling, canUndo, telling.answers ? chapterAbout(name) : null);
+    this.#showCaption(headline, why);
+    this.#offer(caption, canUndo, caption.answers ? chapterAbout(name) : null);
   }
 
   /** A line is rendered only when it changes, so a focused term keeps the focus and is not announced again. */
   #showCaption(says: string, why: string): void {
     const seen = new Set<CaptionTerm>();
     for (const [line, text] of [
-      [this.#says, says],
+      [this.#headline, says],
       [this.#why, why],
     ] as const) {
       // Each term is marked once, so the second line also depends on the terms of the first.
@@ -104,7 +113,7 @@ export class TellingBox {
 
   /** Keys go on from the button that takes the place of the one that was pressed. */
   #offer(
-    { action, fields, assumes, answers }: Telling,
+    { action, fields, assumes, answers }: QuestionCaption,
     canUndo: boolean,
     more: string | null,
   ): void {
@@ -122,7 +131,7 @@ export class TellingBox {
       ...(assumes ? [assumptions(assumes)] : []),
       ...(more ? [moreAbout(() => this.#acts.readOn(more))] : []),
     );
-    if (had) (this.#does.querySelector('button') ?? this.#says).focus();
+    if (had) (this.#does.querySelector('button') ?? this.#headline).focus();
   }
 
   /** What somebody has begun to type stays. */
@@ -132,7 +141,7 @@ export class TellingBox {
   }
 
   #press(): void {
-    const { action, fields } = this.#telling ?? {};
+    const { action, fields } = this.#caption ?? {};
     const typed = fields?.find((field) => field.kind === 'text');
     const does = typed && this.#input ? typed.actionFor(this.#input.value) : action;
     if (does) this.#acts.press(does);

@@ -6,7 +6,7 @@ import type { StopName } from '../../../lessons/questions/names.ts';
 import { QUESTIONS } from '../../../lessons/questions/words.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { anythingTold } from './anything-told.ts';
+import { fallbackCaption } from './anything-told.ts';
 import { disagreements } from './truth/picture.testkit.ts';
 import { isTrue } from './truth.testkit.ts';
 
@@ -34,9 +34,9 @@ const MAX_FRAMES = 4_000;
 /** Checks the caption against the run, and against the picture at each screen size. */
 function expectTrue({ asking, player }: Asked, done: readonly string[]): void {
   const moment = asking.moment();
-  const own = asking.telling();
-  const told = own ?? anythingTold(moment);
-  const about = `“${told.says} ${told.why}” after ${done.join(', ')} (${player.position().timeUs} µs)`;
+  const own = asking.caption();
+  const told = own ?? fallbackCaption(moment);
+  const about = `“${told.headline} ${told.why}” after ${done.join(', ')} (${player.position().timeUs} µs)`;
   expect.soft(isTrue(told, moment), about).toBe(true);
   const look = {
     theme: 'light',
@@ -59,9 +59,9 @@ function playAndCheck(question: Asked, done: readonly string[]): void {
   for (let frame = 0; player.state() !== 'paused'; frame++) {
     if (frame > MAX_FRAMES) throw new Error('playback never stops');
     frames.pass(32);
-    const { says } = asking.telling() ?? anythingTold(asking.moment());
-    if (says !== shown) expectTrue(question, done);
-    shown = says;
+    const { headline } = asking.caption() ?? fallbackCaption(asking.moment());
+    if (headline !== shown) expectTrue(question, done);
+    shown = headline;
   }
   expectTrue(question, done);
 }
@@ -84,7 +84,7 @@ it.each(CASES)(
     const question = await askedWithSeed(name, seed);
     const done: string[] = [];
     for (let step = 0; step < SUGGESTED_STEPS; step++) {
-      const { action, answers } = question.asking.telling() ?? {};
+      const { action, answers } = question.asking.caption() ?? {};
       // Repeating an action after the answer shows no new caption, and is slow.
       if (!action || (answers && done.includes(action.label))) break;
       done.push(action.label);
@@ -111,7 +111,7 @@ it.each(CASES)('says only what is so, whatever somebody does: %s, seed %i', asyn
   const roll = rng(seed);
   const done: string[] = [];
   for (let step = 0; step < STEPS; step++) {
-    const action = roll(2) === 0 ? asking.telling()?.action : undefined;
+    const action = roll(2) === 0 ? asking.caption()?.action : undefined;
     const act = anyAct(player.view(), roll);
     done.push(action?.label ?? JSON.stringify(act));
     await (action ? asking.press(action) : asking.act(act));

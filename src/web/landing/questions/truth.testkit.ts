@@ -1,7 +1,7 @@
 /**
  * What each caption claims about the run. A headline without an entry here fails the test, so a new caption needs one.
  */
-import type { Moment, Telling } from '../../../lessons/questions/question.ts';
+import type { Moment, QuestionCaption } from '../../../lessons/questions/question.ts';
 import { CLUSTER_CAPTIONS } from './truth/cluster-captions.testkit.ts';
 import {
   alive,
@@ -258,18 +258,18 @@ const WHYS: readonly Fact[] = [
   ],
 ];
 
-const checked = (facts: readonly Fact[], words: string, moment: Moment): readonly boolean[] =>
+const checked = (facts: readonly Fact[], text: string, moment: Moment): readonly boolean[] =>
   facts.flatMap(([pattern, check]) => {
-    const found = words.match(pattern);
+    const found = text.match(pattern);
     return found ? [check(moment, found)] : [];
   });
 
 /** Whether what is said of a moment is so; null where nobody knows how to find out. */
 export function isTrue(
-  { says, why }: Pick<Telling, 'says' | 'why'>,
+  { headline, why }: Pick<QuestionCaption, 'headline' | 'why'>,
   moment: Moment,
 ): boolean | null {
-  const about = checked(FACTS, says, moment);
-  if (about.length === 0 && !ASKS.some((each) => each.test(says))) return null;
-  return [...about, ...checked(WHYS, `${says} ${why}`, moment)].every(Boolean);
+  const about = checked(FACTS, headline, moment);
+  if (about.length === 0 && !ASKS.some((each) => each.test(headline))) return null;
+  return [...about, ...checked(WHYS, `${headline} ${why}`, moment)].every(Boolean);
 }

@@ -56,7 +56,7 @@ export const origins = (moment: SimpleMoment, layout: SimpleLayout): readonly Or
 /** Where a record came from. */
 export interface OriginQuestion {
   readonly lsn: Lsn;
-  readonly says: string;
+  readonly headline: string;
   /** The statement that it was written for. */
   readonly statement: string;
 }
@@ -69,9 +69,9 @@ export function askedOf(
 ): OriginQuestion {
   const statement =
     originOf(reader.back(), lsn) ?? 'The statement that wrote it is no longer in the history.';
-  if (!holder) return { lsn, says: `Redo record ${lsn} wrote this row.`, statement };
+  if (!holder) return { lsn, headline: `Redo record ${lsn} wrote this row.`, statement };
   const from = copyOriginOf(reader.back(), holder.id, lsn)?.from ?? 'writer';
   const other = group.segments.find(({ id }) => id === from)?.host ?? from;
   const by = from === 'writer' ? 'the writer' : `${other}, by gossip`;
-  return { lsn, says: `${holder.host} received redo record ${lsn} from ${by}.`, statement };
+  return { lsn, headline: `${holder.host} received redo record ${lsn} from ${by}.`, statement };
 }

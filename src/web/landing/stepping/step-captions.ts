@@ -18,7 +18,7 @@ function quorumCaption({ view, moment, standing }: Read): Caption {
   const last = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
   const later = pending > 0 ? ` The last ${last} later.` : '';
   return {
-    says: `${capitalize(spellCount(acked, 'ack'))}: the write is durable.`,
+    headline: `${capitalize(spellCount(acked, 'ack'))}: the write is durable.`,
     detail: `The volume durable LSN (VDL) advances to ${view.volume.vdl}.${later}`,
   };
 }
@@ -27,25 +27,25 @@ function writeCaption(write: WriteLifecycle, read: Read): Caption {
   switch (write.passed.length) {
     case 1:
       return {
-        says: `A client sends ${statementName(write)} to the writer.`,
+        headline: `A client sends ${statementName(write)} to the writer.`,
         detail:
           'The writer changes the page in its buffer cache and logs the change as redo records.',
       };
     case 2:
       return {
-        says: 'Only the redo records cross the network.',
+        headline: 'Only the redo records cross the network.',
         detail: 'Each has a log sequence number (LSN). The 16 KB page is never sent.',
       };
     case 3:
       return {
-        says: `${write.storedBy} writes the records to disk, then acknowledges.`,
+        headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
         detail: 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
       };
     case 4:
       return quorumCaption(read);
     default:
       return {
-        says: 'The writer confirms the commit to the client.',
+        headline: 'The writer confirms the commit to the client.',
         detail: 'Storage nodes apply the redo records to the page later, in the background.',
       };
   }
@@ -72,27 +72,27 @@ function pageCaption(page: PageReadLifecycle, { view, group }: Read): Caption {
   switch (passed.length) {
     case 1:
       return {
-        says: `${reader} needs page ${page.page}.`,
+        headline: `${reader} needs page ${page.page}.`,
         detail: `The page is not in its buffer cache, so it asks one up-to-date storage node, ${host}.`,
       };
     case 2:
       return {
-        says: `${host} finds an older version of the page.`,
+        headline: `${host} finds an older version of the page.`,
         detail: `Its log holds ${spellCount(changes ?? 0, 'newer redo record')} for this page.`,
       };
     case 3:
       return changes === 0
         ? {
-            says: `${host} already has the current page.`,
+            headline: `${host} already has the current page.`,
             detail: 'No redo records need applying.',
           }
         : {
-            says: `${host} reconstructs the page from its redo log.`,
+            headline: `${host} reconstructs the page from its redo log.`,
             detail: appliedRecords(page),
           };
     default:
       return {
-        says: `${reader} receives the page.`,
+        headline: `${reader} receives the page.`,
         detail: 'A normal read asks one storage node, not a quorum.',
       };
   }

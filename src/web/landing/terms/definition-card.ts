@@ -39,7 +39,7 @@ function footer(key: TermKey, { appUrl, opensNewTab }: TermLinks): HTMLElement {
 
 /** A term's glossary entry as a popover that has not been shown yet. */
 export function definitionCard(key: TermKey, links: TermLinks): HTMLElement {
-  const { term, says }: GlossaryEntry = GLOSSARY[key];
+  const { term, definition: says }: GlossaryEntry = GLOSSARY[key];
   const definition = element('p', undefined, element('strong', undefined, term), ' ', says);
   Object.assign(definition, { id: DEFINITION_ID, role: 'tooltip' });
   return Object.assign(element('div', styles['card'], definition, footer(key, links)), {

@@ -20,7 +20,7 @@ export interface Action {
   readonly short?: string | undefined;
   readonly keys?: string | undefined;
   /** What it does, in a sentence, where its name does not say it all. */
-  readonly says?: string | undefined;
+  readonly description?: string | undefined;
   /** Why it cannot be done now; it stays visible and says so. */
   readonly blocked?: string | undefined;
   readonly does:
@@ -34,14 +34,14 @@ export interface Action {
 /** A deed as an action; what is on already is healed by doing it again. */
 export const actionOf = (
   { id, group, keys }: Pick<Offer, 'id' | 'group' | 'keys'>,
-  { title: label, act, reason, on, short, says }: Deed,
+  { title: label, act, reason, on, short, description }: Deed,
 ): Action => ({
   id,
   group: on ? 'Heal' : group,
   label,
   short,
   keys,
-  says,
+  description,
   blocked: reason ?? undefined,
   does: { act },
 });

@@ -3,7 +3,7 @@ import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { copyCondition } from '../../../status/components/copies.ts';
 
 /** How a copy stands, and how much of it there is while it is being filled. */
-export function segmentWords(view: ClusterView, segment: SegmentView): string {
+export function segmentStatusText(view: ClusterView, segment: SegmentView): string {
   const { expert } = copyCondition(view, segment);
   return segment.percent === null ? expert : `${expert}, ${segment.percent}%`;
 }

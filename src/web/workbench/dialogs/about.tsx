@@ -15,7 +15,7 @@ const SIMPLIFIED: readonly string[] = [
   'Only a small subset of MySQL’s SQL is supported: one table per statement, with no joins.',
 ];
 
-const WORDS: readonly GlossaryEntry[] = Object.values(GLOSSARY);
+const GLOSSARY_ENTRIES: readonly GlossaryEntry[] = Object.values(GLOSSARY);
 
 /** What this is, what it leaves out, and that it is nobody’s official word. */
 export function AboutDialog() {
@@ -49,13 +49,13 @@ export function AboutDialog() {
       <section className={styles['words']}>
         <h3>Terms</h3>
         <dl>
-          {WORDS.map(({ term, acronym, says }) => (
+          {GLOSSARY_ENTRIES.map(({ term, acronym, definition }) => (
             <div key={term}>
               <dt>
                 {term}
                 {acronym ? <abbr> {acronym}</abbr> : null}
               </dt>
-              <dd>{says}</dd>
+              <dd>{definition}</dd>
             </div>
           ))}
         </dl>

@@ -90,8 +90,8 @@ interface UndoEntry {
   readonly times: number;
 }
 
-const toUndoEntries = (word: 'Undo' | 'Redo', list: readonly string[]): readonly UndoEntry[] =>
-  list.map((words, i) => ({ key: `${word} ${i}`, what: `${word}: ${words}`, times: i + 1 }));
+const toUndoEntries = (verb: 'Undo' | 'Redo', list: readonly string[]): readonly UndoEntry[] =>
+  list.map((label, i) => ({ key: `${verb} ${i}`, what: `${verb}: ${label}`, times: i + 1 }));
 
 function UndoHistory() {
   const { player, store } = usePage();

@@ -14,14 +14,14 @@ const THEMES: readonly (readonly [ThemeSetting, string])[] = [
   ['light', 'Light'],
   ['dark', 'Dark'],
 ];
-const SAYS: Readonly<Record<PaletteName, string>> = {
+const PALETTE_DESCRIPTIONS: Readonly<Record<PaletteName, string>> = {
   aurora: 'the default, colorblind-safe',
   'okabe-ito': 'common in scientific figures',
   tol: 'Paul Tol’s bright scheme',
   monochrome: 'grayscale, using only shapes and patterns',
 };
 const COLOURS = PALETTES.map(
-  (palette) => [palette, `${paletteTitles[palette]}: ${SAYS[palette]}`] as const,
+  (palette) => [palette, `${paletteTitles[palette]}: ${PALETTE_DESCRIPTIONS[palette]}`] as const,
 );
 const LABELS = [
   ['usual', 'As many as fit'],
@@ -128,7 +128,7 @@ function Choice<T extends string>({ name, options, value, onChange }: ChoiceProp
   return (
     <fieldset className={styles['choice']}>
       <legend>{name}</legend>
-      {options.map(([option, words]) => (
+      {options.map(([option, label]) => (
         <label key={option} className={styles['option']}>
           <input
             type="radio"
@@ -136,7 +136,7 @@ function Choice<T extends string>({ name, options, value, onChange }: ChoiceProp
             checked={option === value}
             onChange={() => onChange(option)}
           />
-          {words}
+          {label}
         </label>
       ))}
     </fieldset>

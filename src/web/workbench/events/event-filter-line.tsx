@@ -41,14 +41,14 @@ export function EventFilterLine() {
       <div className={styles['choices']}>
         <LevelChoice level={level} />
         <div role="group" aria-label="Filter by category">
-          {CHIPS.map(([chip, words]) => (
+          {CHIPS.map(([chip, label]) => (
             <button
               key={chip}
               type="button"
               aria-pressed={chips.includes(chip)}
               onClick={() => store.getState().toggleChip(chip)}
             >
-              {words}
+              {label}
             </button>
           ))}
         </div>
@@ -62,14 +62,14 @@ function LevelChoice({ level }: { readonly level: Level }) {
   const { store } = usePage();
   return (
     <div role="group" aria-label="Level of detail">
-      {LEVELS.map(([name, words]) => (
+      {LEVELS.map(([name, label]) => (
         <button
           key={name}
           type="button"
           aria-pressed={name === level}
           onClick={() => store.getState().setFilter({ level: name })}
         >
-          {words}
+          {label}
         </button>
       ))}
     </div>

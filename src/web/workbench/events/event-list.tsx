@@ -11,19 +11,19 @@ import styles from './events.module.css';
  */
 export function EventList() {
   // A jump in time changes every row: the picture and the clock do not wait for them.
-  const told = useDeferredValue(useSummary((summary) => summary.told));
-  const clipped = useSummary((summary) => summary.toldClipped);
+  const events = useDeferredValue(useSummary((summary) => summary.eventRows));
+  const clipped = useSummary((summary) => summary.eventRowsClipped);
   const scroller = useRef<HTMLDivElement>(null);
   const [open, setOpen] = useState<string | null>(null);
-  const now = told.findLast((event) => !event.future)?.key ?? '';
+  const now = events.findLast((event) => !event.future)?.key ?? '';
   // Who reads why something happened must not have it scrolled away.
   const { away, watch, comeBack } = useFollow(scroller, now, open !== null);
   const [reached, setReached] = useState<string | null>(null);
   // Who has walked to a row comes back to it, as long as it is there.
-  const stop = told.some(({ key }) => key === reached) ? reached : now;
+  const stop = events.some(({ key }) => key === reached) ? reached : now;
   const toggle = useCallback((key: string) => setOpen((old) => (old === key ? null : key)), []);
 
-  if (told.length === 0) return null;
+  if (events.length === 0) return null;
   return (
     <div className={styles['list']}>
       <div
@@ -44,7 +44,7 @@ export function EventList() {
               Older events are listed only if they changed the cluster.
             </li>
           ) : null}
-          {told.map((event) => (
+          {events.map((event) => (
             <EventItem
               key={event.key}
               event={event}

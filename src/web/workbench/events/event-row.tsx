@@ -1,6 +1,6 @@
 import { Copy, Link } from 'lucide-react';
 import { memo, useEffect, useRef } from 'react';
-import type { ToldEvent } from '../../../app/store/app-store.ts';
+import type { EventListRow } from '../../../app/store/app-store.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
 import { useCommand, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
@@ -8,7 +8,7 @@ import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
 import styles from './events.module.css';
 
 interface EventItemProps {
-  readonly event: ToldEvent;
+  readonly event: EventListRow;
   /** The newest event that has happened. */
   readonly current: boolean;
   readonly open: boolean;
@@ -23,7 +23,7 @@ export const EventItem = memo(function EventItem(props: EventItemProps) {
   const tabIndex = stop ? 0 : -1;
   const { player } = usePage();
   const { position, glyph, beat, sentence, key } = event;
-  const goOrTell = (): void => {
+  const seekOrToggle = (): void => {
     const { timeUs, n } = player.position();
     if (timeUs === position.timeUs && n === position.n) onToggle(key);
     else player.seek(position);
@@ -42,7 +42,7 @@ export const EventItem = memo(function EventItem(props: EventItemProps) {
           tabIndex={tabIndex}
           aria-current={current ? 'time' : undefined}
           title={`Go to ${clockText(position.timeUs)}`}
-          onClick={goOrTell}
+          onClick={seekOrToggle}
         >
           <span className={styles['time']}>{clockText(position.timeUs)}</span>
           <EventGlyph name={glyph} beat={beat} />
@@ -65,7 +65,7 @@ export const EventItem = memo(function EventItem(props: EventItemProps) {
 });
 
 /** The rest of an account, and what can be taken away from it. */
-function Why({ event }: { readonly event: ToldEvent }) {
+function Why({ event }: { readonly event: EventListRow }) {
   const { player, store } = usePage();
   const copyLink = useCommand('copy-link');
   const { key, sentence, why, rule, source, position } = event;

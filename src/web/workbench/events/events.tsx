@@ -31,7 +31,7 @@ function Offer({ id }: { readonly id: string }) {
 
 function NothingToShow() {
   const { store } = usePage();
-  const empty = useSummary((summary) => summary.told.length === 0);
+  const empty = useSummary((summary) => summary.eventRows.length === 0);
   const filtered = useApp(({ filter }) => filter.text !== '' || filter.chips.length > 0);
   if (!empty) return null;
   return filtered ? (

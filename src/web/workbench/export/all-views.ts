@@ -33,7 +33,11 @@ type Make = (picture: ExportedPicture) => Promise<Uint8Array<ArrayBuffer>>;
 export async function allViews(
   page: PageParts,
   wanted: Wanted,
-  { ending, make, tell }: { ending: string; make: Make; tell(title: string, n: number): void },
+  {
+    ending,
+    make,
+    onProgress,
+  }: { ending: string; make: Make; onProgress(title: string, n: number): void },
 ): Promise<AllViews | null> {
   const { store, links } = page;
   const { simple, tab, asTable, setSimple, setTab, setAsTable } = store.getState();
@@ -46,7 +50,7 @@ export async function allViews(
     setAsTable(false);
     for (const [i, { id, title }] of VIEWS.entries()) {
       if (store.getState().dialog !== 'share') return null;
-      tell(title, i + 1);
+      onProgress(title, i + 1);
       last = id;
       setTab(id);
       await shown(page, id, wanted.theme);

@@ -1,4 +1,4 @@
-import { EventTeller } from '../../../app/feeds/telling.ts';
+import { EventNarrator } from '../../../app/feeds/telling.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { narrate } from '../../../sim/aurora/narration/narrate.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
@@ -21,29 +21,29 @@ const COLUMNS: ExportedTable['columns'] = [
   { key: 'transactions', head: 'Transactions (number)' },
 ];
 
-type Told = Pick<RunPlayer, 'run' | 'count' | 'kept' | 'eventAt' | 'writerAt'>;
+type EventsTableSource = Pick<RunPlayer, 'run' | 'count' | 'kept' | 'eventAt' | 'writerAt'>;
 
 /** Everything told of the run up to the present moment: as far back as accounts of events are kept. */
-export function eventsTable(player: Told, link: string): ExportedTable {
+export function eventsTable(player: EventsTableSource, link: string): ExportedTable {
   const { scenario, seed } = player.run();
-  const teller = new EventTeller(narrate, player);
+  const narrator = new EventNarrator(narrate, player);
   const last = player.count();
   const first = Math.max(1, player.kept().from);
   const rows: ExportedTable['rows'][number][] = [];
   for (let count = first; count <= last; count++) {
     const event = player.eventAt(count);
     if (!event) continue;
-    for (const told of teller.rows(event)) {
-      const { lsns, groups, segments, hosts, txns } = told.refs;
+    for (const row of narrator.rows(event)) {
+      const { lsns, groups, segments, hosts, txns } = row.refs;
       rows.push([
         count,
         event.timeUs,
         event.n,
         event.envelope.to,
-        told.beat,
-        told.sentence,
-        told.why,
-        told.source,
+        row.beat,
+        row.sentence,
+        row.why,
+        row.source,
         ...[lsns.map(rangeText), groups, segments, hosts, txns].map((list) => list.join(' ')),
       ]);
     }

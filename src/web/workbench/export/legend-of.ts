@@ -30,11 +30,13 @@ function looksOf(theme: Theme): Looks {
 
 function marks(theme: Theme, glyphs?: readonly string[]): readonly LegendRow[] {
   const looks = looksOf(theme);
-  return MARKS.filter(([glyph]) => glyphs?.includes(glyph) ?? true).map(([glyph, name, says]) => {
-    const shape = glyphShape(glyph);
-    const ink = shape && looks[shape.look];
-    return { mark: shape && ink ? { d: shape.d, ...ink } : null, name, says };
-  });
+  return MARKS.filter(([glyph]) => glyphs?.includes(glyph) ?? true).map(
+    ([glyph, name, description]) => {
+      const shape = glyphShape(glyph);
+      const ink = shape && looks[shape.look];
+      return { mark: shape && ink ? { d: shape.d, ...ink } : null, name, description };
+    },
+  );
 }
 
 /** What the marks of a view mean, or `only` some of them; empty for a view that says it in its own picture. */
@@ -46,8 +48,13 @@ export function legendOf(
   if (only) return marks(theme, only);
   const own = view === 'cluster' ? marks(theme) : drawn(view);
   const note = NOTES[view];
-  return note === undefined ? own : [...own, { mark: null, name: '', says: note }];
+  return note === undefined ? own : [...own, { mark: null, name: '', description: note }];
 }
 
 const drawn = (view: ViewTab): readonly LegendRow[] =>
-  (DRAWN[view] ?? []).map(({ name, says, draw }) => ({ mark: null, draw, name, says }));
+  (DRAWN[view] ?? []).map(({ name, description, draw }) => ({
+    mark: null,
+    draw,
+    name,
+    description,
+  }));

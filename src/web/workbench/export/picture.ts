@@ -5,7 +5,7 @@ import { type Plate, plateOf } from '../../../graphics/scene/drawing/plate.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { PageParts } from '../hooks/page.ts';
 import { legendOf } from './legend-of.ts';
-import { wordsNow } from './words-now.ts';
+import { currentExportCaption } from './words-now.ts';
 
 interface Wanted {
   readonly theme: Theme;
@@ -30,15 +30,15 @@ export function pictureNow(
 ): ExportedPicture | null {
   const scene = page.showing.snapshot({ theme, room: null });
   if (!scene) return null;
-  const { tab, view, moment, title, caption, facts } = wordsNow(page);
-  const telling = {
+  const { tab, view, moment, title, caption, facts } = currentExportCaption(page);
+  const annotations = {
     title,
     caption,
     facts,
     link,
     legend: legendOf(tab, theme, page.showing.own?.marks),
   };
-  const plate: Plate = plateOf(scene, telling, { theme, transparent }, createRuler().measure);
+  const plate: Plate = plateOf(scene, annotations, { theme, transparent }, createRuler().measure);
   const description = `${caption} ${facts.join(', ')}.`;
   return {
     title: `${view} view, ${moment}`,

@@ -16,8 +16,8 @@ async function desk() {
 
 describe('the sequence diagram at hand', () => {
   it('is of the last milliseconds, and says how to have another', async () => {
-    const { says, name, text } = (await desk()).drawn();
-    expect(says).toMatch(
+    const { description, name, text } = (await desk()).drawn();
+    expect(description).toMatch(
       /^The diagram shows all messages from .*7.* to .*12.*\. To diagram a single transaction/,
     );
     expect(name).toBe('sequence');
@@ -36,7 +36,7 @@ describe('the sequence diagram at hand', () => {
     store.getState().select({ kind: 'transaction', id: '9' });
     expect(drawn()).toMatchObject({ name: 'transaction 9' });
     store.getState().follow(10);
-    expect(drawn().says).toBe('It shows transaction 10 up to this moment.');
+    expect(drawn().description).toBe('It shows transaction 10 up to this moment.');
     expect(drawn().text).toContain('committed transaction 10 at LSN 1006');
   });
 
@@ -44,19 +44,19 @@ describe('the sequence diagram at hand', () => {
     const { player, store, drawn } = await desk();
     player.seek(afterAll(LONG_US));
     player.setLoop({ fromUs: 0, toUs: LONG_US });
-    expect(drawn().says).toMatch(
+    expect(drawn().description).toMatch(
       /^The diagram shows all messages from 0\.000 ms to [1-5]\.\d+ s\./,
     );
     store.getState().follow(10);
-    const { says, text } = drawn();
-    expect(says).toMatch(/^It shows transaction 10 up to [1-5]\.\d+ s\.$/);
+    const { description, text } = drawn();
+    expect(description).toMatch(/^It shows transaction 10 up to [1-5]\.\d+ s\.$/);
     expect(text).toContain('committed transaction 10 at LSN 1006');
   });
 
   it('says when nothing is kept of it', async () => {
     const { store, drawn } = await desk();
     store.getState().follow(999_999);
-    expect(drawn().says).toMatch(
+    expect(drawn().description).toMatch(
       /^Transaction 999999 has no writes .*\. The diagram shows all messages from /,
     );
   });

@@ -21,7 +21,7 @@ const BEFORE_EVENTS = 5_000;
 /** A sequence diagram as it can be taken along. */
 export interface SequenceNow {
   /** What it is of, in a sentence. */
-  readonly says: string;
+  readonly description: string;
   /** What its file is called after. */
   readonly name: string;
   readonly text: string;
@@ -46,8 +46,8 @@ export function sequenceNow({ player, store, link }: SequenceSources): SequenceN
   const own = txn === null ? null : draw({ kind: 'transaction', txn }, ofTxn);
   if (own?.ok) {
     const until = ofTxn.cutUs === null ? 'this moment' : clockText(ofTxn.cutUs);
-    const says = `It shows transaction ${txn} up to ${until}.`;
-    return { says, name: `transaction ${txn}`, text: own.value };
+    const description = `It shows transaction ${txn} up to ${until}.`;
+    return { description, name: `transaction ${txn}`, text: own.value };
   }
   const nowUs = player.position().timeUs;
   const loop = player.loop();
@@ -56,9 +56,9 @@ export function sequenceNow({ player, store, link }: SequenceSources): SequenceN
   const read = readFrom(player, firstFrom(player, { timeUs: fromUs, n: 0 }));
   const toUs = Math.min(endUs, read.cutUs ?? endUs);
   const stretch = draw({ kind: 'range', fromUs, toUs }, read);
-  const says = `The diagram shows all messages from ${clockText(fromUs)} to ${clockText(toUs)}.`;
+  const description = `The diagram shows all messages from ${clockText(fromUs)} to ${clockText(toUs)}.`;
   return {
-    says: own === null ? `${says} ${HOW}` : `${own.problem} ${says}`,
+    description: own === null ? `${description} ${HOW}` : `${own.problem} ${description}`,
     name: 'sequence',
     text: stretch.ok ? stretch.value : '',
   };

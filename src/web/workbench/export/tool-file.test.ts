@@ -14,20 +14,24 @@ const desk = async (ms: number) => {
 describe('a file for another tool', () => {
   it('has what happened up to this moment', async () => {
     const file = toolFile(await desk(12), LINK, 'shiviz');
-    expect(file?.says).toMatch(/^Saved for ShiViz: all events from 0\.000 ms to 1[01]\.\d+ ms\.$/);
+    expect(file?.description).toMatch(
+      /^Saved for ShiViz: all events from 0\.000 ms to 1[01]\.\d+ ms\.$/,
+    );
     expect(file?.content).toContain(`# ${LINK}\n`);
   });
 
   it('has the newest where not everything fits', async () => {
-    const { says = '', content = '' } = toolFile(await desk(400), LINK, 'shiviz') ?? {};
-    expect(says).toMatch(/from [1-9]\d+\.\d+ ms to 39\d\.\d+ ms\.$/);
+    const { description = '', content = '' } = toolFile(await desk(400), LINK, 'shiviz') ?? {};
+    expect(description).toMatch(/from [1-9]\d+\.\d+ ms to 39\d\.\d+ ms\.$/);
     expect(String(content).trimEnd().split('\n')).toHaveLength(2_004);
   });
 
   it('has the loop where there is one', async () => {
     const player = await desk(12);
     player.setLoop({ fromUs: millis(2), toUs: millis(4) });
-    expect(toolFile(player, LINK, 'perfetto')?.says).toMatch(/from 3\.\d+ ms to 3\.\d+ ms\.$/);
+    expect(toolFile(player, LINK, 'perfetto')?.description).toMatch(
+      /from 3\.\d+ ms to 3\.\d+ ms\.$/,
+    );
   });
 
   it('reads no more of a long loop than is at hand', async () => {
@@ -35,7 +39,7 @@ describe('a file for another tool', () => {
     player.setLoop({ fromUs: 0, toUs: millis(2_000) });
     vi.spyOn(player, 'kept').mockReturnValue({ from: player.count() - 100, to: player.count() });
     const [all, one] = [vi.spyOn(player, 'events'), vi.spyOn(player, 'eventAt')];
-    expect(toolFile(player, LINK, 'shiviz')?.says).toMatch(/to (1\.99\d|2\.000) s\.$/);
+    expect(toolFile(player, LINK, 'shiviz')?.description).toMatch(/to (1\.99\d|2\.000) s\.$/);
     const read = all.mock.results.flatMap(({ value }) => value).length + one.mock.calls.length;
     expect(read).toBeLessThan(player.count() / 2);
   });
@@ -43,7 +47,9 @@ describe('a file for another tool', () => {
   it('is there however far somebody has gone back in a long run', async () => {
     const player = await desk(12);
     vi.spyOn(player, 'kept').mockReturnValue({ from: 1_000_000, to: 1_032_000 });
-    expect(toolFile(player, LINK, 'shiviz')?.says).toMatch(/from 0\.000 ms to 1[01]\.\d+ ms\.$/);
+    expect(toolFile(player, LINK, 'shiviz')?.description).toMatch(
+      /from 0\.000 ms to 1[01]\.\d+ ms\.$/,
+    );
   });
 
   it('is none where nothing happens', async () => {

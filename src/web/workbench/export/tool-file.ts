@@ -16,7 +16,7 @@ interface ToolFile {
   readonly ending: string;
   readonly content: Uint8Array<ArrayBuffer> | string;
   /** What is in it, in a sentence. */
-  readonly says: string;
+  readonly description: string;
 }
 
 /**
@@ -33,8 +33,8 @@ export function toolFile(player: Shown, link: string, id: ToolId): ToolFile | nu
   const [from, to] = [events[0], events.at(-1)];
   if (from === undefined || to === undefined) return null;
   const [begins, ends] = [from, to].map(({ event }) => clockText(event.timeUs));
-  const says = `Saved for ${name}: all events from ${begins} to ${ends}.`;
-  return { ending, content: write(events, run, link), says };
+  const description = `Saved for ${name}: all events from ${begins} to ${ends}.`;
+  return { ending, content: write(events, run, link), description };
 }
 
 function shown(player: Shown, maxEvents: number): readonly AuroraEvent[] {

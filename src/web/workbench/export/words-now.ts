@@ -3,7 +3,7 @@ import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { PageParts } from '../hooks/page.ts';
 
-interface WordsNow {
+interface ExportCaption {
   readonly tab: ViewTab;
   /** What the view is called. */
   readonly view: string;
@@ -16,14 +16,14 @@ interface WordsNow {
 }
 
 /** What goes with the present moment wherever it is taken to: into a picture, onto paper. */
-export function wordsNow({
+export function currentExportCaption({
   player,
   store,
   showing,
-}: Pick<PageParts, 'player' | 'store' | 'showing'>): WordsNow {
+}: Pick<PageParts, 'player' | 'store' | 'showing'>): ExportCaption {
   const state = store.getState();
   const tab = state.simple ? 'cluster' : state.tab;
-  const { title: view = '', says = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
+  const { title: view = '', description = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
   const { scenario, seed, interventions } = player.run();
   const moment = clockText(player.position().timeUs);
   const verdict = showing.verdict?.();
@@ -32,7 +32,7 @@ export function wordsNow({
     tab,
     view,
     moment,
-    caption: verdict?.says ?? showing.own?.caption() ?? says,
+    caption: verdict?.summary ?? showing.own?.caption() ?? description,
     title: `${scenario.title}: ${view}`,
     facts: verdict
       ? [verdict.note, named]

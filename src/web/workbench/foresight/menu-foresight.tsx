@@ -27,13 +27,13 @@ export function MenuForesight({ first, all }: MenuForesightProps) {
   }, [key, isFree, foresight]);
   useEffect(() => () => foresight.forget(FIRST), [foresight]);
   if (!act) return null;
-  const told = foreseen && answerPlace(foreseen.asker) === 'menu' ? foreseen : null;
-  const said = JSON.stringify(told?.act);
-  const what = all.find((action) => JSON.stringify(foreseeable(action)) === said) ?? first;
+  const menuPreview = foreseen && answerPlace(foreseen.asker) === 'menu' ? foreseen : null;
+  const previewedKey = JSON.stringify(menuPreview?.act);
+  const what = all.find((action) => JSON.stringify(foreseeable(action)) === previewedKey) ?? first;
   return (
-    <div className={styles['footer']} id={told ? FORESEEN_ID : undefined}>
-      <span className={styles['what']}>{what?.says ?? what?.label}</span>
-      <Foretold answer={told?.answer ?? null} />
+    <div className={styles['footer']} id={menuPreview ? FORESEEN_ID : undefined}>
+      <span className={styles['what']}>{what?.description ?? what?.label}</span>
+      <Foretold answer={menuPreview?.answer ?? null} />
     </div>
   );
 }

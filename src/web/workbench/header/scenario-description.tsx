@@ -9,7 +9,7 @@ import styles from './scenario-description.module.css';
 
 /** The description of the scenario that was just opened. The picture shrinks to make room, so nothing is covered. */
 export function ScenarioDescription() {
-  const { store, say } = usePage();
+  const { store, announce } = usePage();
   const scenario = useApp((state) => state.described);
   const simple = useApp((state) => state.simple);
   const strip = useRef<HTMLElement>(null);
@@ -21,8 +21,8 @@ export function ScenarioDescription() {
     return () => void style.removeProperty('--description-height');
   }, [height]);
   useEffect(() => {
-    if (scenario) say(`${scenario.title}. ${scenario.says}`);
-  }, [scenario, say]);
+    if (scenario) announce(`${scenario.title}. ${scenario.says}`);
+  }, [scenario, announce]);
   if (!scenario) return null;
   const close = (): void => {
     keepFocusInRegion();

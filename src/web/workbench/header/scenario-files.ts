@@ -1,6 +1,6 @@
 import type { AppParts } from '../../../app/app.ts';
 import { describeOpened } from '../../../app/browser/description.ts';
-import { tellAdjusted } from '../../../app/url/link.ts';
+import { notifyAdjustedSettings } from '../../../app/url/link.ts';
 import { parseFile, printFile } from '../../../scenario/files/file.ts';
 import { fileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
 import { engineNotice } from '../../../scenario/links/link.ts';
@@ -39,7 +39,7 @@ export async function openGiven(page: Around, file: File): Promise<void> {
     store.getState().setTab('lab');
   }
   toast(`Opened ${file.name}`);
-  tellAdjusted(store, [...adjusted, ...opened.value.adjusted]);
+  notifyAdjustedSettings(store, [...adjusted, ...opened.value.adjusted]);
   const notice = engineNotice(madeWith);
   if (notice !== null) toast(notice, { tone: 'problem' });
 }
@@ -57,7 +57,7 @@ async function openTables(
   }
   const { importTables } = await import('../sql-console/import-tables.ts');
   await importTables(page, file.name, read.text);
-  tellAdjusted(page.store, read.adjusted);
+  notifyAdjustedSettings(page.store, read.adjusted);
 }
 
 /** Hands the run over as a download. */

@@ -40,7 +40,7 @@ export interface OfferedRows {
 
 /** What the laboratory was asked and has found out, to stand below its picture. */
 export interface LabFinding {
-  readonly says: string;
+  readonly summary: string;
   readonly note: string;
 }
 

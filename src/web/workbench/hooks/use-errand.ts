@@ -23,14 +23,14 @@ class Inquiry<T> {
   }
 
   /** Goes on until the slice is used up. True when there is nothing newer to find out. */
-  goOn(slice: TimeSlice, tell: (found: T) => void): boolean {
+  goOn(slice: TimeSlice, onResult: (found: T) => void): boolean {
     const task = this.#underWay();
     slice.begin();
     let step = task.next();
     while (!step.done && !slice.late()) step = task.next();
     if (!step.done) return false;
     this.#task = null;
-    tell(step.value);
+    onResult(step.value);
     // While time runs, the next summary asks again.
     return this.#count === this.#player.count() || this.#player.state() === 'playing';
   }
@@ -59,7 +59,7 @@ export function useTimeSlicedTask<T>(knowing: Knowing<T>): T | null {
     const slice = new TimeSlice(() => frames.now());
     let cancel = (): void => {};
     const goOn = (): void => {
-      if (!inquiry.goOn(slice, (told) => setFound(() => told))) cancel = frames.after(0, goOn);
+      if (!inquiry.goOn(slice, (value) => setFound(() => value))) cancel = frames.after(0, goOn);
     };
     goOn();
     return () => cancel();

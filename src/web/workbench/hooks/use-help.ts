@@ -12,5 +12,5 @@ export function useHelp(): ViewAction | null {
     // The button goes with the wait that it ends.
     document.getElementById('telling')?.focus();
   };
-  return { words: action.words, run };
+  return { label: action.label, run };
 }

@@ -20,12 +20,12 @@ export function ActionButton({ action, kind = 'plain' }: ActionButtonProps) {
   const perform = usePerform();
   const act = foreseeable(action);
   const asking = useForesight(act);
-  const { blocked, says, label, short = label, keys } = action;
+  const { blocked, description, label, short = label, keys } = action;
   return (
     <Button
       kind={kind}
       keys={keys}
-      title={act ? undefined : (blocked ?? says ?? label)}
+      title={act ? undefined : (blocked ?? description ?? label)}
       // Read out alone it says to whom it is done, too.
       aria-label={label.startsWith(short) ? label : undefined}
       aria-disabled={blocked !== undefined}

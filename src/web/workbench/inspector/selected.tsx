@@ -105,7 +105,7 @@ function About({ view, selection, facts }: AboutProps) {
       {copy ? <CopyRuler {...{ view, copy, isOneOfMany }} /> : null}
       <Acts view={view} selection={selection} />
       <div className={styles['told']}>
-        <Told {...{ view, selection, facts }} />
+        <EntityExplanation {...{ view, selection, facts }} />
       </div>
       {selection.kind === 'page' ? <PageSchema page={Number(selection.id)} /> : null}
       <Figures facts={[...disk, ...atAGlance(view, selection)]} />
@@ -114,16 +114,16 @@ function About({ view, selection, facts }: AboutProps) {
 }
 
 /** What takes more than a figure. */
-function Told({ view, selection: { kind, id }, facts }: AboutProps) {
+function EntityExplanation({ view, selection: { kind, id }, facts }: AboutProps) {
   const group = view.groups[Number(id)];
   if (kind === 'group' && group) return <QuorumMeter view={view} group={group} />;
   if (kind === 'transaction') return <TransactionWay txn={Number(id)} />;
   if (kind === 'record') return <RecordWay lsn={Number(id)} />;
   return (
     <>
-      {facts.says === '' ? null : (
+      {facts.description === '' ? null : (
         <p className={styles['says']}>
-          <TermText text={facts.says} after={facts.kind ?? ''} />
+          <TermText text={facts.description} after={facts.kind ?? ''} />
         </p>
       )}
       {id === 'S3' && view.store ? <RestoreForm store={view.store} /> : null}

@@ -6,10 +6,10 @@ import styles from './copy-details.module.css';
 /** Takes a report along; where the browser does not allow that, the text is there, selected. */
 export function CopyDetails({
   text,
-  words = 'Copy details',
+  label = 'Copy details',
 }: {
   readonly text: string;
-  readonly words?: string;
+  readonly label?: string;
 }) {
   const [copied, setCopied] = useState<'no' | 'yes' | 'refused'>('no');
   const field = useRef<HTMLTextAreaElement>(null);
@@ -25,7 +25,7 @@ export function CopyDetails({
   return (
     <>
       <Button icon={copied === 'yes' ? Check : Copy} onClick={() => void copy()}>
-        {copied === 'yes' ? 'Copied' : words}
+        {copied === 'yes' ? 'Copied' : label}
       </Button>
       {copied === 'refused' ? (
         <label className={styles['text']}>

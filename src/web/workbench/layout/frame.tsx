@@ -10,7 +10,7 @@ interface PageFrameProps {
   readonly description: ReactNode;
   readonly stage: ReactNode;
   /** The sentence below the picture. */
-  readonly telling: ReactNode;
+  readonly caption: ReactNode;
   readonly panels: ReactNode;
   readonly playback: ReactNode;
 }
@@ -20,7 +20,7 @@ export function PageFrame({
   header,
   description,
   stage,
-  telling,
+  caption,
   panels,
   playback,
 }: PageFrameProps) {
@@ -42,7 +42,7 @@ export function PageFrame({
         <RegionBoundary name="Main view">{stage}</RegionBoundary>
       </main>
       <section className={styles['telling']} aria-label="Caption" id="telling" tabIndex={-1}>
-        <RegionBoundary name="Caption">{telling}</RegionBoundary>
+        <RegionBoundary name="Caption">{caption}</RegionBoundary>
       </section>
       {panels}
       <section className={styles['playback']} aria-label="Playback" id="playback" tabIndex={-1}>

@@ -18,17 +18,17 @@ const Story = loadedLater(async () => (await import('../story/story.tsx')).Story
 
 interface Panel {
   readonly id: PanelName;
-  readonly words: string;
+  readonly label: string;
   /** What it is called where its tab is out of sight. */
   readonly name: string;
   readonly Body: ComponentType;
 }
 
 const PANELS: readonly Panel[] = [
-  { id: 'inspect', words: 'Inspect', name: 'Inspector', Body: Inspector },
-  { id: 'sql', words: 'SQL', name: 'Console', Body: SqlConsole },
-  { id: 'events', words: 'Events', name: 'Events', Body: EventsPanel },
-  { id: 'story', words: 'Story', name: 'Story', Body: Story },
+  { id: 'inspect', label: 'Inspect', name: 'Inspector', Body: Inspector },
+  { id: 'sql', label: 'SQL', name: 'Console', Body: SqlConsole },
+  { id: 'events', label: 'Events', name: 'Events', Body: EventsPanel },
+  { id: 'story', label: 'Story', name: 'Story', Body: Story },
 ];
 
 /** One panel beside the picture, and the names of all: what is it, what does it say, what happened, what does it mean. */
@@ -47,7 +47,7 @@ export function Panels() {
       data-phone={isPhone || undefined}
     >
       <TabList label="Panels">
-        {PANELS.map(({ id, words }) => (
+        {PANELS.map(({ id, label }) => (
           <Tab
             key={id}
             id={id}
@@ -57,7 +57,7 @@ export function Panels() {
             // On a phone the picture comes back by the same press.
             onSelect={() => openPanel(isPhone && id === open ? null : id)}
           >
-            {words}
+            {label}
           </Tab>
         ))}
       </TabList>

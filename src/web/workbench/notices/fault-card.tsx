@@ -22,7 +22,7 @@ export function FaultCard({ fault }: FaultCardProps) {
     <>
       <p>{fault.sentence}</p>
       <div className={styles['actions']}>
-        <CopyDetails words="Copy report" text={report} />
+        <CopyDetails label="Copy report" text={report} />
         <Button icon={StepBack} onClick={() => player.step('event', -1)}>
           Step back
         </Button>

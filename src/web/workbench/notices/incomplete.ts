@@ -1,5 +1,5 @@
 /** The connection broke between the first picture and the page around it. */
-export function sayIncomplete(root: HTMLElement): void {
+export function showLoadFailure(root: HTMLElement): void {
   const sentence = document.createElement('p');
   sentence.className = 'incomplete';
   sentence.setAttribute('role', 'alert');

@@ -14,14 +14,14 @@ const FaultCard = loadedLater(async () => (await import('./fault-card.tsx')).Fau
 /** The two places screen readers listen to; both are there, empty, from the start. */
 export function LiveRegions() {
   const { listen } = usePage();
-  const [said, setSaid] = useState('');
+  const [announcement, setAnnouncement] = useState('');
   const fault = useSummary((summary) => summary.fault);
   useEffect(() => {
     let timer = 0;
     const stop = listen((sentence) => {
       clearTimeout(timer);
-      setSaid('');
-      timer = window.setTimeout(() => setSaid(sentence), CLEAR_MS);
+      setAnnouncement('');
+      timer = window.setTimeout(() => setAnnouncement(sentence), CLEAR_MS);
     });
     return () => {
       clearTimeout(timer);
@@ -31,7 +31,7 @@ export function LiveRegions() {
   return (
     <>
       <p role="status" aria-label="Simulation" className="visually-hidden">
-        {said}
+        {announcement}
       </p>
       <div role="alert" className={fault ? styles['fault'] : 'visually-hidden'}>
         {fault ? <FaultCard fault={fault} /> : null}

@@ -75,7 +75,7 @@ interface ActionButtonProps {
 }
 
 function ActionButton({ action, after }: ActionButtonProps) {
-  const [id, words] = ACTIONS[action];
+  const [id, label] = ACTIONS[action];
   const command = useCommand(id);
   return (
     <Button
@@ -84,7 +84,7 @@ function ActionButton({ action, after }: ActionButtonProps) {
         after();
       }}
     >
-      {words}
+      {label}
     </Button>
   );
 }

@@ -10,7 +10,7 @@ const OlderEngine = loadedLater(async () => (await import('./older-engine.tsx'))
 /** What was just done, for six seconds, with the way back. */
 export function Toasts() {
   const toasts = useApp((state) => state.toasts);
-  const told = useDoneBelow();
+  const inlineToast = useDoneBelow();
   const newer = useApp((state) => state.newer);
   const olderEngine = useSummary((summary) => summary.checker.olderEngineNotice);
   const simple = useApp((state) => state.simple);
@@ -22,7 +22,9 @@ export function Toasts() {
       aria-label="Notices"
     >
       {olderEngine ? <OlderEngine notice={olderEngine} /> : null}
-      {toasts.map((toast) => (toast === told ? null : <Toast key={toast.id} toast={toast} />))}
+      {toasts.map((toast) =>
+        toast === inlineToast ? null : <Toast key={toast.id} toast={toast} />,
+      )}
       {newer ? <Newer /> : null}
     </div>
   );

@@ -2,13 +2,13 @@ import type { AppStore } from '../../../app/store/app-store.ts';
 
 /** Keeps the store told of whether there is a network. Returns what ends that. */
 export function watchConnection(store: AppStore): () => void {
-  const tell = (): void => store.getState().setOnline(navigator.onLine);
-  tell();
-  addEventListener('online', tell);
-  addEventListener('offline', tell);
+  const update = (): void => store.getState().setOnline(navigator.onLine);
+  update();
+  addEventListener('online', update);
+  addEventListener('offline', update);
   return () => {
-    removeEventListener('online', tell);
-    removeEventListener('offline', tell);
+    removeEventListener('online', update);
+    removeEventListener('offline', update);
   };
 }
 
@@ -18,17 +18,17 @@ export async function keepOffline(store: AppStore): Promise<void> {
   const { serviceWorker } = navigator;
   try {
     const registration = await serviceWorker.register('./sw.js');
-    const tell = async (): Promise<void> => {
+    const checkForUpdate = async (): Promise<void> => {
       const { waiting } = registration;
       if (!waiting || !serviceWorker.controller) return;
       // Where there is a network the page itself is always the newest, whatever is kept.
       if ((await versionOf(waiting)) !== versionOnScreen()) store.getState().setNewer(true);
     };
     const watch = (): void =>
-      registration.installing?.addEventListener('statechange', () => void tell());
+      registration.installing?.addEventListener('statechange', () => void checkForUpdate());
     watch();
     registration.addEventListener('updatefound', watch);
-    await tell();
+    await checkForUpdate();
   } catch {
     // A browser that keeps nothing still shows the page.
   }

@@ -109,7 +109,7 @@ function Speed() {
   const rateUs = useSummary((summary) => summary.rateUs);
   const slowBy = useSummary((summary) => summary.slowBy);
   const skipped = useSummary((summary) => summary.skipped);
-  const words = paceText(rateUs);
+  const label = paceText(rateUs);
   const isNarrow = useArrangement() === 'narrow';
   const isSlow = slowBy >= 1.5;
   return (
@@ -119,12 +119,12 @@ function Speed() {
         <button
           type="button"
           className={styles['speed']}
-          aria-label={`Speed: ${words}`}
+          aria-label={`Speed: ${label}`}
           aria-haspopup="menu"
           data-slow={isSlow || undefined}
         >
           <span>
-            {isNarrow ? `${rateText(rateUs)}/s` : words}
+            {isNarrow ? `${rateText(rateUs)}/s` : label}
             {skipped ? (
               <small>» skipped {durationText(skipped.toUs - skipped.fromUs)}</small>
             ) : isSlow ? (

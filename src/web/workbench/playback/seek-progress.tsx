@@ -1,5 +1,10 @@
 import { useEffect } from 'react';
-import { SAID_AFTER_MS, STOP_WAY, waySaid, wayWords } from '../../../app/reading/way-words.ts';
+import {
+  SEEK_ANNOUNCE_DELAY_MS,
+  STOP_WAY,
+  seekAnnouncement,
+  seekProgressText,
+} from '../../../app/reading/way-words.ts';
 import { usePage, useSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { keepFocusInRegion } from '../layout/regions.ts';
@@ -7,14 +12,14 @@ import styles from './seek-progress.module.css';
 
 /** A long way through a run: how far it has come, and a way to end it where it is. */
 export function SeekProgress() {
-  const { player, say } = usePage();
+  const { player, announce } = usePage();
   const seeking = useSummary((summary) => summary.seeking);
-  const words = seeking && wayWords(seeking);
+  const label = seeking && seekProgressText(seeking);
   useEffect(() => {
-    if (words === null) return;
-    const timer = setTimeout(() => say(waySaid(words)), SAID_AFTER_MS);
+    if (label === null) return;
+    const timer = setTimeout(() => announce(seekAnnouncement(label)), SEEK_ANNOUNCE_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [words, say]);
+  }, [label, announce]);
   if (!seeking) return null;
   const { toUs, part } = seeking;
   const stop = (): void => {
@@ -24,7 +29,7 @@ export function SeekProgress() {
   return (
     <div className={styles['seeking']}>
       <label>
-        <span>{words}</span>
+        <span>{label}</span>
         <progress value={toUs === null ? undefined : part} />
       </label>
       {toUs === null ? null : <span className={styles['part']}>{Math.floor(100 * part)}%</span>}

@@ -11,7 +11,7 @@ import { loadedLater } from '../kit/later.tsx';
 import { type Ghost, paintTrack, type TrackPicture } from './paint-track.ts';
 import styles from './timeline.module.css';
 import { beatScale, linearScale, type TimeScale, trackEnd } from './timeline-scale.ts';
-import { availabilityAt, bandWords, stretchWords } from './track-words.ts';
+import { availabilityAt, describeAvailability, describeIncidentsAt } from './track-words.ts';
 
 const LoopHandles = loadedLater(async () => (await import('./loop-handles.tsx')).LoopHandles);
 
@@ -105,8 +105,9 @@ function useScale(track: Track | null, edgeUs: Micros, ghosts: readonly Ghost[])
 function useValueText(track: Track | null, shownUs: number): string {
   const sentence = useSummary((summary) => summary.sentence);
   const level = track && availabilityAt(track, shownUs);
-  const bands = level && (level.writes !== 'yes' || level.reads !== 'yes') ? bandWords(level) : '';
-  return [spokenClock(shownUs), sentence, bands].filter((words) => words !== '').join(', ');
+  const bands =
+    level && (level.writes !== 'yes' || level.reads !== 'yes') ? describeAvailability(level) : '';
+  return [spokenClock(shownUs), sentence, bands].filter((part) => part !== '').join(', ');
 }
 
 interface TipProps {
@@ -118,16 +119,16 @@ interface TipProps {
 
 /** The time pointed at, the last thing told up to then as far as it is at hand, and what the lanes mean there. */
 function Tip({ us, edgeUs, track, ghosts }: TipProps) {
-  const told = useSummary((summary) => summary.told);
+  const recentEvents = useSummary((summary) => summary.eventRows);
   if (us > edgeUs) return <GhostTip us={us} ghosts={ghosts} />;
-  const last = told.findLast(({ position }) => position.timeUs <= us);
+  const last = recentEvents.findLast(({ position }) => position.timeUs <= us);
   const level = track && availabilityAt(track, us);
   return (
     <>
       <span className={styles['when']}>{clockText(us)}</span>
       {last ? <span className={styles['what']}>{last.sentence}</span> : null}
-      {track ? <Line words={level ? bandWords(level) || ALL_WELL : UNREAD} /> : null}
-      {track ? <Line words={stretchWords(track, us)} /> : null}
+      {track ? <Line text={level ? describeAvailability(level) || ALL_WELL : UNREAD} /> : null}
+      {track ? <Line text={describeIncidentsAt(track, us)} /> : null}
     </>
   );
 }
@@ -142,13 +143,13 @@ function GhostTip({ us, ghosts }: Pick<TipProps, 'us' | 'ghosts'>) {
   return (
     <>
       <span className={styles['when']}>{clockText(us)}</span>
-      <Line words={`Other branch: ${ghost.title}`} />
+      <Line text={`Other branch: ${ghost.title}`} />
     </>
   );
 }
 
-const Line = ({ words }: { readonly words: string }) =>
-  words === '' ? null : <span className={styles['what']}>{words}</span>;
+const Line = ({ text }: { readonly text: string }) =>
+  text === '' ? null : <span className={styles['what']}>{text}</span>;
 
 interface PaintProps {
   readonly of: React.RefObject<HTMLElement | null>;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Availability } from '../../../analysis/history/track/standing.ts';
-import { bandWords } from './track-words.ts';
+import { describeAvailability } from './track-words.ts';
 
 const well: Availability = { writes: 'yes', reads: 'yes', worst: null, why: null };
 const short = (healthy: number) => ({ group: 0, healthy, copies: 6 });
@@ -15,7 +15,7 @@ it('bands say what waits and what for', () => {
     { ...well, writes: 'lost', worst: short(2) } as const,
     { ...well, writes: 'waits', reads: 'waits', why: 'no writer' } as const,
     { ...well, writes: 'lost', reads: 'lost', worst: short(0) } as const,
-  ].map(bandWords);
+  ].map(describeAvailability);
   expect(words).toEqual([
     '',
     'writes continue: PG 0 has 5 of 6 segments',

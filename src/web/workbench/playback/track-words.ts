@@ -8,7 +8,7 @@ import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
 import { isInstance, zoneOfHost, zoneOfInstance } from '../../../sim/aurora/volume/topology.ts';
 
 /** What the bands mean, in as few words as it takes; empty while all is well and all copies are there. */
-export function bandWords({ writes, reads, worst, why }: Availability): string {
+export function describeAvailability({ writes, reads, worst, why }: Availability): string {
   const copies = worst && `PG ${worst.group} has ${worst.healthy} of ${worst.copies} segments`;
   if (reads === 'lost') return `reads and writes unavailable: ${copies ?? 'no segment responds'}`;
   if (writes === 'lost') return `writes unavailable, data at risk: ${copies ?? 'too few segments'}`;
@@ -48,7 +48,7 @@ const covers = (us: number, { fromUs, toUs }: Stretch): boolean =>
 const MAX_NAMED_HOSTS = 3;
 
 /** What was down or under way at a moment: a zone rather than its machines. */
-export function stretchWords(track: Track, us: number): string {
+export function describeIncidentsAt(track: Track, us: number): string {
   const there = track.stretches.filter((stretch) => covers(us, stretch));
   const zones = there.filter(({ kind }) => kind === 'zone').map(({ id }) => id);
   const machines = there.filter(
@@ -96,8 +96,10 @@ function levelChanges({ availability }: Track): readonly TrackMoment[] {
     const before = availability[i - 1];
     const { fromUs, writes, reads } = change;
     if (!before || (before.writes === writes && before.reads === reads)) return [];
-    const words =
-      writes === 'yes' && reads === 'yes' ? 'reads and writes resume' : bandWords(change);
-    return [{ key: `level ${fromUs}`, atUs: fromUs, text: words }];
+    const text =
+      writes === 'yes' && reads === 'yes'
+        ? 'reads and writes resume'
+        : describeAvailability(change);
+    return [{ key: `level ${fromUs}`, atUs: fromUs, text }];
   });
 }

@@ -1,12 +1,12 @@
-import { EventTeller } from '../../../app/feeds/telling.ts';
-import type { ToldEvent } from '../../../app/store/app-store.ts';
+import { EventNarrator } from '../../../app/feeds/telling.ts';
+import type { EventListRow } from '../../../app/store/app-store.ts';
 import { paintSvg } from '../../../graphics/render/svg-painter.ts';
 import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
 import { themeOf } from '../../../graphics/scene/theme/palettes.ts';
 import { narrate } from '../../../sim/aurora/narration/narrate.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { legendOf } from '../export/legend-of.ts';
-import { wordsNow } from '../export/words-now.ts';
+import { currentExportCaption } from '../export/words-now.ts';
 import type { PageParts } from '../hooks/page.ts';
 
 /** The width of an A4 page within its margins in CSS pixels: letters of 12 are 9 points. */
@@ -30,14 +30,14 @@ export interface PrintedSheet {
   /** Groups that are not among them. */
   readonly otherGroups: number;
   /** Oldest first. */
-  readonly beats: readonly ToldEvent[];
+  readonly beats: readonly EventListRow[];
   readonly legend: readonly LegendRow[];
 }
 
 /** Takes down the present moment, drawn in light for the width of a page. */
 export function printedNow(page: PageParts): PrintedSheet {
   const { player, store, links, showing } = page;
-  const { tab, title, caption, facts } = wordsNow(page);
+  const { tab, title, caption, facts } = currentExportCaption(page);
   const theme = themeOf('light', store.getState().settings.palette);
   const scene = showing.snapshot({ theme, room: ROOM });
   const view = player.view();
@@ -59,15 +59,15 @@ export function printedNow(page: PageParts): PrintedSheet {
 }
 
 /** The last beats up to the present moment. */
-function beatsBefore({ player }: PageParts): readonly ToldEvent[] {
-  const teller = new EventTeller(narrate, player);
-  const found: ToldEvent[] = [];
+function beatsBefore({ player }: PageParts): readonly EventListRow[] {
+  const narrator = new EventNarrator(narrate, player);
+  const found: EventListRow[] = [];
   const last = player.count();
   const oldest = Math.max(1, player.kept().from, last - SEARCHED_EVENTS);
   for (let count = last; count >= oldest && found.length < MAX_KEY_EVENTS; count--) {
     const event = player.eventAt(count);
     if (!event) continue;
-    const beats = teller.rows(event).filter(({ beat, minor }) => beat !== null && !minor);
+    const beats = narrator.rows(event).filter(({ beat, minor }) => beat !== null && !minor);
     found.push(...beats.toReversed());
   }
   return found.slice(0, MAX_KEY_EVENTS).reverse();

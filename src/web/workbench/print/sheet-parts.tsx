@@ -7,7 +7,7 @@ import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
 import { groupStatus } from '../../../status/components/groups.ts';
 import { formatCount } from '../../../text/format.ts';
-import { segmentWords } from '../actions/segments.ts';
+import { segmentStatusText } from '../actions/segments.ts';
 import { lsnText } from '../kit/format.ts';
 import styles from './print-sheet.module.css';
 import type { PrintedSheet } from './printed.ts';
@@ -107,7 +107,7 @@ function Quorums({ view, groups, otherGroups: others }: QuorumsProps) {
 
 function copyText(view: ClusterView, { segments }: GroupView, slot: string): string {
   const copy = segments.find((segment) => segment.slot === slot);
-  return copy ? `${copy.host} ${segmentWords(view, copy)}, SCL ${lsnText(copy.scl)}` : 'none';
+  return copy ? `${copy.host} ${segmentStatusText(view, copy)}, SCL ${lsnText(copy.scl)}` : 'none';
 }
 
 function Legend({ rows }: { readonly rows: readonly LegendRow[] }) {
@@ -116,10 +116,10 @@ function Legend({ rows }: { readonly rows: readonly LegendRow[] }) {
       <h2>Legend</h2>
       <ul className={styles['legend']}>
         {rows.map((row, index) => (
-          <li key={row.says}>
+          <li key={row.description}>
             <Mark row={row} index={index} />
             <span>
-              <b>{row.name}</b> {row.says}
+              <b>{row.name}</b> {row.description}
             </span>
           </li>
         ))}

@@ -58,7 +58,7 @@ function NumberField({ one, draft, preset, onText }: SettingFieldProps<NumberSwi
       />
       <p id={`${id}-says`} className={styles['says']}>
         {wrong ? <strong>{wrong.problem} </strong> : null}
-        {one.says}
+        {one.description}
         {value === was && !wrong ? null : <em> Default: {shown(was)}.</em>}
       </p>
     </div>
@@ -69,7 +69,7 @@ function ToggleField({ one, draft, preset, onWrite }: SettingFieldProps<ToggleSw
   const on = one.read(draft.config);
   return (
     <Option label={one.label} on={on} onChange={(next) => onWrite(one.write(draft.config, next))}>
-      {one.says}
+      {one.description}
       {on === one.read(preset) ? null : <em> Default: {on ? 'off' : 'on'}.</em>}
     </Option>
   );
@@ -82,9 +82,9 @@ function ChoiceField({ one, draft, preset, onWrite }: SettingFieldProps<ChoiceSw
     <fieldset className={styles['choice']} aria-describedby={`${id}-says`}>
       <legend>{one.label}</legend>
       <p id={`${id}-says`} className={styles['says']}>
-        {one.says}
+        {one.description}
       </p>
-      {one.options.map(({ value, label, says }) => (
+      {one.options.map(({ value, label, description }) => (
         <div key={value} className={styles['option']}>
           <input
             id={`${id}-${value}`}
@@ -96,7 +96,7 @@ function ChoiceField({ one, draft, preset, onWrite }: SettingFieldProps<ChoiceSw
           />
           <label htmlFor={`${id}-${value}`}>{label}</label>
           <p id={`${id}-${value}-says`} className={styles['says']}>
-            {says}
+            {description}
             {value === one.read(preset) && value !== chosen ? <em> This is the default.</em> : null}
           </p>
         </div>

@@ -20,28 +20,31 @@ const quorumModel: ChoiceSwitch = {
   kind: 'choice',
   id: 'quorumModel',
   label: 'Write quorum',
-  says: 'The number of segments that must acknowledge a write. Every read quorum overlaps every write quorum.',
+  description:
+    'The number of segments that must acknowledge a write. Every read quorum overlaps every write quorum.',
   options: [
     {
       value: '4/6',
       label: '4 of 6',
-      says: 'Aurora’s design. Data survives the loss of an AZ plus one more segment.',
+      description: 'Aurora’s design. Data survives the loss of an AZ plus one more segment.',
     },
-    { value: '3/4', label: '3 of 4', says: 'Aurora’s fallback during a long AZ outage.' },
+    { value: '3/4', label: '3 of 4', description: 'Aurora’s fallback during a long AZ outage.' },
     {
       value: '2/3',
       label: '2 of 3',
-      says: 'One segment per AZ. Losing an AZ plus one more segment can lose data.',
+      description: 'One segment per AZ. Losing an AZ plus one more segment can lose data.',
     },
     {
       value: '6/6',
       label: '6 of 6',
-      says: 'Every segment must acknowledge, so one slow or failed segment stalls all writes.',
+      description:
+        'Every segment must acknowledge, so one slow or failed segment stalls all writes.',
     },
     {
       value: 'full-tail',
       label: 'Full and tail',
-      says: 'Three full segments store pages, and three tail segments store only the log. A write needs any 4 of the 6, or all 3 full segments.',
+      description:
+        'Three full segments store pages, and three tail segments store only the log. A write needs any 4 of the 6, or all 3 full segments.',
     },
   ],
   read: (config) => config.quorumModel,
@@ -53,17 +56,17 @@ const pgclRule: ChoiceSwitch = {
   kind: 'choice',
   id: 'pgclRule',
   label: 'Protection group complete LSN (PGCL)',
-  says: 'How the writer computes the LSN up to which a protection group is durable.',
+  description: 'How the writer computes the LSN up to which a protection group is durable.',
   options: [
     {
       value: 'scl',
       label: 'From each segment’s complete LSN (SCL)',
-      says: 'This is the definition in the 2018 paper.',
+      description: 'This is the definition in the 2018 paper.',
     },
     {
       value: 'perRecord',
       label: 'By counting each record’s acknowledgments',
-      says: 'This is how Figure 3 of the 2018 paper shows it.',
+      description: 'This is how Figure 3 of the 2018 paper shows it.',
     },
   ],
   read: (config) => config.pgclRule,
@@ -74,17 +77,17 @@ const source: ChoiceSwitch = {
   kind: 'choice',
   id: 'source',
   label: 'Workload type',
-  says: 'What the built-in workload sends.',
+  description: 'What the built-in workload sends.',
   options: [
     {
       value: 'sql',
       label: 'SQL statements',
-      says: 'Statements run through the full database engine, including pages and locks.',
+      description: 'Statements run through the full database engine, including pages and locks.',
     },
     {
       value: 'records',
       label: 'Redo records only',
-      says: 'Each transaction is a single redo record, so the run measures only storage.',
+      description: 'Each transaction is a single redo record, so the run measures only storage.',
     },
   ],
   read: (config) => config.source,
@@ -100,7 +103,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
       pgclRule,
       number(own('allocationLimit'), [20, 10_000_000], {
         label: 'LSN allocation limit',
-        says: 'How many LSNs the writer can allocate beyond the VDL before it must wait.',
+        description: 'How many LSNs the writer can allocate beyond the VDL before it must wait.',
       }),
     ],
   },
@@ -109,23 +112,24 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
     switches: [
       number(own('replicas'), [0, 15], {
         label: 'Read replicas',
-        says: 'Replicas apply the writer’s redo stream. Commits never wait for them.',
+        description: 'Replicas apply the writer’s redo stream. Commits never wait for them.',
       }),
       number(own('vcpus'), [1, 128], {
         label: 'vCPUs per instance',
-        says: 'Statements queue when all vCPUs are busy. An r3.large has 2, and an r3.8xlarge has 32.',
+        description:
+          'Statements queue when all vCPUs are busy. An r3.large has 2, and an r3.8xlarge has 32.',
       }),
       number(own('hostsPerZone'), [2, 100], {
         label: 'Storage nodes per AZ',
-        says: 'With spare nodes, a lost segment can be rebuilt on another node.',
+        description: 'With spare nodes, a lost segment can be rebuilt on another node.',
       }),
       number(own('cachePages'), [MIN_CACHE_PAGES, 4_096], {
         label: 'Buffer cache pages per instance',
-        says: 'Pages that are not cached are read from storage.',
+        description: 'Pages that are not cached are read from storage.',
       }),
       number(own('builtPages'), [1, 1_024], {
         label: 'Materialized pages per segment',
-        says: 'Other pages are reconstructed from the redo log on demand.',
+        description: 'Other pages are reconstructed from the redo log on demand.',
       }),
     ],
   },
@@ -134,26 +138,28 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
     switches: [
       number(own('groups'), [1, 13_108], {
         label: 'Initial protection groups',
-        says: 'Each group stores six copies of a 10 GB part of the volume.',
+        description: 'Each group stores six copies of a 10 GB part of the volume.',
       }),
       number(own('pagesPerGroup'), [8, 31], {
         label: 'Pages per protection group',
-        says: 'This is kept small so that you can watch a group fill up.',
+        description: 'This is kept small so that you can watch a group fill up.',
       }),
       number(own('undoEntries'), [32, 1_024], {
         label: 'Entries per undo page',
-        says: 'A protection group starts with three undo pages and adds more while purge is blocked. Before simulator engine version 7, writes wait instead.',
+        description:
+          'A protection group starts with three undo pages and adds more while purge is blocked. Before simulator engine version 7, writes wait instead.',
       }),
       number(own('maxGroups'), [1, 26_215], {
         label: 'Max protection groups',
-        says: `A full volume adds groups up to this limit, and then rejects writes. Aurora’s published limits: ${volumeLimitsText()}.`,
+        description: `A full volume adds groups up to this limit, and then rejects writes. Aurora’s published limits: ${volumeLimitsText()}.`,
       }),
       number(
         own('segmentBytes'),
         [1_000, 1_000_000_000_000],
         {
           label: 'Segment size',
-          says: 'The amount of data that a repair copies, regardless of how many pages are simulated.',
+          description:
+            'The amount of data that a repair copies, regardless of how many pages are simulated.',
         },
         GIGABYTES,
       ),
@@ -162,7 +168,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [1, 1_000_000],
         {
           label: 'Repair bandwidth',
-          says: 'At 10,000 Mbit/s, copying a 10 GB segment takes 8 seconds.',
+          description: 'At 10,000 Mbit/s, copying a 10 GB segment takes 8 seconds.',
         },
         { unit: 'Mbit/s', per: 1, digits: 0 },
       ),
@@ -174,7 +180,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
       number(
         own('latencyPermille'),
         [1, 100_000],
-        { label: 'Latency', says: 'Scales all network and disk latencies. 100% is normal.' },
+        { label: 'Latency', description: 'Scales all network and disk latencies. 100% is normal.' },
         PERCENT_OF_THOUSAND,
       ),
       number(
@@ -182,7 +188,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [0, 1_000_000],
         {
           label: 'Message loss',
-          says: 'The probability that a message to or from a segment is dropped.',
+          description: 'The probability that a message to or from a segment is dropped.',
         },
         PERCENT_OF_MILLION,
       ),
@@ -191,7 +197,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [0, 1_000_000],
         {
           label: 'Message duplication',
-          says: 'The probability that a message is delivered twice.',
+          description: 'The probability that a message is delivered twice.',
         },
         PERCENT_OF_MILLION,
       ),
@@ -200,14 +206,17 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [0, 1_000_000],
         {
           label: 'Slow disk operations',
-          says: 'The share of disk writes and page reads that are latency outliers.',
+          description: 'The share of disk writes and page reads that are latency outliers.',
         },
         PERCENT_OF_MILLION,
       ),
       number(
         own('tailUs'),
         [0, 1_000_000],
-        { label: 'Slow disk delay', says: 'The extra time that each slow disk operation takes.' },
+        {
+          label: 'Slow disk delay',
+          description: 'The extra time that each slow disk operation takes.',
+        },
         MILLISECONDS,
       ),
     ],
@@ -219,7 +228,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         kind: 'toggle',
         id: 'detection.on',
         label: 'Detect failures automatically',
-        says: 'When this is off, repair and failover happen only when you start them.',
+        description: 'When this is off, repair and failover happen only when you start them.',
         read: ({ detection }) => detection.on,
         write: (config, on) => ({ ...config, detection: { ...config.detection, on } }),
       },
@@ -228,7 +237,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [1_000, 60_000_000],
         {
           label: 'Heartbeat interval',
-          says: 'How often each instance sends a heartbeat to the control plane.',
+          description: 'How often each instance sends a heartbeat to the control plane.',
         },
         MILLISECONDS,
       ),
@@ -237,7 +246,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [2_000, 600_000_000],
         {
           label: 'Instance timeout',
-          says: 'An instance is considered failed after this long without a heartbeat.',
+          description: 'An instance is considered failed after this long without a heartbeat.',
         },
         MILLISECONDS,
       ),
@@ -246,7 +255,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [1_000, 600_000_000],
         {
           label: 'Segment timeout',
-          says: 'A segment is suspected of failure after leaving a write unacknowledged for this long.',
+          description:
+            'A segment is suspected of failure after leaving a write unacknowledged for this long.',
         },
         MILLISECONDS,
       ),
@@ -255,7 +265,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [2_000, 10_000_000],
         {
           label: 'Repair retry interval',
-          says: 'After five attempts with no reply, the repair tries another storage node.',
+          description: 'After five attempts with no reply, the repair tries another storage node.',
         },
         MILLISECONDS,
       ),
@@ -264,7 +274,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [1_000, 600_000_000],
         {
           label: 'Endpoint DNS TTL',
-          says: 'How long clients cache the writer’s address before resolving the cluster endpoint again.',
+          description:
+            'How long clients cache the writer’s address before resolving the cluster endpoint again.',
         },
         MILLISECONDS,
       ),
@@ -273,7 +284,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [1_000, DAY_US],
         {
           label: 'Max replica lag',
-          says: 'A replica restarts if it falls further behind the writer than this.',
+          description: 'A replica restarts if it falls further behind the writer than this.',
         },
         MILLISECONDS,
       ),
@@ -287,7 +298,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [0, DAY_US],
         {
           label: 'Backup interval',
-          says: 'How often each segment backs up its log and pages to S3. Use 0 to disable backups.',
+          description:
+            'How often each segment backs up its log and pages to S3. Use 0 to disable backups.',
         },
         MILLISECONDS,
       ),
@@ -296,7 +308,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [0, DAY_US],
         {
           label: 'Scrub interval',
-          says: 'How often each segment validates its page checksums. Use 0 to disable scrubbing.',
+          description:
+            'How often each segment validates its page checksums. Use 0 to disable scrubbing.',
         },
         MILLISECONDS,
       ),
@@ -309,27 +322,30 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         kind: 'toggle',
         id: 'workload.on',
         label: 'Run the built-in workload',
-        says: 'When this is off, the cluster is idle until you send a write or a read.',
+        description: 'When this is off, the cluster is idle until you send a write or a read.',
         read: ({ workload }) => workload.on,
         write: (config, on) => ({ ...config, workload: { ...config.workload, on } }),
       },
       source,
       number(own('connections'), [1, 64], {
         label: 'Connections',
-        says: 'The maximum number of concurrent transactions.',
+        description: 'The maximum number of concurrent transactions.',
       }),
       number(ofWorkload('perSecond'), [1, 100_000], {
         label: 'Transactions per second',
-        says: 'The total across all connections.',
+        description: 'The total across all connections.',
       }),
       number(ofWorkload('statementsPerTransaction'), [1, 20], {
         label: 'Statements per transaction',
-        says: 'Each statement makes one or more changes that become durable together.',
+        description: 'Each statement makes one or more changes that become durable together.',
       }),
       number(
         ofWorkload('readPermille'),
         [0, 1_000],
-        { label: 'Read-only transactions', says: 'These go to read replicas, if there are any.' },
+        {
+          label: 'Read-only transactions',
+          description: 'These go to read replicas, if there are any.',
+        },
         PERCENT_OF_THOUSAND,
       ),
       number(
@@ -337,7 +353,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         [0, 1_000],
         {
           label: 'Key skew',
-          says: 'At 0%, keys are chosen uniformly. At 100%, all requests go to a few hot keys.',
+          description:
+            'At 0%, keys are chosen uniformly. At 100%, all requests go to a few hot keys.',
         },
         PERCENT_OF_THOUSAND,
       ),

@@ -6,7 +6,7 @@ interface Switch<T> {
   readonly id: string;
   readonly label: string;
   /** What it does, in a sentence that stands beside it. */
-  readonly says: string;
+  readonly description: string;
   read(config: ClusterConfig): T;
   write(config: ClusterConfig, value: T): ClusterConfig;
 }
@@ -33,7 +33,7 @@ export interface ChoiceSwitch extends Switch<string> {
 interface Option {
   readonly value: string;
   readonly label: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 export type AnySwitch = NumberSwitch | ToggleSwitch | ChoiceSwitch;
@@ -71,9 +71,9 @@ export const ofWorkload = (key: KeyOf<WorkloadConfig, number>): Place<number> =>
   write: (config, value) => ({ ...config, workload: { ...config.workload, [key]: value } }),
 });
 
-interface Words {
+interface SettingText {
   readonly label: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 interface Measure {
@@ -93,14 +93,14 @@ export const GIGABYTES: Measure = { unit: 'GB', per: 1_000_000_000, digits: 6 };
 export function number(
   place: Place<number>,
   [min, max]: readonly [number, number],
-  { label, says }: Words,
+  { label, description }: SettingText,
   { unit, per, digits }: Measure = COUNT,
 ): NumberSwitch {
   return {
     kind: 'number',
     id: place.id,
     label,
-    says,
+    description,
     unit,
     digits,
     min: min / per,

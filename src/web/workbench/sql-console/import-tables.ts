@@ -26,8 +26,8 @@ const SILENT: Failure = { message: 'The database did not respond.', isFatal: tru
 
 /** Spreadsheets separate by what their language leaves free, and may say so in a first line. */
 function sheetOf(text: string): readonly (readonly string[])[] {
-  const [said = '', separator] = /^sep=(.)\r?\n/i.exec(text) ?? [];
-  const rest = text.slice(said.length);
+  const [directive = '', separator] = /^sep=(.)\r?\n/i.exec(text) ?? [];
+  const rest = text.slice(directive.length);
   const [head = ''] = rest.replace(/"[^"]*"/g, '').split(/[\r\n]/, 1);
   const likeliest = greatest([',', ';', '\t'], (each: string) => head.split(each).length);
   return dsvFormat(separator ?? likeliest ?? ',').parseRows(rest);

@@ -13,7 +13,7 @@ import styles from './sql-console.module.css';
 const ExplainedWay = loadedLater(async () => (await import('../way/pages-way.tsx')).ExplainedWay);
 const Forwarding = loadedLater(async () => (await import('./forwarding.tsx')).Forwarding);
 
-const EXAMPLES: readonly (readonly [says: string, sql: string])[] = [
+const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
   ['Read one order', 'SELECT * FROM orders WHERE id = 1010'],
   ['Add an order', "INSERT INTO orders VALUES (901, 'a blue pen')"],
   ['Update the order', "UPDATE orders SET item = 'two pens' WHERE id = 901"],
@@ -67,7 +67,7 @@ function Examples({ session }: { readonly session: SqlSession }) {
         Example table: <code>orders (id, item)</code>
       </p>
       <ul>
-        {EXAMPLES.map(([says, sql]) => (
+        {EXAMPLES.map(([label, sql]) => (
           <li key={sql}>
             <button
               type="button"
@@ -77,7 +77,7 @@ function Examples({ session }: { readonly session: SqlSession }) {
                 document.getElementById('sql')?.focus();
               }}
             >
-              {says}
+              {label}
             </button>
           </li>
         ))}

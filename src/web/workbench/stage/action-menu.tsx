@@ -156,7 +156,7 @@ interface ItemProps {
 
 /** What cannot be done now can still be reached, and says why. */
 function Item({ action, place, choose }: ItemProps) {
-  const { label, keys, blocked, says } = action;
+  const { label, keys, blocked, description } = action;
   const asking = useForesight(foreseeable(action), place);
   return (
     <DropdownMenu.Item
@@ -171,7 +171,7 @@ function Item({ action, place, choose }: ItemProps) {
       <span>
         {label}
         {blocked ? <small>{blocked}</small> : null}
-        {says && !blocked ? <small className={styles['says']}>{says}</small> : null}
+        {description && !blocked ? <small className={styles['says']}>{description}</small> : null}
       </span>
       {keys ? (
         <span className={styles['keys']} aria-hidden="true">

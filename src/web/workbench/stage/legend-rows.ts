@@ -37,7 +37,7 @@ export const MARKS: readonly (readonly [glyph: string, name: string, says: strin
 ];
 
 /** What on the stage has no mark of its own. */
-const IN_WORDS =
+const CLUSTER_LEGEND_NOTE =
   'Each ruler is a segment’s redo log, in LSN order. A bar is a record that some segments still lack, and it turns green when the writer has the ack. A notch is a missing record. The hexagon below the writer is the current protection group. Hatching means down, and a three-quarter ring means crash recovery.';
 
 /** Marks of the views that draw them themselves. */
@@ -49,7 +49,7 @@ export const DRAWN: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> =
 
 /** What is not a mark of its own. */
 export const NOTES: Partial<Readonly<Record<ViewTab, string>>> = {
-  cluster: IN_WORDS,
+  cluster: CLUSTER_LEGEND_NOTE,
   spacetime:
     'Highlighted messages could have affected the write, or the item under the pointer. A break across the lanes marks skipped idle time and shows its length.',
   fleet:

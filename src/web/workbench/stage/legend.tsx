@@ -40,13 +40,13 @@ export function Legend() {
 function Glyphs() {
   return (
     <dl>
-      {MARKS.map(([glyph, name, says]) => (
+      {MARKS.map(([glyph, name, description]) => (
         <div key={glyph}>
           <dt>
             <StageGlyph name={glyph} />
             {name}
           </dt>
-          <dd>{says}</dd>
+          <dd>{description}</dd>
         </div>
       ))}
     </dl>
@@ -69,13 +69,13 @@ function Drawn({ entries, theme }: DrawnProps) {
   }, [entries, theme]);
   return (
     <dl>
-      {entries.map(({ name, says }, i) => (
+      {entries.map(({ name, description }, i) => (
         <div key={name}>
           <dt>
             <img src={pictures[i]} alt="" {...LEGEND_PX} />
             {name}
           </dt>
-          <dd>{says}</dd>
+          <dd>{description}</dd>
         </div>
       ))}
     </dl>

@@ -114,10 +114,10 @@ function rowsOf(spots: readonly GridSpot[]): readonly (readonly GridSpot[])[] {
 
 /** What switches a machine off or on again; the same action as long as it does the same, and null for no machine. */
 function usePower(idOf: ((view: ClusterView) => string) | null) {
-  const told = useSummary(({ view }) =>
+  const json = useSummary(({ view }) =>
     view && idOf ? JSON.stringify(powerAction(view, idOf(view))) : 'null',
   );
-  return useMemo(() => JSON.parse(told) as Action | null, [told]);
+  return useMemo(() => JSON.parse(json) as Action | null, [json]);
 }
 
 interface CellProps {

@@ -83,9 +83,9 @@ function hostName(view: ClusterView, host: HostView): string {
     `Storage node ${host.id}`,
     machineCondition(view, host).expert,
     ...(holds ? [`holds ${holds}`] : []),
-    ...segments.filter(({ ahead }) => ahead.length > 0).map(missingWords),
+    ...segments.filter(({ ahead }) => ahead.length > 0).map(describeMissingRecords),
   ].join(', ');
 }
 
-const missingWords = ({ group, scl }: SegmentView): string =>
+const describeMissingRecords = ({ group, scl }: SegmentView): string =>
   `PG ${group} missing records after LSN ${scl}`;

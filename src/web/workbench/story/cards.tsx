@@ -1,7 +1,7 @@
 import { CircleAlert, CircleX } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { CORRECTIONS, type Correction } from '../../../lessons/articles/corrections.ts';
-import { OUTCOME_WORDS, type PassageVerdict } from '../../../lessons/articles/verdict.ts';
+import { type PassageVerdict, VERDICT_LABELS } from '../../../lessons/articles/verdict.ts';
 import { LIST_TITLES } from '../../../lessons/contents.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import styles from './story.module.css';
@@ -25,11 +25,11 @@ export function Cards({ chapter }: { readonly chapter: Chapter }) {
 }
 
 /** What is made of something that one may have read: a mark, and the word. */
-function VerdictWord({ verdict }: { readonly verdict: PassageVerdict }) {
+function VerdictLabel({ verdict }: { readonly verdict: PassageVerdict }) {
   const Icon = ICONS[verdict];
   return (
     <p className={styles['verdict']}>
-      <Icon className={styles['icon']} aria-hidden="true" /> {OUTCOME_WORDS[verdict]}
+      <Icon className={styles['icon']} aria-hidden="true" /> {VERDICT_LABELS[verdict]}
     </p>
   );
 }
@@ -45,8 +45,8 @@ export function Card({ card, children }: CardProps) {
   return (
     <article className={styles['card']} data-verdict={card.verdict}>
       <p className={styles['read']}>“{card.read}”</p>
-      <VerdictWord verdict={card.verdict} />
-      <p>{card.says}</p>
+      <VerdictLabel verdict={card.verdict} />
+      <p>{card.correction}</p>
       <p className={styles['source']}>Source: {card.source}</p>
       {children}
     </article>

@@ -38,11 +38,11 @@ export function Definitions({ terms }: TermsProps) {
   return (
     <dl className={styles['definitions']}>
       {terms.map((key) => {
-        const { term, acronym, says }: GlossaryEntry = GLOSSARY[key];
+        const { term, acronym, definition }: GlossaryEntry = GLOSSARY[key];
         return (
           <Fragment key={key}>
             <dt>{acronym ? `${term} (${acronym})` : term}</dt>
-            <dd>{says}</dd>
+            <dd>{definition}</dd>
           </Fragment>
         );
       })}

@@ -1,6 +1,6 @@
 import { CORRECTIONS } from '../../../lessons/articles/corrections.ts';
 import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
-import { CORRECTIONS_SAY } from '../../../lessons/contents.ts';
+import { MISCONCEPTIONS_INTRO } from '../../../lessons/contents.ts';
 import { readPlace } from '../../../lessons/steps/place.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import { Card } from './cards.tsx';
@@ -11,7 +11,7 @@ import { SeeStep } from './see-step.tsx';
 export function Corrections({ chapters }: { readonly chapters: readonly Chapter[] }) {
   return (
     <>
-      <p>{CORRECTIONS_SAY}</p>
+      <p>{MISCONCEPTIONS_INTRO}</p>
       <ol className={styles['cards']}>
         {CORRECTIONS.map((card) => {
           const place = readPlace(card.shownIn);

@@ -7,13 +7,13 @@ import styles from './story.module.css';
 
 interface PredictionFormProps {
   readonly asked: Prediction;
-  readonly teller: Storyteller;
+  readonly controller: Storyteller;
   /** The step's text, shown above the prediction. */
   readonly after: string;
 }
 
 /** A guess before the run. It is never counted; what is said to it comes at once. */
-export function PredictionForm({ asked, teller, after }: PredictionFormProps) {
+export function PredictionForm({ asked, controller, after }: PredictionFormProps) {
   const choice = useApp((state) => state.story?.choice ?? null);
   const chosen = choice === null ? null : (asked.choices[choice] ?? null);
   return (
@@ -22,16 +22,16 @@ export function PredictionForm({ asked, teller, after }: PredictionFormProps) {
         <Prose text={asked.asks} after={after} />
       </p>
       <ul aria-labelledby="story-asks">
-        {asked.choices.map(({ says, right }, i) => (
-          <li key={says}>
+        {asked.choices.map(({ text, right }, i) => (
+          <li key={text}>
             <button
               type="button"
               className={styles['choice']}
               aria-pressed={choice === i}
               data-right={(choice !== null && right) || undefined}
-              onClick={() => teller.choose(i)}
+              onClick={() => controller.choose(i)}
             >
-              <span>{says}</span>
+              <span>{text}</span>
               {choice !== null && right ? (
                 <Check className={styles['icon']} data-good aria-label="Correct" />
               ) : null}

@@ -16,10 +16,10 @@ interface ProseProps {
   readonly after?: string;
 }
 
-const NOTHING_TOLD: ReadonlyMap<string, string> = new Map();
+const NO_VALUES: ReadonlyMap<string, string> = new Map();
 
 /** A text of the story: its words of the glossary explain themselves and point at the stage, its figures are the run's. */
-export function Prose({ text, figures = NOTHING_TOLD, after }: ProseProps) {
+export function Prose({ text, figures = NO_VALUES, after }: ProseProps) {
   const pieces = useMemo(() => explainedPieces(text, after), [text, after]);
   return pieces.map((piece, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text keep their order.
@@ -37,11 +37,11 @@ function PieceOfProse({
   }
   if (!isTerm(piece.term)) return piece.text;
   if (piece.automatic) return <Term name={piece.term}>{piece.text}</Term>;
-  return <Word term={piece.term} text={piece.text} />;
+  return <HighlightingTerm term={piece.term} text={piece.text} />;
 }
 
 /** A word with its mark; pointed at, what it means is pointed out on the stage as well. */
-function Word({ term, text }: { readonly term: TermKey; readonly text: string }) {
+function HighlightingTerm({ term, text }: { readonly term: TermKey; readonly text: string }) {
   const { store } = usePage();
   const { glyph, kinds } = markOf(term);
   // A long term may wrap, but its glyph stays with its first word.

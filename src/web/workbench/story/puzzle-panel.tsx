@@ -31,9 +31,9 @@ export function PuzzlePanel({ puzzle, hints }: PuzzlePanelProps) {
       <section aria-labelledby="puzzle-rules">
         <h3 id="puzzle-rules">Rules</h3>
         <ul className={styles['rules']}>
-          {puzzle.rules.map(({ id, says }) => (
+          {puzzle.rules.map(({ id, message }) => (
             <li key={id} data-broken={judgement?.broken?.rule === id || undefined}>
-              <Prose text={says} after={puzzle.goal} />
+              <Prose text={message} after={puzzle.goal} />
             </li>
           ))}
         </ul>
@@ -82,8 +82,8 @@ function sentenceOf({ solved, broken }: Judgement, plays: boolean): string {
     return 'The simulation is running. Pause it or click Check to see the result.';
   if (!broken)
     return 'Not solved yet, and no rules broken. You may need to let the simulation run longer.';
-  if (broken.rule === null) return `${broken.says} Start over to try the puzzle.`;
-  return `Rule broken at ${clockText(broken.at.timeUs)}: ${broken.says} Undo your action, or start over.`;
+  if (broken.rule === null) return `${broken.message} Start over to try the puzzle.`;
+  return `Rule broken at ${clockText(broken.at.timeUs)}: ${broken.message} Undo your action, or start over.`;
 }
 
 function Hints({ puzzle, hints }: PuzzlePanelProps) {

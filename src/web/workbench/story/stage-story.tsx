@@ -14,22 +14,22 @@ import { type ReadingPlace, useReading, useStoryteller } from './use-story.ts';
 
 /** The story on the simple stage: a step's words where the stage's own sentence is, below a large picture. */
 export function StageStory() {
-  const { teller } = useStoryteller();
-  const reading = useReading(teller);
+  const { controller } = useStoryteller();
+  const reading = useReading(controller);
   const place = document.getElementById(STORY_ID);
-  if (!teller || !reading || !place) return null;
-  return createPortal(<Step reading={reading} teller={teller} />, place);
+  if (!controller || !reading || !place) return null;
+  return createPortal(<Step reading={reading} controller={controller} />, place);
 }
 
 interface StepProps {
   readonly reading: ReadingPlace;
-  readonly teller: Storyteller;
+  readonly controller: Storyteller;
 }
 
-function Step({ reading, teller }: StepProps) {
+function Step({ reading, controller }: StepProps) {
   const { story } = usePage();
   const { now, chapter, chapterNumber, step, stepNumber } = reading;
-  const terms = useChapterTerms(reading, teller.chapters);
+  const terms = useChapterTerms(reading, controller.chapters);
   // There is no room for both, so the definitions replace the text until the step or its result changes.
   const view = `${printPlace(now)} ${now.done}`;
   const [termsShownFor, setTermsShownFor] = useState<string | null>(null);
@@ -54,16 +54,20 @@ function Step({ reading, teller }: StepProps) {
         aria-label={showsTerms ? termsLabel(terms) : 'Step text'}
         tabIndex={0}
       >
-        {showsTerms ? <Definitions terms={terms} /> : <Text reading={reading} teller={teller} />}
+        {showsTerms ? (
+          <Definitions terms={terms} />
+        ) : (
+          <Text reading={reading} controller={controller} />
+        )}
       </div>
       <div className={styles['turn']}>
         <IconButton label="Leave the story" icon={X} onClick={() => story.close()} />
-        <IconButton label="Back" icon={ArrowLeft} onClick={() => teller.back()} />
-        <StepActionPrompt reading={reading} teller={teller} />
+        <IconButton label="Back" icon={ArrowLeft} onClick={() => controller.back()} />
+        <StepActionPrompt reading={reading} controller={controller} />
         <Button
           kind={now.done ? 'primary' : 'plain'}
           icon={ArrowRight}
-          onClick={() => teller.next()}
+          onClick={() => controller.next()}
         >
           Next
         </Button>
@@ -72,24 +76,24 @@ function Step({ reading, teller }: StepProps) {
   );
 }
 
-function Text({ reading: { now, step }, teller }: StepProps) {
+function Text({ reading: { now, step }, controller }: StepProps) {
   return (
     <>
       <p>
-        {now.done ? <Prose text={step.out} figures={now.figures} /> : <Prose text={step.say} />}
+        {now.done ? <Prose text={step.out} figures={now.figures} /> : <Prose text={step.intro} />}
       </p>
       {step.predict && !now.done ? (
-        <PredictionForm asked={step.predict} teller={teller} after={step.say} />
+        <PredictionForm asked={step.predict} controller={controller} after={step.intro} />
       ) : null}
     </>
   );
 }
 
 /** What to do, or what to do instead where somebody has gone elsewhere. */
-function StepActionPrompt({ reading: { now, step }, teller }: StepProps) {
+function StepActionPrompt({ reading: { now, step }, controller }: StepProps) {
   if (now.away) {
     return (
-      <Button icon={RotateCcw} onClick={() => teller.comeBack()}>
+      <Button icon={RotateCcw} onClick={() => controller.comeBack()}>
         Return to the story
       </Button>
     );
@@ -98,7 +102,7 @@ function StepActionPrompt({ reading: { now, step }, teller }: StepProps) {
   return (
     <>
       <p>{step.action.label}</p>
-      <Button kind="primary" icon={Play} onClick={() => teller.show()}>
+      <Button kind="primary" icon={Play} onClick={() => controller.show()}>
         Show me
       </Button>
     </>

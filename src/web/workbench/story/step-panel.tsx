@@ -25,14 +25,14 @@ import type { ReadingPlace } from './use-story.ts';
 
 interface StepPanelProps {
   readonly reading: ReadingPlace;
-  readonly teller: Storyteller;
+  readonly controller: Storyteller;
 }
 
 /** One step: what it says, what to do, what came of it. */
-export function StepPanel({ reading, teller }: StepPanelProps) {
+export function StepPanel({ reading, controller }: StepPanelProps) {
   const { now, chapter, chapterNumber, step, stepNumber } = reading;
   const presenting = useApp((state) => state.presenting);
-  const terms = useChapterTerms(reading, teller.chapters);
+  const terms = useChapterTerms(reading, controller.chapters);
   const last = chapter.steps.length - 1;
   const box = useRef<HTMLDivElement>(null);
   const name = printPlace(now);
@@ -46,10 +46,10 @@ export function StepPanel({ reading, teller }: StepPanelProps) {
   return (
     <article
       className={styles['step']}
-      onKeyDown={(event) => turnByKey(event, teller)}
+      onKeyDown={(event) => turnByKey(event, controller)}
       aria-label={`${chapter.title}: ${step.title}`}
     >
-      <Head reading={reading} last={teller.chapters.at(-1) ?? chapter} />
+      <Head reading={reading} last={controller.chapters.at(-1) ?? chapter} />
       {/* A long text scrolls by key. */}
       <div
         ref={box}
@@ -65,17 +65,21 @@ export function StepPanel({ reading, teller }: StepPanelProps) {
         {stepNumber === 0 ? <p className={styles['question']}>{chapter.asks}</p> : null}
         <ChapterTerms key={chapter.id} terms={terms} />
         <p>
-          <Prose text={step.say} />
+          <Prose text={step.intro} />
         </p>
         {step.predict ? (
-          <PredictionForm asked={step.predict} teller={teller} after={step.say} />
+          <PredictionForm asked={step.predict} controller={controller} after={step.intro} />
         ) : null}
-        <StepActionPrompt reading={reading} teller={teller} />
+        <StepActionPrompt reading={reading} controller={controller} />
         {now.done ? <Outcome reading={reading} /> : null}
         {now.done && stepNumber === last ? <Cards chapter={chapter} /> : null}
         {presenting ? <p className={styles['notes']}>{step.notes}</p> : null}
       </div>
-      <Turn teller={teller} first={chapterNumber === 0 && stepNumber === 0} reading={reading} />
+      <Turn
+        controller={controller}
+        first={chapterNumber === 0 && stepNumber === 0}
+        reading={reading}
+      />
     </article>
   );
 }
@@ -112,14 +116,14 @@ function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last
 }
 
 /** What to do, and whoever rather watches has it done. */
-function StepActionPrompt({ reading, teller }: StepPanelProps) {
+function StepActionPrompt({ reading, controller }: StepPanelProps) {
   const { now, step } = reading;
   if (now.away) {
     return (
       // Another button than "Show me": whoever pressed this one does not stand on that one unawares.
       <div key="away" className={styles['away']} role="status">
         <p className={styles['todo']}>The simulation no longer matches this step.</p>
-        <Button kind="primary" icon={RotateCcw} onClick={() => teller.comeBack()}>
+        <Button kind="primary" icon={RotateCcw} onClick={() => controller.comeBack()}>
           Return to the story
         </Button>
       </div>
@@ -131,12 +135,12 @@ function StepActionPrompt({ reading, teller }: StepPanelProps) {
       <p className={styles['todo']}>
         <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.action.label}
       </p>
-      <Button kind="primary" icon={Play} onClick={() => teller.show()}>
+      <Button kind="primary" icon={Play} onClick={() => controller.show()}>
         Show me
       </Button>
       {now.hinted ? (
         <p className={styles['hint']}>
-          <Prose text={step.hint} after={step.say} />
+          <Prose text={step.hint} after={step.intro} />
         </p>
       ) : null}
     </div>
@@ -157,30 +161,30 @@ function Outcome({ reading: { now, step } }: Pick<StepPanelProps, 'reading'>) {
       </h3>
       {now.atOnce ? <p className={styles['hint']}>{AT_ONCE}</p> : null}
       <p ref={text} className={styles['out']}>
-        <Prose text={step.out} figures={now.figures} after={step.say} />
+        <Prose text={step.out} figures={now.figures} after={step.intro} />
       </p>
     </>
   );
 }
 
 /** A presenter's remote sends these. */
-function turnByKey(event: KeyboardEvent, teller: Storyteller): void {
+function turnByKey(event: KeyboardEvent, controller: Storyteller): void {
   if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
   event.preventDefault();
-  if (event.key === 'PageDown') teller.next();
-  else teller.back();
+  if (event.key === 'PageDown') controller.next();
+  else controller.back();
 }
 
 interface TurnProps extends StepPanelProps {
   readonly first: boolean;
 }
 
-function Turn({ reading, teller, first }: TurnProps) {
+function Turn({ reading, controller, first }: TurnProps) {
   const { now, chapter, stepNumber } = reading;
-  const ends = stepNumber === chapter.steps.length - 1 && chapter === teller.chapters.at(-1);
+  const ends = stepNumber === chapter.steps.length - 1 && chapter === controller.chapters.at(-1);
   return (
     <div className={styles['turn']}>
-      <Button icon={ArrowLeft} aria-disabled={first} onClick={() => teller.back()}>
+      <Button icon={ArrowLeft} aria-disabled={first} onClick={() => controller.back()}>
         Back
       </Button>
       <span className={styles['space']} />
@@ -188,7 +192,7 @@ function Turn({ reading, teller, first }: TurnProps) {
         kind={now.done ? 'primary' : 'plain'}
         icon={ArrowRight}
         aria-disabled={ends}
-        onClick={() => teller.next()}
+        onClick={() => controller.next()}
       >
         Next
       </Button>

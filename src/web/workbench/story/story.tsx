@@ -20,15 +20,15 @@ export function Story() {
 }
 
 function Shown() {
-  const { teller, failed, tryAgain } = useStoryteller();
-  const reading = useReading(teller);
+  const { controller, failed, tryAgain } = useStoryteller();
+  const reading = useReading(controller);
   const page = useApp((state) => state.storyPage);
   const isRead = useApp((state) => state.story !== null);
-  if (teller && reading) return <StepPanel reading={reading} teller={teller} />;
+  if (controller && reading) return <StepPanel reading={reading} controller={controller} />;
   // They need no chapters.
   if (page === 'questions' && !isRead) return <Questions />;
-  if (teller)
-    return <Pages page={page === 'questions' ? 'chapters' : page} chapters={teller.chapters} />;
+  if (controller)
+    return <Pages page={page === 'questions' ? 'chapters' : page} chapters={controller.chapters} />;
   if (!failed) return <div aria-busy="true" />;
   return (
     <div className={styles['page']}>

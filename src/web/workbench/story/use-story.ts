@@ -7,7 +7,7 @@ import { useApp, usePage } from '../hooks/page.ts';
 
 interface Loading {
   /** Null until its chapters are there. */
-  readonly teller: Storyteller | null;
+  readonly controller: Storyteller | null;
   /** They could not be had. */
   readonly failed: boolean;
   tryAgain(): void;
@@ -16,12 +16,12 @@ interface Loading {
 /** The storyteller, as soon as somebody has its chapters loaded. */
 export function useStoryteller(): Loading {
   const { story } = usePage();
-  const [teller, setTeller] = useState<Storyteller | null>(null);
+  const [controller, setController] = useState<Storyteller | null>(null);
   const [failed, setFailed] = useState(false);
   const tryAgain = useCallback(() => {
     setFailed(false);
     void story.take().then((found) => {
-      setTeller(found);
+      setController(found);
       setFailed(found === null);
     });
   }, [story]);
@@ -29,7 +29,7 @@ export function useStoryteller(): Loading {
   const isOpen = useApp((state) => state.story !== null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a step that is open says that they are there.
   useEffect(tryAgain, [tryAgain, isOpen]);
-  return { teller, failed, tryAgain };
+  return { controller, failed, tryAgain };
 }
 
 /** The step somebody is at, its number from 0, and its chapter with the number readers know it by. */
@@ -42,10 +42,10 @@ export interface ReadingPlace {
 }
 
 /** Null while nobody reads. */
-export function useReading(teller: Storyteller | null): ReadingPlace | null {
+export function useReading(controller: Storyteller | null): ReadingPlace | null {
   const now = useApp((state) => state.story);
-  if (!now || !teller) return null;
-  const chapter = teller.chapters.find(({ id }) => id === now.chapter);
+  if (!now || !controller) return null;
+  const chapter = controller.chapters.find(({ id }) => id === now.chapter);
   const stepNumber = chapter?.steps.findIndex(({ id }) => id === now.step) ?? -1;
   const step = chapter?.steps[stepNumber];
   return chapter && step

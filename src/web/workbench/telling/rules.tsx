@@ -14,7 +14,7 @@ export function Rules() {
   const [put, setPut] = useState(0);
   if (violations.length === 0) return null;
   const open = violations.length > put;
-  const words = `${formatCount(violations.length, 'invariant')} violated`;
+  const label = `${formatCount(violations.length, 'invariant')} violated`;
   return (
     <>
       <button
@@ -24,7 +24,7 @@ export function Rules() {
         onClick={() => setPut(open ? violations.length : 0)}
       >
         <ShieldAlert aria-hidden="true" />
-        {words}
+        {label}
       </button>
       {open ? <Violations all={violations} close={() => setPut(violations.length)} /> : null}
     </>

@@ -13,7 +13,7 @@ import { Rules } from './rules.tsx';
 import styles from './telling.module.css';
 
 /** One sentence below the picture, with the button that helps; what the thing pointed at would do takes its place. */
-export function Telling() {
+export function CaptionBar() {
   const foreseen = useApp((state) => state.foreseen);
   const answer = foreseen && answerPlace(foreseen.asker) === 'stage' ? foreseen.answer : null;
   return (
@@ -40,31 +40,31 @@ const LONG = 76;
 const PHONE_MAX_LENGTH = 52;
 
 /** What the view in sight says first, else what is so; a table says how to read it until something is the matter. */
-function useTold() {
+function useCaption() {
   const tab = useApp((state) => state.tab);
-  const own = useApp((state) => state.viewTelling);
-  const { says, action, awaits } = useSummary((summary) => summary.situation);
+  const own = useApp((state) => state.viewCaption);
+  const { headline, action, awaits } = useSummary((summary) => summary.situation);
   const help = useHelp();
   // The laboratory is about other runs.
   const isAmiss = tab !== 'lab' && (action !== null || awaits);
-  if (own) return { ...own, isSmall: own.says.length > LONG, more: isAmiss ? says : '' };
+  if (own) return { ...own, isSmall: own.text.length > LONG, more: isAmiss ? headline : '' };
   if (tab === 'cluster' || isAmiss)
-    return { says, action: help, isSmall: says.length > LONG, more: null };
-  const howToRead = VIEWS.find(({ id }) => id === tab)?.says ?? '';
-  return { says: howToRead, action: null, isSmall: true, more: null };
+    return { text: headline, action: help, isSmall: headline.length > LONG, more: null };
+  const howToRead = VIEWS.find(({ id }) => id === tab)?.description ?? '';
+  return { text: howToRead, action: null, isSmall: true, more: null };
 }
 
 /** The sentence and its deed; beneath it what was just done, else one line more. */
 function Situation() {
-  const { says, action, isSmall, more } = useTold();
+  const { text, action, isSmall, more } = useCaption();
   const killMode = useKillMode();
   const done = useDoneBelow();
-  const headline = killMode ? 'Click a node, instance, or AZ to kill it.' : says;
+  const headline = killMode ? 'Click a node, instance, or AZ to kill it.' : text;
   const below =
     more === null ? <Last headline={headline} /> : <SecondLine text={more} headline={headline} />;
   const next = action && (
     <Button kind="primary" onClick={action.run}>
-      {action.words}
+      {action.label}
     </Button>
   );
   return (
@@ -122,7 +122,7 @@ function Undo({ done }: { readonly done: Toast }) {
 /** Whether time has gone on while it stands, and what is so is still so: then what happened is what is new. */
 function useHasStepped(): boolean {
   const stands = useSummary(({ state }) => state === 'paused');
-  const says = useSummary(({ situation }) => situation.says);
+  const says = useSummary(({ situation }) => situation.headline);
   const count = useSummary((summary) => summary.count);
   const [since, setSince] = useState({ stands, says, count });
   if (since.stands !== stands || since.says !== says) setSince({ stands, says, count });

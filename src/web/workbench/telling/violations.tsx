@@ -75,10 +75,10 @@ function Shown({ evidence }: { readonly evidence: Evidence }) {
   if (things.length === 0) return null;
   return (
     <ul className={styles['evidence']} aria-label="Evidence">
-      {things.slice(0, MAX_EVIDENCE_ITEMS).map(([kind, id, words]) => (
+      {things.slice(0, MAX_EVIDENCE_ITEMS).map(([kind, id, label]) => (
         <li key={`${kind} ${id}`}>
           <button type="button" onClick={() => store.getState().select({ kind, id })}>
-            {words}
+            {label}
           </button>
         </li>
       ))}

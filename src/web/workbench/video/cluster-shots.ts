@@ -8,11 +8,11 @@ import { createSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { newestGroup } from '../../../status/components/groups.ts';
 import { type ChosenLook, LookReader } from '../painting/look-reader.ts';
-import { lastSaid } from './last-said.ts';
+import { createLatestCaptionReader } from './last-said.ts';
 import type { Shoot, ShotSetting } from './shots.ts';
 
 /** Room for a sentence of two lines and the clock. */
-const WORDS_PX = 116;
+const CAPTION_HEIGHT_PX = 116;
 
 /** What is chosen on the workbench; the group in focus is null where it goes with the newest write. */
 export type WorkbenchLook = Pick<ChosenLook, 'selection' | 'followedTxn' | 'labels'> & {
@@ -26,7 +26,7 @@ export function clusterShots(
   setting: ShotSetting,
 ): Shoot {
   const { size, theme, rateUs, measure } = setting;
-  const viewport = { widthPx: size.width, heightPx: size.height - WORDS_PX };
+  const viewport = { widthPx: size.width, heightPx: size.height - CAPTION_HEIGHT_PX };
   const { count, eventAt } = player;
   const looks = new LookReader({
     state: () => 'playing',
@@ -34,7 +34,7 @@ export function clusterShots(
     count,
     eventAt,
   });
-  const said = lastSaid(player);
+  const latestCaption = createLatestCaptionReader(player);
   const { frame } = createSceneBuilder(measure);
   const layoutOf = layouts(viewport);
   return (shownUs, timeS) => {
@@ -49,7 +49,7 @@ export function clusterShots(
     } as const;
     const look = looks.now({ ...chosen, ...still }, view, timeS * 1_000);
     const { scene, dirty } = frame(view, shownUs, layoutOf(view, focusGroup), look);
-    return { scene, dirty, sentence: said(), wordsY: viewport.heightPx };
+    return { scene, dirty, sentence: latestCaption(), captionY: viewport.heightPx };
   };
 }
 

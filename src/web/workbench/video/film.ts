@@ -32,7 +32,7 @@ export interface FilmPlan {
   readonly form: Form;
   readonly theme: Theme;
   /** Sentences stand in the picture. */
-  readonly words: boolean;
+  readonly burnInCaptions: boolean;
   /** Six copies around a quorum, or the whole cluster. */
   readonly simple: boolean;
   readonly choice: WorkbenchLook;
@@ -68,9 +68,9 @@ export class Film {
   async show(frame: number): Promise<void> {
     const { shot, caption, shownUs } = await this.#at(frame);
     const { width, height } = this.#plan.form;
-    const words = this.#words(shot, this.#plan.words ? caption : '', shownUs);
+    const captionItems = this.#drawCaption(shot, this.#plan.burnInCaptions ? caption : '', shownUs);
     const { scene, dirty } = shot;
-    const front = [...scene.front, ...words];
+    const front = [...scene.front, ...captionItems];
     this.#surface.paint({ ...scene, width, height, front }, dirty);
   }
 
@@ -96,12 +96,12 @@ export class Film {
   }
 
   /** The sentence, and which moment it is, below the picture. */
-  #words({ wordsY }: Shot, sentence: string, shownUs: number): readonly DisplayItem[] {
+  #drawCaption({ captionY }: Shot, sentence: string, shownUs: number): readonly DisplayItem[] {
     const { theme, form } = this.#plan;
     const { width, height } = form;
     const pen = new Pen(shades(theme), this.#surface.measure);
     const { text, muted, stage } = pen.ink;
-    const ground = { x: 0, y: wordsY, w: width, h: height - wordsY };
+    const ground = { x: 0, y: captionY, w: width, h: height - captionY };
     pen.rect('words', 'frame', ground, 0, { fill: stage });
     const [middle, room, clockY] = [width / 2, width - 48, height - 20];
     const { measure } = this.#surface;
@@ -109,7 +109,7 @@ export class Film {
     const { font, size } = faces[face];
     const lines = wrapped(sentence, font, room, measure);
     // In the middle between the picture and the clock.
-    const top = (wordsY + clockY - faces.reading.size - lines.length * size * LINE) / 2;
+    const top = (captionY + clockY - faces.reading.size - lines.length * size * LINE) / 2;
     for (const [i, line] of lines.entries()) {
       const how = { face, fill: text, align: 'center' } as const;
       pen.text(`line ${i}`, line, middle, top + (i + 0.8) * size * LINE, how);

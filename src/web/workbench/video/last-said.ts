@@ -1,4 +1,4 @@
-import { EventTeller } from '../../../app/feeds/telling.ts';
+import { EventNarrator } from '../../../app/feeds/telling.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { BeatKind } from '../../../sim/aurora/narration/beats.ts';
 import { narrate } from '../../../sim/aurora/narration/narrate.ts';
@@ -14,20 +14,20 @@ const ROUTINE: ReadonlySet<BeatKind | null> = new Set<BeatKind | null>([
 const FARTHEST = 900;
 
 /** The last thing that happened and is worth a sentence of its own; the last of all where there is none. */
-export function lastSaid(player: RunPlayer): () => string {
-  const teller = new EventTeller(narrate, player);
+export function createLatestCaptionReader(player: RunPlayer): () => string {
+  const narrator = new EventNarrator(narrate, player);
   let [known, read] = ['', 0];
   return () => {
     const count = player.count();
     const oldest = Math.max(1, read + 1, count - FARTHEST);
     for (let at = count; at >= oldest; at--) {
       const event = player.eventAt(at);
-      const row = event && teller.rows(event).findLast(({ beat }) => !ROUTINE.has(beat));
+      const row = event && narrator.rows(event).findLast(({ beat }) => !ROUTINE.has(beat));
       if (!row) continue;
       known = row.sentence;
       break;
     }
     read = count;
-    return known || (teller.lastBeat(player)?.sentence ?? '');
+    return known || (narrator.lastBeat(player)?.sentence ?? '');
   };
 }

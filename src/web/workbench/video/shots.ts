@@ -8,7 +8,7 @@ export interface Shot {
   readonly dirty: Dirty;
   /** What is said of it, and where there is room for that. */
   readonly sentence: string;
-  readonly wordsY: number;
+  readonly captionY: number;
 }
 
 /** Makes the picture of the present moment. `timeS`: the time in the video. */

@@ -23,7 +23,7 @@ export function simpleShots(player: RunPlayer, group: GroupId | null, setting: S
     const look = { theme, shownUs, rateUs, reducedMotion: false };
     const now = player.position();
     const done = interventionsUpTo(player.run(), now);
-    const { says } = sentenceOf({ ...read, done, lost: reader.lost() });
-    return { ...frame(read.moment, layout, look), sentence: says, wordsY: layout.sentenceY };
+    const { headline } = sentenceOf({ ...read, done, lost: reader.lost() });
+    return { ...frame(read.moment, layout, look), sentence: headline, captionY: layout.sentenceY };
   };
 }

@@ -19,7 +19,7 @@ export interface Making {
 /** Frames may take so much of the page's time before others have a turn. */
 const SLICE_MS = 12;
 /** Nobody reads figures that change more often. */
-const TELL_EVERY_MS = 250;
+const PROGRESS_INTERVAL_MS = 250;
 
 /** Where videos of a run are made, one at a time, whether or not anybody looks. */
 export class Studio {
@@ -58,7 +58,7 @@ export class Studio {
     return new Film(second, plan, this.#surface);
   }
 
-  #tell(making: Making | null): void {
+  #setProgress(making: Making | null): void {
     this.#making = making;
     for (const listener of this.#listeners) listener();
   }
@@ -100,7 +100,7 @@ export class Studio {
     this.#stop = new AbortController();
     const { signal } = this.#stop;
     this.#endPreview();
-    this.#tell({ done: 0, size: framesOf(plan), leftMs: null });
+    this.#setProgress({ done: 0, size: framesOf(plan), leftMs: null });
     return this.with(run, async (second) => {
       this.#endMaking = () => second.pause();
       const film = this.#film(second, plan);
@@ -115,20 +115,20 @@ export class Studio {
       }
     }).finally(() => {
       this.#endMaking = () => {};
-      this.#tell(null);
+      this.#setProgress(null);
     });
   }
 
   /** Draws one frame after the other, until somebody stops it. */
   async #draw(film: Film, recording: Recording, size: number): Promise<void> {
     const begunMs = performance.now();
-    let [toldMs, restedMs] = [begunMs, begunMs];
+    let [notifiedMs, restedMs] = [begunMs, begunMs];
     for (let done = 0; done < size; done++) {
       this.#stop.signal.throwIfAborted();
       const nowMs = performance.now();
-      if (nowMs - toldMs > TELL_EVERY_MS) {
-        this.#tell({ done, size, leftMs: ((nowMs - begunMs) / done) * (size - done) });
-        toldMs = nowMs;
+      if (nowMs - notifiedMs > PROGRESS_INTERVAL_MS) {
+        this.#setProgress({ done, size, leftMs: ((nowMs - begunMs) / done) * (size - done) });
+        notifiedMs = nowMs;
       }
       if (nowMs - restedMs > SLICE_MS) {
         await nextTask();

@@ -37,7 +37,7 @@ export function TransactionWay({ txn }: { readonly txn: TxnId }) {
         </p>
       );
     case 'told':
-      return <Told following={account.following} />;
+      return <TimelineStages following={account.following} />;
   }
 }
 
@@ -47,7 +47,7 @@ const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
   unheard: 'The writer failed before it could reply to the client',
 };
 
-function Told({ following }: { readonly following: Following }) {
+function TimelineStages({ following }: { readonly following: Following }) {
   const { txn, session, records, answers, stages, failure } = following;
   const groups = [...new Set(records.map(({ group }) => group))];
   const startUs = stages[0]?.doneAt?.timeUs ?? null;

@@ -2,14 +2,18 @@
 
 import type { DisplayItem } from '../../../../graphics/scene/drawing/display.ts';
 import { centre } from '../../../../graphics/scene/drawing/geometry.ts';
-import { illegibleIn, itemsIn, wordsIn } from '../../../../graphics/scene/texts.testkit.ts';
-import type { Moment, Telling, WorldPicture } from '../../../../lessons/questions/question.ts';
+import { illegibleIn, itemsIn, sceneTexts } from '../../../../graphics/scene/texts.testkit.ts';
+import type {
+  Moment,
+  QuestionCaption,
+  WorldPicture,
+} from '../../../../lessons/questions/question.ts';
 import { count, dead, last, machine, namesIn, starts } from './run-facts.testkit.ts';
 
 interface Drawn {
   readonly moment: Moment;
   readonly items: readonly DisplayItem[];
-  readonly words: readonly string[];
+  readonly texts: readonly string[];
   /** The number in the middle of the hexagon. */
   readonly middle: string | undefined;
 }
@@ -18,8 +22,8 @@ const countOf = ({ items }: Drawn, id: RegExp): number =>
   items.filter((item) => id.test(item.id)).length;
 const textOf = (items: readonly DisplayItem[], id: RegExp): string | undefined =>
   items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []))[0];
-const shows = ({ words }: Drawn, ...labels: readonly string[]): boolean =>
-  labels.every((label) => words.includes(label));
+const shows = ({ texts }: Drawn, ...labels: readonly string[]): boolean =>
+  labels.every((label) => texts.includes(label));
 const RECORD = /^record-\d+\.bar$/;
 const HIGHLIGHTED_ROW = /^line-\d+\.new$/;
 
@@ -32,12 +36,12 @@ const CLAIMS: readonly (readonly [RegExp, (drawn: Drawn, found: RegExpMatchArray
     ({ middle = '' }, [, a, b]) => !(count(middle) > count(a ?? b) && count(middle) <= 6),
   ],
 
-  [/has a log sequence number/, ({ words }) => words.some((word) => word.startsWith('LSN '))],
+  [/has a log sequence number/, ({ texts }) => texts.some((word) => word.startsWith('LSN '))],
   [/segment complete LSN/, (d) => shows(d, `SCL ${d.moment.write?.commit}`)],
   [/\(VDL\) advances to (\d+)/, (d, [, lsn]) => shows(d, `VDL ${lsn}`)],
 
   [/old page and (\w+) newer redo record/, (d, [, n]) => countOf(d, RECORD) === count(n)],
-  [/numbers on its log are LSNs/, ({ words }) => words.some((word) => /^LSN \d+$/.test(word))],
+  [/numbers on its log are LSNs/, ({ texts }) => texts.some((word) => /^LSN \d+$/.test(word))],
   [
     /It applied (\w+) records? to (?:(\w+) rows? of )?the old page/,
     (d, [, records, rows = records]) =>
@@ -80,7 +84,7 @@ const CLAIMS: readonly (readonly [RegExp, (drawn: Drawn, found: RegExpMatchArray
 
   [
     /^With three copies, data is lost once in (.+? years)/,
-    ({ words }, [, years = '']) => words.join(' ').includes(years),
+    ({ texts }, [, years = '']) => texts.join(' ').includes(years),
   ],
   [
     /instead of (\d+) sequential hops/,
@@ -125,21 +129,26 @@ function misplacedZones({ items }: Drawn, { group }: WorldPicture['places']): re
 
 /** Everything in which a picture contradicts its caption or the run. `isOwn`: the question wrote the caption for it. */
 export function disagreements(
-  { says, why }: Pick<Telling, 'says' | 'why'>,
+  { headline, why }: Pick<QuestionCaption, 'headline' | 'why'>,
   isOwn: boolean,
   { scene, places }: WorldPicture,
   moment: Moment,
 ): readonly string[] {
   const items = itemsIn(scene);
-  const drawn = { moment, items, words: wordsIn(scene), middle: textOf(items, /(?:^|\.)count$/) };
-  const caption = `${says} ${why}`;
+  const drawn = {
+    moment,
+    items,
+    texts: sceneTexts(scene),
+    middle: textOf(items, /(?:^|\.)count$/),
+  };
+  const caption = `${headline} ${why}`;
   const failed = CLAIMS.filter(([pattern, holds]) => {
     const found = caption.match(pattern);
     return found && !holds(drawn, found);
   });
   const missing = isOwn ? namesIn(caption).filter((id) => !(id in places)) : [];
   return [
-    ...failed.map(([pattern]) => `contradicts ${pattern}: ${drawn.words.join(' | ')}`),
+    ...failed.map(([pattern]) => `contradicts ${pattern}: ${drawn.texts.join(' | ')}`),
     ...missing.map((id) => `does not draw ${id}`),
     ...wronglyHatched(drawn, places).map((id) => `shows the wrong state for ${id}`),
     ...misplacedZones(drawn, places),

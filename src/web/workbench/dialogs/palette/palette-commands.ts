@@ -2,7 +2,7 @@ import type { Command } from '../../../../app/commands/command.ts';
 import { OFFERS } from '../../../../scenario/acts/acts.ts';
 import { commandItem } from './palette-deeds.ts';
 import type { PaletteLine } from './palette-lines.ts';
-import { COMMAND_WORDS } from './palette-words.ts';
+import { COMMAND_KEYWORDS } from './palette-words.ts';
 
 /** The registry of commands, each that can be found as a line. */
 export const commandLines = (commands: readonly Command[]): readonly PaletteLine[] =>
@@ -14,7 +14,7 @@ function commandLine(command: Command): PaletteLine {
     item: commandItem(command),
     name: command.title(),
     is: kindOf(command),
-    others: [...(command.others ?? []), ...(COMMAND_WORDS[command.id] ?? [])],
+    others: [...(command.others ?? []), ...(COMMAND_KEYWORDS[command.id] ?? [])],
     keys: command.keys[0],
     why: enabled === true ? undefined : enabled,
     acts: ACTING.has(command.group),
@@ -31,13 +31,13 @@ const kindOf = ({ id, group }: Command): string => {
 };
 
 /** What each act is called besides, by whatever it is offered as. */
-const ACT_WORDS = new Map(
+const ACT_KEYWORDS = new Map(
   OFFERS.flatMap((offer) => ('others' in offer ? [[offer.id, offer.others]] : [])),
 );
 
-export const wordsFor = (id: string): readonly string[] => [
-  ...(COMMAND_WORDS[id] ?? []),
-  ...(ACT_WORDS.get(id) ?? []),
+export const searchKeywordsFor = (id: string): readonly string[] => [
+  ...(COMMAND_KEYWORDS[id] ?? []),
+  ...(ACT_KEYWORDS.get(id) ?? []),
 ];
 
 /** Not itself, nor what goes through the themes one by one, nor what leads to groups that are not there. */

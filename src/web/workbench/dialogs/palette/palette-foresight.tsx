@@ -22,7 +22,7 @@ export function PaletteForesight({ lines, actions }: PaletteForesightProps) {
   const { foresight } = usePage();
   const act = usePromised(item, actions);
   const line = lines.find((each) => each.item === item);
-  const says = line?.why ?? line?.says;
+  const hint = line?.why ?? line?.description;
   const foreseen = useApp((state) => state.foreseen);
   const key = JSON.stringify(act);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
@@ -39,8 +39,8 @@ export function PaletteForesight({ lines, actions }: PaletteForesightProps) {
         <div className={styles['foot']} id={FORESEEN_ID}>
           <Foretold answer={answer} />
         </div>
-      ) : says ? (
-        <p className={styles['foot']}>{says}</p>
+      ) : hint ? (
+        <p className={styles['foot']}>{hint}</p>
       ) : null}
       <span role="status" aria-label="Predicted effect" className="visually-hidden">
         {answer?.done ? answer.sentences.join(' ') : ''}

@@ -7,13 +7,13 @@ import type { PaletteLine } from './palette-lines.ts';
 /** One line. The palette has closed before anything is done: nothing else could have the focus. */
 export function PaletteItem({ line }: { readonly line: PaletteLine }) {
   const { store } = usePage();
-  const { item, name, is, keys, why, says, reason, inTools = false, choose } = line;
+  const { item, name, is, keys, why, description, reason, inTools = false, choose } = line;
   return (
     <Menu.Item
       value={item}
       className={styles['item']}
       data-blocked={why ? true : undefined}
-      aria-description={why ?? says}
+      aria-description={why ?? description}
       onSelect={() => {
         const { openDialog, setSimple } = store.getState();
         flushSync(() => openDialog(null));

@@ -32,7 +32,7 @@ it('says why a line matched, unless its name shows that', () => {
   const lines = [
     line('Fencing'),
     line('Epoch', { others: ['term', 'fencing token'] }),
-    line('Failover', { says: 'A replica is promoted. Fencing stops the old writer.' }),
+    line('Failover', { description: 'A replica is promoted. Fencing stops the old writer.' }),
   ];
   expect(answersTo('fencing', lines).map(({ reason }) => reason)).toEqual([
     undefined,

@@ -4,7 +4,7 @@ import { NOTHING_CHECKED } from '../../../../app/reading/verdict.ts';
 import { findPaletteActions } from './palette-deeds.ts';
 import { answersTo, type PaletteLine } from './palette-lines.ts';
 import { offerOf } from './palette-offer.ts';
-import { CHAPTER_WORDS, COMMAND_WORDS } from './palette-words.ts';
+import { CHAPTER_KEYWORDS, COMMAND_KEYWORDS } from './palette-words.ts';
 
 const { app } = await testApp();
 
@@ -203,6 +203,6 @@ it.each(['clone', 'czone', 'rplc', 'kz', 'giv', 'isol', 'corru'])(
 it('has other words only for what there is, and each thing once', () => {
   const items = offer('anything').map(({ item }) => item);
   expect(new Set(items).size).toBe(items.length);
-  const named = [...Object.keys(COMMAND_WORDS), ...Object.keys(CHAPTER_WORDS)];
+  const named = [...Object.keys(COMMAND_KEYWORDS), ...Object.keys(CHAPTER_KEYWORDS)];
   expect(named.filter((id) => !items.some((item) => item.endsWith(` ${id}`)))).toEqual([]);
 });

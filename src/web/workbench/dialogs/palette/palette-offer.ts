@@ -1,19 +1,24 @@
 import { openScenario } from '../../../../app/browser/open-scenario.ts';
 import { lsnIn, numberedIn, typedMomentUs } from '../../../../app/clock/destination.ts';
 import type { CheckerVerdict } from '../../../../app/reading/verdict.ts';
-import type { Summary, ThingRef, ToldEvent } from '../../../../app/store/app-store.ts';
+import type { EventListRow, Summary, ThingRef } from '../../../../app/store/app-store.ts';
 import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { Action } from '../../actions/power-action.ts';
 import { type PageParts, usePage, useSummary } from '../../hooks/page.ts';
 import { usePerform } from '../../hooks/use-perform.ts';
-import { commandLines, wordsFor } from './palette-commands.ts';
+import { commandLines, searchKeywordsFor } from './palette-commands.ts';
 import type { PaletteAction } from './palette-deeds.ts';
 import { answersTo, type PaletteLine } from './palette-lines.ts';
 import { pageLines } from './palette-page.ts';
 import { PAPER_LINES } from './palette-papers.ts';
-import { type PalettePlace, PLACES, QUESTION_PLACES, WORD_PLACES } from './palette-places.ts';
+import {
+  GLOSSARY_DESTINATIONS,
+  type PalettePlace,
+  PLACES,
+  QUESTION_PLACES,
+} from './palette-places.ts';
 
 type Around = Pick<PageParts, 'asking' | 'commands' | 'player' | 'sqlRunner' | 'store' | 'story'>;
 
@@ -61,7 +66,10 @@ export function useFound(text: string, actions: readonly PaletteAction[]): reado
   const lines = offerOf(page, { actions, perform, summary });
   return text.trim() === ''
     ? USEFUL.flatMap((item) => lines.find((line) => line.item === item) ?? [])
-    : [...destinations, ...answersTo(text, [...lines, ...eventLines(page, summary.told, text)])];
+    : [
+        ...destinations,
+        ...answersTo(text, [...lines, ...eventLines(page, summary.eventRows, text)]),
+      ];
 }
 
 interface Asked {
@@ -94,18 +102,18 @@ export function offerOf(
       item,
       name: action.label,
       is: 'command',
-      others: wordsFor(action.id),
+      others: searchKeywordsFor(action.id),
       why: action.blocked,
       acts: true,
       choose: () => perform(action),
     })),
     ...placeLines(page, PLACES),
     ...PAPER_LINES,
-    ...player.scenarios().map(({ id, title, says }) => ({
+    ...player.scenarios().map(({ id, title, says: description }) => ({
       item: `scenario ${id}`,
       name: title,
       is: 'scenario',
-      says,
+      description,
       choose: () => player.goOnIn(() => openScenario(player, store, id)),
     })),
     // Runs that were left when their past was changed.
@@ -172,7 +180,7 @@ function rulesLines(page: Around, { rules, violations }: CheckerVerdict): readon
       others: ['rules', 'invariants', 'checker', 'is it correct'],
       choose: () => {
         if (first) page.player.seek(first.at);
-        else WORD_PLACES.find(({ item }) => item === 'word invariant')?.open(page);
+        else GLOSSARY_DESTINATIONS.find(({ item }) => item === 'word invariant')?.open(page);
       },
     },
   ];
@@ -203,11 +211,11 @@ const HAPPENED = 0.7;
 /** The newest of the events at hand that the words are in. */
 function eventLines(
   { player }: Around,
-  told: readonly ToldEvent[],
+  events: readonly EventListRow[],
   text: string,
 ): readonly PaletteLine[] {
   const words = text.toLowerCase().split(/\s+/);
-  return told
+  return events
     .filter(({ sentence }) => words.every((word) => sentence.toLowerCase().includes(word)))
     .slice(-MAX_EVENT_RESULTS)
     .toReversed()

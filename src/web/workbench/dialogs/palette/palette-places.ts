@@ -9,13 +9,13 @@ import { QUESTIONS } from '../../../../lessons/questions/words.ts';
 import type { Chapter } from '../../../../lessons/steps/step.ts';
 import type { PageParts } from '../../hooks/page.ts';
 import type { PaletteLine } from './palette-lines.ts';
-import { CHAPTER_WORDS, GLOSSARY_WORDS, QUESTION_WORDS } from './palette-words.ts';
+import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palette-words.ts';
 
 type Around = Pick<PageParts, 'asking' | 'player' | 'story' | 'store'>;
 
 /** Somewhere to go and read. */
 export interface PalettePlace
-  extends Pick<PaletteLine, 'item' | 'name' | 'is' | 'others' | 'says'> {
+  extends Pick<PaletteLine, 'item' | 'name' | 'is' | 'others' | 'description'> {
   open(page: Around): void;
 }
 
@@ -25,10 +25,10 @@ const chapterPlace = (chapter: Chapter): PalettePlace => {
     item: `chapter ${id}`,
     name: title,
     is: `chapter · ${numberOf(chapter)}`,
-    says: asks,
+    description: asks,
     others: [
       `chapter ${numberOf(chapter)}`,
-      ...(CHAPTER_WORDS[id] ?? []),
+      ...(CHAPTER_KEYWORDS[id] ?? []),
       ...steps.map((step) => step.title),
     ],
     open: ({ story }) => void story.open({ chapter: id, step: steps[0].id }),
@@ -39,7 +39,7 @@ const PUZZLES_PLACE: PalettePlace = {
   item: `chapter ${PUZZLES_CHAPTER.id}`,
   name: PUZZLES_CHAPTER.title,
   is: `chapter · ${numberOf(PUZZLES_CHAPTER)}`,
-  says: PUZZLES_CHAPTER.asks,
+  description: PUZZLES_CHAPTER.asks,
   others: [`chapter ${numberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
   open: ({ store, story }) => openStoryList(store, story, 'puzzles'),
 };
@@ -54,7 +54,7 @@ const STORY_PLACES: readonly PalettePlace[] = [
       item: `puzzle ${puzzle.id}`,
       name: puzzle.title,
       is: `puzzle · ${i + 1}`,
-      says: puzzle.goal,
+      description: puzzle.goal,
       others: [`puzzle ${i + 1}`],
       open: (page) => {
         openStoryList(page.store, page.story, 'puzzles');
@@ -66,23 +66,23 @@ const STORY_PLACES: readonly PalettePlace[] = [
     item: 'list glossary',
     name: LIST_TITLES.glossary,
     is: 'story',
-    says: 'Definitions of the terms that Redoscope uses, with their sources.',
+    description: 'Definitions of the terms that Redoscope uses, with their sources.',
     others: ['words', 'terms', 'acronyms', 'definitions'],
     open: () => location.assign('./glossary.html'),
   },
 ];
 
 /** Each glossary term with its definition. Choosing one opens the run that shows it. */
-export const WORD_PLACES: readonly PalettePlace[] = Object.keys(GLOSSARY)
+export const GLOSSARY_DESTINATIONS: readonly PalettePlace[] = Object.keys(GLOSSARY)
   .filter(isTerm)
   .map((key) => {
-    const { term, acronym, says, showMe }: GlossaryEntry = GLOSSARY[key];
+    const { term, acronym, definition, showMe }: GlossaryEntry = GLOSSARY[key];
     return {
       item: `word ${key}`,
       name: acronym ? `${term} (${acronym})` : term,
       is: 'term',
-      says,
-      others: [term, ...(acronym ? [acronym] : []), ...(GLOSSARY_WORDS[key] ?? [])],
+      description: definition,
+      others: [term, ...(acronym ? [acronym] : []), ...(GLOSSARY_KEYWORDS[key] ?? [])],
       open: () => location.assign(showMe),
     };
   });
@@ -92,7 +92,7 @@ export const QUESTION_PLACES: readonly PalettePlace[] = QUESTIONS.map(({ name, a
   item: `question ${name}`,
   name: asks,
   is: `question · ${i + 1}`,
-  others: [`question ${i + 1}`, ...(QUESTION_WORDS[name] ?? [])],
+  others: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
   open: ({ asking, story, store }) => {
     story.close();
     store.getState().setSimple(true);
@@ -101,4 +101,4 @@ export const QUESTION_PLACES: readonly PalettePlace[] = QUESTIONS.map(({ name, a
 }));
 
 /** The story, and what its words mean. */
-export const PLACES: readonly PalettePlace[] = [...STORY_PLACES, ...WORD_PLACES];
+export const PLACES: readonly PalettePlace[] = [...STORY_PLACES, ...GLOSSARY_DESTINATIONS];

@@ -15,12 +15,12 @@ it('prefers the thing that is called so', () => {
 
 it('takes nothing for an answer to something else', () => {
   expect(scoreOf({ name: 'Play' }, 'xyzzy')).toBe(0);
-  expect(scoreOf({ name: 'Play', others: ['start'], says: 'Goes on.' }, 'xyzzy')).toBe(0);
+  expect(scoreOf({ name: 'Play', others: ['start'], description: 'Goes on.' }, 'xyzzy')).toBe(0);
 });
 
 it('matches numbers whole', () => {
   expect(scoreOf({ name: 'Figure 11' }, 'figure 1')).toBe(0);
-  expect(scoreOf({ name: 'Show a table', says: 'Takes 1 second.' }, 'table 1')).toBe(0);
+  expect(scoreOf({ name: 'Show a table', description: 'Takes 1 second.' }, 'table 1')).toBe(0);
   expect(scoreOf({ name: 'Figure 4' }, 'Fig. 4')).toBe(1);
   expect(scoreOf({ name: 'SIGMOD 2017 §4.2.1' }, '4.2.1')).toBeGreaterThan(0);
 });

@@ -22,7 +22,7 @@ interface Phrase {
 }
 
 /** Periods separate words, except in a section number such as 4.2.1. */
-const wordsOf = (text: string): readonly string[] =>
+const tokenize = (text: string): readonly string[] =>
   text.split(/(?:[\s,:;()…·§]|\.(?!\d))+/).filter(Boolean);
 
 /** "Fail-over?" and "failover" are one word; one with a hyphen counts by its parts, too. */
@@ -34,8 +34,8 @@ function read(text: string): Phrase {
     .replace(/\bfig\b\.? ?(?=\d)/, 'figure ')
     .trim();
   const whole = lower.replace(/(?<=\p{L})-(?=\p{L})/gu, '');
-  const parts = whole === lower ? [] : wordsOf(lower.replaceAll('-', ' '));
-  return { whole, words: [...wordsOf(whole), ...parts] };
+  const parts = whole === lower ? [] : tokenize(lower.replaceAll('-', ' '));
+  return { whole, words: [...tokenize(whole), ...parts] };
 }
 
 /** Every item is compared again with each letter that is typed. */
@@ -62,7 +62,7 @@ const has = ({ words }: Phrase, part: string): boolean => words.some((word) => i
 /** The whole text, then its first word, then a beginning, then words of it in any order. */
 function likeness(phrase: Phrase, wanted: Phrase): number {
   if (phrase.whole === wanted.whole) return 1;
-  const parts = wordsOf(wanted.whole);
+  const parts = tokenize(wanted.whole);
   if (parts.length === 0 || !parts.every((part) => has(phrase, part))) return 0;
   if (phrase.words[0] === wanted.whole) return 0.95;
   return phrase.whole.startsWith(wanted.whole) ? 0.9 : 0.8;
@@ -74,7 +74,7 @@ export interface Findable {
   /** Keywords. */
   readonly others?: readonly string[] | undefined;
   /** A description. */
-  readonly says?: string | undefined;
+  readonly description?: string | undefined;
 }
 
 export interface Match {
@@ -95,7 +95,7 @@ export function isTyped({ name, others = [] }: Findable, typed: string): boolean
 const sentencesOf = (text = ''): readonly string[] => text.split(/(?<=[.?!]) (?=\p{Lu})/u);
 
 /** By name, else by keyword, else by one sentence of the description. */
-function matchPhrase({ name, others = [], says }: Findable, wanted: Phrase): Match {
+function matchPhrase({ name, others = [], description }: Findable, wanted: Phrase): Match {
   const byName = likeness(phraseOf(name), wanted);
   let best: Match = { score: byName };
   for (const keyword of others) {
@@ -104,13 +104,13 @@ function matchPhrase({ name, others = [], says }: Findable, wanted: Phrase): Mat
       best = byName > 0 ? { score } : { score, reason: `Keyword: ${keyword}` };
   }
   if (best.score > 0) return best;
-  const reason = sentencesOf(says).find((each) => likeness(phraseOf(each), wanted) > 0);
+  const reason = sentencesOf(description).find((each) => likeness(phraseOf(each), wanted) > 0);
   return reason === undefined ? NO_MATCH : { score: DESCRIPTION, reason };
 }
 
-function matchScattered({ name, others = [], says = '' }: Findable, wanted: Phrase): Match {
-  const phrases = [name, ...others, says].map(phraseOf);
-  const words = wordsOf(wanted.whole);
+function matchScattered({ name, others = [], description = '' }: Findable, wanted: Phrase): Match {
+  const phrases = [name, ...others, description].map(phraseOf);
+  const words = tokenize(wanted.whole);
   // "Table 1" names one thing; "table" here and "1" there is no match.
   if (words.some((word) => NUMBER.test(word))) return NO_MATCH;
   const found = words.filter((word) => phrases.some((phrase) => has(phrase, word)));
@@ -125,7 +125,7 @@ export function matchOf(item: Findable, typed: string): Match {
   const wanted = read(typed);
   const asTyped = matchPhrase(item, wanted);
   if (asTyped.score > 0) return asTyped;
-  const essential = wordsOf(wanted.whole).filter((word) => !FILLERS.has(word));
+  const essential = tokenize(wanted.whole).filter((word) => !FILLERS.has(word));
   if (essential.length === 0) return NO_MATCH;
   const core = read(essential.join(' '));
   const match = matchPhrase(item, core);

@@ -2,7 +2,7 @@ import type { GLOSSARY } from '../../../../lessons/glossary/glossary.ts';
 import type { QuestionName } from '../../../../lessons/questions/names.ts';
 
 /** What people call a command or an act who do not know its name, by its id; acts have words of their own besides. */
-export const COMMAND_WORDS: Readonly<Record<string, readonly string[]>> = {
+export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   play: ['start', 'run', 'resume', 'stop', 'pause', 'play'],
   step: ['step one event forward', 'forward', 'next event'],
   'step-back': ['step one event back', 'back', 'go back', 'rewind', 'previous event'],
@@ -109,7 +109,7 @@ export const COMMAND_WORDS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** What people call the subject of a chapter, by the chapter's id. */
-export const CHAPTER_WORDS: Readonly<Record<string, readonly string[]>> = {
+export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   s00: ['first steps', 'introduction', 'kill a machine'],
   s01: ['architecture', 'overview', 'what is aurora', 'compute and storage'],
   s02: ['redo log', 'write-ahead log', 'wal', 'log record'],
@@ -150,14 +150,14 @@ export const CHAPTER_WORDS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Keywords for the questions. */
-export const QUESTION_WORDS: { readonly [K in QuestionName]?: readonly string[] } = {
+export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string[] } = {
   copies: ['how many copies'],
   zone: ['Multi-AZ'],
   mysql: ['RDS Multi-AZ'],
 };
 
 /** Other words for those of the glossary, by their keys there. */
-export const GLOSSARY_WORDS: { readonly [K in keyof typeof GLOSSARY]?: readonly string[] } = {
+export const GLOSSARY_KEYWORDS: { readonly [K in keyof typeof GLOSSARY]?: readonly string[] } = {
   'buffer cache': ['cache', 'memory', 'buffer pool'],
   backup: ['backup', 's3', 'object store', 'snapshot'],
   AZ: ['region', 'data center', 'data centre'],

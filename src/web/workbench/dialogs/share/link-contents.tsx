@@ -36,7 +36,7 @@ export function LinkContents({ link, run, title, at, also }: LinkContentsProps) 
       <summary>What is in this link?</summary>
       <p>It holds {formatList(contents)}. It contains no personal data.</p>
       <p>
-        {formatCount(meter.characters, 'character')}. {meter.says}
+        {formatCount(meter.characters, 'character')}. {meter.advice}
       </p>
       <ol>
         {interventions.slice(0, MAX_LISTED_ACTS).map(({ at: done, act }) => (

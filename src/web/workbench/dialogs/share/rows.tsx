@@ -21,9 +21,9 @@ export function Choice<T>({ label, options, chosen, choose }: ChoiceProps<T>) {
           if (option) choose(option[0]);
         }}
       >
-        {options.map(([, words], at) => (
-          <option key={words} value={at}>
-            {words}
+        {options.map(([, text], at) => (
+          <option key={text} value={at}>
+            {text}
           </option>
         ))}
       </select>
@@ -90,9 +90,9 @@ interface SeveralProps<K extends string> {
 /** A setting of which several parts may count. */
 export function Several<K extends string>(props: SeveralProps<K>) {
   const { label, options, chosen, none, children, choose } = props;
-  const words = options.filter(([part]) => chosen[part]).map(([, each]) => each);
+  const checkedLabels = options.filter(([part]) => chosen[part]).map(([, each]) => each);
   return (
-    <Fold label={label} value={words.join(', ') || none}>
+    <Fold label={label} value={checkedLabels.join(', ') || none}>
       {options.map(([part, each]) => (
         <label key={part} className={styles['check']}>
           <input

@@ -70,17 +70,17 @@ export function ShareData() {
       <dl className={styles['files']}>
         <Files
           of="This run"
-          says="The scenario, seed and actions. Drop the file on this page to open it."
+          description="The scenario, seed and actions. Drop the file on this page to open it."
         >
-          <File name="Save this run as a file" words="Save" save={() => saveFile(page)} />
+          <File name="Save this run as a file" label="Save" save={() => saveFile(page)} />
         </Files>
-        {tables.map(([title, says, make]) => (
-          <Files key={title} of={title} says={says}>
+        {tables.map(([title, description, make]) => (
+          <Files key={title} of={title} description={description}>
             {FORMATS.map((format) => (
               <File
                 key={format[0]}
                 name={`${title} as ${format[0]}`}
-                words={format[0]}
+                label={format[0]}
                 save={() => save(title, make, format)}
               />
             ))}
@@ -101,12 +101,12 @@ export function ShareData() {
 interface FilesProps {
   readonly of: string;
   /** What is in them, for whoever points at the name. */
-  readonly says: string;
+  readonly description: string;
   readonly children: ReactNode;
 }
 
-const Files = ({ of, says, children }: FilesProps) => (
-  <div title={says}>
+const Files = ({ of, description, children }: FilesProps) => (
+  <div title={description}>
     <dt>{of}</dt>
     <dd>{children}</dd>
   </div>
@@ -114,13 +114,13 @@ const Files = ({ of, says, children }: FilesProps) => (
 
 interface FileProps {
   readonly name: string;
-  readonly words: string;
+  readonly label: string;
   save(): void;
 }
 
-const File = ({ name, words, save }: FileProps) => (
+const File = ({ name, label, save }: FileProps) => (
   <button type="button" aria-label={name} onClick={save}>
-    {words}
+    {label}
   </button>
 );
 
@@ -128,26 +128,29 @@ const File = ({ name, words, save }: FileProps) => (
 function Sequence() {
   const { player, links, store } = usePage();
   // Of the moment at which the card was opened: what is copied is what is said here.
-  const [{ says, name, text }] = useState(() =>
+  const [{ description, name, text }] = useState(() =>
     sequenceNow({ player, store, link: links.linkHere() }),
   );
   const { toast } = store.getState();
   const save = (): void => {
     downloadText(`${fileName(player.run().scenario.id, name)}.mmd`, text, 'text/vnd.mermaid');
-    toast(`Sequence diagram saved. ${says}`);
+    toast(`Sequence diagram saved. ${description}`);
   };
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.writeText(text);
-      toast(`Sequence diagram copied. ${says}`);
+      toast(`Sequence diagram copied. ${description}`);
     } catch {
       toast('The diagram could not be copied.', { tone: 'problem', details: [text] });
     }
   };
   return (
-    <Files of="Sequence diagram" says={`The messages between nodes, in Mermaid syntax. ${says}`}>
-      <File name="Copy sequence diagram" words="Copy" save={() => void copy()} />
-      <File name="Sequence diagram for Mermaid" words="Mermaid" save={save} />
+    <Files
+      of="Sequence diagram"
+      description={`The messages between nodes, in Mermaid syntax. ${description}`}
+    >
+      <File name="Copy sequence diagram" label="Copy" save={() => void copy()} />
+      <File name="Sequence diagram for Mermaid" label="Mermaid" save={save} />
     </Files>
   );
 }
@@ -161,15 +164,15 @@ function Machines() {
     const { scenario, seed } = player.run();
     if (file !== null)
       download(`${fileName(scenario.id, seed, tool)}.${file.ending}`, new Blob([file.content]));
-    store.getState().toast(file?.says ?? 'There are no events in that time range.');
+    store.getState().toast(file?.description ?? 'There are no events in that time range.');
   };
   return (
     <Files
       of="Trace"
-      says="Each node’s events and messages, to open in Perfetto (ui.perfetto.dev) or ShiViz (bestchai.bitbucket.io/shiviz)."
+      description="Each node’s events and messages, to open in Perfetto (ui.perfetto.dev) or ShiViz (bestchai.bitbucket.io/shiviz)."
     >
-      <File name="Trace for Perfetto" words="Perfetto" save={() => void save('perfetto')} />
-      <File name="Log for ShiViz" words="ShiViz" save={() => void save('shiviz')} />
+      <File name="Trace for Perfetto" label="Perfetto" save={() => void save('perfetto')} />
+      <File name="Log for ShiViz" label="ShiViz" save={() => void save('shiviz')} />
     </Files>
   );
 }

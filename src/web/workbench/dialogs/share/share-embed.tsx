@@ -43,7 +43,7 @@ export function ShareEmbed() {
     setKind(wanted);
     void copying.copy(CODES[wanted](link, wishes));
   };
-  const words = (wanted: keyof typeof CODES, otherwise: string): string =>
+  const buttonLabel = (wanted: keyof typeof CODES, otherwise: string): string =>
     copying.copied?.done && kind === wanted ? 'Copied' : otherwise;
   return (
     <>
@@ -74,9 +74,9 @@ export function ShareEmbed() {
       </Fold>
       <div className={styles['acts']}>
         <Button kind="primary" onClick={() => copy('element')}>
-          {words('element', 'Copy code')}
+          {buttonLabel('element', 'Copy code')}
         </Button>
-        <Button onClick={() => copy('frame')}>{words('frame', 'Copy as iframe')}</Button>
+        <Button onClick={() => copy('frame')}>{buttonLabel('frame', 'Copy as iframe')}</Button>
       </div>
       {publishedIn(location.href) === null ? (
         <p className={styles['note']}>

@@ -27,7 +27,7 @@ const INCLUDES: readonly (readonly [keyof LinkIncludes, string])[] = [
   ['theme', 'theme'],
 ];
 
-interface Told extends LinkIncludes {
+interface LinkExtras extends LinkIncludes {
   readonly title: string;
 }
 
@@ -38,12 +38,17 @@ export function ShareLink() {
   const { asking, links } = usePage();
   const [question] = useState(() => asking.address());
   const [start, setStart] = useState<Start>(question ? 'question' : 'paused');
-  const [told, setTold] = useState<Told>({ title: '', look: true, rate: true, theme: false });
+  const [extras, setExtras] = useState<LinkExtras>({
+    title: '',
+    look: true,
+    rate: true,
+    theme: false,
+  });
   const copying = useCopying();
   const [isCode, setCode] = useState(false);
   const turn = (): void => setCode(!isCode);
   useCodeKey(turn);
-  const { title, ...include } = told;
+  const { title, ...include } = extras;
   const here = links.linkHere({
     title: title.trim(),
     start: start === 'question' ? 'paused' : start,
@@ -64,7 +69,7 @@ export function ShareLink() {
         />
       )}
       {isCode || start === 'question' ? null : (
-        <With link={link} start={start} told={told} tell={setTold} />
+        <With link={link} start={start} extras={extras} onChange={setExtras} />
       )}
       <div className={styles['acts']}>
         <Button kind="primary" autoFocus onClick={() => void copying.copy(link)}>
@@ -83,36 +88,36 @@ export function ShareLink() {
 interface WithProps {
   readonly link: string;
   readonly start: Start;
-  readonly told: Told;
-  tell(told: Told): void;
+  readonly extras: LinkExtras;
+  onChange(extras: LinkExtras): void;
 }
 
 /** What the link tells besides the run. */
-function With({ link, start, told, tell }: WithProps) {
+function With({ link, start, extras, onChange }: WithProps) {
   const { player } = usePage();
   const at = useSummary((summary) => summary.position);
-  const title = told.title.trim();
+  const title = extras.title.trim();
   return (
     <Several
       label="Include"
       options={INCLUDES}
-      chosen={told}
+      chosen={extras}
       none="only the run"
-      choose={(include) => tell({ ...told, ...include })}
+      choose={(include) => onChange({ ...extras, ...include })}
     >
       <Written
         label="Title"
         placeholder="none"
         maxLength={LONGEST_TITLE}
-        value={told.title}
-        write={(written) => tell({ ...told, title: written })}
+        value={extras.title}
+        write={(written) => onChange({ ...extras, title: written })}
       />
       <LinkContents
         link={link}
         run={player.run()}
         title={title}
         at={start === 'beginning' ? null : at}
-        also={INCLUDES.filter(([part]) => told[part]).map(([, words]) => words)}
+        also={INCLUDES.filter(([part]) => extras[part]).map(([, label]) => label)}
       />
     </Several>
   );

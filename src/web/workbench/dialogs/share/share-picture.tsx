@@ -5,7 +5,7 @@ import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { download, downloadText, fileName } from '../../export/download.ts';
 import { type ExportedPicture, pictureNow } from '../../export/picture.ts';
-import { wordsNow } from '../../export/words-now.ts';
+import { currentExportCaption } from '../../export/words-now.ts';
 import { type PageParts, useApp, usePage } from '../../hooks/page.ts';
 import { useTheme } from '../../hooks/use-theme.ts';
 import { Button } from '../../kit/button.tsx';
@@ -86,7 +86,7 @@ function ShareOne({
 }: ShareProps & {
   readonly picture: ExportedPicture;
 }) {
-  const { tab } = wordsNow(page);
+  const { tab } = currentExportCaption(page);
   const { toast } = page.store.getState();
   const savePng = async (): Promise<void> => {
     try {
@@ -131,8 +131,8 @@ function ShareAll({
 }: ShareProps & {
   readonly wanted: { readonly theme: Theme; readonly transparent: boolean };
 }) {
-  const [says, setSays] = useState<string | null>(null);
-  const isBusy = says !== null;
+  const [progressText, setProgressText] = useState<string | null>(null);
+  const isBusy = progressText !== null;
   const save = async (
     what: string,
     ending: string,
@@ -145,7 +145,8 @@ function ShareAll({
       const made = await allViews(page, wanted, {
         ending,
         make: async (picture) => new Uint8Array(await (await make(picture)).arrayBuffer()),
-        tell: (title, n) => setSays(`Rendering the ${title} view (${n} of ${VIEWS.length})…`),
+        onProgress: (title, n) =>
+          setProgressText(`Rendering the ${title} view (${n} of ${VIEWS.length})…`),
       });
       if (!made) return;
       const { zip, missing } = made;
@@ -157,7 +158,7 @@ function ShareAll({
     } catch (error) {
       toast(`The pictures could not be saved. ${whyOf(error)}`, { tone: 'problem' });
     } finally {
-      setSays(null);
+      setProgressText(null);
     }
   };
   return (
@@ -178,7 +179,7 @@ function ShareAll({
         </Button>
       </div>
       <p role="status" className={styles['note']}>
-        {says ?? 'Saves a ZIP file with one picture per view.'}
+        {progressText ?? 'Saves a ZIP file with one picture per view.'}
       </p>
     </>
   );

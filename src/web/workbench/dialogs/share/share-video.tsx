@@ -23,7 +23,7 @@ const SIZES = FORMS.map((form) => {
   return [form, `${width} × ${height}`] as const;
 });
 
-const WORDS = ['words', 'captions'] as const;
+const CAPTIONS_OPTION = ['words', 'captions'] as const;
 
 /** Making a video goes on when the dialog is closed. */
 const studios = new WeakMap<PageParts['player'], Studio>();
@@ -80,7 +80,14 @@ function Choices({ page, studio, first }: ChoicesProps) {
   const theme = look.light ? themeOf('light', palette) : shown;
   const plan: FilmPlan | null =
     stretch.ok && form
-      ? { ...stretch.value, rateUs: asked.rateUs, form, theme, words: look.words, ...seenNow(page) }
+      ? {
+          ...stretch.value,
+          rateUs: asked.rateUs,
+          form,
+          theme,
+          burnInCaptions: look.words,
+          ...seenNow(page),
+        }
       : null;
   return (
     <>
@@ -95,7 +102,7 @@ function Choices({ page, studio, first }: ChoicesProps) {
       <Choice label="Size" options={SIZES} chosen={form} choose={setForm} />
       <Several
         label="Include"
-        options={isDark(shown) ? [WORDS, ['light', 'light theme']] : [WORDS]}
+        options={isDark(shown) ? [CAPTIONS_OPTION, ['light', 'light theme']] : [CAPTIONS_OPTION]}
         chosen={look}
         none="only the picture"
         choose={setLook}

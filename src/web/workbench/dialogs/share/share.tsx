@@ -36,9 +36,9 @@ export function ShareDialog() {
     <DialogFrame className={styles['card']} veil={undefined}>
       <DialogTitle className="visually-hidden">Share</DialogTitle>
       <TabList label="What to share">
-        {TABS.map(([id, words]) => (
+        {TABS.map(([id, label]) => (
           <Tab key={id} id={id} group="share" selected={tab === id} onSelect={() => select(id)}>
-            {words}
+            {label}
           </Tab>
         ))}
       </TabList>

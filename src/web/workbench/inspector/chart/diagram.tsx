@@ -70,7 +70,7 @@ export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: Ch
           </div>
         ))}
         <Arrows layout={layout} looked={looked} taken={taken} />
-        <Words layout={layout} />
+        <TransitionLabels layout={layout} />
       </div>
       <p className={styles['reading']} aria-hidden="true">
         {looked === null
@@ -165,7 +165,7 @@ function Arrows({ layout: { arrows, widthPx, heightPx }, looked, taken }: Arrows
   );
 }
 
-function Words({ layout: { labels, boxes } }: { readonly layout: ChartLayout }) {
+function TransitionLabels({ layout: { labels, boxes } }: { readonly layout: ChartLayout }) {
   return (
     <div aria-hidden="true" className={styles['words']}>
       {labels.map(({ from, to, lines, x, y, side, lit, w }) => (

@@ -20,13 +20,14 @@ export function lastOf(player: RunPlayer, actor: ActorId, view: ChartView): Last
   const oldest = Math.max(player.kept().from, count - LOOK_BACK);
   for (let at = count; at >= oldest; at--) {
     const simEvent = player.eventAt(at);
-    if (simEvent?.envelope.to === actor && simEvent.accepted) return told(simEvent, view);
+    if (simEvent?.envelope.to === actor && simEvent.accepted)
+      return inferTransition(simEvent, view);
   }
   return null;
 }
 
 /** It moved if an arrow of its name leads to a state that the actor is in, from one that it is not in. */
-function told(simEvent: AuroraEvent, { chart, active }: ChartView): Last {
+function inferTransition(simEvent: AuroraEvent, { chart, active }: ChartView): Last {
   const { type } = simEvent.envelope;
   const answers = statesOf(chart).some(
     ({ path, moves }) =>

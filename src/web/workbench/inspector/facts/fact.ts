@@ -26,7 +26,7 @@ export interface Facts {
   /** How it stands, for what has a condition. */
   readonly stands?: ThingCondition;
   /** A sentence or two that explain it; empty where what follows tells it all. */
-  readonly says: string;
+  readonly description: string;
   /** Where its statechart stands; null for what has none. */
   readonly chart: string | null;
   readonly facts: readonly Fact[];

@@ -15,7 +15,7 @@ export function clientFacts(view: ClusterView, id: string): Facts | null {
     kind: client.kind === 'console' ? 'Console session' : 'Application connection',
     name: client.id,
     where: '',
-    says: '',
+    description: '',
     chart: client.chart,
     facts: [
       {
@@ -35,14 +35,14 @@ export function transactionFacts(view: ClusterView, txn: number): Facts {
     kind: null,
     name: `Transaction ${txn}`,
     where: '',
-    says: open ? openWords(open) : '',
+    description: open ? describeOpenTransaction(open) : '',
     chart: null,
     facts: [],
     tables: [],
   };
 }
 
-const openWords = ({ state, commitLsn }: TransactionView): string =>
+const describeOpenTransaction = ({ state, commitLsn }: TransactionView): string =>
   state === 'active'
     ? 'This transaction is active and has not requested a commit.'
     : `The commit is waiting for the VDL to reach ${lsnText(commitLsn ?? 0)}.`;
@@ -54,7 +54,7 @@ export function recordFacts(view: ClusterView, lsn: number): Facts {
     kind: 'Redo record',
     name: `LSN ${lsn}`,
     where: group ? `PG ${group.id}` : '',
-    says: '',
+    description: '',
     chart: null,
     facts: [
       // Segments tell their newest records alone; of an older one its own account says where it is.
@@ -105,7 +105,7 @@ export function pageFacts(view: ClusterView, page: number): Facts {
     kind: null,
     name: `Page ${page}`,
     where: group ? `PG ${group.id}` : '',
-    says: group ? '' : 'This page is not part of the volume.',
+    description: group ? '' : 'This page is not part of the volume.',
     chart: null,
     facts: [
       {

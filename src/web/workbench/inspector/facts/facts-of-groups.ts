@@ -10,7 +10,7 @@ import { groupStatus } from '../../../../status/components/groups.ts';
 import { hostIn, isOff } from '../../../../status/components/machines.ts';
 import { hostsOfZone, zoneCondition, zoneIn } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { segmentOf, segmentsOf, segmentWords } from '../../actions/segments.ts';
+import { segmentOf, segmentStatusText, segmentsOf } from '../../actions/segments.ts';
 import { lsnText } from '../../kit/format.ts';
 import type { Fact, Facts, FactTable } from './fact.ts';
 
@@ -26,7 +26,7 @@ export function groupFacts(
     kind: 'Protection group',
     name: `PG ${id}`,
     where: `pages ${group.firstPage}–${group.lastPage}`,
-    says: `${group.healthy} of ${group.copies} segments up: ${groupStatus(view, group)}.`,
+    description: `${group.healthy} of ${group.copies} segments up: ${groupStatus(view, group)}.`,
     chart: null,
     facts: [
       { label: 'Complete LSN (PGCL)', term: 'PGCL', value: lsnText(group.pgcl) },
@@ -58,7 +58,7 @@ const copiesTable = (view: ClusterView, group: GroupView) => ({
     segment.member,
     segment.host,
     lsnText(segment.scl),
-    segmentWords(view, segment),
+    segmentStatusText(view, segment),
   ]),
 });
 
@@ -96,8 +96,8 @@ function stretchesText(pages: readonly number[]): string {
     if (last?.to === page - 1) last.to = page;
     else stretches.push({ from: page, to: page });
   }
-  const words = stretches.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
-  return words.join(', ') || 'none';
+  const parts = stretches.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
+  return parts.join(', ') || 'none';
 }
 
 /** Who takes over a place, and how far it has come. */
@@ -133,7 +133,7 @@ export function segmentFacts(view: ClusterView, id: string): Facts | null {
     name: `PG ${segment.group} on ${segment.host}`,
     where: `AZ ${segment.az}`,
     stands: copyCondition(view, segment),
-    says: segmentSentence(view, segment),
+    description: segmentSentence(view, segment),
     chart: segment.chart,
     facts: [
       { label: 'Segment complete LSN (SCL)', term: 'SCL', value: lsnText(segment.scl) },
@@ -248,7 +248,7 @@ export function zoneFacts(view: ClusterView, az: string): Facts | null {
     name: `AZ ${az}`,
     where: '',
     stands: zoneCondition(view, zone),
-    says: '',
+    description: '',
     chart: null,
     facts: [
       { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },

@@ -5,7 +5,7 @@ import type { RecoveryPhase } from '../../../../sim/aurora/volume/view-change.ts
 import { machineCondition } from '../../../../status/components/copies.ts';
 import { conditionOf, hostIn, instanceIn, isUp } from '../../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { segmentsOf, segmentWords } from '../../actions/segments.ts';
+import { segmentStatusText, segmentsOf } from '../../actions/segments.ts';
 import { lsnText } from '../../kit/format.ts';
 import type { Fact, Facts } from './fact.ts';
 
@@ -18,7 +18,7 @@ export function hostFacts(view: ClusterView, id: string): Facts | null {
     name: host.id,
     where: `AZ ${host.az}, ${groupsText(segments)}`,
     stands: machineCondition(view, host),
-    says: '',
+    description: '',
     chart: host.chart,
     facts: [
       { label: 'Disk queue depth', value: formatNumber(host.diskQueue) },
@@ -40,7 +40,7 @@ export function hostFacts(view: ClusterView, id: string): Facts | null {
           `PG ${segment.group} · ${segment.slot}`,
           lsnText(segment.scl),
           segment.ahead.length > 0 ? formatNumber(segment.ahead.length) : 'none',
-          segmentWords(view, segment),
+          segmentStatusText(view, segment),
         ]),
       },
     ],
@@ -70,7 +70,7 @@ export function instanceFacts(view: ClusterView, id: string): Facts | null {
     name: isFirstWriter ? 'Writer' : id,
     where: `AZ ${instance.az}`,
     stands: conditionOf(instance),
-    says: instanceSentence(instance),
+    description: instanceSentence(instance),
     chart: instance.chart,
     facts: [
       ...openingFacts(instance),
@@ -95,11 +95,11 @@ function instanceSentence(instance: InstanceView): string {
     return `This instance is fenced by ${refusedBy === null ? 'a newer epoch' : `epoch ${refusedBy}`}. It cannot commit, and its reads may be stale.`;
   if (name === 'attaching')
     return 'This replica is attaching to the volume and learning the current VDL.';
-  if (recovery) return RECOVERY_SAYS[recovery.phase];
+  if (recovery) return RECOVERY_PHASE_TEXT[recovery.phase];
   return (isUp(instance) && stalled) || '';
 }
 
-const RECOVERY_SAYS: Readonly<Record<RecoveryPhase, string>> = {
+const RECOVERY_PHASE_TEXT: Readonly<Record<RecoveryPhase, string>> = {
   claiming:
     'The writer is requesting a new volume epoch from the control plane, which fences older writers.',
   polling:

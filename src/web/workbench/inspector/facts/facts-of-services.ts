@@ -19,7 +19,7 @@ function controlFacts(view: ClusterView): Facts {
     kind: null,
     name: 'Control plane',
     where: '',
-    says: isControlUp(view)
+    description: isControlUp(view)
       ? 'The control plane tracks epochs and group membership, monitors instances, and replaces failed segments.'
       : 'Reads and writes do not need the control plane, but failover, repair, and volume growth have to wait for it.',
     chart: control.chart,
@@ -78,7 +78,8 @@ function storeFacts({ store, volume }: ClusterView): Facts | null {
     kind: 'Object store',
     name: 'S3',
     where: '',
-    says: 'Storage nodes continuously back up redo records and pages here. Instances are not involved.',
+    description:
+      'Storage nodes continuously back up redo records and pages here. Instances are not involved.',
     chart: null,
     facts: [
       { label: 'Backed up to LSN', term: 'backup', value: lsnText(store.backedUpTo) },
@@ -97,7 +98,8 @@ function restoredFacts({ restored }: ClusterView): Facts | null {
     kind: 'Restored volume',
     name: 'restored',
     where: '',
-    says: 'This is a new volume, restored from the backup. You can query it once the restore finishes. The original volume is unaffected.',
+    description:
+      'This is a new volume, restored from the backup. You can query it once the restore finishes. The original volume is unaffected.',
     chart,
     facts: [
       { label: 'Restore point', term: 'PITR', value: clockText(asOfUs) },

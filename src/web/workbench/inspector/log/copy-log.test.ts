@@ -63,7 +63,7 @@ describe.each(CASES)('the log of a copy that is %s', (_, moment, copy, says) => 
   });
 
   it('has its points named', () => {
-    const named = marks.words.map(({ words }) => words);
+    const named = marks.labels.map(({ text }) => text);
     for (const point of says.split(', ').filter((each) => /^SCL| to |truncated/.test(each)))
       expect(named).toContain(point.replace(/^LSNs \d+–\d+ /, ''));
   });

@@ -41,13 +41,13 @@ export function CopyRuler({ view, copy, isOneOfMany }: CopyRulerProps) {
         </text>
       ))}
       <line className={styles['ground']} x1="0" x2="100%" y1={GROUND_Y} y2={GROUND_Y} />
-      {marks.words.map(({ of, row, at, words, anchor }) => (
+      {marks.labels.map(({ of, row, at, text, anchor }) => (
         <g key={`${of} ${at}`} data-of={of}>
           {of !== 'complete' && of !== 'safe' ? null : (
             <line x1={`${at}%`} x2={`${at}%`} y1={POINTER_Y[row][0]} y2={POINTER_Y[row][1]} />
           )}
           <text x={`${at}%`} y={TEXT_Y[row]} textAnchor={anchor}>
-            {words}
+            {text}
           </text>
         </g>
       ))}

@@ -2,11 +2,11 @@ import { formatCount } from '../../../../text/format.ts';
 import type { CopyLog } from './copy-log.ts';
 
 /** Words above or below the ruler, at a place in hundredths of its width. */
-interface LogWords {
+interface RulerLabel {
   readonly at: number;
   readonly row: 'above' | 'below';
   readonly of: 'complete' | 'safe' | 'annulled' | 'first' | 'title';
-  readonly words: string;
+  readonly text: string;
   /** Whether they end where they point, or begin there. */
   readonly anchor: 'start' | 'end';
 }
@@ -15,7 +15,7 @@ interface LogWords {
 export interface LogMarks {
   readonly ticks: readonly number[];
   readonly breaks: readonly number[];
-  readonly words: readonly LogWords[];
+  readonly labels: readonly RulerLabel[];
 }
 
 /** What comes next has a place, too, and what is said of numbers that will not. */
@@ -28,13 +28,13 @@ const LETTER = 2.9;
 const POINT_LABELS = { complete: 'SCL', safe: 'durable to' } as const;
 
 /** From where to where words reach. */
-function reach({ at, words, anchor }: LogWords): readonly [from: number, to: number] {
-  const width = words.length * LETTER;
+function reach({ at, text, anchor }: RulerLabel): readonly [from: number, to: number] {
+  const width = text.length * LETTER;
   const from = anchor === 'end' ? at - width : at;
   return [from, from + width];
 }
 
-const isApart = (a: LogWords, b: LogWords): boolean => {
+const isApart = (a: RulerLabel, b: RulerLabel): boolean => {
   const [[from, to], [start, end]] = [reach(a), reach(b)];
   return a.row !== b.row || to + LETTER < start || end + LETTER < from;
 };
@@ -48,30 +48,30 @@ export function logMarks({ ticks, breaks, complete, safe }: CopyLog, title = '')
   const placeOf = (index: number): number =>
     (index + breaks.filter(({ after }) => after < index).length + 0.5) * step;
   const gaps = breaks.map(({ after }) => placeOf(after) + step);
-  const word = (of: LogWords['of'], at: number, words: string): LogWords => {
+  const makeLabel = (of: RulerLabel['of'], at: number, text: string): RulerLabel => {
     const row = of === 'complete' || of === 'title' ? 'above' : 'below';
-    return { of, row, at, words, anchor: at > words.length * LETTER ? 'end' : 'start' };
+    return { of, row, at, text, anchor: at > text.length * LETTER ? 'end' : 'start' };
   };
-  const point = (of: 'complete' | 'safe', index: number): readonly LogWords[] => {
+  const point = (of: 'complete' | 'safe', index: number): readonly RulerLabel[] => {
     const tick = ticks[index];
-    return tick ? [word(of, placeOf(index), `${POINT_LABELS[of]} ${tick.lsn}`)] : [];
+    return tick ? [makeLabel(of, placeOf(index), `${POINT_LABELS[of]} ${tick.lsn}`)] : [];
   };
   const wanted = [
     ...point('complete', complete),
     ...point('safe', safe),
-    ...breaks.flatMap(({ annuls, after }): readonly LogWords[] => {
+    ...breaks.flatMap(({ annuls, after }): readonly RulerLabel[] => {
       const at = placeOf(after) + step / 2;
       return annuls
-        ? [{ of: 'annulled', row: 'below', at, words: 'truncated', anchor: 'start' }]
+        ? [{ of: 'annulled', row: 'below', at, text: 'truncated', anchor: 'start' }]
         : [];
     }),
-    ...(title === '' ? [] : [word('title', 0, title)]),
-    ...ticks.slice(0, 1).map(({ lsn }) => word('first', 0, String(lsn))),
+    ...(title === '' ? [] : [makeLabel('title', 0, title)]),
+    ...ticks.slice(0, 1).map(({ lsn }) => makeLabel('first', 0, String(lsn))),
   ];
-  const words = wanted.filter((each, index) =>
+  const labels = wanted.filter((each, index) =>
     wanted.slice(0, index).every((other) => isApart(each, other)),
   );
-  return { ticks: ticks.map((_, index) => placeOf(index)), breaks: gaps, words };
+  return { ticks: ticks.map((_, index) => placeOf(index)), breaks: gaps, labels };
 }
 
 /** The same for whoever cannot see it. */

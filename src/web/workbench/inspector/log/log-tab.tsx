@@ -64,7 +64,7 @@ export function LogTab({ view, selection }: LogTabProps) {
 function Ruler({ segment: { recent, ahead } }: { readonly segment: SegmentView }) {
   const beyond = ahead.map(({ first, last }) => (first === last ? `${first}` : `${first}–${last}`));
   const last = recent.at(-1);
-  const words = [
+  const label = [
     recent.length > 0 ? `${formatCount(recent.length, 'record')} up to LSN ${last}` : 'none',
     ...(beyond.length > 0 ? [`then a gap, then ${beyond.join(', ')}`] : []),
   ].join(', ');
@@ -78,7 +78,7 @@ function Ruler({ segment: { recent, ahead } }: { readonly segment: SegmentView }
           <b key={range} title={range} />
         ))}
       </span>
-      <span className="visually-hidden">{words}</span>
+      <span className="visually-hidden">{label}</span>
     </span>
   );
 }

@@ -4,9 +4,9 @@ import { classes } from '../../kit/classes.ts';
 import { lsnText } from '../../kit/format.ts';
 import { Term } from '../../kit/term.tsx';
 import styles from './quorum-meter.module.css';
-import { ackedOf, countWords, meterRows, type QuorumRow, sizesOf } from './quorum-rows.ts';
+import { ackedOf, describeAckProgress, meterRows, type QuorumRow, sizesOf } from './quorum-rows.ts';
 
-const SLOT_WORDS: Readonly<Record<MeterView['slots'][number]['state'], string>> = {
+const SLOT_STATE_LABELS: Readonly<Record<MeterView['slots'][number]['state'], string>> = {
   acked: 'acknowledged',
   stored: 'stored, ack in flight',
   sent: 'sent',
@@ -37,7 +37,7 @@ export function QuorumMeter({
               <li key={member} className={classes(styles['slot'], styles[state])}>
                 {host}
                 {rows.length > 1 ? ` ${member}` : ''}
-                <span className="visually-hidden"> {SLOT_WORDS[state]}</span>
+                <span className="visually-hidden"> {SLOT_STATE_LABELS[state]}</span>
               </li>
             ))}
           </ul>
@@ -78,7 +78,7 @@ function Row({ row, isAlone, meter, group }: RowProps) {
           <i key={index} data-filled={index < acked || undefined} />
         ))}
       </span>
-      {countWords(row, meter, group.health !== 'writes continue')}
+      {describeAckProgress(row, meter, group.health !== 'writes continue')}
     </p>
   );
 }

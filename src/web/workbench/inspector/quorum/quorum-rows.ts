@@ -12,9 +12,9 @@ export interface QuorumRow {
 /** A quorum expression as rows, in reading order. Nothing is taken for granted about 4 or 6. */
 export function meterRows(quorum: Quorum, joiner: QuorumRow['joiner'] = null): QuorumRow[] {
   if ('k' in quorum) return [{ k: quorum.k, of: quorum.of, joiner }];
-  const [word, parts] =
+  const [connective, parts] =
     'and' in quorum ? (['and', quorum.and] as const) : (['or', quorum.or] as const);
-  return parts.flatMap((part, index) => meterRows(part, index === 0 ? joiner : word));
+  return parts.flatMap((part, index) => meterRows(part, index === 0 ? joiner : connective));
 }
 
 /** How many members of a row have acknowledged the record at hand, as far as they are needed. */
@@ -24,7 +24,7 @@ export function ackedOf({ k, of }: QuorumRow, { slots }: MeterView): number {
 }
 
 /** How far a row has come, and what it waits for. */
-export function countWords(row: QuorumRow, meter: MeterView, waits: boolean): string {
+export function describeAckProgress(row: QuorumRow, meter: MeterView, waits: boolean): string {
   if (meter.durable) return 'durable';
   const acked = ackedOf(row, meter);
   const missing = row.k - acked;

@@ -6,7 +6,7 @@ import { usePage } from '../../hooks/page.ts';
 import { useHelp } from '../../hooks/use-help.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
 import { Fold, ViewPanel } from '../frame/panel.tsx';
-import { Says } from '../frame/says.ts';
+import { PublishCaption } from '../frame/says.ts';
 import { Faults, SLOWED, Unmatched } from './faults.tsx';
 import { Board, SinceFault } from './numbers.tsx';
 import { Published } from './published.tsx';
@@ -19,7 +19,7 @@ interface WriteChoiceProps {
 }
 
 /** What the comparison says first, both systems in figures, and what can be done to both. */
-export function CompareTelling(props: WriteChoiceProps & { readonly comparison: Comparison }) {
+export function ComparePanel(props: WriteChoiceProps & { readonly comparison: Comparison }) {
   const { comparison, both } = props;
   const { player } = usePage();
   const help = useHelp();
@@ -27,13 +27,13 @@ export function CompareTelling(props: WriteChoiceProps & { readonly comparison: 
   const { shown } = comparison.moment;
   const { act, on } = slowness(player.view(), SLOWED);
   const slow = act && {
-    words: on ? 'Restore disk speed' : 'Slow down a disk',
+    label: on ? 'Restore disk speed' : 'Slow down a disk',
     run: () => intervene(act),
   };
   const hops = { aurora: shown?.aurora.hops ?? null, mysql: shown?.mysql?.hops ?? null };
   return (
     <>
-      <Says says={comparison.says} action={help ?? slow} />
+      <PublishCaption text={comparison.description} action={help ?? slow} />
       <ViewPanel>
         <Board both={both} hops={hops}>
           <WriteChoice {...props} />

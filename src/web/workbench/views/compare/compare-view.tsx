@@ -4,7 +4,7 @@ import { pairsUpTo } from '../../../../graphics/scene/compare/pairs.ts';
 import { type Comparison, comparisonOf } from '../../../../graphics/scene/compare/picture.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
 import { ViewPicture } from '../frame/view-picture.tsx';
-import { CompareTelling } from './compare-telling.tsx';
+import { ComparePanel } from './compare-telling.tsx';
 import { barAfter, barOf } from './moves.ts';
 import { txnOf, useMoment } from './shown.ts';
 import { useComparison } from './use-comparison.ts';
@@ -48,12 +48,12 @@ export function CompareView() {
     <ViewPicture<Comparison>
       label="Compare: Aurora and mirrored MySQL"
       hint={shown ? `Transaction ${shown.txn} (simulated). ${HINT}` : HINT}
-      reading={bar && `${bar.says} (simulated).`}
+      reading={bar && `${bar.description} (simulated).`}
       isReady={() => mirrored.isThere}
       onKey={onKey}
       draw={(room) => comparisonOf(momentNow(), cursor, room)}
     >
-      {(comparison) => <CompareTelling {...{ comparison, both, picked, pick }} />}
+      {(comparison) => <ComparePanel {...{ comparison, both, picked, pick }} />}
     </ViewPicture>
   );
 }

@@ -1,6 +1,6 @@
 import { type Fleet, liveFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { stateWords } from '../../../../graphics/scene/fleet/fleet-words.ts';
-import { pagesWords } from '../../../../graphics/scene/fleet/owner-words.ts';
+import { describeSegmentState } from '../../../../graphics/scene/fleet/fleet-words.ts';
+import { formatPageCounts } from '../../../../graphics/scene/fleet/owner-words.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { useView } from '../../hooks/page.ts';
 import { usePageOwners } from '../../hooks/use-page-owners.ts';
@@ -9,9 +9,9 @@ import { DataTable } from '../frame/data-table.tsx';
 
 const SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
 
-function memberWords(fleet: Fleet, group: number, k: number): string {
+function describeMember(fleet: Fleet, group: number, k: number): string {
   const copy = fleet.copy(group, k);
-  return copy ? `${copy.host.id}: ${stateWords(fleet, group, copy)}` : 'none';
+  return copy ? `${copy.host.id}: ${describeSegmentState(fleet, group, copy)}` : 'none';
 }
 
 /** The fleet as a table: one row a protection group. */
@@ -35,13 +35,13 @@ export function FleetTable() {
       ]}
       rows={view.groups.map((group) => [
         `PG ${group.id}`,
-        ...SLOTS.map((_, k) => memberWords(fleet, group.id, k)),
+        ...SLOTS.map((_, k) => describeMember(fleet, group.id, k)),
         `${group.healthy} of ${group.copies}`,
         group.writesOk ? 'yes' : 'no',
         group.readsOk ? 'yes' : 'no',
         lsnText(group.pgcl),
         formatNumber(group.membershipEpoch),
-        pagesWords(owners().group(group.id)),
+        formatPageCounts(owners().group(group.id)),
       ])}
     />
   );

@@ -16,20 +16,20 @@ import { Figures } from '../../inspector/facts/figures.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Closer } from '../frame/closer.tsx';
 import { Buttons, Fold, Note, Title, ViewPanel } from '../frame/panel.tsx';
-import { Says } from '../frame/says.ts';
+import { PublishCaption } from '../frame/says.ts';
 import { type FleetFields, ScaleSelect, SeekBox } from './fleet-fields.tsx';
 import { Repairs } from './repairs.tsx';
 import { tallyOf } from './targets.ts';
 import type { Target } from './use-target.ts';
 import { WhatIf } from './what-if.tsx';
 
-interface FleetTellingProps extends FleetFields {
+interface FleetPanelProps extends FleetFields {
   readonly sketch: FleetSketch;
   readonly target: Target;
 }
 
 /** How far harm or healing has come, how many groups have how many copies, and the tools of the fleet. */
-export function FleetTelling({ sketch: { says, plan }, target, ...fields }: FleetTellingProps) {
+export function FleetPanel({ sketch: { description, plan }, target, ...fields }: FleetPanelProps) {
   const { player } = usePage();
   const help = useHelp();
   const intervene = useIntervene();
@@ -37,13 +37,13 @@ export function FleetTelling({ sketch: { says, plan }, target, ...fields }: Flee
   const view = player.view();
   const { act, on } = zonePower(view, 'C');
   const zone = act && {
-    words: on ? 'Restart AZ C' : 'Kill AZ C',
+    label: on ? 'Restart AZ C' : 'Kill AZ C',
     run: () => intervene(act),
   };
   const scale = fleet.extrapolated ? SCALES.find(({ groups }) => groups === fleet.size) : undefined;
   return (
     <>
-      <Says says={says} action={help ?? zone} />
+      <PublishCaption text={description} action={help ?? zone} />
       <ViewPanel>
         <Title more={scale?.size ?? `${formatNumber(fleet.size * 10)} GB`}>
           <ScaleSelect {...fields} />

@@ -10,7 +10,7 @@ import {
   fleetSketch,
   standsFor,
 } from '../../../../graphics/scene/fleet/fleet-sketch.ts';
-import { copyWords, groupWords } from '../../../../graphics/scene/fleet/fleet-words.ts';
+import { describeGroup, describeSegment } from '../../../../graphics/scene/fleet/fleet-words.ts';
 import { MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import {
   combFor,
@@ -22,17 +22,17 @@ import { partsOf, type SegmentId } from '../../../../sim/aurora/volume/topology.
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
 import { useZoomable } from '../../hooks/use-zoomable.ts';
 import { ViewPicture } from '../frame/view-picture.tsx';
-import { FleetTelling } from './fleet-telling.tsx';
+import { FleetPanel } from './fleet-telling.tsx';
 import { movedCursor } from './moves.ts';
-import { hostTarget, soughtIn, targetWords } from './targets.ts';
+import { describeLossTarget, hostTarget, soughtIn } from './targets.ts';
 import { useFleet } from './use-fleet.ts';
 import { useTarget } from './use-target.ts';
 
 const HINT = 'Arrow keys move between protection groups, or between segments with Shift';
 
-const wordsFor = (fleet: Fleet, { group, place }: FleetCursor): string => {
+const describeCursor = (fleet: Fleet, { group, place }: FleetCursor): string => {
   const copy = place === null ? null : fleet.copy(group, place);
-  return copy ? copyWords(fleet, group, copy) : groupWords(fleet, group);
+  return copy ? describeSegment(fleet, group, copy) : describeGroup(fleet, group);
 };
 
 /** The whole volume: a honeycomb of groups, or nodes against groups, with what losses would leave of it. */
@@ -52,10 +52,12 @@ export function FleetView() {
   const target = useTarget();
   const selected = useApp((state) => state.selection);
   const { shown } = target;
-  const told = cursor ?? (scale === 'live' ? cursorAt(selected, size) : null);
+  const activeCursor = cursor ?? (scale === 'live' ? cursorAt(selected, size) : null);
   // What is read follows the run; the picture does by itself.
   const reading = useSummary(() =>
-    shown ? targetWords(fleetNow(), shown) : told && wordsFor(fleetNow(), told),
+    shown
+      ? describeLossTarget(fleetNow(), shown)
+      : activeCursor && describeCursor(fleetNow(), activeCursor),
   );
 
   const onScale = (next: FleetScale): void => {
@@ -108,7 +110,7 @@ export function FleetView() {
         return drawn.current;
       }}
     >
-      {(sketch) => <FleetTelling {...{ sketch, scale, target, onScale, onSeek }} />}
+      {(sketch) => <FleetPanel {...{ sketch, scale, target, onScale, onSeek }} />}
     </ViewPicture>
   );
 }

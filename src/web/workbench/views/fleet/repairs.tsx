@@ -6,7 +6,7 @@ interface CopyUnderWay {
   readonly id: string;
   readonly percent: number;
   readonly from: string;
-  readonly words: string;
+  readonly label: string;
 }
 
 function copiesIn({ groups, timeUs }: ClusterView): readonly CopyUnderWay[] {
@@ -22,7 +22,7 @@ function copiesIn({ groups, timeUs }: ClusterView): readonly CopyUnderWay[] {
           id: segment,
           percent,
           from: peer ? `source: ${peer}` : 'waiting for a source',
-          words: `Copying PG ${id} segment ${slot} to ${host}: ${percent}%${rest}`,
+          label: `Copying PG ${id} segment ${slot} to ${host}: ${percent}%${rest}`,
         },
       ];
     }),
@@ -35,10 +35,10 @@ export function Repairs({ view }: { readonly view: ClusterView }) {
   if (copies.length === 0) return null;
   return (
     <section aria-label="Repairs in progress">
-      {copies.map(({ id, percent, from, words }) => (
+      {copies.map(({ id, percent, from, label }) => (
         <Note key={id}>
-          <progress max={100} value={percent} aria-label={words} />
-          {`${words} (${from})`}
+          <progress max={100} value={percent} aria-label={label} />
+          {`${label} (${from})`}
         </Note>
       ))}
     </section>

@@ -6,7 +6,7 @@ import {
   hostsIn,
   withoutHosts,
 } from '../../../../analysis/history/fleet/fleet.ts';
-import { lossWords } from '../../../../graphics/scene/fleet/fleet-words.ts';
+import { describeNodeLoss } from '../../../../graphics/scene/fleet/fleet-words.ts';
 import type { Az } from '../../../../sim/aurora/volume/topology.ts';
 
 /** Storage nodes that may be lost together, under one name. */
@@ -47,7 +47,7 @@ export const tallyOf = (fleet: Fleet): GroupsByCopies =>
   lossOf(fleet, { name: 'nothing', hosts: new Set() }).tally;
 
 /** Why none of these nodes answers; null while one does. */
-function awayWords({ hosts }: Fleet, target: LossTarget): string | null {
+function unavailableReason({ hosts }: Fleet, target: LossTarget): string | null {
   const meant = hosts.filter(({ id }) => target.hosts.has(id));
   const [why = null, ...others] = new Set(meant.map(({ away }) => away));
   if (why === null || others.includes(null)) return null;
@@ -55,8 +55,11 @@ function awayWords({ hosts }: Fleet, target: LossTarget): string | null {
 }
 
 /** What the loss of these nodes leaves, in a sentence. */
-export function targetWords(fleet: Fleet, target: LossTarget): string {
-  return lossWords(target.name, { ...lossOf(fleet, target), away: awayWords(fleet, target) });
+export function describeLossTarget(fleet: Fleet, target: LossTarget): string {
+  return describeNodeLoss(target.name, {
+    ...lossOf(fleet, target),
+    away: unavailableReason(fleet, target),
+  });
 }
 
 type Sought = { readonly group: number } | { readonly group: null; readonly host: FleetHost };

@@ -2,7 +2,13 @@ import type { Fleet } from '../../../../analysis/history/fleet/fleet.ts';
 import { hostsIn } from '../../../../analysis/history/fleet/fleet.ts';
 import { AZS, type Az } from '../../../../sim/aurora/volume/topology.ts';
 import styles from './fleet.module.css';
-import { hostTarget, type LossTarget, targetWords, zoneAndNode, zoneTarget } from './targets.ts';
+import {
+  describeLossTarget,
+  hostTarget,
+  type LossTarget,
+  zoneAndNode,
+  zoneTarget,
+} from './targets.ts';
 
 interface WhatIfProps {
   readonly fleet: Fleet;
@@ -77,7 +83,7 @@ function TargetButton({
     <button
       type="button"
       className={styles['target']}
-      aria-label={targetWords(fleet, target)}
+      aria-label={describeLossTarget(fleet, target)}
       aria-pressed={shown?.name === target.name}
       data-down={down || undefined}
       data-group={target.hosts.size > 1 || undefined}

@@ -119,7 +119,7 @@ function paint<P extends Picture>(hosted: Hosted<P>, { draw, label }: Drawing<P>
     const at = (px: number, py: number) => spotAt(picture, px, py);
     return {
       scene: picture.scene,
-      says: picture.says || label,
+      description: picture.description || label,
       spots,
       at,
       ...(dirty && { dirty }),

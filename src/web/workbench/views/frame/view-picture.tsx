@@ -93,22 +93,22 @@ export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
       >
         {reading ?? props.hint}
       </p>
-      <Told hosted={hosted} tell={props.children} />
+      <PictureConsumer hosted={hosted} render={props.children} />
     </div>
   );
 }
 
-interface ToldProps<P extends Picture> {
+interface PictureConsumerProps<P extends Picture> {
   readonly hosted: Hosted<P>;
-  readonly tell: ViewPictureProps<P>['children'];
+  readonly render: ViewPictureProps<P>['children'];
 }
 
 /** Follows the picture as often as React shows the run, not with every frame. */
-function Told<P extends Picture>({ hosted, tell }: ToldProps<P>) {
+function PictureConsumer<P extends Picture>({ hosted, render }: PictureConsumerProps<P>) {
   useSummary((summary) => summary);
-  const [, tellAgain] = useReducer((times: number) => times + 1, 0);
+  const [, forceUpdate] = useReducer((times: number) => times + 1, 0);
   useLayoutEffect(() => {
-    hosted.redrawn = tellAgain;
+    hosted.redrawn = forceUpdate;
   }, [hosted]);
-  return hosted.picture && tell?.(hosted.picture);
+  return hosted.picture && render?.(hosted.picture);
 }

@@ -5,13 +5,13 @@ interface ChoiceFieldProps<T extends string | number> {
   readonly value: T;
   /** A link may bring another value: that is shown as well. */
   readonly options: readonly T[];
-  says(value: T): string;
+  formatOption(value: T): string;
   onChoose(value: T): void;
 }
 
 /** A setting with a few values, each in words. */
 export function ChoiceField<T extends string | number>(props: ChoiceFieldProps<T>) {
-  const { label, value, options, says, onChoose } = props;
+  const { label, value, options, formatOption, onChoose } = props;
   const shown = options.includes(value) ? options : [...options, value];
   return (
     <Setting name={label}>
@@ -24,7 +24,7 @@ export function ChoiceField<T extends string | number>(props: ChoiceFieldProps<T
       >
         {shown.map((each) => (
           <option key={each} value={each}>
-            {says(each)}
+            {formatOption(each)}
           </option>
         ))}
       </select>

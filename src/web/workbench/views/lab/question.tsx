@@ -6,7 +6,7 @@ import type { StallReport } from '../../../../scenario/links/stall-link.ts';
 import { StudyProgress } from '../../kit/progress.tsx';
 import { TermText } from '../../kit/term-text.tsx';
 import { Fold, Note, ViewPanel } from '../frame/panel.tsx';
-import { Says } from '../frame/says.ts';
+import { PublishCaption } from '../frame/says.ts';
 import { StallLink } from '../frame/stall-link.tsx';
 import styles from './lab.module.css';
 import { useVerdict } from './use-answer.ts';
@@ -53,7 +53,7 @@ export function QuestionSheet(props: QuestionSheetProps) {
     assumes = '',
     check,
   } = props;
-  useVerdict(() => ({ says: `${asks} ${answer}`, note: `${tried} ${assumes}`.trim() }));
+  useVerdict(() => ({ summary: `${asks} ${answer}`, note: `${tried} ${assumes}`.trim() }));
   return (
     <div className={styles['question']} aria-busy={isAwaited}>
       <header>
@@ -68,7 +68,7 @@ export function QuestionSheet(props: QuestionSheetProps) {
         )}
       </header>
       {props.children}
-      <Says says={answer} action={action} />
+      <PublishCaption text={answer} action={action} />
       <ViewPanel>
         <div>{props.settings}</div>
         {check || assumes ? (
@@ -85,19 +85,24 @@ export function QuestionSheet(props: QuestionSheetProps) {
 interface Studied {
   readonly state: StudyState<unknown, unknown>;
   /** Says what a press begins; null where nothing is left to try. */
-  readonly words: string | null;
+  readonly startLabel: string | null;
   begin(): void;
   stop(): void;
 }
 
 /** What begins and stops a study, and how far it is. */
-export function studied({ state, words, begin, stop }: Studied) {
+export function studied({ state, startLabel, begin, stop }: Studied) {
   const { isRunning, problem, stall } = state;
-  if (!isRunning) return { action: words === null ? null : { words, run: begin }, problem, stall };
+  if (!isRunning)
+    return {
+      action: startLabel === null ? null : { label: startLabel, run: begin },
+      problem,
+      stall,
+    };
   const progress = (
     <p>
       <StudyProgress part="run" state={state} />
     </p>
   );
-  return { action: { words: 'Stop', run: stop }, problem, progress };
+  return { action: { label: 'Stop', run: stop }, problem, progress };
 }

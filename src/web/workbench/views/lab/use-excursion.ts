@@ -10,7 +10,7 @@ interface Excursion {
   /** The present run is one that the laboratory has opened, and nothing was done to it. */
   readonly isAway: boolean;
   /** Shows a moment of a run in another view. Undo leads back to the run before. */
-  open(run: Run, at: Position, how: { readonly tab: ViewTab; readonly says: string }): void;
+  open(run: Run, at: Position, how: { readonly tab: ViewTab; readonly toastText: string }): void;
 }
 
 /** From an answer to a moment of the run that it rests on. */
@@ -18,13 +18,13 @@ export function useExcursion(): Excursion {
   const { player, store } = usePage();
   return {
     isAway: opened.has(player.run()),
-    open: (run, at, { tab, says }) => {
+    open: (run, at, { tab, toastText }) => {
       opened.add(run);
       player.pause();
       if (player.run() === run) player.seek(at);
       else player.beginAnew(run, at);
       store.getState().setTab(tab);
-      store.getState().toast(says, { action: 'undo' });
+      store.getState().toast(toastText, { action: 'undo' });
     },
   };
 }

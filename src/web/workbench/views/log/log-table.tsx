@@ -1,6 +1,6 @@
 import type { LogEntry } from '../../../../analysis/history/log-history.ts';
 import { columnsOf } from '../../../../graphics/scene/log/columns.ts';
-import { cellWords, logRows } from '../../../../graphics/scene/log/rows.ts';
+import { describeLogCell, logRows } from '../../../../graphics/scene/log/rows.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useApp, useView } from '../../hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
@@ -51,7 +51,7 @@ export function LogTable() {
           `${entry.mtr}${entry.cpl ? ' (last record)' : ''}`,
           entry.txn === 0 ? 'none' : entry.txn,
           durability(entry),
-          ...rows.map((row) => cellWords(row, entry)),
+          ...rows.map((row) => describeLogCell(row, entry)),
         ])}
       />
     </>

@@ -11,13 +11,13 @@ import { lsnText } from '../../kit/format.ts';
 import { Closer } from '../frame/closer.tsx';
 import { GroupChoice } from '../frame/group-choice.tsx';
 import { Fold, Title, ViewPanel } from '../frame/panel.tsx';
-import { Says } from '../frame/says.ts';
+import { PublishCaption } from '../frame/says.ts';
 
 /** Further replicas are among the points that are folded away. */
 const MAX_LISTED_REPLICAS = 2;
 
 /** What the log says first, and its points in figures. */
-export function LogTelling({ picture: { says, plan } }: { readonly picture: LogPicture }) {
+export function LogViewPanel({ picture: { description, plan } }: { readonly picture: LogPicture }) {
   const help = useHelp();
   const intervene = useIntervene();
   const { view } = plan;
@@ -31,12 +31,12 @@ export function LogTelling({ picture: { says, plan } }: { readonly picture: LogP
   // A gap is what there is to see here, and one lost message makes it.
   const victim = plan.rulers.at(-2)?.segmentOf(plan.groups[0]?.id ?? 0);
   const lose = victim && {
-    words: `Drop a message to ${victim.host}`,
+    label: `Drop a message to ${victim.host}`,
     run: () => intervene({ op: 'drop-next', target: victim.id }),
   };
   return (
     <>
-      <Says says={says} action={help ?? lose ?? null} />
+      <PublishCaption text={description} action={help ?? lose ?? null} />
       <ViewPanel>
         <Title>Redo log</Title>
         <Figures

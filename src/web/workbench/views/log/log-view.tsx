@@ -2,7 +2,7 @@ import { type KeyboardEvent, useRef, useState } from 'react';
 import type { ThingRef } from '../../../../app/store/app-store.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import { type LogPicture, logPicture } from '../../../../graphics/scene/log/log-picture.ts';
-import { cursorWords } from '../../../../graphics/scene/log/log-words.ts';
+import { describeLogCursor } from '../../../../graphics/scene/log/log-words.ts';
 import {
   type LogLook,
   type LogPlan,
@@ -12,7 +12,7 @@ import {
 import { useApp, usePage } from '../../hooks/page.ts';
 import { useZoomable } from '../../hooks/use-zoomable.ts';
 import { ViewPicture } from '../frame/view-picture.tsx';
-import { LogTelling } from './log-telling.tsx';
+import { LogViewPanel } from './log-telling.tsx';
 import { useLog } from './use-log.ts';
 
 const ZOOM = 1.25;
@@ -42,7 +42,7 @@ export function LogView() {
     const column = clamp(wanted.column, 0, columns.length - 1);
     const row = clamp(wanted.row, 0, rulers.length - 1);
     setCursor({ row, column });
-    setReading(cursorWords(plan, row, column));
+    setReading(describeLogCursor(plan, row, column));
     if (column < from) setBack(Math.max(0, columns.length - column - (to - from)));
     if (column >= to) setBack(columns.length - column - 1);
   };
@@ -80,7 +80,7 @@ export function LogView() {
         return picture;
       }}
     >
-      {(picture) => <LogTelling picture={picture} />}
+      {(picture) => <LogViewPanel picture={picture} />}
     </ViewPicture>
   );
 }

@@ -15,13 +15,13 @@ import { useApp, useSummary } from '../../hooks/page.ts';
 import { useHelp } from '../../hooks/use-help.ts';
 import { Button } from '../../kit/button.tsx';
 import { Buttons, Note, Title, ViewPanel } from '../frame/panel.tsx';
-import { Says } from '../frame/says.ts';
+import { PublishCaption } from '../frame/says.ts';
 import styles from './metrics.module.css';
-import { SeedsTold } from './seeds-told.tsx';
+import { SeedRunsStatus } from './seeds-told.tsx';
 import { useSeeds } from './use-seeds.ts';
 
-interface MetricsTellingProps extends Charted {
-  readonly says: string;
+interface MetricsPanelProps extends Charted {
+  readonly caption: string;
   readonly known: KnownBill;
   /** Nothing from before is known any more; 0 while all is. */
   readonly keptFromUs: number;
@@ -32,8 +32,8 @@ interface MetricsTellingProps extends Charted {
 }
 
 /** What the large chart finds, and the figure of each chart, which opens it. */
-export function MetricsTelling(props: MetricsTellingProps) {
-  const { says, plots, range, known, keptFromUs, open, setOpen } = props;
+export function MetricsPanel(props: MetricsPanelProps) {
+  const { caption, plots, range, known, keptFromUs, open, setOpen } = props;
   const help = useHelp();
   const isHalted = useSummary(({ situation }) => situation.awaited !== null);
   const seeds = useSeedRunsAction(range);
@@ -43,7 +43,7 @@ export function MetricsTelling(props: MetricsTellingProps) {
   const { standard, optimized } = known.bill.total;
   return (
     <>
-      <Says says={says} action={isHalted ? help : seeds} />
+      <PublishCaption text={caption} action={isHalted ? help : seeds} />
       <ViewPanel>
         <Title>
           <SpanChoice {...props} />
@@ -70,10 +70,10 @@ export function MetricsTelling(props: MetricsTellingProps) {
           >
             All charts
           </Button>
-          {isHalted ? <Button onClick={seeds.run}>{seeds.words}</Button> : null}
+          {isHalted ? <Button onClick={seeds.run}>{seeds.label}</Button> : null}
         </Buttons>
         {found ? <Note>{found}</Note> : null}
-        <SeedsTold />
+        <SeedRunsStatus />
         {keptFromUs > 0 ? <Note>Data before {clockText(keptFromUs)} was discarded.</Note> : null}
       </ViewPanel>
     </>
@@ -83,9 +83,9 @@ export function MetricsTelling(props: MetricsTellingProps) {
 /** Begins, stops and takes away what other seeds did. */
 function useSeedRunsAction(range: TimeRange): ViewAction {
   const { state, begin, stop, forget } = useSeeds();
-  if (state.isRunning) return { words: 'Stop running seeds', run: stop };
-  if (state.result) return { words: 'Clear other seeds', run: forget };
-  return { words: `Run ${formatCount(MAX_SEEDS, 'seed')}`, run: () => begin(range) };
+  if (state.isRunning) return { label: 'Stop running seeds', run: stop };
+  if (state.result) return { label: 'Clear other seeds', run: forget };
+  return { label: `Run ${formatCount(MAX_SEEDS, 'seed')}`, run: () => begin(range) };
 }
 
 interface FigureProps {
@@ -102,7 +102,7 @@ const Figure = ({ label, value, isOpen, onOpen }: FigureProps) => (
 );
 
 /** How much time the charts show. */
-function SpanChoice({ span, setSpan }: Pick<MetricsTellingProps, 'span' | 'setSpan'>) {
+function SpanChoice({ span, setSpan }: Pick<MetricsPanelProps, 'span' | 'setSpan'>) {
   return (
     <select
       aria-label="Time range"

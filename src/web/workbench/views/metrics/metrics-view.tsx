@@ -5,9 +5,9 @@ import { type ChartReading, indexAt } from '../../../../graphics/scene/metrics/c
 import {
   type ChartSpot,
   chartSheet,
+  describeReadout,
   type MetricsLook,
   metricsPicture,
-  readingWords,
 } from '../../../../graphics/scene/metrics/metrics-picture.ts';
 import type { Plot } from '../../../../graphics/scene/metrics/plot.ts';
 import { plotsOf } from '../../../../graphics/scene/metrics/plots.ts';
@@ -16,10 +16,10 @@ import { withSeeds } from '../../../../graphics/scene/metrics/seeds.ts';
 import { afterAll, comparePositions } from '../../../../sim/engine/time.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
-import { Says } from '../frame/says.ts';
+import { PublishCaption } from '../frame/says.ts';
 import { ViewPicture } from '../frame/view-picture.tsx';
 import { BillBar } from './bill-bar.tsx';
-import { MetricsTelling } from './metrics-telling.tsx';
+import { MetricsPanel } from './metrics-telling.tsx';
 import { useBill } from './use-bill.ts';
 import { useMetrics } from './use-metrics.ts';
 import { useSeeds } from './use-seeds.ts';
@@ -53,7 +53,7 @@ export function MetricsView() {
       <ViewPicture
         label={`Metrics: ${open === 'all' ? 'all charts' : plot?.name}`}
         hint={`${plot?.key} ${HINT}`}
-        reading={reading && readingWords(reading)}
+        reading={reading && describeReadout(reading)}
         onKey={onKey}
         onPoint={(spot) => setReading((spot as ChartSpot | null)?.reading ?? null)}
         onPress={(spot) => {
@@ -66,9 +66,9 @@ export function MetricsView() {
         print={(room) => chartSheet({ ...charted, bill }, room)}
       />
       {isBillOpen ? <BillBar known={known} /> : null}
-      <MetricsTelling
+      <MetricsPanel
         {...{ ...charted, known, keptFromUs, span, setSpan, open, setOpen }}
-        says={`${plot?.finding}.`}
+        caption={`${plot?.finding}.`}
       />
     </>
   );
@@ -76,8 +76,8 @@ export function MetricsView() {
 
 function Nothing() {
   const intervene = useIntervene();
-  const action = { words: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
-  return <Says says="No commits yet." action={action} />;
+  const action = { label: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
+  return <PublishCaption text="No commits yet." action={action} />;
 }
 
 /** All charts of a stretch of time, with what other seeds did. */

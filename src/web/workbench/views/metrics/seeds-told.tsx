@@ -8,7 +8,7 @@ import { StallLink } from '../frame/stall-link.tsx';
 import { useSeeds } from './use-seeds.ts';
 
 /** How far the other seeds are, and what they are; nothing before anybody asked for them. */
-export function SeedsTold() {
+export function SeedRunsStatus() {
   const { state } = useSeeds();
   const { isRunning, result, problem } = state;
   if (problem !== null)
@@ -20,13 +20,13 @@ export function SeedsTold() {
   if (!isRunning && !result) return null;
   return (
     <section aria-label="Other seeds">
-      <Note>{isRunning ? <StudyProgress part="seed" state={state} /> : <Told />}</Note>
+      <Note>{isRunning ? <StudyProgress part="seed" state={state} /> : <SeedRunsSummary />}</Note>
     </section>
   );
 }
 
 /** What was run, and what it cannot tell. */
-function Told() {
+function SeedRunsSummary() {
   const { player } = usePage();
   const { setup, result, done } = useSeeds().state;
   if (!setup || !result) return null;

@@ -17,7 +17,7 @@ import { useStudy, whenOver } from '../../hooks/use-study.ts';
 /** Stops when nobody looks any more, forgets what is of another run, and says when it is ready. */
 function keepHonest(
   seeds: Study<SeedSetup, SeedBatch, SeedBatch>,
-  { player, store, say }: PageParts,
+  { player, store, announce }: PageParts,
 ): void {
   store.subscribe(({ tab }) => {
     if (tab !== 'metrics' && seeds.state().isRunning) seeds.stop();
@@ -26,12 +26,12 @@ function keepHonest(
     const { setup, isRunning } = seeds.state();
     if (setup === null || setup.run === player.run()) return;
     seeds.forget();
-    if (isRunning) say('The run changed, so the results for other seeds were discarded.');
+    if (isRunning) announce('The run changed, so the results for other seeds were discarded.');
   });
   whenOver(seeds, ({ done, problem }) => {
     if (done === MAX_SEEDS)
-      say(`${formatNumber(MAX_SEEDS)} seeds have finished. The charts show the results.`);
-    if (problem !== null) say(problem);
+      announce(`${formatNumber(MAX_SEEDS)} seeds have finished. The charts show the results.`);
+    if (problem !== null) announce(problem);
   });
 }
 

@@ -1,8 +1,8 @@
 import {
-  actorWords,
-  cargoWords,
+  actorDisplayName,
+  describePayload,
   fateOf,
-  kindWords,
+  messageKindLabel,
 } from '../../../../graphics/scene/spacetime/message-words.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useView } from '../../hooks/page.ts';
@@ -38,14 +38,14 @@ export function SpacetimeTable() {
       ]}
       rows={messages.map((message) => [
         message.order,
-        kindWords(message.kind),
-        actorWords(view, message.from),
-        actorWords(view, message.to),
+        messageKindLabel(message.kind),
+        actorDisplayName(view, message.from),
+        actorDisplayName(view, message.to),
         inMillis(message.sentUs),
         message.lost === null ? inMillis(message.dueUs) : 'never',
         message.lost ?? fateOf(message, view.timeUs, history.isSlow(message)),
         message.count,
-        cargoWords(message),
+        describePayload(message),
       ])}
     />
   );

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { MOTIFS, type Motif } from '../../../../analysis/history/messages/motifs.ts';
 import type { Diagram } from '../../../../graphics/scene/spacetime/diagram.ts';
-import { stateWords, waitParts } from '../../../../graphics/scene/spacetime/write-words.ts';
+import { waitParts, writeStatusLabel } from '../../../../graphics/scene/spacetime/write-words.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { useSummary } from '../../hooks/page.ts';
 import { useHelp } from '../../hooks/use-help.ts';
@@ -10,21 +10,21 @@ import { Button } from '../../kit/button.tsx';
 import { Closer } from '../frame/closer.tsx';
 import { GroupChoice } from '../frame/group-choice.tsx';
 import { Buttons, Fold, Note, Title, ViewPanel } from '../frame/panel.tsx';
-import { Says } from '../frame/says.ts';
+import { PublishCaption } from '../frame/says.ts';
 import type { Find } from './use-find.ts';
 
-interface SpacetimeTellingProps {
+interface SpacetimePanelProps {
   readonly diagram: Diagram;
   readonly find: Find;
   onFolds(folds: boolean): void;
 }
 
 /** What the diagram says first, the patterns to go to, and where the time of its write went. */
-export function SpacetimeTelling({
-  diagram: { says, plan },
+export function SpacetimePanel({
+  diagram: { description, plan },
   find,
   onFolds,
-}: SpacetimeTellingProps) {
+}: SpacetimePanelProps) {
   const [motif, setMotif] = useState<Motif>('Quorum write');
   const help = useHelp();
   const isHalted = useSummary(({ situation }) => situation.awaited !== null);
@@ -36,13 +36,13 @@ export function SpacetimeTelling({
   const parts = write ? waitParts(write) : [];
   return (
     <>
-      <Says
-        says={says}
-        action={isHalted ? help : { words: 'Next write', run: () => next('Quorum write') }}
+      <PublishCaption
+        text={description}
+        action={isHalted ? help : { label: 'Next write', run: () => next('Quorum write') }}
       />
       <ViewPanel>
         {write ? (
-          <Title more={stateWords(write)}>{`LSN ${write.commit.lsn}`}</Title>
+          <Title more={writeStatusLabel(write)}>{`LSN ${write.commit.lsn}`}</Title>
         ) : (
           <Title>Messages</Title>
         )}

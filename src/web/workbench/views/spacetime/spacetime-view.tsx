@@ -3,8 +3,8 @@ import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import type { Spot } from '../../../../graphics/scene/drawing/picture.ts';
 import {
   type CursorStop,
+  describeCursorStop,
   stopStands,
-  stopWords,
 } from '../../../../graphics/scene/spacetime/cursor.ts';
 import { type Diagram, diagramOf } from '../../../../graphics/scene/spacetime/diagram.ts';
 import { runAt } from '../../../../graphics/scene/spacetime/opened.ts';
@@ -14,7 +14,7 @@ import { useApp, usePage, useSummary } from '../../hooks/page.ts';
 import { useZoomable } from '../../hooks/use-zoomable.ts';
 import { ViewPicture } from '../frame/view-picture.tsx';
 import { cursorAfter, stopOf } from './moves.ts';
-import { SpacetimeTelling } from './spacetime-telling.tsx';
+import { SpacetimePanel } from './spacetime-telling.tsx';
 import { type Reading, useFind } from './use-find.ts';
 import { useMessages } from './use-messages.ts';
 
@@ -50,7 +50,7 @@ export function SpacetimeView() {
     <ViewPicture<Diagram>
       label="Space-time: messages between instances and storage nodes over time"
       hint={HINT}
-      reading={at?.says ?? null}
+      reading={at?.text ?? null}
       stamp={() => `${player.count()} ${player.shownUs()}`}
       onKey={onKey}
       onPoint={(spot) => setPointed(spot?.id ?? null)}
@@ -66,7 +66,7 @@ export function SpacetimeView() {
         return diagram;
       }}
     >
-      {(diagram) => <SpacetimeTelling {...{ diagram, find }} onFolds={setFolds} />}
+      {(diagram) => <SpacetimePanel {...{ diagram, find }} onFolds={setFolds} />}
     </ViewPicture>
   );
 }
@@ -88,8 +88,8 @@ function useCursor() {
   const scroll = (dxPx: number, { plan }: Diagram): void => setEndUs(endAfter(plan, dxPx));
   const goTo = (stop: CursorStop, diagram: Diagram): void => {
     player.pause();
-    const says = stopWords(diagram.plan, stop);
-    setRead({ cursor: stop, says, group: at?.group ?? null, count: player.count() });
+    const text = describeCursorStop(diagram.plan, stop);
+    setRead({ cursor: stop, text, group: at?.group ?? null, count: player.count() });
     scroll(hiddenPx(diagram.plan, stop.atUs), diagram);
   };
   const enter = ({ plan }: Diagram): void => {

@@ -1,7 +1,10 @@
 import { describeLocalEvent } from '../../../../analysis/history/messages/deeds.ts';
 import { endOf, type Motif, nextMotif } from '../../../../analysis/history/messages/motifs.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
-import { actorWords, momentText } from '../../../../graphics/scene/spacetime/message-words.ts';
+import {
+  actorDisplayName,
+  momentText,
+} from '../../../../graphics/scene/spacetime/message-words.ts';
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-happening.ts';
 import { usePage } from '../../hooks/page.ts';
 import type { LaneCursor } from './moves.ts';
@@ -21,7 +24,7 @@ export type Find = (motif: Motif, direction: 1 | -1) => void;
 /** What keys, or the search for a pattern, have gone to. */
 export interface Reading {
   readonly cursor: LaneCursor | null;
-  readonly says: string;
+  readonly text: string;
   /** The group that it is of, where the picture has to turn to that. */
   readonly group: number | null;
   /** The event that the run stood at. */
@@ -33,16 +36,16 @@ export function useFind(onFound: (reading: Reading) => void): Find {
   const show = (motif: Motif, found: AuroraEvent | null, none: string, more = ''): void => {
     const end = found && endedBy(motif, found);
     if (!found || !end) {
-      const says = `${motif}: ${none} in the recorded history. To cause one, ${HOW[motif]}.`;
-      onFound({ cursor: null, says, group: null, count: player.count() });
+      const text = `${motif}: ${none} in the recorded history. To cause one, ${HOW[motif]}.`;
+      onFound({ cursor: null, text, group: null, count: player.count() });
       return;
     }
     player.pause();
     player.seek({ timeUs: found.timeUs, n: found.n });
-    const who = actorWords(player.view(), end.actor);
+    const who = actorDisplayName(player.view(), end.actor);
     onFound({
       cursor: { lane: end.actor, mark: end.mark },
-      says: `${motif}: ${who} ${end.says}, at ${momentText(found.timeUs)}.${more}`,
+      text: `${motif}: ${who} ${end.says}, at ${momentText(found.timeUs)}.${more}`,
       group: groupOf(found, end.actor),
       count: found.count,
     });
@@ -72,10 +75,10 @@ async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraEvent | nul
 /** Who completes a pattern, and how its mark in the diagram is called. */
 function endedBy(motif: Motif, event: AuroraEvent) {
   const note = endOf(motif, event);
-  const told = note && describeLocalEvent(note, event.envelope.to);
-  if (!told) return null;
-  const { actor = event.envelope.to, says } = told;
-  return { actor, says, mark: `e${event.count}.${event.notes.indexOf(note)}` };
+  const description = note && describeLocalEvent(note, event.envelope.to);
+  if (!description) return null;
+  const { actor = event.envelope.to, text } = description;
+  return { actor, says: text, mark: `e${event.count}.${event.notes.indexOf(note)}` };
 }
 
 /** The group whose copy completes a pattern, or has sent what does. */

@@ -118,7 +118,7 @@ function awaitedText({ rule, search, shortening }: Used): string {
 /** Begins the search, stops it, or plays what it found. */
 function primaryAction({ rule, search, shortening, story, begin, stop, play }: Used): ViewAction {
   const isOfThis = search.setup?.rule === rule.id;
-  if (isOfThis && (search.isRunning || shortening.isRunning)) return { words: 'Stop', run: stop };
-  if (isOfThis && story !== null) return { words: 'Play the failure', run: play };
-  return { words: 'Break the rule', run: () => begin(rule) };
+  if (isOfThis && (search.isRunning || shortening.isRunning)) return { label: 'Stop', run: stop };
+  if (isOfThis && story !== null) return { label: 'Play the failure', run: play };
+  return { label: 'Break the rule', run: () => begin(rule) };
 }

@@ -44,11 +44,11 @@ const SLOWEST_US = 1_000;
 
 /** The search for a run that a broken rule spoils, and its story: picture and table show the same. */
 export function useBroken(): UsedBroken {
-  const { player, say } = usePage();
+  const { player, announce } = usePage();
   const excursion = useExcursion();
   const { settings, change } = useAsked('broken');
   const [shortening, shorten] = useStudy(SHORTEN_BROKEN, (made) =>
-    whenOver(made, ({ result }) => result && say(answerText(result))),
+    whenOver(made, ({ result }) => result && announce(answerText(result))),
   );
   const [search, find] = useStudy(FIND_BROKEN, (made) =>
     whenOver(made, ({ setup, result }) => {
@@ -60,9 +60,9 @@ export function useBroken(): UsedBroken {
   const story = search.setup?.rule === rule.id ? shortening.result : null;
   const open = (run: 'broken' | 'whole', at: Position): void => {
     if (story === null) return;
-    const says =
+    const toastText =
       run === 'broken' ? `Rule broken: ${rule.title}.` : 'The same actions with the rule in place.';
-    excursion.open(story[run], at, { tab: 'cluster', says });
+    excursion.open(story[run], at, { tab: 'cluster', toastText });
   };
   return {
     rule,

@@ -16,11 +16,11 @@ interface SweepFrameProps extends SweepSheet {
 
 /** The question, its answer so far and its settings around a picture or a table. It begins by itself. */
 export function SweepFrame({ sweep, asks, children }: SweepFrameProps) {
-  const { say } = usePage();
+  const { announce } = usePage();
   const { settings, change } = useAsked(sweep.id);
   const [state, study] = useStudy(sweep, (made) =>
     whenOver(made, ({ result, done, size }) => {
-      if (result && done === size) say('The experiment has finished.');
+      if (result && done === size) announce('The experiment has finished.');
     }),
   );
   const { setup, result, done, isRunning } = state;
@@ -50,7 +50,7 @@ export function SweepFrame({ sweep, asks, children }: SweepFrameProps) {
       isAwaited={isAwaited}
       {...studied({
         state,
-        words: done === size ? null : `Simulate ${formatCount(size, 'run')}`,
+        startLabel: done === size ? null : `Simulate ${formatCount(size, 'run')}`,
         begin: () => study.begin(asked),
         stop: () => study.stop(),
       })}
@@ -63,7 +63,7 @@ export function SweepFrame({ sweep, asks, children }: SweepFrameProps) {
           label={name === 'over' ? 'Vary' : (SETTING_LABELS[name] ?? name)}
           value={asked[name] ?? values[0]}
           options={values.toSorted((a, b) => Number(a) - Number(b) || 0)}
-          says={(value) => VALUE_LABELS[value] ?? value}
+          formatOption={(value) => VALUE_LABELS[value] ?? value}
           onChoose={(value) => change({ [name]: value === values[0] ? null : value })}
         />
       ))}

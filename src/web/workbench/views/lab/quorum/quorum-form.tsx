@@ -17,27 +17,27 @@ const LABELS: readonly (readonly [SettingName, string])[] = [
   ['groups', 'Protection groups'],
 ];
 
-const wordsFor = (name: SettingName, value: string): string =>
+const formatOptionValue = (name: SettingName, value: string): string =>
   name === 'groups' ? formatNumber(Number(value)) : settingText(name, lengthOf(value));
 
 /** All settings in a sentence. */
 export const askedText = (asked: QuorumAsked): string =>
-  `${LABELS.map(([name, label]) => `${label}: ${wordsFor(name, asked[name])}`).join('; ')}.`;
+  `${LABELS.map(([name, label]) => `${label}: ${formatOptionValue(name, asked[name])}`).join('; ')}.`;
 
 /** What fails how often, how fast it is repaired, and how large the fleet is. */
 export function QuorumForm({ asked, change }: Pick<UsedQuorum, 'asked' | 'change'>) {
   return LABELS.map(([name, label]) => {
     const [steps, usual]: readonly [readonly string[], string] = STEPS[name];
     const value = asked[name];
-    const says = wordsFor(name, value);
+    const valueText = formatOptionValue(name, value);
     return (
       <label key={name} className={styles['slider']}>
         <span>{label}</span>
-        <output>{says}</output>
+        <output>{valueText}</output>
         <input
           type="range"
           aria-label={label}
-          aria-valuetext={says}
+          aria-valuetext={valueText}
           min={0}
           max={steps.length - 1}
           value={steps.indexOf(value)}

@@ -45,7 +45,7 @@ export function QuorumQuestion() {
 }
 
 const MONTHLY = '30d';
-const LOSS_WORDS = { writes: 'write quorum', reads: 'read quorum', data: 'data' } as const;
+const LOSS_LABELS = { writes: 'write quorum', reads: 'read quorum', data: 'data' } as const;
 
 interface QuorumFrameProps {
   readonly used: UsedQuorum;
@@ -65,8 +65,8 @@ export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumF
       answer={riskAnswer(used.rows, loss)}
       action={
         isMonthly
-          ? { words: 'Fail nodes yearly', run: () => used.change({ node: null }) }
-          : { words: 'Fail nodes monthly', run: () => used.change({ node: MONTHLY }) }
+          ? { label: 'Fail nodes yearly', run: () => used.change({ node: null }) }
+          : { label: 'Fail nodes monthly', run: () => used.change({ node: MONTHLY }) }
       }
       problem={used.state.problem && 'The simulation failed, so there are no error bars.'}
       tried="Calculated, with simulated error bars."
@@ -79,7 +79,7 @@ export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumF
               label="Loss of"
               value={loss}
               options={LOSSES}
-              says={(each) => LOSS_WORDS[each]}
+              formatOption={(each) => LOSS_LABELS[each]}
               onChoose={setLoss}
             />
           ) : null}

@@ -30,7 +30,9 @@ export function RulesForm({
         label="Failures"
         value={asked.byHand ? 'by-hand' : 'random'}
         options={FAILURES}
-        says={(how) => (how === 'random' ? 'random' : `this run’s ${formatCount(acts, 'action')}`)}
+        formatOption={(how) =>
+          how === 'random' ? 'random' : `this run’s ${formatCount(acts, 'action')}`
+        }
         onChoose={(how) => change({ fails: how === 'random' ? null : how })}
       />
       {asked.byHand ? null : (
@@ -38,7 +40,7 @@ export function RulesForm({
           label="Each node fails"
           value={asked.node}
           options={[0, 3_000, 10_000, 30_000, 100_000]}
-          says={everyText}
+          formatOption={everyText}
           onChoose={(node) => change({ node: String(node) })}
         />
       )}
@@ -51,7 +53,7 @@ export function RulesForm({
           label="Runs"
           value={asked.runs}
           options={[300, 1_000, 3_000, 10_000]}
-          says={(runs) => formatNumber(runs)}
+          formatOption={(runs) => formatNumber(runs)}
           onChoose={(runs) => change({ runs: String(runs) })}
         />
         {children}
@@ -67,21 +69,21 @@ function AtRandom({ asked, change }: Changeable) {
         label="A failed node’s disk"
         value={asked.losesDisk ? 'gone' : 'kept'}
         options={DISKS}
-        says={(disk) => (disk === 'gone' ? 'is destroyed' : 'survives')}
+        formatOption={(disk) => (disk === 'gone' ? 'is destroyed' : 'survives')}
         onChoose={(disk) => change({ disk: disk === 'gone' ? null : disk })}
       />
       <ChoiceField
         label="Each AZ fails"
         value={asked.zone}
         options={[0, 10_000, 30_000, 100_000]}
-        says={everyText}
+        formatOption={everyText}
         onChoose={(zone) => change({ zone: String(zone) })}
       />
       <ChoiceField
         label="Load"
         value={asked.load}
         options={[10, 40, 400]}
-        says={(load) => `${load} transactions/s`}
+        formatOption={(load) => `${load} transactions/s`}
         onChoose={(load) => change({ load: String(load) })}
       />
     </>
@@ -92,14 +94,14 @@ function AtRandom({ asked, change }: Changeable) {
 function RuleButtons({ asked: { rules }, change }: Changeable) {
   return (
     <Buttons name="Rules">
-      {COMPARED_RULES.map(({ id, name, says }) => {
+      {COMPARED_RULES.map(({ id, name, description }) => {
         const isOn = rules.includes(id);
         const cannot = isOn ? rules.length === 1 : rules.length === MAX_COMPARED_RULES;
         const next = isOn ? rules.filter((each) => each !== id) : [...rules, id];
         return (
           <Button
             key={id}
-            title={says}
+            title={description}
             aria-pressed={isOn}
             aria-disabled={cannot}
             onClick={() => (cannot ? undefined : change({ of: next.join(',') }))}

@@ -60,7 +60,7 @@ export function RulesQuestion() {
           label="Chart"
           value={hanging}
           options={HANGINGS}
-          says={(each) => SHOWN[each]}
+          formatOption={(each) => SHOWN[each]}
           onChoose={(show) => change({ show })}
         />
       }
@@ -118,7 +118,7 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
       asks="Would another quorum do better?"
       answer={rows.length > 0 ? verdictOf(rows, isApart) : unknown}
       isAwaited={isAwaited}
-      {...studied({ state, words: `Simulate ${formatCount(runs, 'run')}`, begin: more, stop })}
+      {...studied({ state, startLabel: `Simulate ${formatCount(runs, 'run')}`, begin: more, stop })}
       tried={
         isOfOther
           ? 'These results are from a different run. Simulate again to update them.'

@@ -50,12 +50,12 @@ const FIRST_QUESTION = { node: '3000' };
 
 /** The comparison of rules: picture and table show the same. */
 export function useRules(): UsedRules {
-  const { player, say } = usePage();
+  const { player, announce } = usePage();
   const { settings, change } = useAsked('rules');
   const { isAway, open } = useExcursion();
   const [state, study] = useStudy(RULES_EXPERIMENT, (made) =>
     whenOver(made, ({ done }) => {
-      if (done > FIRST_RUNS) say('The experiment has finished.');
+      if (done > FIRST_RUNS) announce('The experiment has finished.');
     }),
   );
   const asked = readRules(settings);
@@ -75,9 +75,9 @@ export function useRules(): UsedRules {
     open: (rule, { seed, queuedUs }) => {
       if (setup === null) return;
       const tab = rule === 'mysql' ? 'compare' : 'cluster';
-      const says = `Opened seed ${seed} with ${comparedRule(rule)?.name ?? rule}.`;
+      const toastText = `Opened seed ${seed} with ${comparedRule(rule)?.name ?? rule}.`;
       const at = { timeUs: queuedUs, n: 0 };
-      open(runUnder(conditionsOf(setup), rule as RuleId, seed), at, { tab, says });
+      open(runUnder(conditionsOf(setup), rule as RuleId, seed), at, { tab, toastText });
     },
   };
 }

@@ -1,7 +1,7 @@
 /** The page of `host.spec.ts`: a picture of two boxes, seen through a camera. */
 import { PictureHost } from '../../src/graphics/host/picture-host.ts';
 import { createCamera } from '../../src/graphics/render/camera.ts';
-import type { Room, Spot } from '../../src/graphics/scene/drawing/picture.ts';
+import type { Spot, Viewport } from '../../src/graphics/scene/drawing/picture.ts';
 
 const LEFT: Spot = {
   ...{ id: 'left', name: 'Left', stands: { kind: 'node', id: 'A1' } },
@@ -10,7 +10,7 @@ const LEFT: Spot = {
 /** It has no button as long as nobody has turned to the picture. */
 const RIGHT: Spot = { ...LEFT, id: 'right', name: 'Right', x: 290, comesLater: true };
 
-const picture = ({ widthPx: width, heightPx: height }: Room) => ({
+const picture = ({ widthPx: width, heightPx: height }: Viewport) => ({
   scene: { width, height, background: 'white', ground: [], actors: [], front: [] },
   spots: [LEFT, RIGHT],
   description: `Two boxes on ${width} by ${height}`,

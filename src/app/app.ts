@@ -201,7 +201,7 @@ async function load(
   address: Address,
   { links, feed, track }: { links: LinkSync; feed: SummaryFeed; track: TrackFeed },
 ): Promise<void> {
-  const [codec, { readFleetSight }, { narrate }, { TrackReader }] = await Promise.all([
+  const [codec, { parseFleetLinkOptions }, { narrate }, { TrackReader }] = await Promise.all([
     import('../scenario/links/link.ts'),
     import('./browser/fleet-sight.ts'),
     import('../sim/aurora/narration/narrate.ts'),
@@ -209,7 +209,7 @@ async function load(
   ]);
   // From then on the address tells what was done meanwhile, which is no link to be opened.
   const fragment = address.fragment();
-  links.use({ ...codec, readFleetSight });
+  links.use({ ...codec, parseFleetLinkOptions });
   track.use(new TrackReader());
   if (fragment.length > 1) await links.went(fragment);
   feed.use(narrate);

@@ -1,10 +1,10 @@
 import { SCALES } from '../../analysis/history/fleet/fleet-scales.ts';
 import type { LinkUi } from '../../scenario/links/payload.ts';
-import { FLEET_FORMS, type FleetSight, INITIAL_FLEET_SIGHT } from '../store/look.ts';
+import { DEFAULT_FLEET_VIEW_SETTINGS, FLEET_FORMS, type FleetViewSettings } from '../store/look.ts';
 
 /** How a link wants the fleet to be looked at, and one sentence for each wish that cannot be met. */
-export function readFleetSight(ui: LinkUi): {
-  readonly sight: FleetSight;
+export function parseFleetLinkOptions(ui: LinkUi): {
+  readonly options: FleetViewSettings;
   readonly adjusted: readonly string[];
 } {
   const { fleet, form } = ui;
@@ -18,6 +18,6 @@ export function readFleetSight(ui: LinkUi): {
       ? []
       : ['The link has an unknown fleet layout, so the Fleet view shows hexagons.']),
   ];
-  const { scale: usualScale, form: usualForm } = INITIAL_FLEET_SIGHT;
-  return { sight: { scale: scale ?? usualScale, form: known ?? usualForm }, adjusted };
+  const { scale: usualScale, form: usualForm } = DEFAULT_FLEET_VIEW_SETTINGS;
+  return { options: { scale: scale ?? usualScale, form: known ?? usualForm }, adjusted };
 }

@@ -100,8 +100,8 @@ export class Running {
   pass(wallMs: number): SlicedTask | null {
     const { head, guided, pause } = this.#parts;
     this.#idleness.pass(wallMs);
-    const roomUs = this.#limitUs() - head.shownUs;
-    const spanUs = Math.min(frameUs(wallMs, this.#rateUs), roomUs);
+    const remainingUs = this.#limitUs() - head.shownUs;
+    const spanUs = Math.min(frameUs(wallMs, this.#rateUs), remainingUs);
     if (!head.runOn(spanUs, this.#stops()) || this.beginning() !== null) {
       pause();
       return null;

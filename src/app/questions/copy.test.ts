@@ -3,16 +3,16 @@ import type { TextItem } from '../../graphics/scene/drawing/display.ts';
 import { encloses } from '../../graphics/scene/drawing/geometry.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
 import { illegibleIn } from '../../graphics/scene/texts.testkit.ts';
-import { questionRoom } from '../../graphics/scene/world/question-room.ts';
+import { createQuestionViewport } from '../../graphics/scene/world/question-room.ts';
 import { copyPicture } from '../../lessons/questions/copy/copy-picture.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import { asked } from './asking.testkit.ts';
 
 const ROOMS = [
-  questionRoom(1_440, 900),
-  questionRoom(1_280, 720),
-  questionRoom(390, 844),
-  questionRoom(360, 640),
+  createQuestionViewport(1_440, 900),
+  createQuestionViewport(1_280, 720),
+  createQuestionViewport(390, 844),
+  createQuestionViewport(360, 640),
 ];
 const LOOK = { theme: 'light', shownUs: 30_000, rateUs: 1_000, reducedMotion: false } as const;
 

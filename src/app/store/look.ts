@@ -60,12 +60,12 @@ export const FLEET_FORMS = ['comb', 'matrix'] as const;
 export type FleetForm = (typeof FLEET_FORMS)[number];
 
 /** How much of the volume the Fleet shows, and in which form. */
-export interface FleetSight {
+export interface FleetViewSettings {
   readonly scale: FleetScale;
   readonly form: FleetForm;
 }
 
-export const INITIAL_FLEET_SIGHT: FleetSight = { scale: 'live', form: 'comb' };
+export const DEFAULT_FLEET_VIEW_SETTINGS: FleetViewSettings = { scale: 'live', form: 'comb' };
 
 /** What is looked at and how; never part of a run. */
 export interface LookSlice {
@@ -84,7 +84,7 @@ export interface LookSlice {
   readonly focusPinned: boolean;
   readonly followedTxn: TxnId | null;
   readonly tab: ViewTab;
-  readonly fleet: FleetSight;
+  readonly fleet: FleetViewSettings;
   /** What the laboratory is asked, as `asked.ts` reads it; '' before anybody asked. */
   readonly lab: string;
   /** The view is shown as a table of what it draws. */
@@ -122,7 +122,7 @@ export interface LookSlice {
   leadFocus(group: GroupId): void;
   follow(txn: TxnId | null): void;
   setTab(tab: ViewTab): void;
-  setFleet(change: Partial<FleetSight>): void;
+  setFleet(change: Partial<FleetViewSettings>): void;
   setLab(asked: string): void;
   setAsTable(on: boolean): void;
   setLegend(open: boolean): void;
@@ -160,7 +160,7 @@ export const lookSlice: Slice<LookSlice> = (set, get) => ({
   focusPinned: false,
   followedTxn: null,
   tab: 'cluster',
-  fleet: INITIAL_FLEET_SIGHT,
+  fleet: DEFAULT_FLEET_VIEW_SETTINGS,
   lab: '',
   asTable: false,
   legend: false,

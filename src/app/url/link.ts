@@ -12,7 +12,7 @@ import type { LinkUi } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type Position, START } from '../../sim/engine/time.ts';
 import { describeOpened } from '../browser/description.ts';
-import type { readFleetSight } from '../browser/fleet-sight.ts';
+import type { parseFleetLinkOptions } from '../browser/fleet-sight.ts';
 import type { Frames } from '../clock/frames.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
@@ -30,7 +30,7 @@ export interface LinkCodec {
   readonly isFromNewer: typeof isFromNewer;
   readonly isPart: typeof isPart;
   readonly linkIn: typeof linkIn;
-  readonly readFleetSight: typeof readFleetSight;
+  readonly parseFleetLinkOptions: typeof parseFleetLinkOptions;
 }
 
 export interface LinkParts {
@@ -180,8 +180,8 @@ export class LinkSync {
     state.setSimple(opensSimply(fragment));
     if (link.play) void this.#playOnceThere();
     const notice = codec.engineNotice(madeWith);
-    const fleet = codec.readFleetSight(link.ui);
-    state.setFleet(fleet.sight);
+    const fleet = codec.parseFleetLinkOptions(link.ui);
+    state.setFleet(fleet.options);
     notifyAdjustedSettings(store, [...adjusted, ...fleet.adjusted]);
     if (notice !== null) state.toast(notice, { tone: 'problem' });
     return true;

@@ -1,7 +1,7 @@
 import type { Transform } from '../render/camera.ts';
 import { createSurface, type Surface } from '../render/surface.ts';
 import type { DisplayItem, Scene } from '../scene/drawing/display.ts';
-import { type Picture, type Room, type Spot, spotAt } from '../scene/drawing/picture.ts';
+import { type Picture, type Spot, spotAt, type Viewport } from '../scene/drawing/picture.ts';
 import type { Theme } from '../scene/theme/palettes.ts';
 import { element } from './dom.ts';
 import { faultNote } from './fault-note.ts';
@@ -10,7 +10,7 @@ import { type SpotActs, SpotButtons } from './spot-buttons.ts';
 import { themeNow, watchTheme } from './theme-now.ts';
 
 /** Makes the picture of a moment. */
-export type Draw<S extends Spot> = (room: Room) => Picture<S>;
+export type Draw<S extends Spot> = (viewport: Viewport) => Picture<S>;
 
 interface HostActs<S extends Spot> extends SpotActs<S> {
   /** There is other room, other colours or other letters: the picture has to be shown anew. */
@@ -28,7 +28,7 @@ export class PictureHost<S extends Spot> {
   readonly #resizing: ResizeObserver;
   #surface: Surface | null = null;
   #magnified = 1;
-  #sight: Transform = { k: 1, x: 0, y: 0 };
+  #camera: Transform = { k: 1, x: 0, y: 0 };
   #draw: Draw<S> | null = null;
   #picture: Picture<S> | null = null;
   /** The canvas shows something else than what the next picture tells its differences from. */
@@ -36,7 +36,7 @@ export class PictureHost<S extends Spot> {
   #isCovered = false;
   #fault: HTMLElement | null = null;
   /** The same as long as nothing about it changes. */
-  room: Room = {
+  viewport: Viewport = {
     widthPx: 0,
     heightPx: 0,
     theme: themeNow(),
@@ -57,12 +57,12 @@ export class PictureHost<S extends Spot> {
     watchTheme(fit, signal);
     const lettersCame = (): void => {
       this.#surface?.fontsChanged();
-      this.#enter({ ...this.room });
+      this.#enter({ ...this.viewport });
       acts.changed();
     };
     document.fonts.addEventListener('loadingdone', lettersCame, { signal });
     this.drawing.addEventListener('click', ({ offsetX, offsetY }) => {
-      const { k, x, y } = this.#sight;
+      const { k, x, y } = this.#camera;
       const spot = this.#picture && spotAt(this.#picture, (offsetX - x) / k, (offsetY - y) / k);
       if (spot) this.#buttons.press(spot);
     });
@@ -81,22 +81,22 @@ export class PictureHost<S extends Spot> {
     for (const part of [this.drawing, this.#buttons.root, this.#fault]) part?.remove();
   }
 
-  #enter(room: Room): void {
-    this.room = room;
+  #enter(viewport: Viewport): void {
+    this.viewport = viewport;
     this.#isStale = true;
   }
 
   /** Takes the room there is, and the colours that the page wears; false where both are as they were. */
   #fit(): boolean {
-    const { room, drawing } = this;
+    const { viewport, drawing } = this;
     const theme = themeNow();
     // What is away for a while keeps its size.
-    const widthPx = drawing.clientWidth || room.widthPx;
-    const heightPx = drawing.clientHeight || room.heightPx;
-    if (widthPx === room.widthPx && heightPx === room.heightPx && theme === room.theme)
+    const widthPx = drawing.clientWidth || viewport.widthPx;
+    const heightPx = drawing.clientHeight || viewport.heightPx;
+    if (widthPx === viewport.widthPx && heightPx === viewport.heightPx && theme === viewport.theme)
       return false;
     this.#magnified = drawing.getBoundingClientRect().width / widthPx || 1;
-    this.#enter({ ...room, widthPx, heightPx, theme });
+    this.#enter({ ...viewport, widthPx, heightPx, theme });
     return true;
   }
 
@@ -104,7 +104,7 @@ export class PictureHost<S extends Spot> {
   #canvas(): Surface {
     if (!this.#surface) {
       this.#surface = createSurface(this.drawing);
-      this.#surface.look(this.#sight);
+      this.#surface.look(this.#camera);
     }
     return this.#surface;
   }
@@ -113,7 +113,7 @@ export class PictureHost<S extends Spot> {
   show(draw: Draw<S>): void {
     this.#draw = draw;
     try {
-      this.#paint(draw(this.room));
+      this.#paint(draw(this.viewport));
       this.#fault?.remove();
       this.#fault = null;
     } catch (error) {
@@ -131,7 +131,7 @@ export class PictureHost<S extends Spot> {
       this.#isStale = true;
       return;
     }
-    const { widthPx, heightPx } = this.room;
+    const { widthPx, heightPx } = this.viewport;
     const surface = this.#canvas();
     if (this.#isStale) surface.resize(widthPx, heightPx, this.#magnified);
     surface.paint(picture.scene, this.#isStale ? undefined : picture.dirty);
@@ -157,7 +157,7 @@ export class PictureHost<S extends Spot> {
 
   /** Looks at drawing and buttons through a camera from now on. */
   look(through: Transform): void {
-    this.#sight = through;
+    this.#camera = through;
     this.#surface?.look(through);
     this.#buttons.root.style.transform = `translate(${through.x}px,${through.y}px) scale(${through.k})`;
   }
@@ -166,7 +166,7 @@ export class PictureHost<S extends Spot> {
   snapshot(theme: Theme): Scene | null {
     // What is remembered of it is not what is on the canvas any more.
     this.#isStale = true;
-    return this.#draw?.({ ...this.room, theme }).scene ?? null;
+    return this.#draw?.({ ...this.viewport, theme }).scene ?? null;
   }
 
   /** Everything drawn last, bottom first. */

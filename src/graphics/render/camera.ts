@@ -82,9 +82,9 @@ export function createCamera(
     zoomIn(to) {
       const { k, x, y } = transform;
       const isWithin = (px: number, max: number): boolean => px >= 0 && px <= max;
-      const isInSight = to && isWithin(k * to.x + x, width) && isWithin(k * to.y + y, height);
+      const isVisible = to && isWithin(k * to.x + x, width) && isWithin(k * to.y + y, height);
       behaviour.scaleBy(selection, STEP);
-      if (isInSight) behaviour.translateTo(selection, to.x, to.y);
+      if (isVisible) behaviour.translateTo(selection, to.x, to.y);
     },
     zoomOut: () => behaviour.scaleBy(selection, 1 / STEP),
     fit: () => behaviour.transform(selection, zoomIdentity),

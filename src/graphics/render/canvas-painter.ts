@@ -167,8 +167,8 @@ function tilesTo(px: number): number {
 
 /** Lays tiles pixel by pixel: stretching them would take several times as long, and blur them. */
 function paintWeave(context: Brush, { x, y, w, h, at, tileW, tileH, parts }: WeaveItem): void {
-  const sight = context.getTransform();
-  const { a: density, e, f } = sight;
+  const transform = context.getTransform();
+  const { a: density, e, f } = transform;
   const [across, down] = [tilesTo(tileW * density), tilesTo(tileH * density)];
   const [left, top] = [e + at.x * density, f + at.y * density];
   const tile = new OffscreenCanvas(
@@ -188,7 +188,7 @@ function paintWeave(context: Brush, { x, y, w, h, at, tileW, tileH, parts }: Wea
   context.resetTransform();
   context.fillStyle = pattern ?? '';
   context.fillRect(e + x * density, f + y * density, w * density, h * density);
-  context.setTransform(sight);
+  context.setTransform(transform);
 }
 
 function paintText(context: Brush, item: TextItem): void {

@@ -10,7 +10,7 @@ import { logPicture } from './log/log-picture.ts';
 import { answersPlot } from './metrics/answers.ts';
 import { timeRange } from './metrics/range.ts';
 import { diagramOf } from './spacetime/diagram.ts';
-import { roomOf } from './texts.testkit.ts';
+import { testViewport } from './texts.testkit.ts';
 
 const TROUBLES = [
   [],
@@ -36,7 +36,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
       for (const event of events) log.read(event);
       for (const { id, segments } of view.groups) {
         const look = { ...UNTOUCHED, group: id, hovered: null, columnPx: null, back: 0 };
-        const { description } = logPicture(view, log.entries, look, roomOf());
+        const { description } = logPicture(view, log.entries, look, testViewport());
         const safe = log.entries.filter(({ group, lsn }) => group === id && lsn <= view.volume.vdl);
         const have = segments.filter((copy) => safe.every(({ stored }) => stored.has(copy.id)));
         expect(have.length).toBeGreaterThanOrEqual(4);
@@ -59,7 +59,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
           pointed: null,
           opened: null,
         } as const;
-        const { description, plan } = diagramOf(view, history, look, roomOf());
+        const { description, plan } = diagramOf(view, history, look, testViewport());
         if (!plan.write) return [];
         const { lsn, durableUs } = plan.write.commit;
         const answers = history.messages.filter(

@@ -1,6 +1,6 @@
 import type { Scene, TextItem } from './drawing/display.ts';
 import { overlaps } from './drawing/geometry.ts';
-import type { PictureSize, Room } from './drawing/picture.ts';
+import type { PictureSize, Viewport } from './drawing/picture.ts';
 import { measure } from './measure.testkit.ts';
 
 /** What a view's picture has of screens of 1440 × 900, 1280 × 720 and 390 × 844. */
@@ -10,7 +10,11 @@ export const SIZES = [
   { widthPx: 358, heightPx: 380 },
 ] as const;
 
-export const roomOf = (size: PictureSize = SIZES[0]): Room => ({ ...size, theme: 'dark', measure });
+export const testViewport = (size: PictureSize = SIZES[0]): Viewport => ({
+  ...size,
+  theme: 'dark',
+  measure,
+});
 
 export const itemsIn = ({ ground, actors, front }: Scene) => [...ground, ...actors, ...front];
 

@@ -13,7 +13,7 @@ import { fleetSketch } from './fleet/fleet-sketch.ts';
 import { logPicture } from './log/log-picture.ts';
 import { measure } from './measure.testkit.ts';
 import { diagramOf } from './spacetime/diagram.ts';
-import { roomOf, SIZES } from './texts.testkit.ts';
+import { SIZES, testViewport } from './texts.testkit.ts';
 import { written } from './written.testkit.ts';
 
 const ROOMS = [SIZES[0], SIZES[2]] as const;
@@ -45,7 +45,7 @@ const looked = {
 type Room = (typeof ROOMS)[number];
 const SCENES: Readonly<Record<string, (room: Room) => Scene>> = {
   log: (room) =>
-    logPicture(view, log.entries, { ...looked, columnPx: null, back: 0 }, roomOf(room)).scene,
+    logPicture(view, log.entries, { ...looked, columnPx: null, back: 0 }, testViewport(room)).scene,
   'space-time': (room) => {
     const look = {
       ...looked,
@@ -56,7 +56,7 @@ const SCENES: Readonly<Record<string, (room: Room) => Scene>> = {
       pointed: null,
       opened: null,
     };
-    return diagramOf(view, messages, look, roomOf(room)).scene;
+    return diagramOf(view, messages, look, testViewport(room)).scene;
   },
   fleet: (room) => {
     const camera = { k: 1, x: 0, y: 0 };

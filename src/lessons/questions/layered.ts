@@ -3,20 +3,20 @@ import { Pen } from '../../graphics/scene/drawing/pen.ts';
 import type { Spot } from '../../graphics/scene/drawing/picture.ts';
 import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
 import { shades } from '../../graphics/scene/theme/shades.ts';
-import type { QuestionRoom } from '../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../graphics/scene/world/question-room.ts';
 import type { DrawMoment, Moment, WorldPicture } from './question.ts';
 
 /** The parts of a picture, each made only when what it depends on has changed. */
 interface Parts<Layout> {
   /** Where everything stands at this moment. */
-  layout(moment: Moment, room: QuestionRoom): Layout;
+  layout(moment: Moment, viewport: QuestionViewport): Layout;
   /** What stays as long as nothing moves to another place. */
-  ground(pen: Pen, layout: Layout, room: QuestionRoom): void;
+  ground(pen: Pen, layout: Layout, viewport: QuestionViewport): void;
   /** What an event may change. */
-  actors(pen: Pen, layout: Layout, moment: Moment, room: QuestionRoom): void;
+  actors(pen: Pen, layout: Layout, moment: Moment, viewport: QuestionViewport): void;
   /** What moves with time. */
   front(pen: Pen, layout: Layout, moment: Moment, look: SimpleLook): void;
-  spots(layout: Layout, moment: Moment, room: QuestionRoom): readonly Spot[];
+  spots(layout: Layout, moment: Moment, viewport: QuestionViewport): readonly Spot[];
   places(layout: Layout, moment: Moment): Readonly<Record<string, Rect>>;
   /** For those who do not see it. */
   describe(moment: Moment, layout: Layout): string;
@@ -24,7 +24,7 @@ interface Parts<Layout> {
 
 interface Made<Layout> extends Pick<WorldPicture, 'spots' | 'description' | 'places'> {
   readonly moment: Moment;
-  readonly room: QuestionRoom;
+  readonly viewport: QuestionViewport;
   readonly theme: SimpleLook['theme'];
   readonly layout: Layout;
   readonly ground: readonly DisplayItem[];
@@ -34,39 +34,39 @@ interface Made<Layout> extends Pick<WorldPicture, 'spots' | 'description' | 'pla
 /** Draws a picture in three layers, bottom first. */
 export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMoment {
   let made: Made<Layout> | null = null;
-  const make = (moment: Moment, room: QuestionRoom, look: SimpleLook): Made<Layout> => {
+  const make = (moment: Moment, viewport: QuestionViewport, look: SimpleLook): Made<Layout> => {
     const { theme } = look;
     const ink = shades(theme);
-    const layout = parts.layout(moment, room);
-    const isSame = made?.room === room && made.theme === theme;
+    const layout = parts.layout(moment, viewport);
+    const isSame = made?.viewport === viewport && made.theme === theme;
     const ground = new Pen(ink, measure);
-    parts.ground(ground, layout, room);
+    parts.ground(ground, layout, viewport);
     const actors = new Pen(ink, measure);
-    parts.actors(actors, layout, moment, room);
+    parts.actors(actors, layout, moment, viewport);
     return {
       moment,
-      room,
+      viewport,
       theme,
       layout,
       // Most events leave it as it was, and what is the same object is not painted again.
       ground: made && isSame && areAlike(made.ground, ground.items) ? made.ground : ground.items,
       actors: actors.items,
-      spots: parts.spots(layout, moment, room),
+      spots: parts.spots(layout, moment, viewport),
       places: parts.places(layout, moment),
       description: parts.describe(moment, layout),
     };
   };
-  return (moment, room, look) => {
+  return (moment, viewport, look) => {
     const before = made;
-    if (before?.moment !== moment || before.room !== room || before.theme !== look.theme) {
-      made = make(moment, room, look);
+    if (before?.moment !== moment || before.viewport !== viewport || before.theme !== look.theme) {
+      made = make(moment, viewport, look);
     }
-    const now = made ?? make(moment, room, look);
+    const now = made ?? make(moment, viewport, look);
     const ink = shades(look.theme);
     const front = new Pen(ink, measure);
     parts.front(front, now.layout, moment, look);
     const { ground, actors, spots, places, description } = now;
-    const size = { width: room.widthPx, height: room.heightPx, background: ink.stage };
+    const size = { width: viewport.widthPx, height: viewport.heightPx, background: ink.stage };
     return {
       scene: { ...size, ground, actors, front: front.items },
       dirty: { ground: ground !== before?.ground, actors: actors !== before?.actors, front: true },

@@ -47,8 +47,8 @@ export function platesPicture(measure: Measure, besides: Besides = {}): DrawMome
     ...places?.(layout),
   });
   return layered(measure, {
-    layout: (moment, room) => {
-      const layout = sixPlates(room);
+    layout: (moment, viewport) => {
+      const layout = sixPlates(viewport);
       const burnt = zonesDown(moment.view);
       return { layout, ways: waysOf(layout), burnt, now: shown(moment) };
     },
@@ -56,8 +56,8 @@ export function platesPicture(measure: Measure, besides: Besides = {}): DrawMome
       drawThirds(pen, { ...layout, zones: [] });
       for (const az of burnt) drawBurnt(pen, layout, az);
     },
-    actors: (pen, { layout, ways, now }, { view }, room) => {
-      drawZoneNames(pen, view.zones, zoneLabelsBetween(layout, room));
+    actors: (pen, { layout, ways, now }, { view }, viewport) => {
+      drawZoneNames(pen, view.zones, zoneLabelsBetween(layout, viewport));
       actorItems(now, layout, ways, pen);
       draw?.(pen, now, layout);
     },
@@ -75,9 +75,9 @@ export function platesPicture(measure: Measure, besides: Besides = {}): DrawMome
       drawTags(pen, filteredMoment, hostsInSlots(now), ways, layout, look, obstacles?.(layout));
     },
     places: ({ layout }, moment) => placesOf(moment, layout),
-    spots: ({ layout }, moment, room) =>
+    spots: ({ layout }, moment, viewport) =>
       machineSpots(moment.view, {
-        ...zoneLabelsBetween(layout, room),
+        ...zoneLabelsBetween(layout, viewport),
         ...placesOf(moment, layout),
       }),
     describe: (moment) => described(shown(moment), hostsInSlots(moment)),

@@ -3,7 +3,7 @@ import type { WriteLifecycle } from '../../analysis/history/write-tale.ts';
 import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { Picture } from '../../graphics/scene/drawing/picture.ts';
 import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
-import type { QuestionRoom } from '../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../graphics/scene/world/question-room.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { Opening as RunOpening } from '../../scenario/openings.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -99,7 +99,11 @@ export interface WorldPicture extends Picture {
 }
 
 /** Draws moments; layers that stay the same object are not painted again. */
-export type DrawMoment = (moment: Moment, room: QuestionRoom, look: SimpleLook) => WorldPicture;
+export type DrawMoment = (
+  moment: Moment,
+  viewport: QuestionViewport,
+  look: SimpleLook,
+) => WorldPicture;
 
 /** One question: a run, what to do in it, what is true then, and how that looks. */
 export interface Question {

@@ -2,7 +2,7 @@ import type { Measure } from '../../graphics/scene/drawing/display.ts';
 import type { Spot } from '../../graphics/scene/drawing/picture.ts';
 import {
   drawGroups,
-  drawRoom,
+  drawVolumeCapacity,
   type GroupLook,
   type Volume,
   volumeIn,
@@ -52,9 +52,12 @@ export const volumePicture = (
   largeOf: (moment: Moment) => GroupView = ({ group }) => group,
 ): DrawMoment =>
   layered(measure, {
-    layout: (moment, room) =>
-      volumeIn({ view: moment.view, large: largeOf(moment), maxGroups: VOLUME_LIMIT.groups }, room),
-    ground: drawRoom,
+    layout: (moment, viewport) =>
+      volumeIn(
+        { view: moment.view, large: largeOf(moment), maxGroups: VOLUME_LIMIT.groups },
+        viewport,
+      ),
+    ground: drawVolumeCapacity,
     actors: (pen, volume, moment) => drawGroups(pen, volume, moment.view, looksOf(moment)),
     front: () => {},
     places: (volume, { view }) => volumePlaces(volume, view),

@@ -1,5 +1,5 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
-import { parseFile, type Sight } from '../../scenario/files/file.ts';
+import { parseFile, type SavedViewState } from '../../scenario/files/file.ts';
 import { fileText, MAX_FILE_BYTES } from '../../scenario/files/file-text.ts';
 import { publishedIn } from '../../scenario/files/run-page.ts';
 import { forwarded } from '../../scenario/links/forwarded.ts';
@@ -12,7 +12,7 @@ import type { Run } from '../../scenario/run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 /** A run to carry out, and what has to be said about how it was read. */
-export interface Input extends Sight {
+export interface Input extends SavedViewState {
   readonly run: Run;
   /** What the laboratory is asked about it; '' for nothing. */
   readonly lab: string;

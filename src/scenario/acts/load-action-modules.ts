@@ -23,9 +23,9 @@ import { lazyCatalogDeltas } from '../../sim/database/pages/delta.ts';
 import { afterRemoval } from '../../sim/database/writes/after-removal.ts';
 import { lazyPageSplit } from '../../sim/database/writes/insert.ts';
 import { regained } from '../../sim/database/writes/space.ts';
-import { makeRoom } from '../../sim/database/writes/split.ts';
+import { splitForInsert } from '../../sim/database/writes/split.ts';
 
-lazyPageSplit.load({ makeRoom });
+lazyPageSplit.load({ splitForInsert });
 lazyCatalogDeltas.load(catalogue);
 lazyCatalogEffects.load({ afterRemoval, regained });
 lazyHostPatching.load(patch);

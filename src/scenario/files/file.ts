@@ -19,7 +19,7 @@ export const FILE_FORMAT = 'redoscope-scenario';
 const MAX_FILE_CHARACTERS = 1024 * 1024;
 
 /** How somebody saw a run who saved it. */
-export interface Sight {
+export interface SavedViewState {
   /** The moment that it opens at; null for the beginning. */
   readonly at: Position | null;
   /** Simulated microseconds a second; null for the usual speed. */
@@ -28,10 +28,10 @@ export interface Sight {
   readonly page: string | null;
 }
 
-const NO_SIGHT: Sight = { at: null, rateUs: null, page: null };
+const NO_VIEW_STATE: SavedViewState = { at: null, rateUs: null, page: null };
 
 /** A run as read from a file. */
-export interface OpenedFile extends Sight {
+export interface OpenedFile extends SavedViewState {
   readonly run: Run;
   readonly adjusted: readonly string[];
   /** The engine it was made with. */
@@ -64,7 +64,7 @@ const fileSchema = v.strictObject({
 export function printFile(
   { scenario, seed, interventions }: Run,
   lab = '',
-  { at, rateUs, page } = NO_SIGHT,
+  { at, rateUs, page } = NO_VIEW_STATE,
 ): string {
   const base = baseOf(scenario);
   const file: v.InferInput<typeof fileSchema> = {
@@ -102,14 +102,14 @@ export function parseFile(given: string): Result<OpenedFile> {
 /** The run that a trace begins with, or that of the link in any other file; null where there is neither. */
 function fromExport(text: string): Result<OpenedFile> | null {
   const traced = tracedRun(text);
-  if (traced) return traced.ok ? ok({ ...traced.value, ...NO_SIGHT, lab: '' }) : traced;
+  if (traced) return traced.ok ? ok({ ...traced.value, ...NO_VIEW_STATE, lab: '' }) : traced;
   const [link] = /#v\d+\.[a-z]\.(?:&amp;|[^\s"',;<>])+/.exec(text) ?? [];
   if (link === undefined) return null;
   const opened = decodeLink(link);
   if (!opened.ok) return opened;
   const { link: content, ...remarks } = opened.value;
   const lab = String(content.ui['lab'] ?? '');
-  return ok({ ...remarks, ...NO_SIGHT, run: content.run, at: content.at, lab });
+  return ok({ ...remarks, ...NO_VIEW_STATE, run: content.run, at: content.at, lab });
 }
 
 function fromScenario(text: string): Result<OpenedFile> {
@@ -118,8 +118,9 @@ function fromScenario(text: string): Result<OpenedFile> {
   if (!current.ok) return current;
   const shape = checked(fileSchema, current.value, 'The file');
   if (!shape.ok) return shape;
-  const { preset, about, seed, config, engine, interventions, lab, ...sight } = shape.value.value;
-  const opensAt = sight.at === undefined ? ok(null) : parsePosition(sight.at);
+  const { preset, about, seed, config, engine, interventions, lab, ...viewState } =
+    shape.value.value;
+  const opensAt = viewState.at === undefined ? ok(null) : parsePosition(viewState.at);
   if (!opensAt.ok) return opensAt;
   const acts: RawIntervention[] = [];
   for (const [index, { at: moment, ...act }] of interventions.entries()) {
@@ -137,14 +138,14 @@ function fromScenario(text: string): Result<OpenedFile> {
   });
   if (!run.ok) return run;
   const adjusted = [...shape.value.adjusted, ...run.value.adjusted];
-  const { rateUs = null, page = null } = sight;
+  const { rateUs = null, page = null } = viewState;
   const at = opensAt.value;
   return ok({ run: run.value.value, adjusted, madeWith: engine, lab, at, rateUs, page });
 }
 
 /** An empty page with a run in it; or why it could not open that run again. */
-export function printPage(empty: string, run: Run, sight: Sight): Result<string> {
-  const page = pageWith(empty, printFile(run, '', sight));
+export function printPage(empty: string, run: Run, viewState: SavedViewState): Result<string> {
+  const page = pageWith(empty, printFile(run, '', viewState));
   const opened = parseFile(page);
   return opened.ok ? ok(page) : opened;
 }

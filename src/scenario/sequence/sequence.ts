@@ -136,12 +136,12 @@ class Diagram {
   /** As many steps as there is room for, and a word about the rest. */
   #fitted(printed: readonly PrintedStep[], headSize: number, over: string): readonly string[] {
     const lines: string[] = [];
-    let room = MAX_DIAGRAM_CHARACTERS - RESERVE - headSize;
+    let remainingChars = MAX_DIAGRAM_CHARACTERS - RESERVE - headSize;
     let open = 0;
     this.wasCut = false;
     for (const [index, { lines: added, atUs, opens }] of printed.entries()) {
-      room -= added.reduce((sum, line) => sum + line.length + 1, 0);
-      if (room < 0) {
+      remainingChars -= added.reduce((sum, line) => sum + line.length + 1, 0);
+      if (remainingChars < 0) {
         this.wasCut = true;
         const left = printed.slice(index).reduce((sum, { messages }) => sum + messages, 0);
         const text = `Truncated at ${printPosition(afterAll(atUs))}: ${formatCount(left, 'more message')} omitted`;

@@ -25,7 +25,7 @@ export class ProtobufWriter {
 
   fixed64(field: number, value: number): void {
     this.#varint(field * 8 + FIXED64);
-    this.#room(8);
+    this.#ensureCapacity(8);
     const view = new DataView(this.#bytes.buffer, this.#length);
     view.setUint32(0, value >>> 0, true);
     view.setUint32(4, Math.floor(value / 0x1_0000_0000), true);
@@ -36,14 +36,14 @@ export class ProtobufWriter {
     const written = utf8.encode(value);
     this.#varint(field * 8 + BYTES);
     this.#varint(written.length);
-    this.#room(written.length);
+    this.#ensureCapacity(written.length);
     this.#bytes.set(written, this.#length);
     this.#length += written.length;
   }
 
   message(field: number, write: () => void): void {
     this.#varint(field * 8 + BYTES);
-    this.#room(LENGTH_BYTES);
+    this.#ensureCapacity(LENGTH_BYTES);
     const begins = this.#length + LENGTH_BYTES;
     this.#length = begins;
     write();
@@ -56,14 +56,14 @@ export class ProtobufWriter {
   }
 
   #varint(value: number): void {
-    this.#room(10);
+    this.#ensureCapacity(10);
     let left = value;
     for (; left > 0x7f; left = Math.floor(left / 0x80))
       this.#bytes[this.#length++] = (left % 0x80) | 0x80;
     this.#bytes[this.#length++] = left;
   }
 
-  #room(bytes: number): void {
+  #ensureCapacity(bytes: number): void {
     if (this.#length + bytes <= this.#bytes.length) return;
     const larger = new Uint8Array(2 * (this.#length + bytes));
     larger.set(this.#bytes);

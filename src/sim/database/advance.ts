@@ -12,7 +12,7 @@ import {
 } from './database.ts';
 import type { Lsn, PageNo, SessionId } from './ids.ts';
 import { goesByManual } from './manual.ts';
-import { allTouched, cached, withRoom } from './pages/page-cache.ts';
+import { allTouched, cached, evictToFit } from './pages/page-cache.ts';
 import { type ReadWork, stepSelect } from './reads/read.ts';
 import { type GetPage, miss, type ReadView } from './reads/read-view.ts';
 import { type Phase, type Session, sessionWith, type Wait, type Work } from './session.ts';
@@ -168,7 +168,7 @@ function settled(
   const cache = allTouched(progress.db.cache, used);
   const db = copyOf(progress.db);
   db.cache = cache;
-  if (progress.kind === 'miss' && withRoom(cache, 1, db.vdl, needed) === null) {
+  if (progress.kind === 'miss' && evictToFit(cache, 1, db.vdl, needed) === null) {
     return sleeps(db, id, { reason: 'cache-full', pages: 1, keep: needed });
   }
   return onto(progress, db);
@@ -215,6 +215,8 @@ export function woken(db: Database, vdl: Lsn): readonly SessionId[] {
     const waiting = get(db.sessions, id)?.waiting ?? null;
     if (waiting === null || waiting.over) return true;
     const { wait } = waiting;
-    return wait.reason === 'cache-full' && withRoom(db.cache, wait.pages, vdl, wait.keep) !== null;
+    return (
+      wait.reason === 'cache-full' && evictToFit(db.cache, wait.pages, vdl, wait.keep) !== null
+    );
   });
 }

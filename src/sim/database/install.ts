@@ -6,7 +6,7 @@ import type { Lsn, SessionId } from './ids.ts';
 import { applyDelta, type Stamped } from './pages/delta.ts';
 import { CATALOGUE, groupOf } from './pages/layout.ts';
 import { type Page, undoOf } from './pages/page.ts';
-import { cached, held, withRoom } from './pages/page-cache.ts';
+import { cached, evictToFit, held } from './pages/page-cache.ts';
 import { overflowEntries } from './pages/undo-chain.ts';
 import { observe } from './reads/commit-history.ts';
 import { sessionWith } from './session.ts';
@@ -95,6 +95,6 @@ function emptied(db: Database, before: Page, undo: Page): Database {
 export function admit(db: Database, page: Page, vdl: Lsn): Database {
   const known = vdl > db.vdl ? databaseWith(db, { vdl }) : db;
   if (cached(db.cache, page.no) !== undefined) return known;
-  const cache = withRoom(known.cache, 1, vdl, []);
+  const cache = evictToFit(known.cache, 1, vdl, []);
   return cache === null ? known : databaseWith(known, { cache: held(cache, page) });
 }

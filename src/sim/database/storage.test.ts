@@ -8,10 +8,10 @@ import {
   cached,
   emptyCache,
   evictable,
+  evictToFit,
   held,
   pagesOf,
   touched,
-  withRoom,
 } from './pages/page-cache.ts';
 import { emptyHistory } from './reads/commit-history.ts';
 import { advanceSelect, startSelect } from './reads/read.ts';
@@ -230,7 +230,7 @@ describe('the buffer cache', () => {
     expect(evictable(cache, 4, [])).toBeNull();
     expect(evictable(cache, 5, [])?.no).toBe(2);
     expect(evictable(cache, 7, [])?.no).toBe(1);
-    expect(withRoom(cache, 2, 5, [])).toBeNull();
+    expect(evictToFit(cache, 2, 5, [])).toBeNull();
   });
 
   it('makes a statement wait for the VDL when no page may go', () => {

@@ -37,12 +37,12 @@ function joined(
   parts: readonly string[],
   between: string,
   maxParts: number,
-  room: number,
+  maxLength: number,
 ): string[] {
   const all: string[][] = [];
   for (const part of parts) {
     const last = all.at(-1);
-    if (last && last.length < maxParts && [...last, part].join(between).length <= room)
+    if (last && last.length < maxParts && [...last, part].join(between).length <= maxLength)
       last.push(part);
     else all.push([part]);
   }
@@ -73,8 +73,11 @@ async function problemOf(statements: readonly string[]): Promise<string | null> 
   return null;
 }
 
-function tooManyRows(count: number, room: number): string {
-  const left = room < MAX_IMPORT_ROWS ? `, and earlier tables used ${MAX_IMPORT_ROWS - room}` : '';
+function tooManyRows(count: number, remainingRows: number): string {
+  const left =
+    remainingRows < MAX_IMPORT_ROWS
+      ? `, and earlier tables used ${MAX_IMPORT_ROWS - remainingRows}`
+      : '';
   return `Skipped this table, which has ${formatCount(count, 'row')}. The limit is ${MAX_IMPORT_ROWS} rows per file${left}.`;
 }
 
@@ -85,17 +88,19 @@ export async function imported(
 ): Promise<Imported> {
   const taken: Imported['taken'][0][] = [];
   const problems: string[] = [];
-  let room = MAX_IMPORT_ROWS;
+  let remainingRows = MAX_IMPORT_ROWS;
   for (const table of tables) {
     const { name, create, rows } = table;
     const statements =
-      rows.length > room ? null : [...(create ? [create] : []), ...insertsOf(table)];
-    const problem = statements ? await problemOf(statements) : tooManyRows(rows.length, room);
+      rows.length > remainingRows ? null : [...(create ? [create] : []), ...insertsOf(table)];
+    const problem = statements
+      ? await problemOf(statements)
+      : tooManyRows(rows.length, remainingRows);
     if (problem !== null || statements === null) {
       problems.push(`${name}: ${problem}`);
       continue;
     }
-    room -= rows.length;
+    remainingRows -= rows.length;
     const scripts = joined(statements, ';\n', MAX_STATEMENTS, LONGEST_SCRIPT);
     taken.push({ name, isMade: create !== null, rows: rows.length, scripts });
   }

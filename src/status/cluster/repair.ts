@@ -4,7 +4,11 @@ import type { Help } from './help.ts';
 import { isKept } from './reach.ts';
 
 /** Machines of its zone that could carry a new copy in the place of one. */
-const hasRoom = ({ hosts }: ClusterView, { segments }: GroupView, { az }: SegmentView): boolean =>
+const hasSpareHost = (
+  { hosts }: ClusterView,
+  { segments }: GroupView,
+  { az }: SegmentView,
+): boolean =>
   hosts.some(
     (host) => host.az === az && isUp(host) && !segments.some((segment) => segment.host === host.id),
   );
@@ -17,7 +21,7 @@ export const replaceable = (view: ClusterView, group: GroupView): readonly Segme
       group.places.some(
         ({ segment: id, struck, replacement }) => id === segment.id && !struck && !replacement,
       ) &&
-      hasRoom(view, group, segment),
+      hasSpareHost(view, group, segment),
   );
 
 export const replace = ({ id, host }: SegmentView): Help => ({

@@ -39,7 +39,7 @@ export interface Face {
   textFor(subject: Subject): string | null;
 }
 
-const ROOM = { widthPx: 1_200, heightPx: 860 } as const;
+const VIEWPORT = { widthPx: 1_200, heightPx: 860 } as const;
 
 const textsOf = ({ ground, actors, front }: Scene, isMeant: (item: DisplayItem) => boolean) =>
   [...ground, ...actors, ...front]
@@ -57,7 +57,7 @@ function badgeIn(scene: Scene, id: string): string {
 }
 
 function stageScene(view: ClusterView): Scene {
-  const layout = layoutCluster(topologyOf(view), ROOM, { coarse: false, focusGroup: 0 });
+  const layout = layoutCluster(topologyOf(view), VIEWPORT, { coarse: false, focusGroup: 0 });
   return clusterScene(view, view.timeUs, layout, DEFAULT_LOOK, measure);
 }
 

@@ -16,7 +16,7 @@ import { explainTerms } from '../landing/terms/term-popover.ts';
 import { commandsFor } from './commands.ts';
 import styles from './embed.module.css';
 import { type Embedding, readEmbedding } from './embedding.ts';
-import { inSight, onceInSight } from './in-sight.ts';
+import { onceVisible, pauseWhenOffscreen } from './in-sight.ts';
 import { embedCaptionHeight, embeddedHeader } from './surrounding.ts';
 import { emitEmbedEvent, listen, passKeysOn } from './talk.ts';
 import { EmbedNotifier } from './teller.ts';
@@ -48,7 +48,7 @@ function play(
   embedding: Embedding,
   reducedMotion: () => boolean,
 ): Playing {
-  const playing: Playing = beginPlaying(inSight(browserFrames), run, {
+  const playing: Playing = beginPlaying(pauseWhenOffscreen(browserFrames), run, {
     ...ALONE,
     reducedMotion,
     guided: () => !waitsForSomebody(playing.player.view()),
@@ -59,7 +59,7 @@ function play(
   player.setRate(typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : FIRST_RATE_US);
   player.open(run, at ?? undefined, embedding.until?.timeUs);
   if (embedding.plays && !reducedMotion())
-    onceInSight(document.body, async () => {
+    onceVisible(document.body, async () => {
       // The way to a late moment takes longer than a frame.
       if (await player.settled()) player.play();
     });
@@ -98,7 +98,7 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
     });
   stage.root.classList.add(styles['embedded'] ?? '');
   stage.root.dataset['show'] = embedding.show;
-  stage.makeRoom(embedCaptionHeight(embedding.show));
+  stage.reserveCaptionSpace(embedCaptionHeight(embedding.show));
   stage.show(true);
   new LongWay(player).show(true);
   explainTerms(player, { appUrl: browserAddress.base(), opensNewTab: true });

@@ -1,7 +1,7 @@
 import type { Frames } from '../../app/clock/frames.ts';
 
 /** Frames that stop where the page around this one is scrolled elsewhere, as they do in a hidden tab. */
-export function inSight(frames: Frames): Frames {
+export function pauseWhenOffscreen(frames: Frames): Frames {
   const listeners = new Set<() => void>();
   let seen = false;
   const watch = new IntersectionObserver((entries) => {
@@ -29,7 +29,7 @@ export function inSight(frames: Frames): Frames {
 }
 
 /** Calls back once the middle of this page is in sight. */
-export function onceInSight(container: HTMLElement, then: () => void): void {
+export function onceVisible(container: HTMLElement, then: () => void): void {
   const middle = document.createElement('i');
   middle.style.cssText = 'position:absolute;inset:50%;inline-size:1px;block-size:1px';
   container.append(middle);

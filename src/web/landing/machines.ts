@@ -40,8 +40,8 @@ const zones = ({ zones: names }: SimpleLayout, measure: Measure): readonly Place
 function lead(moment: SimpleMoment, layout: SimpleLayout, measure: Measure): readonly Place[] {
   const found = leadOf(moment, layout, measure);
   if (!found) return [];
-  const { id, room } = found;
-  return [{ id, kind: 'instance', name: id === 'W' ? 'the writer' : id, rect: tallEnough(room) }];
+  const { id, bounds } = found;
+  return [{ id, kind: 'instance', name: id === 'W' ? 'the writer' : id, rect: tallEnough(bounds) }];
 }
 
 /** Nodes that have no copy of this group, beside the name of their zone. */

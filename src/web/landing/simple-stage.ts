@@ -117,7 +117,7 @@ export class SimpleStage {
     });
     this.#host.drawing.after(this.#fade);
     stage.append(this.#dial.root, this.#story, this.#captionBox.root);
-    this.#picture = createSimplePicture(this.#host.room.measure);
+    this.#picture = createSimplePicture(this.#host.viewport.measure);
     this.#layout = this.#laidOut();
     player.subscribe(() => this.paint());
   }
@@ -129,7 +129,7 @@ export class SimpleStage {
       this.#captionBox.root.hidden = reads;
       this.#story.hidden = !reads;
       this.root.toggleAttribute('data-reading', reads);
-      this.makeRoom((_, heightPx) => (reads ? STORY_SHARE * heightPx : 0));
+      this.reserveCaptionSpace((_, heightPx) => (reads ? STORY_SHARE * heightPx : 0));
     }
     if (group === this.#group) return;
     this.#group = group;
@@ -137,7 +137,7 @@ export class SimpleStage {
   }
 
   /** Leaves words more room than a sentence needs, or less. */
-  makeRoom(extraCaptionPx: ExtraCaptionHeight): void {
+  reserveCaptionSpace(extraCaptionPx: ExtraCaptionHeight): void {
     this.#extraCaptionPx = extraCaptionPx;
     this.#arrange();
   }
@@ -156,7 +156,7 @@ export class SimpleStage {
   }
 
   #laidOut(): SimpleLayout {
-    const { widthPx, heightPx } = this.#host.room;
+    const { widthPx, heightPx } = this.#host.viewport;
     return layoutSimple(widthPx, heightPx, this.#extraCaptionPx(widthPx, heightPx));
   }
 

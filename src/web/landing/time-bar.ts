@@ -6,7 +6,7 @@ import type { StepState } from './stepping/stepping.ts';
 
 /** The track is at least so many events long, and always a little longer than what has happened. */
 const MIN_TIMELINE_EVENTS = 400;
-const ROOM = 1.15;
+const HEADROOM_FACTOR = 1.15;
 /** It grows by so many at a time: what stands on it moves seldom. */
 const GROWTH = 100;
 
@@ -14,7 +14,7 @@ const GROWTH = 100;
 const CLOCK_MS = 100;
 
 const lengthFor = (events: number): number =>
-  Math.max(MIN_TIMELINE_EVENTS, Math.ceil((events * ROOM) / GROWTH) * GROWTH);
+  Math.max(MIN_TIMELINE_EVENTS, Math.ceil((events * HEADROOM_FACTOR) / GROWTH) * GROWTH);
 
 export interface TimeBarActs {
   play(): void;

@@ -4,7 +4,7 @@ import type { ViewTab } from '../../app/store/views.ts';
 import { paintSvg, type Shared } from '../../graphics/render/svg-painter.ts';
 import type { Scene } from '../../graphics/scene/drawing/display.ts';
 import { DEFAULT_LOOK, levelOfDetail } from '../../graphics/scene/drawing/look.ts';
-import type { Room } from '../../graphics/scene/drawing/picture.ts';
+import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { fleetSketch } from '../../graphics/scene/fleet/fleet-sketch.ts';
 import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
 import { logPicture } from '../../graphics/scene/log/log-picture.ts';
@@ -48,39 +48,39 @@ export function pictureOf(one: RecordedStep, inks: Inks, shared: Shared): string
 function sceneOf(one: RecordedStep, theme: Brightness): Scene {
   const { view, recorder } = one;
   const tab = picturedView(one);
-  const room = { widthPx: WIDTH_PX, heightPx: HEIGHT_PX[tab], theme, measure: letterWidths };
+  const viewport = { widthPx: WIDTH_PX, heightPx: HEIGHT_PX[tab], theme, measure: letterWidths };
   const group = groupOf(one);
   const unmoved = { group, selected: null, cursor: null };
   switch (tab) {
     case 'log': {
       const look = { ...unmoved, hovered: null, columnPx: null, back: 0 };
-      return logPicture(view, recorder.log.entries, look, room).scene;
+      return logPicture(view, recorder.log.entries, look, viewport).scene;
     }
     case 'spacetime': {
       const look = { ...unmoved, pxPerMs: null, folds: true, endUs: null, pointed: null };
       const now = { labels: 'usual', nowUs: view.timeUs, opened: null } as const;
-      return diagramOf(view, recorder.messages, { ...look, ...now }, room).scene;
+      return diagramOf(view, recorder.messages, { ...look, ...now }, viewport).scene;
     }
     case 'fleet': {
       const camera = { k: 1, x: 0, y: 0 };
       const look = { ...unmoved, form: 'comb', camera, hosts: new Set<string>() } as const;
-      return fleetSketch(liveFleet(view), { ...look, theme }, room, letterWidths).scene;
+      return fleetSketch(liveFleet(view), { ...look, theme }, viewport, letterWidths).scene;
     }
     case 'metrics':
-      return chartsOf(one, room);
+      return chartsOf(one, viewport);
     case 'cluster':
-      return clusterOf(view, group, theme, room);
+      return clusterOf(view, group, theme, viewport);
   }
 }
 
-function clusterOf(view: ClusterView, group: number, theme: Brightness, room: Room): Scene {
-  const layout = layoutCluster(topologyOf(view), room, { coarse: false, focusGroup: group });
+function clusterOf(view: ClusterView, group: number, theme: Brightness, viewport: Viewport): Scene {
+  const layout = layoutCluster(topologyOf(view), viewport, { coarse: false, focusGroup: group });
   const lod = levelOfDetail(view.flights.length, HOP_MS, false, 0);
   const look = { ...DEFAULT_LOOK, theme, focusGroup: group, lod };
   return clusterScene(view, view.timeUs, layout, look, letterWidths);
 }
 
-function chartsOf({ step, view, end, recorder }: RecordedStep, room: Room): Scene {
+function chartsOf({ step, view, end, recorder }: RecordedStep, viewport: Viewport): Scene {
   const { metrics } = recorder;
   const nowUs = view.timeUs;
   metrics.agree(view, end.at);
@@ -88,7 +88,7 @@ function chartsOf({ step, view, end, recorder }: RecordedStep, room: Room): Scen
   const plots = plotsOf(metrics, range, presentOf(view, nowUs));
   const charts = chartsFor(step);
   const shown = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
-  return chartSheet(shown, room).scene;
+  return chartSheet(shown, viewport).scene;
 }
 
 /** Of all charts a book has room for those that a step is about. */

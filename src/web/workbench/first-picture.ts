@@ -9,13 +9,13 @@ const holds = (query: string): boolean => matchMedia(query).matches;
  * A page that was opened by a link waits for what the link says instead.
  */
 export function firstPicture(root: HTMLElement, app: AppParts): FirstPicture {
-  const { page, room } = skeleton(app.store.getState().settings);
+  const { page, canvasHost } = skeleton(app.store.getState().settings);
   root.replaceChildren(page);
   let picture: ClusterPicture | null = null;
   let isTaken = false;
   // In a task of its own: starting the engine is long enough.
   requestAnimationFrame(() => {
-    if (!isTaken && !opensLink()) picture = shown(room, app);
+    if (!isTaken && !opensLink()) picture = shown(canvasHost, app);
   });
   return {
     take: () => {
@@ -28,8 +28,8 @@ export function firstPicture(root: HTMLElement, app: AppParts): FirstPicture {
 
 const opensLink = (): boolean => location.hash.length > 1;
 
-function shown(room: HTMLElement, app: AppParts): ClusterPicture {
-  const picture = new ClusterPicture(room, app.player);
+function shown(container: HTMLElement, app: AppParts): ClusterPicture {
+  const picture = new ClusterPicture(container, app.player);
   const { focusGroup, settings } = app.store.getState();
   picture.look({
     selection: null,
@@ -42,7 +42,7 @@ function shown(room: HTMLElement, app: AppParts): ClusterPicture {
     labels: settings.labels,
   });
   const options = { coarse: holds('(pointer: coarse)'), focusGroup };
-  picture.place(picture.layoutIn(picture.host.room, options));
+  picture.place(picture.layoutIn(picture.host.viewport, options));
   performance.mark('redoscope:first-picture');
   return picture;
 }

@@ -10,7 +10,7 @@ import stageStyles from './stage/stage.module.css';
 export interface Skeleton {
   readonly page: HTMLElement;
   /** The room of the drawing. */
-  readonly room: HTMLElement;
+  readonly canvasHost: HTMLElement;
 }
 
 function box(className: string | undefined, ...children: HTMLElement[]): HTMLElement {
@@ -29,12 +29,12 @@ export function skeleton(settings: Settings): Skeleton {
     short: matchMedia(QUERIES.short).matches,
     wide: matchMedia(QUERIES.wide).matches,
   });
-  const room = box(clusterStyles['room']);
+  const canvasHost = box(clusterStyles['room']);
   const panels = box(panelStyles['panels']);
   const page = box(
     frameStyles['frame'],
     box(headerStyles['header']),
-    box(frameStyles['stage'], box(stageStyles['stage'], room)),
+    box(frameStyles['stage'], box(stageStyles['stage'], canvasHost)),
     box(frameStyles['telling']),
     panels,
     box(frameStyles['playback']),
@@ -46,5 +46,5 @@ export function skeleton(settings: Settings): Skeleton {
   if (isPhone) panels.dataset['phone'] = 'true';
   else if (open && arrangement !== 'short') page.dataset['panel'] = open;
   page.style.setProperty('--panel-share', `${settings.panel.size}vw`);
-  return { page, room };
+  return { page, canvasHost };
 }

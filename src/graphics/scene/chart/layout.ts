@@ -40,7 +40,7 @@ export interface ChartLayout {
 export const STATE_HEAD_PX = 28;
 /** A line of words under the head, and the room above and below those of one arrow. */
 export const STATE_LINE_PX = 16;
-const PORT_ROOM = 4;
+const TRANSITION_PADDING_PX = 4;
 const PAD = 5;
 const GAP = 6;
 const LANE = 8;
@@ -143,7 +143,8 @@ function headOf({ path, ports, stays }: Nest): number {
   return STATE_HEAD_PX + lines + (lines > 0 ? GAP : 0);
 }
 
-const portHeight = ({ lines }: Port): number => lines.length * STATE_LINE_PX + PORT_ROOM;
+const portHeight = ({ lines }: Port): number =>
+  lines.length * STATE_LINE_PX + TRANSITION_PADDING_PX;
 
 const longest = (lines: readonly string[]): number =>
   Math.max(0, ...lines.map(({ length }) => length));
@@ -210,7 +211,7 @@ class Placing {
     else this.#below(children, { left, right, top, depth });
   }
 
-  #below(children: readonly Measured[], at: Room): void {
+  #below(children: readonly Measured[], at: ContentBounds): void {
     let y = at.top;
     for (const child of children) {
       this.place({ ...child, w: at.right - at.left }, at.left, y, at.depth + 1);
@@ -219,7 +220,7 @@ class Placing {
   }
 
   /** Regions share what is left over, and are as high as the highest. */
-  #aside(children: readonly Measured[], at: Room): void {
+  #aside(children: readonly Measured[], at: ContentBounds): void {
     const wanted = sum(children.map(({ w }) => w)) + GAP * (children.length - 1);
     const more = Math.max(0, at.right - at.left - wanted) / Math.max(1, children.length);
     const h = Math.max(0, ...children.map((child) => child.h));
@@ -261,7 +262,7 @@ class Placing {
   }
 }
 
-interface Room {
+interface ContentBounds {
   readonly left: number;
   readonly right: number;
   readonly top: number;

@@ -13,7 +13,7 @@ import { afterAll, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import { baselineViewOf } from '../../../sim/mysql/view.ts';
 import type { PictureSize } from '../drawing/picture.ts';
-import { illegibleIn, itemsIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
+import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { written } from '../written.testkit.ts';
 import { type ComparedMoment, type Shown, stoppedIn } from './moment.ts';
 import { type Both, pairAt, pairsUpTo } from './pairs.ts';
@@ -79,7 +79,7 @@ function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
 }
 
 const drawn = (moment: ComparedMoment, size?: PictureSize) =>
-  comparisonOf(moment, null, roomOf(size));
+  comparisonOf(moment, null, testViewport(size));
 
 describe('the same transaction on both systems', () => {
   it('waits for two messages on Aurora, and for twelve on the chain of mirrors', () => {

@@ -1,7 +1,7 @@
 import { max } from 'd3-array';
 import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
 import { drawSeal } from '../drawing/seal.ts';
 import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
 import type { Micros } from '../drawing/view-types.ts';
@@ -17,7 +17,7 @@ export interface Comparison extends Picture {
 }
 
 /** The clock that both systems stand on. */
-interface Clock extends Room {
+interface Clock extends Viewport {
   readonly y: number;
   readonly lengthUs: Micros;
   readonly narrow: boolean;
@@ -31,10 +31,10 @@ const AT_ORIGIN = [0, 0, 1] as const;
 export function comparisonOf(
   moment: ComparedMoment,
   cursor: BarCursor | null,
-  room: Room,
+  viewport: Viewport,
 ): Comparison {
-  const { ground, actors, scene } = sheetsFor(room);
-  const { widthPx, heightPx } = room;
+  const { ground, actors, scene } = sheetsFor(viewport);
+  const { widthPx, heightPx } = viewport;
   const { shown } = moment;
   const narrow = widthPx < NARROW_PX;
   const edgePx = narrow ? 16 : 48;
@@ -45,7 +45,7 @@ export function comparisonOf(
     (max(bars, ({ toUs }) => toUs) ?? 0) * (shown?.mysql ? 1 : 4),
   );
   const xOf = (us: Micros): number => edgePx + (us / lengthUs) * (widthPx - 2 * edgePx);
-  const clock = { ...room, y: Math.round(heightPx * 0.48), lengthUs, narrow, xOf };
+  const clock = { ...viewport, y: Math.round(heightPx * 0.48), lengthUs, narrow, xOf };
   const trips = shown ? tripsOf(shown.aurora, { ...clock, heightPx: heightPx * 0.4 }) : [];
   const hops = shown?.mysql ? hopsOf(shown.mysql, { ...clock, heightPx: -heightPx * 0.24 }) : [];
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.ink.band });

@@ -16,7 +16,7 @@ export interface Lettering {
   readonly fill: string;
   readonly align?: 'left' | 'center' | 'right';
   /** Longer texts are cut with an ellipsis; when not even that says anything they are left out. */
-  readonly room?: number;
+  readonly maxWidth?: number;
   readonly role?: ItemRole;
   readonly alpha?: number;
 }
@@ -25,11 +25,11 @@ const ELLIPSIS = '…';
 const MIN_VISIBLE_CHARS = 2;
 
 /** The longest beginning of a text that fits, with an ellipsis; empty when too little would be left. */
-export function fitted(text: string, font: string, room: number, measure: Measure): string {
-  if (measure(text, font) <= room) return text;
+export function fitted(text: string, font: string, maxWidth: number, measure: Measure): string {
+  if (measure(text, font) <= maxWidth) return text;
   for (let n = text.length - 1; n >= MIN_VISIBLE_CHARS; n--) {
     const cut = text.slice(0, n).trimEnd() + ELLIPSIS;
-    if (measure(cut, font) <= room) return cut;
+    if (measure(cut, font) <= maxWidth) return cut;
   }
   return '';
 }
@@ -141,17 +141,18 @@ export class Pen {
   }
 
   /** Of several wordings, longest first, the first that has room; the last where none has. */
-  wording(alternatives: readonly string[], face: FaceName | Face, room: number): string {
+  wording(alternatives: readonly string[], face: FaceName | Face, maxWidth: number): string {
     const { font } = typeof face === 'string' ? faces[face] : face;
     return (
-      alternatives.find((each) => this.measure(each, font) <= room) ?? alternatives.at(-1) ?? ''
+      alternatives.find((each) => this.measure(each, font) <= maxWidth) ?? alternatives.at(-1) ?? ''
     );
   }
 
   /** Writes a text with its baseline at `y`; returns the width it took, 0 when it was left out. */
   text(name: string, text: string, x: number, y: number, how: Lettering): number {
     const { font, size } = typeof how.face === 'string' ? faces[how.face] : how.face;
-    const shown = how.room === undefined ? text : fitted(text, font, how.room, this.measure);
+    const shown =
+      how.maxWidth === undefined ? text : fitted(text, font, how.maxWidth, this.measure);
     if (!shown) return 0;
     const w = this.measure(shown, font);
     this.items.push({

@@ -41,7 +41,7 @@ export interface PictureSize {
 }
 
 /** What a picture is drawn for. */
-export interface Room extends PictureSize {
+export interface Viewport extends PictureSize {
   readonly theme: Theme;
   readonly measure: Measure;
 }

@@ -122,13 +122,13 @@ interface Lettering {
   readonly fill: string;
   readonly line: number;
   readonly x?: number;
-  readonly room?: number;
+  readonly maxWidth?: number;
 }
 
 /** Writes a text over as many lines as it takes. */
 function write(paper: Paper, text: string, how: Lettering): void {
-  const room = how.room ?? paper.width;
-  const lines = wrapped(text, faces[how.face].font, room, paper.pen.measure);
+  const maxWidth = how.maxWidth ?? paper.width;
+  const lines = wrapped(text, faces[how.face].font, maxWidth, paper.pen.measure);
   for (const line of lines) writeLine(paper, line, how);
 }
 
@@ -145,22 +145,22 @@ function drawLegend(paper: Paper, legend: readonly LegendRow[]): void {
     1,
     Math.floor((width + COLUMN_GAP) / (MIN_COLUMN_WIDTH_PX + COLUMN_GAP)),
   );
-  const room = (width - COLUMN_GAP * (columns - 1)) / columns;
+  const columnWidth = (width - COLUMN_GAP * (columns - 1)) / columns;
   const rows = Math.ceil(legend.length / columns);
   const top = paper.y;
   let bottom = top;
   for (let column = 0; column < columns; column++) {
     paper.y = top;
-    const x = column * (room + COLUMN_GAP);
+    const x = column * (columnWidth + COLUMN_GAP);
     for (const row of legend.slice(column * rows, (column + 1) * rows))
-      drawRow(paper, row, x, room);
+      drawRow(paper, row, x, columnWidth);
     bottom = Math.max(bottom, paper.y);
   }
   paper.y = bottom;
   pen.owner = '';
 }
 
-function drawRow(paper: Paper, row: LegendRow, x: number, room: number): void {
+function drawRow(paper: Paper, row: LegendRow, x: number, maxWidth: number): void {
   const { mark, draw, name, description } = row;
   const { pen } = paper;
   const { text, muted } = pen.ink;
@@ -171,7 +171,7 @@ function drawRow(paper: Paper, row: LegendRow, x: number, room: number): void {
     const { d, ...ink } = mark;
     pen.path(`mark ${name}`, 'icon', d, [x, paper.y + 1, 1], ink);
   }
-  const at = { x: x + indent, room: room - indent };
+  const at = { x: x + indent, maxWidth: maxWidth - indent };
   if (name) write(paper, name, { face: 'name', fill: text, line: 18, ...at });
   write(paper, description, { face: 'caption', fill: muted, line: 16, ...at });
   paper.y += 6;
@@ -181,22 +181,22 @@ function drawRow(paper: Paper, row: LegendRow, x: number, room: number): void {
 export function wrapped(
   text: string,
   font: string,
-  room: number,
+  maxWidth: number,
   measure: Measure,
 ): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const line = lines.at(-1);
     const longer = line === undefined ? word : `${line} ${word}`;
-    if (line === undefined || measure(longer, font) > room) lines.push(word);
+    if (line === undefined || measure(longer, font) > maxWidth) lines.push(word);
     else lines[lines.length - 1] = longer;
   }
   return lines;
 }
 
 /** A text without words, cut wherever a line is full. Its font has letters of one width. */
-function cut(text: string, font: string, room: number, measure: Measure): string[] {
-  const letters = Math.max(8, Math.floor(room / Math.max(1, measure('0', font))));
+function cut(text: string, font: string, maxWidth: number, measure: Measure): string[] {
+  const letters = Math.max(8, Math.floor(maxWidth / Math.max(1, measure('0', font))));
   const lines: string[] = [];
   for (let at = 0; at < text.length; at += letters) lines.push(text.slice(at, at + letters));
   return lines;

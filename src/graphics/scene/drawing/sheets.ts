@@ -1,13 +1,13 @@
 import { shades } from '../theme/shades.ts';
 import type { Scene } from './display.ts';
 import { Pen } from './pen.ts';
-import type { Room } from './picture.ts';
+import type { Viewport } from './picture.ts';
 
 /** In less room than this a view's picture is a phone's. */
 export const NARROW_PX = 560;
 
 /** A pen for each layer of a picture that fills a room, and the scene that they draw. */
-export function sheetsFor({ theme, measure, widthPx, heightPx }: Room) {
+export function sheetsFor({ theme, measure, widthPx, heightPx }: Viewport) {
   const ink = shades(theme);
   const [ground, actors, front] = [
     new Pen(ink, measure),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { BrokenStory, StoryLine } from '../../../analysis/experiments/broken/broken-story.ts';
-import { illegibleIn, roomOf, sceneTexts } from '../texts.testkit.ts';
+import { illegibleIn, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { brokenPicture } from './broken-picture.ts';
 
 const line = (kind: StoryLine['kind'], side: StoryLine['side'], timeUs: number): StoryLine => ({
@@ -21,7 +21,7 @@ const drawn = (acts: number, partedUs: number, widthPx: number) => {
     line('kept', 'whole', 1_000),
   ];
   const story = { lines, partedUs } as Partial<BrokenStory> as BrokenStory;
-  return brokenPicture(story, null, roomOf({ widthPx, heightPx: 380 }));
+  return brokenPicture(story, null, testViewport({ widthPx, heightPx: 380 }));
 };
 
 describe('the picture of a broken rule', () => {

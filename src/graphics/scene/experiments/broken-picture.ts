@@ -4,7 +4,7 @@ import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { outlinePath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { drawPower } from '../machines/power.ts';
 import { faces } from '../theme/fonts.ts';
@@ -45,10 +45,10 @@ interface Track {
 export function brokenPicture(
   { lines, partedUs }: BrokenStory,
   cursor: string | null,
-  room: Room,
+  viewport: Viewport,
 ): BrokenPicture {
-  const { ground, actors: pen, scene } = sheetsFor(room);
-  const { widthPx, heightPx } = room;
+  const { ground, actors: pen, scene } = sheetsFor(viewport);
+  const { widthPx, heightPx } = viewport;
   const { ink } = pen;
   const endR = clamp(Math.min(widthPx / 22, heightPx / 12), 16, 44);
   const endX = widthPx - MARGIN_PX - endR;
@@ -133,15 +133,15 @@ function drawAct(
     }
     const isCrowded = stepPx < 84;
     const face = isCrowded ? 'caption' : 'name';
-    const room = (isCrowded ? 2 : 1) * stepPx - 6;
+    const maxWidth = (isCrowded ? 2 : 1) * stepPx - 6;
     const flag = line.flag ?? '';
-    const half = Math.min(room, pen.measure(flag, faces[face].font)) / 2 + 2;
+    const half = Math.min(maxWidth, pen.measure(flag, faces[face].font)) / 2 + 2;
     pen.text(
       'flag',
       flag,
       clamp(x, half, widthPx - half),
       y + r + 20 + (isCrowded ? (nth % 2) * 16 : 0),
-      { face, fill: line.isFault ? failText : muted, align: 'center', room },
+      { face, fill: line.isFault ? failText : muted, align: 'center', maxWidth },
     );
   });
   return spot;
@@ -158,8 +158,8 @@ function drawPin(
   const top = y - (isFirst ? PIN_PX : PIN_PX / 2);
   const spot = spotOf(line, { x, y: top }, run, 0);
   const isLeft = x > widthPx / 2;
-  const room = (isLeft ? x : widthPx - x) - 14 - MARGIN_PX;
-  const how = { face: 'name', fill: text, room, align: isLeft ? 'right' : 'left' } as const;
+  const maxWidth = (isLeft ? x : widthPx - x) - 14 - MARGIN_PX;
+  const how = { face: 'name', fill: text, maxWidth, align: isLeft ? 'right' : 'left' } as const;
   pen.for(spot.id, 1, () => {
     pen.lines('pin', 'ruler', [x, y, x, top], { stroke: lineStrong, width: 1.25 });
     pen.circle('head', 'mark', x, top, isFirst ? 6 : 4, {

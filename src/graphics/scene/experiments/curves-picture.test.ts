@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CurvesReport } from '../../../analysis/experiments/curves/curves-report.ts';
-import { illegibleIn, roomOf } from '../texts.testkit.ts';
+import { illegibleIn, testViewport } from '../texts.testkit.ts';
 import { curvesPicture } from './curves-picture.ts';
 import { textOfPoint } from './curves-words.ts';
 
@@ -46,7 +46,7 @@ describe.each([
   [900, 540],
 ])('a chart of %i × %i', (widthPx, heightPx) => {
   it.each([DOUBLING, PARTING])('keeps its words apart, and reads each point: $scale', (report) => {
-    const { scene, spots } = curvesPicture(report, null, roomOf({ widthPx, heightPx }));
+    const { scene, spots } = curvesPicture(report, null, testViewport({ widthPx, heightPx }));
     expect(illegibleIn(scene)).toEqual([]);
     expect(spots).toHaveLength(report.curves.flatMap(({ points }) => points).length);
     for (const { id, name } of spots) expect(textOfPoint(report, id)).toBe(name);

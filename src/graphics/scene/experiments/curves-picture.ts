@@ -7,7 +7,7 @@ import type {
 import { formatNumber } from '../../../text/format.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
 import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
 import { axisFromZero } from '../metrics/axis-words.ts';
 import { faces } from '../theme/fonts.ts';
@@ -39,10 +39,10 @@ const pointsOf = ({ curves }: CurvesReport) => curves.flatMap(({ points }) => po
 export function curvesPicture(
   report: CurvesReport | null,
   cursor: string | null,
-  room: Room,
+  viewport: Viewport,
 ): Picture {
-  const { ground, actors: pen, scene } = sheetsFor(room);
-  const { widthPx, heightPx } = room;
+  const { ground, actors: pen, scene } = sheetsFor(viewport);
+  const { widthPx, heightPx } = viewport;
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: pen.ink.band });
   if (report === null) return { scene, spots: [] };
   const isLarge = widthPx >= NARROW_PX && heightPx >= LOW_PX;

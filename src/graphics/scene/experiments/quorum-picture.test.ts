@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { spotAt } from '../drawing/picture.ts';
-import { illegibleIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
+import { illegibleIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { quorumPicture } from './quorum-picture.ts';
 import {
   lastingText,
@@ -42,7 +42,7 @@ describe.each(['writes', 'reads', 'data'] as const)(
     it.each([...SIZES, { widthPx: 390, heightPx: 200 }])(
       'can be read at $widthPx × $heightPx, the rarest last',
       (size) => {
-        const picture = quorumPicture(ROWS, { loss, cursor: null }, roomOf(size));
+        const picture = quorumPicture(ROWS, { loss, cursor: null }, testViewport(size));
         expect(illegibleIn(picture.scene)).toEqual([]);
         for (const spot of picture.spots)
           expect(spotAt(picture, 1, spot.y + spot.h / 2)?.id).toBe(spot.id);
@@ -54,9 +54,9 @@ describe.each(['writes', 'reads', 'data'] as const)(
     );
 
     it('has the figures of the answer', () => {
-      const words = sceneTexts(quorumPicture(ROWS, { loss, cursor: null }, roomOf()).scene).join(
-        '|',
-      );
+      const words = sceneTexts(
+        quorumPicture(ROWS, { loss, cursor: null }, testViewport()).scene,
+      ).join('|');
       const figures = riskAnswer(ROWS, loss).match(/[\d.,]+( billion)? years/g)!;
       expect(figures).toHaveLength(2);
       for (const figure of figures) expect(words).toContain(figure);

@@ -3,7 +3,7 @@ import type { Loss } from '../../../analysis/experiments/quorum/group.ts';
 import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
 import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { everyText, type RiskRow, riskText } from './quorum-words.ts';
@@ -27,7 +27,7 @@ const LANDMARKS = [
 ] as const;
 
 /** Where everything stands. */
-interface Stairs extends Room {
+interface Stairs extends Viewport {
   readonly y: number;
   readonly r: number;
   readonly isNarrow: boolean;
@@ -46,15 +46,15 @@ interface Look {
 export function quorumPicture(
   rows: readonly RiskRow[],
   { loss, cursor }: Look,
-  room: Room,
+  viewport: Viewport,
 ): Picture {
-  const { ground, actors: pen, scene } = sheetsFor(room);
-  const { widthPx, heightPx } = room;
+  const { ground, actors: pen, scene } = sheetsFor(viewport);
+  const { widthPx, heightPx } = viewport;
   const y = heightPx - BELOW_PX;
   const stepPx = (y - 24) / Math.max(1, rows.length);
   const r = clamp(stepPx * 0.47, 10, 44);
   const xOf = scaleLog([HOUR, LAST_YEARS], [r + 12, widthPx - r - 12]).clamp(true);
-  const stairs = { ...room, y, r, xOf, isNarrow: widthPx < NARROW_PX, isLow: stepPx < 30 };
+  const stairs = { ...viewport, y, r, xOf, isNarrow: widthPx < NARROW_PX, isLow: stepPx < 30 };
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.ink.band });
   drawYears(ground, stairs);
   const rising = rows.toSorted((a, b) => b.risks[loss].perYear - a.risks[loss].perYear);
@@ -130,7 +130,7 @@ function drawRule(
   if (!isLeft) pen.rect('paper', 'label', paper, 2, { fill: band });
   pen.text('years', years, x, y, {
     face: large,
-    room: isLeft ? x : widthPx - x,
+    maxWidth: isLeft ? x : widthPx - x,
     fill: isAurora(row) ? ackText : text,
     align,
   });

@@ -5,7 +5,7 @@ import { durationText } from '../drawing/amount-words.ts';
 import type { Rect } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { type Hanging, type Icicle, iciclesOf, type RuleRow } from './icicles.ts';
@@ -37,18 +37,22 @@ const MIN_BAR_PITCH_PX = 4;
 const REACH_PX = 12;
 
 /** A column for each rule, on one scale: what hangs in it is what its clients had to bear. */
-export function rulesPicture(rows: readonly RuleRow[], look: Look, room: Room): RulesPicture {
-  const { ground, actors: pen, front, scene } = sheetsFor(room);
-  const w = (room.widthPx + GAP_PX) / Math.max(1, rows.length) - GAP_PX;
+export function rulesPicture(
+  rows: readonly RuleRow[],
+  look: Look,
+  viewport: Viewport,
+): RulesPicture {
+  const { ground, actors: pen, front, scene } = sheetsFor(viewport);
+  const w = (viewport.widthPx + GAP_PX) / Math.max(1, rows.length) - GAP_PX;
   const edgePx = w < NARROW_COLUMN_PX ? 8 : 24;
   const all = rows.map((row) => ({
     row,
     ...iciclesOf(row, look.hanging, (w - 2 * edgePx) / MIN_BAR_PITCH_PX),
   }));
   const longestUs = max(all, ({ icicles }) => max(icicles, ({ lengthUs }) => lengthUs));
-  const depth = scaleLinear([0, longestUs || 1_000], [TOP_PX, room.heightPx - FOOT_PX - 12]);
+  const depth = scaleLinear([0, longestUs || 1_000], [TOP_PX, viewport.heightPx - FOOT_PX - 12]);
   const spots = all.flatMap(({ row, places, icicles }, i) => {
-    const column = rect(i * (w + GAP_PX), 0, w, room.heightPx);
+    const column = rect(i * (w + GAP_PX), 0, w, viewport.heightPx);
     const inside = rect(column.x + edgePx, TOP_PX, w - 2 * edgePx, column.h - TOP_PX);
     ground.rect(row.id, 'band', column, 0, { fill: ground.ink.band });
     ground.for(row.id, 1, () => drawScale(ground, depth, inside));
@@ -143,13 +147,13 @@ function drawFoot(
     : { x: inside.x + r, y: top + FOOT_PX / 2 };
   drawRuleMark(pen, copies, mark, r);
   const [x, y, pitch] = isNarrow ? [mark.x, top + 62, 17] : [mark.x + r + 14, mark.y - 6, 22];
-  const room = isNarrow ? inside.w + 12 : inside.x + inside.w + 16 - x;
-  const how = { room, align: isNarrow ? 'center' : 'left' } as const;
+  const maxWidth = isNarrow ? inside.w + 12 : inside.x + inside.w + 16 - x;
+  const how = { maxWidth, align: isNarrow ? 'center' : 'left' } as const;
   const face = isNarrow ? 'dense' : 'client';
   pen.text('name', name, x, y, { ...how, face: isNarrow ? 'name' : 'plate', fill: text });
   const [share, half] = [shareShort(writable, false), waitShort(p50Us)];
   const wordings = hanging === 'waits' ? [`median ${half}`, half] : [`writable ${share}`, share];
-  pen.text('figure', pen.wording(wordings, face, room), x, y + pitch, {
+  pen.text('figure', pen.wording(wordings, face, maxWidth), x, y + pitch, {
     ...how,
     face,
     fill: muted,
@@ -158,7 +162,7 @@ function drawFoot(
   const lost = pen.wording(
     [`× ${formatCount(lossyRuns, 'run')} lost commits`, `× ${formatCount(lossyRuns, 'run')}`],
     face,
-    room,
+    maxWidth,
   );
   pen.text('lost', lost, x, y + 2 * pitch, { ...how, face, fill: failText });
 }

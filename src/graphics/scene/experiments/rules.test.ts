@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Estimate, Figures } from '../../../analysis/experiments/rules/figures.ts';
-import { illegibleIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
+import { illegibleIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { hangingIn, iciclesOf, type RuleRow } from './icicles.ts';
 import { rulesPicture } from './rules-picture.ts';
 import { verdictOf } from './rules-words.ts';
@@ -53,7 +53,11 @@ describe.each(SIZES)('the picture of four rules at $widthPx × $heightPx', (size
   it.each(['standstills', 'waits'] as const)(
     'can be read, and has its %s where they can be pressed',
     (hanging) => {
-      const { scene, spots, at } = rulesPicture(rows(), { hanging, cursor: null }, roomOf(size));
+      const { scene, spots, at } = rulesPicture(
+        rows(),
+        { hanging, cursor: null },
+        testViewport(size),
+      );
       expect(illegibleIn(scene)).toEqual([]);
       for (const { x, y, w, h, rule } of spots)
         expect(at!(x + w / 2, y + h / 2)).toMatchObject({ rule });
@@ -67,7 +71,7 @@ describe('icicles', () => {
     const { spots, scene } = rulesPicture(
       rows(),
       { hanging: 'standstills', cursor: null },
-      roomOf(),
+      testViewport(),
     );
     const lengths = spots.filter(({ example }) => example.seed === 150).map(({ h }) => h);
     expect(lengths.map((h) => Math.round((h / lengths[0]!) * 100))).toEqual([100, 200, 300, 400]);

@@ -33,11 +33,11 @@ const widthOf = (columns: number, rows: number): number =>
 const heightOf = (rows: number): number => 1.5 * rows + 0.5;
 
 /** The honeycomb of so many cells, as large as the room allows and in its middle. */
-export function combIn(count: number, room: Rect, maxR: number): Comb {
+export function combIn(count: number, bounds: Rect, maxR: number): Comb {
   let best = { columns: 1, rows: count, r: 0 };
   for (let columns = 1; columns <= count; columns++) {
     const rows = Math.ceil(count / columns);
-    const r = Math.min(room.w / widthOf(columns, rows), room.h / heightOf(rows), maxR);
+    const r = Math.min(bounds.w / widthOf(columns, rows), bounds.h / heightOf(rows), maxR);
     if (r > best.r + 0.001) best = { columns, rows, r };
     if (rows === 1) break;
   }
@@ -46,8 +46,8 @@ export function combIn(count: number, room: Rect, maxR: number): Comb {
   return {
     count,
     ...best,
-    x: room.x + (room.w - w) / 2 + (ROOT_3 * r) / 2,
-    y: room.y + (room.h - h) / 2 + r,
+    x: bounds.x + (bounds.w - w) / 2 + (ROOT_3 * r) / 2,
+    y: bounds.y + (bounds.h - h) / 2 + r,
   };
 }
 

@@ -23,10 +23,10 @@ export interface FleetSketch extends Picture {
 export function fleetSketch(
   fleet: Fleet,
   look: FleetLook,
-  room: PictureSize,
+  size: PictureSize,
   measure: Measure,
 ): FleetSketch {
-  const plan = planFor(fleet, look, room);
+  const plan = planFor(fleet, look, size);
   const pen = new Pen(plan.ink, measure);
   const front = new Pen(plan.ink, measure);
   const asMatrix = look.form === 'matrix';
@@ -37,7 +37,7 @@ export function fleetSketch(
     pen.for('sum', 1, () => drawSum(pen, plan));
     drawPointedAt(front, plan);
   }
-  if (fleet.extrapolated) drawExtrapolated(front, room);
+  if (fleet.extrapolated) drawExtrapolated(front, size);
   const pointAt = (px: number, py: number): FleetCursor | null =>
     asMatrix ? matrixSpot(plan, px, py) : combPoint(plan, px, py);
   const at = (px: number, py: number): Spot | null => {
@@ -45,8 +45,8 @@ export function fleetSketch(
     return cursor && spotOf(plan, cursor, px, py);
   };
   const scene = {
-    width: room.widthPx,
-    height: room.heightPx,
+    width: size.widthPx,
+    height: size.heightPx,
     background: plan.ink.stage,
     ground: [],
     actors: pen.items,

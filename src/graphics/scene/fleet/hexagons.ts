@@ -21,8 +21,8 @@ const FIGURES_R = 92;
 
 /** Groups one by one: with counts, or with members and figures as well. */
 export function drawHexagons(pen: Pen, plan: FleetPlan): void {
-  const { comb, room, detail } = plan;
-  for (const cell of cellsIn(comb, room.widthPx, room.heightPx))
+  const { comb, size, detail } = plan;
+  for (const cell of cellsIn(comb, size.widthPx, size.heightPx))
     pen.for(`PG ${cell.at}`, 1, () =>
       detail === 'names' ? drawNamed(pen, plan, cell) : drawCounted(pen, plan, cell),
     );
@@ -48,7 +48,7 @@ function drawCounted(pen: Pen, plan: FleetPlan, cell: Cell): void {
       face: 'micro',
       fill: pen.ink.muted,
       align: 'center',
-      room: comb.r * 0.8,
+      maxWidth: comb.r * 0.8,
     });
 }
 
@@ -131,9 +131,9 @@ function drawName(
   const ground = sectorInk(pen.ink, tones, condition, fleet.health[cell.at] ?? 0, 1).fill;
   const fill = gone ? pen.ink.failText : ground === pen.ink.text ? pen.ink.stage : pen.ink.text;
   const how = { fill, align: 'center' } as const;
-  const room = NARROWEST * comb.r;
-  const face = pen.measure(host.id, faces.name.font) <= room ? 'name' : 'micro';
-  if (pen.measure(host.id, faces[face].font) > room) return;
+  const maxWidth = NARROWEST * comb.r;
+  const face = pen.measure(host.id, faces.name.font) <= maxWidth ? 'name' : 'micro';
+  if (pen.measure(host.id, faces[face].font) > maxWidth) return;
   if (gone) drawPlate(pen, slot, x, y, badge);
   pen.text(`host ${slot}`, host.id, x, y, { face, ...how });
   if (badge) pen.text(`badge ${slot}`, badge, x, y + 13, { face: 'micro', ...how });
@@ -250,7 +250,7 @@ function drawMiddle(pen: Pen, plan: FleetPlan, cell: Cell): void {
     face: numberFace,
     fill: pen.ink.text,
     ...centred,
-    room: 0.8 * comb.r,
+    maxWidth: 0.8 * comb.r,
   });
   pen.text('count', String(fleet.held[at] ?? 0), x, y + countY, {
     face: countFace,
@@ -259,10 +259,10 @@ function drawMiddle(pen: Pen, plan: FleetPlan, cell: Cell): void {
   });
   if (!figures || group === null) return;
   const quiet = { face: 'microMono', fill: pen.ink.muted, ...centred } as const;
-  pen.text('pgcl', `PGCL ${group.pgcl}`, x, y + 20, { ...quiet, room: 0.85 * comb.r });
+  pen.text('pgcl', `PGCL ${group.pgcl}`, x, y + 20, { ...quiet, maxWidth: 0.85 * comb.r });
   pen.text('epoch', `epoch ${group.membershipEpoch}`, x, y + 33, {
     ...quiet,
     face: 'micro',
-    room: 0.6 * comb.r,
+    maxWidth: 0.6 * comb.r,
   });
 }

@@ -51,8 +51,8 @@ function carried({ fleet, look }: FleetPlan): ReadonlyMap<number, number> {
   return found;
 }
 
-const isSeen = ({ room, comb: { r } }: FleetPlan, { x, y }: Cell): boolean =>
-  x > -r && x < room.widthPx + r && y > -r && y < room.heightPx + r;
+const isSeen = ({ size, comb: { r } }: FleetPlan, { x, y }: Cell): boolean =>
+  x > -r && x < size.widthPx + r && y > -r && y < size.heightPx + r;
 
 function frame(
   pen: Pen,

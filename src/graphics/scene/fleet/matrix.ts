@@ -13,9 +13,9 @@ interface Grid {
   readonly top: number;
 }
 
-function gridOf({ fleet, room }: FleetPlan): Grid {
-  const across = room.widthPx - NAMES_PX - 16;
-  const down = room.heightPx - HEAD_PX - 12;
+function gridOf({ fleet, size }: FleetPlan): Grid {
+  const across = size.widthPx - NAMES_PX - 16;
+  const down = size.heightPx - HEAD_PX - 12;
   return {
     columnPx: Math.min(110, across / fleet.size),
     rowPx: Math.min(34, down / fleet.hosts.length),

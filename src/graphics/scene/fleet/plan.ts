@@ -46,7 +46,7 @@ let last: { readonly key: string; readonly comb: Comb } | null = null;
 /** The honeycomb of a fleet in a room, before any camera. */
 export function combFor(size: number, { widthPx, heightPx }: PictureSize): Comb {
   const key = `${size} ${widthPx} ${heightPx}`;
-  const room = rect(
+  const bounds = rect(
     MARGIN,
     MARGIN,
     Math.max(MARGIN, widthPx - 2 * MARGIN),
@@ -55,7 +55,8 @@ export function combFor(size: number, { widthPx, heightPx }: PictureSize): Comb 
   if (last?.key !== key)
     last = {
       key,
-      comb: size > SUMMARY_THRESHOLD ? combAround(size, room) : combIn(size, room, MAX_CELL_RADIUS),
+      comb:
+        size > SUMMARY_THRESHOLD ? combAround(size, bounds) : combIn(size, bounds, MAX_CELL_RADIUS),
     };
   return last.comb;
 }
@@ -67,17 +68,17 @@ export const maxFleetZoom = (size: number, room: PictureSize): number =>
 export interface FleetPlan {
   readonly fleet: Fleet;
   readonly look: FleetLook;
-  readonly room: PictureSize;
+  readonly size: PictureSize;
   readonly ink: Shades;
   readonly comb: Comb;
   readonly detail: Detail;
   readonly tones: Tones;
 }
 
-export function planFor(fleet: Fleet, look: FleetLook, room: PictureSize): FleetPlan {
+export function planFor(fleet: Fleet, look: FleetLook, size: PictureSize): FleetPlan {
   const ink = shades(look.theme);
-  const comb = seenThrough(combFor(fleet.size, room), look.camera);
-  return { fleet, look, room, ink, comb, detail: detailFor(comb.r), tones: tonesOf(ink) };
+  const comb = seenThrough(combFor(fleet.size, size), look.camera);
+  return { fleet, look, size, ink, comb, detail: detailFor(comb.r), tones: tonesOf(ink) };
 }
 
 /** Fills of sectors that answer, by the health of their group: pale at rest, ink where it lacks a copy, red where it waits. */

@@ -10,15 +10,15 @@ const reachOf = (dx: number, dy: number): number =>
 const FREE = 0.27;
 
 /** A honeycomb around a free hexagon, numbered from the middle outwards. */
-export function combAround(count: number, room: Rect): Comb {
+export function combAround(count: number, bounds: Rect): Comb {
   const free = {
-    x: room.x + room.w / 2,
-    y: room.y + room.h / 2,
-    r: FREE * Math.min(room.w, room.h),
+    x: bounds.x + bounds.w / 2,
+    y: bounds.y + bounds.h / 2,
+    r: FREE * Math.min(bounds.w, bounds.h),
   };
-  const taken = (1.5 * ROOT_3 * free.r ** 2) / (room.w * room.h);
+  const taken = (1.5 * ROOT_3 * free.r ** 2) / (bounds.w * bounds.h);
   for (let cells = Math.ceil(count / (1 - taken)); ; cells = Math.ceil(cells * 1.005)) {
-    const comb = combIn(cells, room, free.r);
+    const comb = combIn(cells, bounds, free.r);
     const { rows, columns, r } = comb;
     const reaches = range(rows * columns).map((cell) => {
       const row = Math.floor(cell / columns);

@@ -51,9 +51,9 @@ export function drawStripes(
   pen: Pen,
   pages: GroupPages,
   { x, y, r }: { readonly x: number; readonly y: number; readonly r: number },
-  room: keyof typeof SPANS,
+  size: keyof typeof SPANS,
 ): void {
-  const step = (SPANS[room] * r) / pages.size;
+  const step = (SPANS[size] * r) / pages.size;
   const row: Row = { x: x - (step * pages.size) / 2, y, step };
   const place = (all: Pages): Pages => all.map((page) => page - pages.first);
   for (const each of pages.databases) {

@@ -12,8 +12,8 @@ import { sectorsPath, TINY, UNIT } from './shapes.ts';
  * a net of seams; only those that differ are drawn one by one.
  */
 export function drawTexture(pen: Pen, plan: FleetPlan): void {
-  const { comb, room } = plan;
-  const span = spanIn(comb, room.widthPx, room.heightPx);
+  const { comb, size } = plan;
+  const span = spanIn(comb, size.widthPx, size.heightPx);
   const usual = usualLook(plan);
   drawBars(pen, plan, span, usual);
   drawSeams(pen, plan, usual);
@@ -98,7 +98,7 @@ function barTone(plan: FleetPlan, look: number): string {
 }
 
 /** The net that makes hexagons of bars, with the sectors of the usual look that are gone left empty. */
-function drawSeams(pen: Pen, { comb, room }: FleetPlan, look: number): void {
+function drawSeams(pen: Pen, { comb, size }: FleetPlan, look: number): void {
   const { r } = comb;
   const w = ROOT_3 * r;
   const p = (x: number, y: number): Point => ({ x: x * w, y: y * r });
@@ -109,7 +109,7 @@ function drawSeams(pen: Pen, { comb, room }: FleetPlan, look: number): void {
   pen.weave(
     'seams',
     'sector',
-    { x: 0, y: 0, w: room.widthPx, h: room.heightPx },
+    { x: 0, y: 0, w: size.widthPx, h: size.heightPx },
     {
       // What is laid from the middle is nowhere far from its place.
       at: { x: cellX(comb, 0, Math.floor(comb.columns / 2)) - w / 2, y: comb.y - r },

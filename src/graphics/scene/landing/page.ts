@@ -109,7 +109,7 @@ export function drawPage(
     pen.text(`row-${k}`, textOf(row), place.x + 6, place.y + place.h / 2 + 4.5, {
       face: layout.narrow ? 'caption' : 'figure',
       fill: isWritten ? ink.redoText : ink.muted,
-      room: place.w - 10,
+      maxWidth: place.w - 10,
     });
   });
 }

@@ -119,12 +119,12 @@ export function drawBody(pen: Pen, box: Rect, up: boolean, hatch: number, streng
 /** Between the name and the log. A plate too low for a third line has its label outside, away from the hexagon. */
 function labelPlace(box: Rect, { narrow, centre, widthPx }: SimpleLayout) {
   const [x, y] = [box.x + padOf(box), box.y + box.h / 2 + 4];
-  const room = box.w - 2 * padOf(box) + 4;
-  if (box.h >= 72) return { x, y, room, align: 'left' } as const;
-  if (narrow) return { x, y: box.y - 5, room, align: 'left' } as const;
+  const maxWidth = box.w - 2 * padOf(box) + 4;
+  if (box.h >= 72) return { x, y, maxWidth, align: 'left' } as const;
+  if (narrow) return { x, y: box.y - 5, maxWidth, align: 'left' } as const;
   return box.x < centre.x
-    ? ({ x: box.x - 6, y, room: box.x - 12, align: 'right' } as const)
-    : ({ x: right(box) + 6, y, room: widthPx - right(box) - 12, align: 'left' } as const);
+    ? ({ x: box.x - 6, y, maxWidth: box.x - 12, align: 'right' } as const)
+    : ({ x: right(box) + 6, y, maxWidth: widthPx - right(box) - 12, align: 'left' } as const);
 }
 
 function drawLabel(pen: Pen, { label, acked }: PlateCopy, box: Rect, layout: SimpleLayout): void {
@@ -134,8 +134,8 @@ function drawLabel(pen: Pen, { label, acked }: PlateCopy, box: Rect, layout: Sim
   const isName = label.kind === 'name';
   const face = isName ? sized('ui', size, 500) : sized('mono', Math.min(size, 13), 600);
   const fill = isName ? ink.muted : acked ? ink.ackText : ink.redoText;
-  const { x, y, room, align } = labelPlace(box, layout);
-  pen.text('label', pen.wording(label.wordings, face, room), x, y, { face, fill, align });
+  const { x, y, maxWidth, align } = labelPlace(box, layout);
+  pen.text('label', pen.wording(label.wordings, face, maxWidth), x, y, { face, fill, align });
 }
 
 /** A storage node with its copy: its name, its power, its log. */

@@ -21,7 +21,7 @@ interface Lead {
   readonly detail: string;
   readonly isWriter: boolean;
   readonly away: boolean;
-  readonly room: Rect;
+  readonly bounds: Rect;
   /** The width of its text and power icon. */
   readonly contentPx: number;
 }
@@ -50,23 +50,23 @@ export function leadOf(
   const textW = box.h < TWO_LINES_PX ? nameW + detailW + 6 : Math.max(nameW, detailW);
   const contentPx = textW + ICON_PX + box.w / 10;
   const w = Math.max(box.w, contentPx + 28);
-  const room = { ...box, x: box.x + (box.w - w) / 2, w };
-  return { id, name, detail, isWriter, away, room, contentPx };
+  const bounds = { ...box, x: box.x + (box.w - w) / 2, w };
+  return { id, name, detail, isWriter, away, bounds, contentPx };
 }
 
 export function drawLead(pen: Pen, lead: Lead, { centre, r }: SimpleLayout): void {
   const { ink } = pen;
-  const { id, name, detail, isWriter, away, room, contentPx } = lead;
+  const { id, name, detail, isWriter, away, bounds, contentPx } = lead;
   const solid = { stroke: isWriter ? ink.text : ink.lineStrong, width: isWriter ? 2.25 : 1.25 };
   const edge = away ? { stroke: ink.failStroke, width: 2, dash: [6, 4] } : solid;
-  pen.lines('stem', 'edge', [centre.x, bottom(room), centre.x, centre.y - r], edge);
+  pen.lines('stem', 'edge', [centre.x, bottom(bounds), centre.x, centre.y - r], edge);
   pen.for(id, 1, () =>
-    pen.rect('plate', 'frame', room, room.h / 2, { fill: ink.surface, ...edge }),
+    pen.rect('plate', 'frame', bounds, bounds.h / 2, { fill: ink.surface, ...edge }),
   );
-  const face = nameFace(room);
-  const isStacked = detail !== '' && room.h >= TWO_LINES_PX;
-  const left = room.x + (room.w - contentPx) / 2;
-  const y = room.y + room.h / 2;
+  const face = nameFace(bounds);
+  const isStacked = detail !== '' && bounds.h >= TWO_LINES_PX;
+  const left = bounds.x + (bounds.w - contentPx) / 2;
+  const y = bounds.y + bounds.h / 2;
   const nameY = isStacked ? y - 2 : y + face.size * 0.35;
   const fill = away ? ink.failText : ink.text;
   const nameW = pen.text('writer-name', name, left, nameY, { face, fill });

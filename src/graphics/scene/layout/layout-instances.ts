@@ -46,12 +46,12 @@ function aroundLead(az: Az, band: Rect, own: Own, isLast: boolean, m: LayoutMetr
   const [lead, second] = own;
   if (!lead) return { places: [], stack: null };
   const gap = gapIn(m);
-  const room = band.w - 2 * m.pad;
+  const availablePx = band.w - 2 * m.pad;
   const side = m.narrow ? FINGER_PX : BESIDE_PX;
   const isAlone = second === undefined;
   // A phone's column has room for both only if the lead gives way.
   const aside = isAlone ? 0 : (m.narrow ? 1 : 2) * (side + gap);
-  const w = Math.min(m.lead, room - aside);
+  const w = Math.min(m.lead, availablePx - aside);
   const outer = isLast ? 1 : -1;
   const shift = m.narrow && !isAlone ? (-outer * (side + gap)) / 2 : 0;
   const box = slot(band.x + band.w / 2 + shift - w / 2, w, m);
@@ -65,10 +65,10 @@ function aroundLead(az: Az, band: Rect, own: Own, isLast: boolean, m: LayoutMetr
 /** Side by side around the middle of their zone, smaller the more they are; the last may be a pile. */
 function inRow(az: Az, band: Rect, own: Own, m: LayoutMetrics): Placed {
   const gap = gapIn(m);
-  const room = band.w - 2 * m.pad + gap;
-  const fits = Math.max(1, Math.floor(room / ((m.narrow ? BARE_PX : SIGNED_PX) + gap)));
+  const availablePx = band.w - 2 * m.pad + gap;
+  const fits = Math.max(1, Math.floor(availablePx / ((m.narrow ? BARE_PX : SIGNED_PX) + gap)));
   const count = Math.min(own.length, fits);
-  const w = Math.min(m.other, Math.floor(room / Math.max(1, count)) - gap);
+  const w = Math.min(m.other, Math.floor(availablePx / Math.max(1, count)) - gap);
   const start = band.x + (band.w - count * (w + gap) + gap) / 2;
   const at = (k: number): Rect => slot(start + k * (w + gap), w, m);
   const shown = own.length > count ? count - 1 : count;

@@ -132,12 +132,18 @@ export function metricsFor(topology: Topology, viewport: Viewport): LayoutMetric
   const inner = zoneWidth - 2 * size.pad;
   const rowGap = narrow || name === 'flat' ? 4 : 12;
   const top = size.rowY + size.drop;
-  const room = heightPx - size.foot - top - 2 * MIN_HEXAGON_RADIUS_PX - TIGHT_AIR_PX;
-  const { cols, rows } = gridOf(maxNodesPerZone(topology), inner, room, size.gap, rowGap);
+  const availableHeight = heightPx - size.foot - top - 2 * MIN_HEXAGON_RADIUS_PX - TIGHT_AIR_PX;
+  const { cols, rows } = gridOf(
+    maxNodesPerZone(topology),
+    inner,
+    availableHeight,
+    size.gap,
+    rowGap,
+  );
   // Above a phone's sheet the group keeps its number, whatever stands below it.
   const nodes = isClose && rows > 1 ? TIGHT_NODE_PX : size.nodes;
   const ideal = rows > 1 || isClose ? nodes : size.node;
-  const node = clamp(Math.floor((room + rowGap) / rows - rowGap), MOUSE_PX, ideal);
+  const node = clamp(Math.floor((availableHeight + rowGap) / rows - rowGap), MOUSE_PX, ideal);
   const nodesY = heightPx - size.foot - rows * (node + rowGap) + rowGap;
   const r = Math.floor((nodesY - MIN_MESSAGE_GAP_PX - top) / 2);
   return {

@@ -15,20 +15,20 @@ const LOG_PX = { min: 16, max: 36 } as const;
 /** The copies that are shown: all, or the selected one's and the group's at hand first. */
 function shown(
   segments: readonly SegmentId[],
-  room: number,
+  capacity: number,
   { focusGroup, selected }: LayoutOptions,
 ): readonly SegmentId[] {
-  if (segments.length <= room) return segments;
+  if (segments.length <= capacity) return segments;
   const rank = (id: SegmentId): number =>
     id === selected ? 0 : id.startsWith(`${focusGroup}/`) ? 1 : 2;
-  const wanted = new Set([...segments].sort((a, b) => rank(a) - rank(b)).slice(0, room));
+  const wanted = new Set([...segments].sort((a, b) => rank(a) - rank(b)).slice(0, capacity));
   return segments.filter((id) => wanted.has(id));
 }
 
 /** One ruler below the other, down to the foot of the node. */
 function placeCopies({ segments }: Host, area: Rect, options: LayoutOptions): readonly CopyPlace[] {
-  const room = Math.floor(area.h / LOG_PX.min);
-  const visible = shown(segments, room, options);
+  const capacity = Math.floor(area.h / LOG_PX.min);
+  const visible = shown(segments, capacity, options);
   const h = Math.min(LOG_PX.max, Math.floor(area.h / Math.max(1, visible.length)));
   const top = bottom(area) - visible.length * h;
   return visible.map((id, k) => ({ id, rect: rect(area.x, top + k * h, area.w, h) }));

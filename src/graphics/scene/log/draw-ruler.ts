@@ -64,7 +64,7 @@ export function drawLogRuler(
   pen.text('name', ruler.name, narrow ? 8 : 24, y, {
     face: rowPx < 24 ? 'name' : narrow ? 'clientName' : 'plate',
     fill: isGone ? ink.failText : ink.text,
-    room: left - 10,
+    maxWidth: left - 10,
   });
   const labelY = y - Math.min(16, rowPx * 0.25);
   for (const gap of gaps) drawMissing(pen, gap, y, labelY);

@@ -3,7 +3,7 @@ import { LogHistory } from '../../../analysis/history/log-history.ts';
 import { act, played } from '../../../analysis/history/messages/played.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { type PictureSize, spotAt } from '../drawing/picture.ts';
-import { illegibleIn, itemsIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
+import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { logPicture } from './log-picture.ts';
 import { describeLogCursor } from './log-words.ts';
 import type { LogLook } from './plan.ts';
@@ -26,7 +26,7 @@ function logAt(
   const { happenings: events, view } = played(untilMs, interventions);
   const history = new LogHistory();
   for (const event of events) history.read(event);
-  return logPicture(view, history.entries, { ...LOOK, ...look }, roomOf(size));
+  return logPicture(view, history.entries, { ...LOOK, ...look }, testViewport(size));
 }
 
 const named = ({ scene }: ReturnType<typeof logAt>, name: RegExp) =>

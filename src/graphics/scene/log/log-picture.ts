@@ -4,7 +4,7 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isOff } from '../../../status/components/machines.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { drawLogRuler, everywhereIn, powerAt } from './draw-ruler.ts';
@@ -23,10 +23,10 @@ export function logPicture(
   view: ClusterView,
   entries: readonly LogEntry[],
   look: LogLook,
-  room: Room,
+  viewport: Viewport,
 ): LogPicture {
-  const plan = logPlan(view, entries, look, room);
-  const { ground, actors, scene } = sheetsFor(room);
+  const plan = logPlan(view, entries, look, viewport);
+  const { ground, actors, scene } = sheetsFor(viewport);
   const capsules = capsulesOf(plan, actors);
   drawZones(ground, plan);
   drawAnnulled(ground, plan, capsules);
@@ -107,7 +107,7 @@ function drawEmpty(pen: Pen, { columns, groups, left, right, yOf, rowPx }: LogPl
       face: 'client',
       fill: pen.ink.muted,
       align: 'center',
-      room: right - left,
+      maxWidth: right - left,
     } as const;
     pen.text(`empty ${row}`, text, (left + right) / 2, yOf(row) + rowPx * 0.55, how);
   });

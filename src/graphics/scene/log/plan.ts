@@ -87,12 +87,14 @@ export function logPlan(
 }
 
 /** The columns that fit, up to so many before the newest, and where each begins. */
-function fitted(count: number, back: number, widthOf: (at: number) => number, roomPx: number) {
+function fitted(count: number, back: number, widthOf: (at: number) => number, availablePx: number) {
   let to = clamp(count - back, Math.min(1, count), count);
   let from = to;
   let takenPx = 0;
-  for (; from > 0 && takenPx + widthOf(from - 1) <= roomPx; from--) takenPx += widthOf(from - 1);
-  for (; from === 0 && to < count && takenPx + widthOf(to) <= roomPx; to++) takenPx += widthOf(to);
+  for (; from > 0 && takenPx + widthOf(from - 1) <= availablePx; from--)
+    takenPx += widthOf(from - 1);
+  for (; from === 0 && to < count && takenPx + widthOf(to) <= availablePx; to++)
+    takenPx += widthOf(to);
   const xs = [0];
   for (let at = from; at < to; at++) xs.push((xs.at(-1) ?? 0) + widthOf(at));
   return { from, to, xs };

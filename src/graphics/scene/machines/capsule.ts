@@ -87,9 +87,10 @@ function drawLine(pen: Pen, line: Line, place: InstancePlace, layout: ClusterLay
   const fill = { quiet: ink.muted, warn: ink.warnText, fail: ink.failText }[tone];
   const { x, w, y, h } = place.statusBox;
   const zone = zones.find(({ az }) => az === place.az);
-  const room = place.leads && zone ? right(zone.band) - client.x - client.r - 12 : w;
+  const availablePx = place.leads && zone ? right(zone.band) - client.x - client.r - 12 : w;
   const aside = icon ? SIGN_PX + 4 : 0;
-  const fits = variants.find((each) => pen.measure(each, faces[face].font) + aside <= room) ?? '';
+  const fits =
+    variants.find((each) => pen.measure(each, faces[face].font) + aside <= availablePx) ?? '';
   const took = pen.measure(fits, faces[face].font) + aside;
   const left = place.leads ? client.x + client.r + 9 : x + (w - took) / 2;
   const baseline = place.leads ? client.y + 5 : y + h;
@@ -105,8 +106,8 @@ const nameOf = ({ id, role }: InstanceView): string =>
 function lettering(pen: Pen, { rect: box, power }: InstancePlace, instance: InstanceView) {
   const name = nameOf(instance);
   const wanted = clamp(Math.round(box.h * 0.43), MIN_FONT_PX, 20);
-  const room = box.w - (power ? 40 : 14);
-  const share = room / pen.measure(name, sized('ui', wanted, 650).font);
+  const availablePx = box.w - (power ? 40 : 14);
+  const share = availablePx / pen.measure(name, sized('ui', wanted, 650).font);
   const letterPx = Math.floor(wanted * Math.min(1, share));
   return letterPx < MIN_FONT_PX ? { name: instance.id, letterPx: wanted } : { name, letterPx };
 }

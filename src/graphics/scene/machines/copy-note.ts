@@ -23,7 +23,7 @@ export function drawNote(
   segment: SegmentView,
   end: number,
   y: number,
-  room: number,
+  availablePx: number,
 ): number {
   const { ink } = pen;
   const condition = copyCondition(view, segment);
@@ -36,7 +36,7 @@ export function drawNote(
   if (sign === null || isAway(condition) || condition.name === 'catching up') return end - x;
   const fill = { warn: ink.warnText, fail: ink.failText, well: ink.muted }[tone];
   const text = badgeText(segment);
-  if (text && pen.measure(text, faces.dense.font) + ICON_PX + 4 <= room / 2)
+  if (text && pen.measure(text, faces.dense.font) + ICON_PX + 4 <= availablePx / 2)
     x -= pen.text('state', text, x, y, { face: 'dense', fill, align: 'right' }) + 3;
   drawIcon(pen, sign, x - ICON_PX / 2, y - 4.5, ICON_PX, fill);
   return end - x + ICON_PX + 5;

@@ -79,15 +79,15 @@ const inFocus = (focus: Look['focusGroup'], group: number): boolean =>
 function drawState(
   pen: Pen,
   { name, sign, tone, expert }: MachineCondition,
-  { x, y, room }: { readonly x: number; readonly y: number; readonly room: number },
+  { x, y, maxWidth }: { readonly x: number; readonly y: number; readonly maxWidth: number },
 ): void {
   if (sign === null || name === 'down') return;
   const fill = tone === 'fail' ? pen.ink.failText : pen.ink.warnText;
   const w = pen.measure(expert, faces.dense.font);
-  if (w + SIGN_PX + 3 <= room) {
+  if (w + SIGN_PX + 3 <= maxWidth) {
     drawIcon(pen, sign, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
     pen.text('badge', expert, x + SIGN_PX + 3, y, { face: 'dense', fill });
-  } else if (w <= room) pen.text('badge', expert, x, y, { face: 'dense', fill });
+  } else if (w <= maxWidth) pen.text('badge', expert, x, y, { face: 'dense', fill });
   else drawIcon(pen, sign, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
 }
 
@@ -129,9 +129,14 @@ function drawName(pen: Pen, place: HostPlace, standing: Standing): void {
   const isBelow = !isSmall && copies.length < 2 && box.h >= 80;
   const x = box.x + pad + (isBelow ? 0 : took + 7);
   const end = power && !isBelow && !isSmall ? power.x + 10 : right(box) - 4;
-  drawState(pen, standing.condition, { x, y: isBelow ? y + 18 : y - 1, room: end - x });
+  drawState(pen, standing.condition, { x, y: isBelow ? y + 18 : y - 1, maxWidth: end - x });
   if (more === 0 || standing.condition.sign !== null) return;
-  const textStyle = { face: 'dense', fill: pen.ink.faint, room: end - x, role: 'detail' } as const;
+  const textStyle = {
+    face: 'dense',
+    fill: pen.ink.faint,
+    maxWidth: end - x,
+    role: 'detail',
+  } as const;
   pen.text('more', `+${more}`, x, y - 1, textStyle);
 }
 

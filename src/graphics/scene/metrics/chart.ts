@@ -64,22 +64,28 @@ export function drawChart(pen: Pen, chart: Chart, nowUs: number): void {
 
 function drawHead(pen: Pen, { plot, size, x, y, w }: Chart): void {
   const { text, muted, gossipText } = pen.ink;
-  const room = w - 2 * EDGE_PX;
+  const maxWidth = w - 2 * EDGE_PX;
   if (size === 'small') {
     const how = { face: w < 240 ? 'name' : 'clientName', fill: text, align: 'right' } as const;
     const taken = pen.text('figure', plot.figure.value, x + w - EDGE_PX, y + 23, how);
     const { label, short = label } = plot.figure;
-    pen.text('name', pen.wording([label, short], 'name', room - taken - 6), x + EDGE_PX, y + 23, {
-      face: 'name',
-      fill: muted,
-      room: room - taken - 6,
-    });
+    pen.text(
+      'name',
+      pen.wording([label, short], 'name', maxWidth - taken - 6),
+      x + EDGE_PX,
+      y + 23,
+      {
+        face: 'name',
+        fill: muted,
+        maxWidth: maxWidth - taken - 6,
+      },
+    );
     return;
   }
   const finding = pen.wording(
     [plot.finding, `${plot.figure.label}: ${plot.figure.value}`],
     'name',
-    room,
+    maxWidth,
   );
   const units = plot.panels.map(({ unit }) => unit).filter((unit) => unit !== 'ms' && unit !== '');
   const lines = [
@@ -91,7 +97,7 @@ function drawHead(pen: Pen, { plot, size, x, y, w }: Chart): void {
     pen.text(`head ${i}`, content, x + EDGE_PX, y + 23 + i * LINE_PX, {
       face: i === 0 ? 'name' : 'dense',
       fill,
-      room,
+      maxWidth,
     });
   });
 }
@@ -119,11 +125,11 @@ function drawPanel(pen: Pen, panel: Panel, chart: Chart, y: Scale, barPx: number
   });
   if (isSmall) return;
   for (const { text: content, y: at } of labelsOf(panel, y)) {
-    const room = chart.x + chart.w - right - 8;
+    const maxWidth = chart.x + chart.w - right - 8;
     pen.text(`${content} label`, content, right + 6, at + MIDDLE_PX, {
       face: 'dense',
       fill: muted,
-      room,
+      maxWidth,
     });
   }
   drawNotes(pen, panel, chart, y);
@@ -173,14 +179,14 @@ function drawNotes(pen: Pen, { notes = [] }: Panel, { time, x, w }: Chart, y: Sc
 }
 
 /** What stands at the present moment itself is not dimmed. */
-const NOW_ROOM_PX = 4;
+const NOW_MARGIN_PX = 4;
 
 /** The present moment, and what comes after it dimmed. */
 function drawNow(pen: Pen, { time, values }: Chart, nowUs: number, bottom: number): void {
   const [left = 0, right = 0] = time.range();
   const top = (values[0]?.range()[1] ?? 0) - 5;
   const now = time(nowUs);
-  const from = Math.max(left, now + NOW_ROOM_PX);
+  const from = Math.max(left, now + NOW_MARGIN_PX);
   if (from < right)
     pen.rect(
       'later',

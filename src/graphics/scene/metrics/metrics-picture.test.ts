@@ -5,7 +5,7 @@ import { auroraModel } from '../../../sim/aurora/aurora.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { Scene } from '../drawing/display.ts';
-import { illegibleIn, roomOf, SIZES } from '../texts.testkit.ts';
+import { illegibleIn, SIZES, testViewport } from '../texts.testkit.ts';
 import { written } from '../written.testkit.ts';
 import { billFinding } from './bill-words.ts';
 import { type Charted, chartSheet, type MetricsLook, metricsPicture } from './metrics-picture.ts';
@@ -39,7 +39,7 @@ describe('the charts as a display list', () => {
     plots = plotsOf(history, range, present);
     charted = { plots, range, nowUs: UNTIL_US };
     draw = (widthPx, heightPx) =>
-      chartSheet({ ...charted, bill: BILL }, roomOf({ widthPx, heightPx })).scene;
+      chartSheet({ ...charted, bill: BILL }, testViewport({ widthPx, heightPx })).scene;
   });
 
   it('has every chart with its finding, and every mark of each', () => {
@@ -72,12 +72,14 @@ describe('the charts as a display list', () => {
   });
 
   it('is as it was looked at', () => {
-    expect(written(metricsPicture(charted, looking('answers'), roomOf()).scene)).toMatchSnapshot();
+    expect(
+      written(metricsPicture(charted, looking('answers'), testViewport()).scene),
+    ).toMatchSnapshot();
   });
 
   it.each(SIZES)('shows each chart whole, and all at once, in $widthPx × $heightPx', (size) => {
     for (const open of [...plots.map(({ id }) => id), 'all'] as const) {
-      const { scene } = metricsPicture(charted, looking(open), roomOf(size));
+      const { scene } = metricsPicture(charted, looking(open), testViewport(size));
       expect(scene.height).toBeCloseTo(size.heightPx);
       expect([open, illegibleIn(scene)]).toEqual([open, []]);
     }
@@ -85,7 +87,11 @@ describe('the charts as a display list', () => {
 
   it.each(SIZES)('truncates no finding and no cost line in $widthPx × $heightPx', (size) => {
     const bill = { ...BILL, finding: billFinding({ standard: 1_742, optimized: 1_774 }) };
-    const { actors } = metricsPicture({ ...charted, bill }, looking('all'), roomOf(size)).scene;
+    const { actors } = metricsPicture(
+      { ...charted, bill },
+      looking('all'),
+      testViewport(size),
+    ).scene;
     const lines = actors.flatMap((item) =>
       item.kind === 'text' && /head 0|bill/.test(item.id) ? item.text : [],
     );
@@ -94,7 +100,7 @@ describe('the charts as a display list', () => {
   });
 
   it('reads a point of the large chart, and opens a small one', () => {
-    const { at } = metricsPicture(charted, looking('answers'), roomOf());
+    const { at } = metricsPicture(charted, looking('answers'), testViewport());
     expect(at?.(500, 200)?.name).toMatch(/^At .*: Transaction \d+ committed in/);
     expect(at?.(200, SIZES[0].heightPx - 20)).toMatchObject({ plot: 'copies', reading: null });
   });

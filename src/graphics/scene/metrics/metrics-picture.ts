@@ -1,5 +1,5 @@
 import { clamp, contains, rect } from '../drawing/geometry.ts';
-import type { Picture, Room, Spot } from '../drawing/picture.ts';
+import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
 import { wrapped } from '../drawing/plate.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
@@ -41,12 +41,12 @@ const LOW_PX = 300;
 export function metricsPicture(
   charted: Charted,
   look: MetricsLook,
-  room: Room,
+  viewport: Viewport,
 ): Picture<ChartSpot> {
   const { plots, range } = charted;
-  const { widthPx, heightPx } = room;
+  const { widthPx, heightPx } = viewport;
   const open = plots.find(({ id }) => id === look.open);
-  if (!open) return chartSheet(charted, room, look);
+  if (!open) return chartSheet(charted, viewport, look);
   const smallPx = heightPx < LOW_PX ? 0 : clamp(heightPx * 0.2, 76, 140);
   const others = SMALL.filter((id) => id !== open.id)
     .slice(0, smallPx > 0 ? 2 : 0)
@@ -58,7 +58,7 @@ export function metricsPicture(
       chartIn(plot, range, rect(i * (w + GAP_PX), heightPx - smallPx, w, smallPx), 'small'),
     ),
   ];
-  return { ...pictureOf(charts, charted, look, room), description: `${open.finding}.` };
+  return { ...pictureOf(charts, charted, look, viewport), description: `${open.finding}.` };
 }
 
 const COLUMN_PX = 320;
@@ -66,7 +66,7 @@ const MIN_CHART_HEIGHT_PX = 170;
 const BILL_LINE_PX = 18;
 
 /** The lines below a sheet of charts, wrapped to its width. */
-function billLines({ bill }: Charted, { widthPx, measure }: Room) {
+function billLines({ bill }: Charted, { widthPx, measure }: Viewport) {
   if (!bill) return [];
   const linesOf = (paragraph: string, face: 'name' | 'dense') =>
     wrapped(paragraph, faces[face].font, widthPx - 32, measure).map((text) => ({ text, face }));
@@ -74,17 +74,21 @@ function billLines({ bill }: Charted, { widthPx, measure }: Room) {
 }
 
 /** Every chart with its finding. On paper it is as high as they need; on the screen they shrink, and lose their axes. */
-export function chartSheet(charted: Charted, room: Room, look?: MetricsLook): Picture<ChartSpot> {
+export function chartSheet(
+  charted: Charted,
+  viewport: Viewport,
+  look?: MetricsLook,
+): Picture<ChartSpot> {
   const { plots, range } = charted;
-  const bill = billLines(charted, room);
+  const bill = billLines(charted, viewport);
   const columns = Math.min(
     plots.length,
-    clamp(Math.floor(room.widthPx / COLUMN_PX), look ? 2 : 1, 3),
+    clamp(Math.floor(viewport.widthPx / COLUMN_PX), look ? 2 : 1, 3),
   );
   const rows = Math.ceil(plots.length / columns);
   const billPx = bill.length > 0 ? 8 + bill.length * BILL_LINE_PX : 0;
-  const w = (room.widthPx + GAP_PX) / columns - GAP_PX;
-  const fitsPx = (room.heightPx - billPx + GAP_PX) / rows - GAP_PX;
+  const w = (viewport.widthPx + GAP_PX) / columns - GAP_PX;
+  const fitsPx = (viewport.heightPx - billPx + GAP_PX) / rows - GAP_PX;
   const h = look ? fitsPx : Math.max(MIN_CHART_HEIGHT_PX, fitsPx);
   const size = w < COLUMN_PX * 0.75 || h < MIN_CHART_HEIGHT_PX * 0.7 ? 'small' : 'titled';
   const charts = plots.map((plot, i) => {
@@ -93,7 +97,7 @@ export function chartSheet(charted: Charted, room: Room, look?: MetricsLook): Pi
   });
   const heightPx = rows * (h + GAP_PX) - GAP_PX + billPx;
   return {
-    ...pictureOf(charts, charted, look ?? UNTOUCHED, { ...room, heightPx }, bill),
+    ...pictureOf(charts, charted, look ?? UNTOUCHED, { ...viewport, heightPx }, bill),
     description: `${plots[0]?.finding}.`,
   };
 }
@@ -102,10 +106,10 @@ function pictureOf(
   charts: readonly Chart[],
   { range, nowUs }: Charted,
   { reading, selected }: Omit<MetricsLook, 'open'>,
-  room: Room,
+  viewport: Viewport,
   bill: ReturnType<typeof billLines> = [],
 ): Picture<ChartSpot> {
-  const { actors: pen, scene } = sheetsFor(room);
+  const { actors: pen, scene } = sheetsFor(viewport);
   for (const chart of charts)
     pen.for(chart.plot.id, 1, () => {
       drawChart(pen, chart, nowUs);
@@ -115,7 +119,7 @@ function pictureOf(
         drawRing(pen, 'read', chart, reading.point, pen.ink.text);
     });
   bill.forEach(({ text, face }, i) => {
-    const y = room.heightPx - 6 - (bill.length - 1 - i) * BILL_LINE_PX;
+    const y = viewport.heightPx - 6 - (bill.length - 1 - i) * BILL_LINE_PX;
     pen.text(`bill ${i}`, text, 16, y, {
       face,
       fill: face === 'name' ? pen.ink.text : pen.ink.muted,

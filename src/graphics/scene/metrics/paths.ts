@@ -78,6 +78,6 @@ export function barWidth(panels: readonly Panel[], x: Scale): number {
     marks.flatMap((mark) => (mark.kind === 'caps' ? mark.points.map(([timeUs]) => x(timeUs)) : [])),
   );
   const [first = 0] = times;
-  const room = ((times.at(-1) ?? first) - first) / Math.max(1, times.length - 1);
-  return Math.max(1.5, Math.min(9, room * 0.62));
+  const spacing = ((times.at(-1) ?? first) - first) / Math.max(1, times.length - 1);
+  return Math.max(1.5, Math.min(9, spacing * 0.62));
 }

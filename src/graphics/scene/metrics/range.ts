@@ -21,7 +21,7 @@ export const SPANS = [
 const ENOUGH = 32;
 const MIN_RANGE_US = 5_000;
 /** What stays free after the newest moment. */
-const ROOM = 0.04;
+const END_PADDING_SHARE = 0.04;
 
 interface Times {
   readonly nowUs: number;
@@ -36,9 +36,9 @@ export function timeRange(metrics: Metrics, times: Times, span: RangeLength): Ti
   const { fromUs } = metrics;
   if (lengthUs === 'all') {
     const totalUs = Math.max(MIN_RANGE_US, edgeUs - fromUs);
-    return { fromUs, toUs: fromUs + totalUs * (1 + ROOM), knownUs: edgeUs };
+    return { fromUs, toUs: fromUs + totalUs * (1 + END_PADDING_SHARE), knownUs: edgeUs };
   }
-  const newest = edgeUs + lengthUs * ROOM;
+  const newest = edgeUs + lengthUs * END_PADDING_SHARE;
   const isNear = nowUs >= newest - lengthUs;
   const toUs = Math.max(isNear ? newest : nowUs + lengthUs / 2, fromUs + lengthUs);
   return { fromUs: toUs - lengthUs, toUs, knownUs: Math.min(edgeUs, toUs) };

@@ -3,7 +3,7 @@ import type { LocalEvent, SentMessage } from '../../../analysis/history/messages
 import { act, played } from '../../../analysis/history/messages/played.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { type PictureSize, spotAt } from '../drawing/picture.ts';
-import { illegibleIn, itemsIn, roomOf, SIZES, sceneTexts } from '../texts.testkit.ts';
+import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { describeCursorStop, stopsOf } from './cursor.ts';
 import { type Diagram, diagramOf } from './diagram.ts';
 
@@ -37,7 +37,7 @@ function diagramAt(
 ) {
   const { history, view } = played(untilMs, interventions);
   const full = { ...LOOK, nowUs: view.timeUs, ...look };
-  return { history, view, diagram: diagramOf(view, history, full, roomOf(size)) };
+  return { history, view, diagram: diagramOf(view, history, full, testViewport(size)) };
 }
 
 const all = ({ scene }: Diagram) => itemsIn(scene);

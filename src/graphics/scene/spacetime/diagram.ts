@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { rect } from '../drawing/geometry.ts';
-import type { Picture, Room } from '../drawing/picture.ts';
+import type { Picture, Viewport } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { drawLaneCursor } from './cursor.ts';
 import { drawLaneFrame, drawLaneNames, drawTimes } from './frame.ts';
@@ -25,10 +25,10 @@ export function diagramOf(
   view: ClusterView,
   history: SpacetimeHistory,
   look: SpacetimeLook,
-  room: Room,
+  viewport: Viewport,
 ): Diagram {
-  const plan = spacetimePlan(view, history, look, room);
-  const { ground, actors, front, scene } = sheetsFor(room);
+  const plan = spacetimePlan(view, history, look, viewport);
+  const { ground, actors, front, scene } = sheetsFor(viewport);
   drawLaneFrame(ground, plan);
   drawSails(actors, plan);
   drawHeldReads(actors, plan);
@@ -44,7 +44,7 @@ export function diagramOf(
   drawOpened(actors, plan, pills);
   drawLaneCursor(actors, plan);
   drawLaneNames(front, plan);
-  const scrolls = rect(plan.leftPx - 1, 0, room.widthPx, room.heightPx + 1);
+  const scrolls = rect(plan.leftPx - 1, 0, viewport.widthPx, viewport.heightPx + 1);
   const at = (px: number, py: number) => pillAt(plan, pills, px, py) ?? thingAt(plan, px, py);
   return {
     scene: { ...scene, scrolls },

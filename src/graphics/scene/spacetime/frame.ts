@@ -19,7 +19,12 @@ export function drawLaneFrame(pen: Pen, plan: SpacetimePlan): void {
   for (const lane of lanes.all) if (lane.kind !== 'clients') drawLane(pen, plan, lane);
   for (const outage of [...history.outages, ...olderOutages(plan)]) drawOutage(pen, plan, outage);
   if (history.stirs.length > 0) return;
-  const how = { face: 'client', fill: ink.muted, align: 'center', room: widthPx - leftPx } as const;
+  const how = {
+    face: 'client',
+    fill: ink.muted,
+    align: 'center',
+    maxWidth: widthPx - leftPx,
+  } as const;
   pen.text('nothing', 'Press W to write a row.', (leftPx + widthPx) / 2, bottomPx / 2, how);
 }
 

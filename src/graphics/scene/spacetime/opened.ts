@@ -56,7 +56,7 @@ export function drawOpened(pen: Pen, plan: SpacetimePlan, pills: readonly Pill[]
       width: 1,
     });
     rows.forEach((row, i) => {
-      const how = { face: 'dense', fill: ink.text, room: wide } as const;
+      const how = { face: 'dense', fill: ink.text, maxWidth: wide } as const;
       pen.text(`row ${i}`, row, x + PAD_PX, y + PAD_PX + 10 + i * ROW_PX, how);
     });
   });

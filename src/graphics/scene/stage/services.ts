@@ -40,8 +40,8 @@ function drawMark(pen: Pen, view: ClusterView, { id, rect: box }: ServicePlace):
   const fill = isDown ? ink.failText : news ? ink.text : ink.muted;
   const end = right(box) - 8;
   const variants = news?.variants ?? [name];
-  const room = end - box.x - ICON_PX - 6;
-  const fits = variants.find((each) => pen.measure(each, faces.dense.font) <= room);
+  const availablePx = end - box.x - ICON_PX - 6;
+  const fits = variants.find((each) => pen.measure(each, faces.dense.font) <= availablePx);
   const y = centre(box).y;
   const how = { face: 'dense', fill, align: 'right' } as const;
   const w = (fits ? pen.measure(fits, faces.dense.font) + 6 : 0) + ICON_PX + 12;

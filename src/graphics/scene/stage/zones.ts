@@ -62,7 +62,7 @@ function drawState(
   const fill = tone === 'fail' ? pen.ink.failText : pen.ink.warnText;
   drawIcon(pen, sign, x, y - 5, SIGN_PX, fill);
   if (x < right(header)) return;
-  pen.text('state', expert, x + 10, y, { face: 'dense', fill, room: right(band) - x - 18 });
+  pen.text('state', expert, x + 10, y, { face: 'dense', fill, maxWidth: right(band) - x - 18 });
 }
 
 /** Steps of one shade each, so that none is seen. */

@@ -73,7 +73,7 @@ function drawRows(pen: Pen, rebuild: RebuildView, box: Rect, pitch: number): voi
     pen.text(`row-${k}`, rowText(row), box.x, y + pitch / 2 + 4, {
       face: 'figure',
       fill: touched ? ink.text : tone,
-      room: box.w,
+      maxWidth: box.w,
     });
   });
 }
@@ -112,9 +112,9 @@ function drawPage(pen: Pen, rebuild: RebuildView, box: Rect, moment: RebuildMome
     fill: ink.pageText,
     align: 'right',
   });
-  const room = inner.w - FOLD - wide;
-  const name = pen.wording([`page ${rebuild.page}`, `p. ${rebuild.page}`], 'name', room);
-  pen.text('page', name, inner.x, head, { face: 'name', fill: ink.text, room });
+  const maxWidth = inner.w - FOLD - wide;
+  const name = pen.wording([`page ${rebuild.page}`, `p. ${rebuild.page}`], 'name', maxWidth);
+  pen.text('page', name, inner.x, head, { face: 'name', fill: ink.text, maxWidth });
   const top = head + (low ? 4 : 9);
   const foot = bottom(box) - (low ? 5 : 9);
   drawRows(
@@ -127,7 +127,13 @@ function drawPage(pen: Pen, rebuild: RebuildView, box: Rect, moment: RebuildMome
 }
 
 /** One record waiting for its turn, or on its way down. Its words are shown whole or not at all. */
-function drawRecord(pen: Pen, record: Waiting, at: Point, room: number, strength: number): void {
+function drawRecord(
+  pen: Pen,
+  record: Waiting,
+  at: Point,
+  maxWidth: number,
+  strength: number,
+): void {
   const { ink } = pen;
   const { x, y } = at;
   pen.for(`${pen.owner}.${record.lsn}`, strength, () => {
@@ -136,13 +142,13 @@ function drawRecord(pen: Pen, record: Waiting, at: Point, room: number, strength
       stroke: ink.redoStroke,
       width: 1,
     });
-    if (room <= 0) return;
+    if (maxWidth <= 0) return;
     const took = pen.text('lsn', String(record.lsn), x + 16, y, {
       face: 'figure',
       fill: ink.redoText,
-      room: room - 16,
+      maxWidth: maxWidth - 16,
     });
-    if (pen.measure(record.what, faces.dense.font) > room - 26 - took) return;
+    if (pen.measure(record.what, faces.dense.font) > maxWidth - 26 - took) return;
     pen.text('what', record.what, x + 26 + took, y, { face: 'dense', fill: ink.muted });
   });
 }
@@ -156,22 +162,22 @@ function drawOutcome(pen: Pen, rebuild: RebuildView, box: Rect): void {
     box.w,
   );
   const y = box.y + Math.min(26, box.h / 2);
-  pen.text('done', status, box.x, y, { face: 'title', fill: ink.pageText, room: box.w });
+  pen.text('done', status, box.x, y, { face: 'title', fill: ink.pageText, maxWidth: box.w });
   const view = pen.wording(
     [`as of LSN ${rebuild.readPoint}`, `LSN ${rebuild.readPoint}`],
     'figure',
     box.w,
   );
-  pen.text('at', view, box.x, y + 18, { face: 'figure', fill: ink.muted, room: box.w });
+  pen.text('at', view, box.x, y + 18, { face: 'figure', fill: ink.muted, maxWidth: box.w });
 }
 
 function drawStack(pen: Pen, rebuild: RebuildView, stage: Staging, moment: RebuildMoment): void {
   const { ink } = pen;
   const { stack: box, edge } = stage;
   const pitch = box.h < 84 ? 16 : 20;
-  const room = Math.max(1, Math.floor((box.h - 2) / pitch));
-  const over = rebuild.left.length - room;
-  const shown = rebuild.left.slice(0, over > 0 ? room - 1 : room);
+  const capacity = Math.max(1, Math.floor((box.h - 2) / pitch));
+  const over = rebuild.left.length - capacity;
+  const shown = rebuild.left.slice(0, over > 0 ? capacity - 1 : capacity);
   const { settling } = moment;
   // The others move up only when the one that leaves is past their words.
   const rise = Math.max(0, (settling - 0.8) / 0.2);
@@ -187,10 +193,10 @@ function drawStack(pen: Pen, rebuild: RebuildView, stage: Staging, moment: Rebui
     drawRecord(pen, record, { x, y }, settling < 0.25 ? box.w : 0, 1);
   });
   if (over > 0) {
-    pen.text('more', `+${over + 1} more`, box.x + 16, box.y + 14 + (room - 1) * pitch, {
+    pen.text('more', `+${over + 1} more`, box.x + 16, box.y + 14 + (capacity - 1) * pitch, {
       face: 'dense',
       fill: ink.faint,
-      room: box.w - 16,
+      maxWidth: box.w - 16,
     });
   }
   if (rebuild.left.length === 0 && rebuild.phase === 'applying') drawOutcome(pen, rebuild, box);

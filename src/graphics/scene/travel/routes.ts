@@ -19,7 +19,7 @@ function standOf(layout: ClusterLayout): Stand {
   const toEdge = isLast ? viewport.widthPx - hexagon.x : hexagon.x;
   return {
     zone: at <= 0 ? 'first' : isLast ? 'last' : 'middle',
-    roomPx: toEdge - hexagon.r * APOTHEM,
+    marginPx: toEdge - hexagon.r * APOTHEM,
   };
 }
 

@@ -55,7 +55,7 @@ function pullsOf(
 /** Where the hexagon stands among the zones, and how much room it has at its outer side. */
 export interface Stand {
   readonly zone: 'first' | 'middle' | 'last';
-  readonly roomPx: number;
+  readonly marginPx: number;
 }
 
 /** Wires that go around the hexagon keep so far from it, or use two thirds of the room. */
@@ -64,7 +64,7 @@ const ASIDE_PX = 50;
 /** The way from a copy's sector to where its node takes messages. Ways of one group never cross. */
 export function strandOf(
   { x, y, r }: HexagonPlace,
-  { zone, roomPx }: Stand,
+  { zone, marginPx }: Stand,
   slot: Slot,
   end: Point,
 ): Tracer {
@@ -73,7 +73,7 @@ export function strandOf(
   const isMirrored = zone === 'last' || (zone === 'middle' && k < 3);
   const side = isMirrored ? -1 : 1;
   const way = zone === 'middle' ? FROM_MIDDLE[k] : FROM_SIDE[isMirrored ? ORDER.length - 1 - k : k];
-  const aside = Math.min(ASIDE_PX, roomPx * 0.65) + r * APOTHEM - Math.abs(start.x - x);
+  const aside = Math.min(ASIDE_PX, marginPx * 0.65) + r * APOTHEM - Math.abs(start.x - x);
   const [dx, fall] = [(end.x - start.x) * side, end.y - start.y];
   const [outX, outY, last] = pullsOf(way ?? 'down', dx, fall, r / 100, aside);
   return new Tracer(2)

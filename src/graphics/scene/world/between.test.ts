@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DisplayItem, Rect } from '../drawing/display.ts';
-import { between, type Sight } from './between.ts';
+import { between, type DiagramFrame } from './between.ts';
 
 const box = (x: number, y: number, w: number): Rect => ({ x, y, w, h: w });
 const drawn = (of: string | undefined, { x, y, w, h }: Rect): DisplayItem => ({
@@ -13,7 +13,7 @@ const drawn = (of: string | undefined, { x, y, w, h }: Rect): DisplayItem => ({
   w,
   h,
 });
-const sight = (places: Record<string, Rect>): Sight => ({
+const sight = (places: Record<string, Rect>): DiagramFrame => ({
   places,
   items: [
     drawn(undefined, box(0, 0, 10)),

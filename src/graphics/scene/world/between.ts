@@ -3,7 +3,7 @@ import type { DisplayItem, Point, Rect } from '../drawing/display.ts';
 import { centre, clamp, contains, pointBetween } from '../drawing/geometry.ts';
 
 /** What can be seen, and where things are in it that may be seen elsewhere, too. */
-export interface Sight {
+export interface DiagramFrame {
   readonly items: readonly DisplayItem[];
   readonly places: Readonly<Record<string, Rect>>;
 }
@@ -34,9 +34,9 @@ function placed(
 }
 
 /** The largest thing that both show is what the camera moves around; null where they share nothing. */
-function heldIn(from: Sight, to: Sight): string | null {
+function heldIn(from: DiagramFrame, to: DiagramFrame): string | null {
   const shared = Object.keys(from.places).filter((name) => name in to.places);
-  const sizeIn = ({ places }: Sight, name: string): number => {
+  const sizeIn = ({ places }: DiagramFrame, name: string): number => {
     const place = places[name];
     return place ? sizeOf(place) : 0;
   };
@@ -48,18 +48,24 @@ function heldIn(from: Sight, to: Sight): string | null {
 }
 
 /** One picture on its way: what both show goes to its new place, all else with the camera. */
-function passages(sight: Sight, from: Sight, to: Sight, share: number, strength: number) {
+function passages(
+  frame: DiagramFrame,
+  from: DiagramFrame,
+  to: DiagramFrame,
+  share: number,
+  strength: number,
+) {
   const held = heldIn(from, to);
   const found: Passage[] = [];
   let run: DisplayItem[] = [];
   let name: string | null | undefined;
-  for (const item of sight.items) {
+  for (const item of frame.items) {
     const isShared = item.of !== undefined && item.of in from.places && item.of in to.places;
     const by = isShared ? (item.of ?? held) : held;
     if (by !== name || run.length === 0) {
       run = [];
       name = by;
-      const [own, a, b] = [sight, from, to].map(({ places }) => (by ? places[by] : undefined));
+      const [own, a, b] = [frame, from, to].map(({ places }) => (by ? places[by] : undefined));
       const way = own && a && b ? placed(own, a, b, share) : { k: 1, x: 0, y: 0 };
       found.push({ items: run, ...way, strength });
     }
@@ -71,7 +77,11 @@ function passages(sight: Sight, from: Sight, to: Sight, share: number, strength:
 const smooth = (share: number): number => easeSinInOut(clamp(share, 0, 1));
 
 /** What lies between two pictures, bottom first: the old one goes as the new one comes, around what both show. */
-export const between = (from: Sight, to: Sight, share: number): readonly Passage[] => [
+export const between = (
+  from: DiagramFrame,
+  to: DiagramFrame,
+  share: number,
+): readonly Passage[] => [
   ...passages(from, from, to, share, 1 - smooth((share - 0.35) / 0.5)),
   ...passages(to, from, to, share, smooth((share - 0.15) / 0.5)),
 ];
@@ -80,7 +90,7 @@ export const between = (from: Sight, to: Sight, share: number): readonly Passage
 const MIN_MOVE_PX = 8;
 
 /** Whether anything that both pictures show stands elsewhere in the later one, or there is nothing in common. */
-export function hasMoved(before: Sight['places'], now: Sight['places']): boolean {
+export function hasMoved(before: DiagramFrame['places'], now: DiagramFrame['places']): boolean {
   const shared = Object.entries(now).filter(([name]) => name in before);
   return (
     shared.length === 0 ||
@@ -93,8 +103,8 @@ export function hasMoved(before: Sight['places'], now: Sight['places']): boolean
 }
 
 /** The smallest thing at a place that other pictures show as well; null where there is none. */
-export function thingAt(sight: Sight | null, at: Point): string | null {
-  const there = Object.entries(sight?.places ?? {}).filter(([, place]) => contains(place, at));
+export function thingAt(frame: DiagramFrame | null, at: Point): string | null {
+  const there = Object.entries(frame?.places ?? {}).filter(([, place]) => contains(place, at));
   const [smallest] = there.sort(([, a], [, b]) => a.w * a.h - b.w * b.h);
   return smallest?.[0] ?? null;
 }

@@ -3,7 +3,7 @@ import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sized } from '../theme/fonts.ts';
 import type { Hexagon } from './copies.ts';
-import { boxAround, type QuestionRoom } from './question-room.ts';
+import { boxAround, type QuestionViewport } from './question-room.ts';
 
 /** Where the parts of one copy stand: the machine is the frame, its log lies below, its pages above. */
 export interface CopyFrame {
@@ -44,8 +44,8 @@ const NUMBERS_PX = 58;
 const CHANGES_PX = 32;
 
 /** On a phone the reader takes the top right corner, and the small hexagon moves below the name. */
-export function copyFrame(room: QuestionRoom, hasReader: boolean): CopyFrame {
-  const { narrow, k, at, widthPx, heightPx, captionY } = room;
+export function copyFrame(viewport: QuestionViewport, hasReader: boolean): CopyFrame {
+  const { narrow, k, at, widthPx, heightPx, captionY } = viewport;
   const { edge, top, log, radius, name, group, sheet, pages } = narrow ? PHONE : WIDE;
   const { y } = at(0, top);
   const logY = Math.min(at(0, log).y, captionY - NUMBERS_PX);
@@ -79,7 +79,7 @@ export function copyFrame(room: QuestionRoom, hasReader: boolean): CopyFrame {
 export function drawFrame(
   pen: Pen,
   { frame, radius, name }: CopyFrame,
-  { widthPx, narrow }: QuestionRoom,
+  { widthPx, narrow }: QuestionViewport,
   host: string,
 ): void {
   const { ink } = pen;

@@ -1,12 +1,12 @@
 import type { DisplayItem, Rect } from '../drawing/display.ts';
-import type { Sight } from './between.ts';
+import type { DiagramFrame } from './between.ts';
 import { hexagonRect } from './copies.ts';
 
 /** Half the height of the hexagon stands at the beginning of its outline. */
 const TOP = /^M0,-([\d.]+)/;
 
 /** Where plates and quorum stand on the first stage, for whoever moves on from there. */
-export function sightOf(items: readonly DisplayItem[]): Sight {
+export function landingDiagramFrame(items: readonly DisplayItem[]): DiagramFrame {
   const places: Record<string, Rect> = {};
   for (const item of items) {
     if (item.kind === 'rect' && item.role === 'frame' && item.of) {

@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { honeycombIn } from './honeycomb.ts';
-import { questionRoom } from './question-room.ts';
+import { createQuestionViewport } from './question-room.ts';
 import { seatsIn } from './seats.ts';
 
-const ROOMS = [questionRoom(1_440, 900), questionRoom(1_280, 720), questionRoom(390, 844)];
+const ROOMS = [
+  createQuestionViewport(1_440, 900),
+  createQuestionViewport(1_280, 720),
+  createQuestionViewport(390, 844),
+];
 
 /** Two numbers a corner. */
 function polygonArea(points: readonly number[]): number {

@@ -3,7 +3,7 @@ import { right } from '../drawing/geometry.ts';
 import { ROOT_3 } from '../fleet/comb.ts';
 import { outlineOf, type Row } from './comb-outline.ts';
 import type { Hexagon } from './copies.ts';
-import type { QuestionRoom } from './question-room.ts';
+import type { QuestionViewport } from './question-room.ts';
 
 /** How far the small hexagons stay away from the large one, in its radii. */
 const CLEAR = 1.34;
@@ -48,7 +48,7 @@ function rowWithin(large: Hexagon, r: number, n: number, halfPx: number): Row {
 }
 
 /** Hexagons of one size that fill the room, whatever their number. */
-function filled({ top, captionY, widthPx }: QuestionRoom, large: Hexagon, r: number): Cells {
+function filled({ top, captionY, widthPx }: QuestionViewport, large: Hexagon, r: number): Cells {
   const maxRow = Math.floor(((captionY - top) / 2 - MARGIN_PX - r) / (1.5 * r));
   const numbers = Array.from({ length: 2 * maxRow + 1 }, (_, i) => i - maxRow);
   const clear = large.r * CLEAR + r;
@@ -88,21 +88,21 @@ function areaOf(rows: readonly Row[], middleX: number, r: number): Rect {
 }
 
 const HALVINGS = 20;
-const made = new WeakMap<QuestionRoom, Honeycomb>();
+const made = new WeakMap<QuestionViewport, Honeycomb>();
 
 /** As many small hexagons around a large one, as large as the room allows. */
-export function honeycombIn(room: QuestionRoom, count: number): Honeycomb {
-  const known = made.get(room);
+export function honeycombIn(viewport: QuestionViewport, count: number): Honeycomb {
+  const known = made.get(viewport);
   if (known?.count === count) return known;
-  const { widthPx, top, captionY, narrow, k } = room;
+  const { widthPx, top, captionY, narrow, k } = viewport;
   const large = { x: widthPx / 2, y: (top + captionY) / 2, r: (narrow ? 76 : 116) * k };
   let [low, high] = [0.5, large.r];
   for (let i = 0; i < HALVINGS; i++) {
     const r = (low + high) / 2;
-    if (cellCount(filled(room, large, r)) >= count) low = r;
+    if (cellCount(filled(viewport, large, r)) >= count) low = r;
     else high = r;
   }
-  const cells = filled(room, large, low);
+  const cells = filled(viewport, large, low);
   const rows = trimmed(cells, count);
   const area = areaOf(rows, large.x, low);
   const last = areaOf(rows.slice(-1), large.x, low);
@@ -118,6 +118,6 @@ export function honeycombIn(room: QuestionRoom, count: number): Honeycomb {
     ],
     gap: outlineOf(cells.gap, large.x, low),
   };
-  made.set(room, comb);
+  made.set(viewport, comb);
   return comb;
 }

@@ -33,10 +33,10 @@ const MIN_TICK_GAP_PX = 5;
 /** A ruler that reaches back far enough; it grows in leaps, so that it seldom moves. */
 export function logRuler({ since, fits, ...log }: Stretch): LogRuler {
   const end = log.records + log.ahead + NEXT;
-  const room = log.right - log.left;
+  const widthPx = log.right - log.left;
   const first = Math.max(0, Math.min(since - 1, end - fits));
   const leaps = Math.max(0, Math.ceil(4 * Math.log2((end - first) / fits)));
-  return { ...log, first, step: room / (fits * 2 ** (leaps / 4)) };
+  return { ...log, first, step: widthPx / (fits * 2 ** (leaps / 4)) };
 }
 
 /** Where a record is. */

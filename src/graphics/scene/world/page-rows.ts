@@ -60,7 +60,7 @@ export function drawPage(pen: Pen, box: Rect, { title, lines, is }: PageLook): v
   pen.text('title', title, box.x + pad, box.y + box.h * 0.06 + size, {
     face: sized('ui', size, 650),
     fill: is === 'stored' ? ink.muted : ink.pageText,
-    room: box.w * 0.84 - pad,
+    maxWidth: box.w * 0.84 - pad,
   });
   const places = lineRects(box, lines.length);
   const maxFontPx = Math.min(21 * (box.h / 340), 0.072 * box.w, (places[0]?.h ?? 0) * 0.6);
@@ -95,15 +95,15 @@ function drawLine(pen: Pen, place: Rect, line: PageLine, columns: Columns): void
   const fill = isNew ? ink.redoText : ink.muted;
   const x = place.x + pad;
   const face = (weight: number) => sized('mono', letters, weight);
-  pen.text('key', key, x, base, { face: face(isNew ? 600 : 450), fill, room: keyWidth });
+  pen.text('key', key, x, base, { face: face(isNew ? 600 : 450), fill, maxWidth: keyWidth });
   const at = x + keyWidth;
-  const room = right(place) - pad - at;
-  const wide = pen.text('text', text, at, base, { face: face(isNew ? 700 : 450), fill, room });
+  const maxWidth = right(place) - pad - at;
+  const wide = pen.text('text', text, at, base, { face: face(isNew ? 700 : 450), fill, maxWidth });
   if (isGone) drawStruck(pen, 'gone', [x, at + wide], y);
   if (was === null) return;
   const old = sized('mono', Math.max(13, Math.round(letters * 0.82)), 450);
   const width = pen.measure(was, old.font);
-  if (width + wide + letters > room) return;
+  if (width + wide + letters > maxWidth) return;
   const end = right(place) - pad;
   pen.text('was', was, end, base, { face: old, fill: ink.muted, align: 'right' });
   drawStruck(pen, 'struck', [end - width, end], y);

@@ -1,7 +1,7 @@
 import type { Point, Rect } from '../drawing/display.ts';
 
 /** Where pictures of the questions are drawn, in CSS pixels. */
-export interface QuestionRoom {
+export interface QuestionViewport {
   readonly widthPx: number;
   readonly heightPx: number;
   /** A phone held upright: pictures have their own order there. */
@@ -36,11 +36,11 @@ const PHONE: Drawn = { w: 390, top: 60, bottom: 480 };
 /** Where words stand: below the picture, as one large sentence for the last row, or beside it. */
 export type CaptionPlacement = 'below' | 'hall' | 'beside';
 
-export function questionRoom(
+export function createQuestionViewport(
   widthPx: number,
   heightPx: number,
   placement: CaptionPlacement = 'below',
-): QuestionRoom {
+): QuestionViewport {
   const narrow = widthPx < NARROW_PX;
   const isLow = heightPx < LOW_PX;
   const drawn = narrow ? PHONE : WIDE;
@@ -68,7 +68,7 @@ export function questionRoom(
 }
 
 /** Where the only client stands in a cluster of one's own: what is typed stands above. */
-export const clientY = ({ narrow, at }: QuestionRoom): number => at(0, narrow ? 124 : 128).y;
+export const clientY = ({ narrow, at }: QuestionViewport): number => at(0, narrow ? 124 : 128).y;
 
 /** A box around a middle. */
 export const boxAround = ({ x, y }: Point, w: number, h: number): Rect => ({

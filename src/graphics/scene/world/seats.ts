@@ -2,7 +2,7 @@ import type { Point } from '../drawing/display.ts';
 import { pointBetween, polar } from '../drawing/geometry.ts';
 import type { Hexagon } from './copies.ts';
 import { type Honeycomb, reachOf } from './honeycomb.ts';
-import type { QuestionRoom } from './question-room.ts';
+import type { QuestionViewport } from './question-room.ts';
 
 /** Fingers need so much from one group to the next. */
 const APART_PX = 44;
@@ -20,11 +20,14 @@ function onHexagon(origin: Point, r: number, sides: number): Point {
 function seatsApart(
   px: number,
   comb: Honeycomb,
-  room: QuestionRoom,
+  viewport: QuestionViewport,
   maxCount: number,
 ): readonly Hexagon[] {
   const { large, freeR } = comb;
-  const half = { w: room.widthPx / 2 - px / 2, h: (room.captionY - room.top) / 2 - px / 2 };
+  const half = {
+    w: viewport.widthPx / 2 - px / 2,
+    h: (viewport.captionY - viewport.top) / 2 - px / 2,
+  };
   const seats: Hexagon[] = [];
   const farthest = reachOf(half.w, half.h);
   for (
@@ -45,12 +48,16 @@ function seatsApart(
 }
 
 /** Where so many groups stand around the large one: as large as fingers need while there is room. */
-export function seatsIn(comb: Honeycomb, room: QuestionRoom, count: number): readonly Hexagon[] {
+export function seatsIn(
+  comb: Honeycomb,
+  viewport: QuestionViewport,
+  count: number,
+): readonly Hexagon[] {
   let px = APART_PX;
-  let seats = seatsApart(px, comb, room, count);
+  let seats = seatsApart(px, comb, viewport, count);
   while (seats.length < count && px > MIN_SPACING_PX) {
     px *= CLOSER;
-    seats = seatsApart(px, comb, room, count);
+    seats = seatsApart(px, comb, viewport, count);
   }
   return seats.slice(0, count);
 }

@@ -1,7 +1,7 @@
 import type { Rect } from '../drawing/display.ts';
 import { mirrored, placed, type SimpleLayout } from '../landing/layout.ts';
 import { hexagonRect } from './copies.ts';
-import type { QuestionRoom } from './question-room.ts';
+import type { QuestionViewport } from './question-room.ts';
 
 /** Middles of the plates at the left, from the middle of the hexagon. */
 const WIDE = [
@@ -19,8 +19,8 @@ const PHONE = [
 const APART = 1.3;
 
 /** The six machines of the first stage, moved up to make room for the words. */
-export function sixPlates(room: QuestionRoom): SimpleLayout {
-  const { narrow, k, at, widthPx, heightPx, captionY } = room;
+export function sixPlates(viewport: QuestionViewport): SimpleLayout {
+  const { narrow, k, at, widthPx, heightPx, captionY } = viewport;
   const across = narrow ? k : Math.min(widthPx / 1_440, APART * k);
   const plates = (narrow ? PHONE : WIDE).map(([x, y]) => [x * across, y * k] as const);
   const shape = {

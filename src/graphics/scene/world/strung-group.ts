@@ -25,7 +25,7 @@ import {
   type Middle,
 } from './copies.ts';
 import { drawInstance } from './instance.ts';
-import { boxAround, type QuestionRoom } from './question-room.ts';
+import { boxAround, type QuestionViewport } from './question-room.ts';
 import { stringsOf } from './strings.ts';
 
 /** A group that hangs from whoever writes, the other instances beside it, and clients above. */
@@ -53,10 +53,10 @@ interface Drawn {
 /** Gives everything its place. */
 export function strungGroup(
   view: ClusterView,
-  room: QuestionRoom,
-  { cy, r, besideY = 124 }: Drawn = room.narrow ? { cy: 352, r: 92 } : { cy: 434, r: 152 },
+  viewport: QuestionViewport,
+  { cy, r, besideY = 124 }: Drawn = viewport.narrow ? { cy: 352, r: 92 } : { cy: 434, r: 152 },
 ): StrungGroup {
-  const { narrow, k, at } = room;
+  const { narrow, k, at } = viewport;
   const size = (px: number): number => px * k;
   const [cx, leadY] = narrow ? [195, 162] : [720, 186];
   const hexagon = { ...at(cx, cy), r: size(r) };
@@ -92,14 +92,14 @@ export const placesOf = (
 });
 
 /** Zones lie around the group. */
-export function drawGround(pen: Pen, { hexagon }: StrungGroup, { narrow }: QuestionRoom): void {
+export function drawGround(pen: Pen, { hexagon }: StrungGroup, { narrow }: QuestionViewport): void {
   drawThirds(pen, { centre: hexagon, narrow, zones: [], short: true });
 }
 
 function drawClients(
   pen: Pen,
   { seats, clientsY: y }: StrungGroup,
-  room: QuestionRoom,
+  viewport: QuestionViewport,
   types: boolean,
 ): void {
   const { ink } = pen;
@@ -108,8 +108,8 @@ function drawClients(
   const { instance, box } = lead;
   const x = box.x + box.w / 2;
   const isServed = machineAnswers(instance);
-  const r = room.narrow ? 6 : 8;
-  const apart = (room.narrow ? 26 : 44) * room.k;
+  const r = viewport.narrow ? 6 : 8;
+  const apart = (viewport.narrow ? 26 : 44) * viewport.k;
   for (const i of types ? [0] : [-1, 0, 1]) {
     const at = x + i * apart;
     if (isServed) {
@@ -147,7 +147,7 @@ interface Strung {
 export function actorsOf(
   pen: Pen,
   group: StrungGroup,
-  room: QuestionRoom,
+  viewport: QuestionViewport,
   { copies, middle, power = false, types = false }: Strung,
 ): readonly DisplayItem[] {
   const { ink } = pen;
@@ -165,7 +165,7 @@ export function actorsOf(
       pen.for(host, 1, () => pen.poly('string', 'edge', samples, stroke));
     });
   }
-  drawClients(pen, group, room, types);
+  drawClients(pen, group, viewport, types);
   seats.forEach(({ instance, box }, i) => {
     const look = {
       name: instanceName(instance, i === 0),

@@ -15,7 +15,7 @@ import {
   inkOf,
 } from './copies.ts';
 import { type Honeycomb, honeycombIn } from './honeycomb.ts';
-import type { QuestionRoom } from './question-room.ts';
+import type { QuestionViewport } from './question-room.ts';
 import { seatsIn } from './seats.ts';
 
 /** One group of the run, and where it stands. */
@@ -42,10 +42,13 @@ export interface VolumeParts {
   readonly maxGroups: number;
 }
 
-export function volumeIn({ view, large, maxGroups }: VolumeParts, room: QuestionRoom): Volume {
-  const comb = honeycombIn(room, maxGroups - 1);
+export function volumeIn(
+  { view, large, maxGroups }: VolumeParts,
+  viewport: QuestionViewport,
+): Volume {
+  const comb = honeycombIn(viewport, maxGroups - 1);
   const others = view.groups.filter((group) => group !== large);
-  const seats = seatsIn(comb, room, others.length + 1);
+  const seats = seatsIn(comb, viewport, others.length + 1);
   return {
     comb,
     large: { group: large, at: comb.large },
@@ -61,7 +64,7 @@ export function volumeIn({ view, large, maxGroups }: VolumeParts, room: Question
 const SHARE = 0.8;
 
 /** Room for groups: thousands of hexagons in one woven area. */
-export function drawRoom(pen: Pen, { comb }: Volume): void {
+export function drawVolumeCapacity(pen: Pen, { comb }: Volume): void {
   const { large, r, area, over, gap } = comb;
   const nothing = { fill: pen.ink.stage };
   const [tileW, tileH] = [ROOT_3 * r, 3 * r];

@@ -4,7 +4,7 @@ import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { SimpleLayout } from '../landing/layout.ts';
 import { faces } from '../theme/fonts.ts';
-import { boxAround, type QuestionRoom } from './question-room.ts';
+import { boxAround, type QuestionViewport } from './question-room.ts';
 
 /** The name and its sign of power take so much. */
 const [WIDTH_PX, HEIGHT_PX] = [68, 32];
@@ -17,7 +17,7 @@ const WIDE = { A: [246, 414], B: [720, 578], C: [1_194, 414] } as const;
 const NARROW = { A: [40, 380], B: [195, 448], C: [350, 380] } as const;
 
 /** Labels around a hexagon that stands alone. */
-export const zoneNamePlaces = ({ narrow, at }: QuestionRoom): ZoneLabels =>
+export const zoneNamePlaces = ({ narrow, at }: QuestionViewport): ZoneLabels =>
   Object.fromEntries(
     Object.entries(narrow ? NARROW : WIDE).map(([az, [x, y]]) => [
       az,
@@ -26,9 +26,12 @@ export const zoneNamePlaces = ({ narrow, at }: QuestionRoom): ZoneLabels =>
   );
 
 /** Labels between the two storage nodes of each Availability Zone, if there is room for them there. */
-export const zoneLabelsBetween = ({ zones }: SimpleLayout, room: QuestionRoom): ZoneLabels =>
+export const zoneLabelsBetween = (
+  { zones }: SimpleLayout,
+  viewport: QuestionViewport,
+): ZoneLabels =>
   zones.length === 0
-    ? zoneNamePlaces(room)
+    ? zoneNamePlaces(viewport)
     : Object.fromEntries(zones.map((zone) => [zone.az, boxAround(zone, WIDTH_PX, HEIGHT_PX)]));
 
 /** The names of the zones, each with the sign of power. */

@@ -10,11 +10,11 @@ import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
 import { machineSpots } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
-import { type CopyLayout, drawWays, layoutOf, type Sight } from './layout.ts';
+import { type CopyLayout, drawWays, layoutOf, type SegmentFocus } from './layout.ts';
 import { drawPages, pagePlaces, placeOfPage } from './pages.ts';
 import { drawMoving, drawReader } from './reader.ts';
 
-export type { Sight } from './layout.ts';
+export type { SegmentFocus } from './layout.ts';
 
 /** One page as it is made of the old one and of the log. */
 function drawMade(pen: Pen, layout: CopyLayout): void {
@@ -39,20 +39,20 @@ const sixOf = ({ view }: Moment, { six, segment }: CopyLayout): readonly Copy[] 
   });
 
 function drawActors(pen: Pen, layout: CopyLayout, moment: Moment): void {
-  const { segment, ruler, copy, sight, group, pages, shown } = layout;
+  const { segment, ruler, copy, focus, group, pages, shown } = layout;
   const host = hostIn(moment.view, segment.host);
   drawRuler(pen, ruler);
   drawName(pen, layout, segment.host, host !== undefined && isOff(host));
   pen.for('group', 1, () => drawCopies(pen, group, sixOf(moment, layout), { big: '' }));
   drawReader(pen, layout);
-  if (sight.page === null) drawPages(pen, shown, pagePlaces(copy.pages, pages));
+  if (focus.page === null) drawPages(pen, shown, pagePlaces(copy.pages, pages));
   else drawMade(pen, layout);
   // Of all pages, those with rows are enough: each change of a row has others that serve it.
   const changes = shown.flatMap((page) =>
-    sight.page === null && !page.hasRows ? [] : page.changes,
+    focus.page === null && !page.hasRows ? [] : page.changes,
   );
   // A replica reads as of its own read point, so the finished page may leave out the newest records.
-  const isFinished = sight.page !== null && shown[0]?.is === 'made' && layout.rebuild === null;
+  const isFinished = focus.page !== null && shown[0]?.is === 'made' && layout.rebuild === null;
   const placed = changes.map(({ lsn, isApplied }) => ({
     lsn,
     at: copy.placeOf(lsn),
@@ -70,18 +70,18 @@ const readerPlace = ({ asks, reader }: CopyLayout): Readonly<Record<string, Rect
   asks && reader ? { [asks.id]: reader } : {};
 
 function placesOf(layout: CopyLayout): Readonly<Record<string, Rect>> {
-  const { segment, frame, group, sheet, copy, sight, pages } = layout;
+  const { segment, frame, group, sheet, copy, focus, pages } = layout;
   return {
     [segment.host]: frame,
     group: hexagonRect(group),
-    ...(sight.page === null ? pagePlaces(copy.pages, pages) : { [placeOfPage(sight.page)]: sheet }),
+    ...(focus.page === null ? pagePlaces(copy.pages, pages) : { [placeOfPage(focus.page)]: sheet }),
     ...readerPlace(layout),
   };
 }
 
-function described({ segment, copy, sight, asks, shown: [page] }: CopyLayout): string {
+function described({ segment, copy, focus, asks, shown: [page] }: CopyLayout): string {
   const log = `The segment on ${segment.host} has a log of ${formatCount(copy.records, 'redo record')}`;
-  if (sight.page === null || !page) return `${log} and ${formatCount(copy.pages.length, 'page')}.`;
+  if (focus.page === null || !page) return `${log} and ${formatCount(copy.pages.length, 'page')}.`;
   const rows = page.lines.map(({ key, text, was }) =>
     was === null ? `${key} ${text}` : `${key} ${text} (was ${was})`,
   );
@@ -95,10 +95,13 @@ function described({ segment, copy, sight, asks, shown: [page] }: CopyLayout): s
  * One copy of any group: its log as a ruler, and above it one of its pages as it is made of that log, or all of them.
  * The changes that came after the stored page stand on the ruler; those that were applied lead to their rows.
  */
-export const copyPicture = (measure: Measure, sightOf: (moment: Moment) => Sight): DrawMoment =>
+export const copyPicture = (
+  measure: Measure,
+  focusOf: (moment: Moment) => SegmentFocus,
+): DrawMoment =>
   layered<CopyLayout>(measure, {
-    layout: (moment, room) => layoutOf(moment, room, sightOf(moment)),
-    ground: (pen, layout, room) => drawFrame(pen, layout, room, layout.segment.host),
+    layout: (moment, viewport) => layoutOf(moment, viewport, focusOf(moment)),
+    ground: (pen, layout, viewport) => drawFrame(pen, layout, viewport, layout.segment.host),
     actors: drawActors,
     front: drawMoving,
     places: placesOf,

@@ -9,7 +9,7 @@ import {
   recordX,
 } from '../../../graphics/scene/world/log-ruler.ts';
 import { halfOf, lineRects, linesIn } from '../../../graphics/scene/world/page-rows.ts';
-import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import type {
   GroupView,
   InstanceView,
@@ -26,7 +26,7 @@ import { type Change, describePageContents, type PageDescription } from './page-
 import { ROWS } from './pages.ts';
 
 /** Which copy is shown, and what of it. */
-export interface Sight {
+export interface SegmentFocus {
   readonly segment: SegmentId;
   /** One page with its rows; null for all of them. */
   readonly page: PageNo | null;
@@ -36,7 +36,7 @@ export interface Sight {
 
 /** One copy, and where everything of it stands. */
 export interface CopyLayout extends CopyFrame {
-  readonly sight: Sight;
+  readonly focus: SegmentFocus;
   readonly six: GroupView;
   readonly segment: SegmentView;
   readonly copy: CopyView;
@@ -47,23 +47,27 @@ export interface CopyLayout extends CopyFrame {
   readonly asks: InstanceView | null;
 }
 
-export function layoutOf(moment: Moment, room: QuestionRoom, sight: Sight): CopyLayout {
+export function layoutOf(
+  moment: Moment,
+  viewport: QuestionViewport,
+  focus: SegmentFocus,
+): CopyLayout {
   const { view, see } = moment;
-  const six = view.groups.find(({ segments }) => segments.some(({ id }) => id === sight.segment));
-  const segment = six?.segments.find(({ id }) => id === sight.segment);
-  if (!six || !segment) throw new Error(`no copy is called ${sight.segment}`);
-  const place = copyFrame(room, sight.reader !== undefined);
-  const copy = see((world) => copyView(world, sight.segment));
+  const six = view.groups.find(({ segments }) => segments.some(({ id }) => id === focus.segment));
+  const segment = six?.segments.find(({ id }) => id === focus.segment);
+  if (!six || !segment) throw new Error(`no copy is called ${focus.segment}`);
+  const place = copyFrame(viewport, focus.reader !== undefined);
+  const copy = see((world) => copyView(world, focus.segment));
   const rebuild =
-    view.rebuilds.find((each) => each.segment === sight.segment && each.page === sight.page) ??
+    view.rebuilds.find((each) => each.segment === focus.segment && each.page === focus.page) ??
     null;
-  const maxLines = sight.page === null ? ROWS : linesIn(place.sheet);
-  const pages = sight.page === null ? copy.pages : [sight.page];
+  const maxLines = focus.page === null ? ROWS : linesIn(place.sheet);
+  const pages = focus.page === null ? copy.pages : [focus.page];
   const shown = pages.map((no) => describePageContents(copy.page(no), rebuild !== null, maxLines));
-  const first = sight.page === null ? undefined : shown[0]?.changes[0];
+  const first = focus.page === null ? undefined : shown[0]?.changes[0];
   return {
     ...place,
-    sight,
+    focus,
     six,
     segment,
     copy,
@@ -73,13 +77,13 @@ export function layoutOf(moment: Moment, room: QuestionRoom, sight: Sight): Copy
       right: right(place.frame),
       records: copy.records,
       ahead: copy.ahead,
-      k: room.narrow ? room.k * 0.62 : room.k,
-      fits: room.narrow ? 14 : 22,
+      k: viewport.narrow ? viewport.k * 0.62 : viewport.k,
+      fits: viewport.narrow ? 14 : 22,
       since: first ? copy.placeOf(first.lsn) : copy.records,
     }),
     shown,
     rebuild,
-    asks: sight.reader === undefined ? null : (instanceIn(view, sight.reader) ?? null),
+    asks: focus.reader === undefined ? null : (instanceIn(view, focus.reader) ?? null),
   };
 }
 

@@ -45,7 +45,7 @@ function drawNext(pen: Pen, layout: CopyLayout, { shownUs }: SimpleLook): void {
 
 /** The next change on its way to its row, the question for the page, and the page on its way to whoever asked. */
 export function drawMoving(pen: Pen, layout: CopyLayout, { view }: Moment, look: SimpleLook): void {
-  const { segment, page } = layout.sight;
+  const { segment, page } = layout.focus;
   drawNext(pen, layout, look);
   const route = wayOf(layout);
   for (const flight of view.flights) {

@@ -53,9 +53,9 @@ function drawn(height: Height, measure: Measure): DrawMoment {
     case 'group': {
       const draw = own.picture(measure);
       let known: { readonly moment: Moment; readonly looked: Moment } | null = null;
-      return (moment, room, look) => {
+      return (moment, viewport, look) => {
         if (known?.moment !== moment) known = { moment, looked: inGroup(height.group, moment) };
-        return draw(known.looked, room, look);
+        return draw(known.looked, viewport, look);
       };
     }
     case 'copy':

@@ -1,7 +1,7 @@
 import { easeSinInOut } from 'd3-ease';
 import { interpolateNumber, quantize } from 'd3-interpolate';
 import type { Point } from '../../../graphics/scene/drawing/display.ts';
-import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 
 /** One clock for both ways: above it what goes side by side, below it what goes one after another. */
 export interface Clock {
@@ -51,7 +51,7 @@ const PHONE = {
   mark: 15,
 } as const;
 
-export function clockIn({ narrow, k, at }: QuestionRoom, lengthUs: number): Clock {
+export function clockIn({ narrow, k, at }: QuestionViewport, lengthUs: number): Clock {
   const drawn = narrow ? PHONE : WIDE;
   const [startX, endX] = [at(drawn.from, 0).x, at(drawn.to, 0).x];
   const along = interpolateNumber(startX, endX);

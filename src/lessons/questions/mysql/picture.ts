@@ -8,7 +8,7 @@ import {
   type Hexagon,
   hexagonRect,
 } from '../../../graphics/scene/world/copies.ts';
-import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { layered } from '../layered.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { type Clock, clockIn, pointAt, type Swing, wayUpTo } from './clock.ts';
@@ -48,16 +48,20 @@ interface Way {
   readonly answers?: boolean;
 }
 
-function standOf(moment: Moment, room: QuestionRoom): Stand {
+function standOf(moment: Moment, viewport: QuestionViewport): Stand {
   const begun = raceAt(moment);
-  if (!begun) return { clock: clockIn(room, BEFORE_US), race: null, beganUs: 0 };
+  if (!begun) return { clock: clockIn(viewport, BEFORE_US), race: null, beganUs: 0 };
   const { race, beganUs } = begun;
   const trips = race.aurora.trips.map(({ backUs }) => backUs);
-  return { clock: clockIn(room, Math.max(race.mysql.waitedUs, ...trips)), race, beganUs };
+  return { clock: clockIn(viewport, Math.max(race.mysql.waitedUs, ...trips)), race, beganUs };
 }
 
 /** The line of time, with its milliseconds once somebody writes. */
-function drawClock(pen: Pen, { clock, race }: Stand, { widthPx, heightPx }: QuestionRoom): void {
+function drawClock(
+  pen: Pen,
+  { clock, race }: Stand,
+  { widthPx, heightPx }: QuestionViewport,
+): void {
   const { ink } = pen;
   const { axisY: y, lengthUs, lettersPx } = clock;
   pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: ink.band });

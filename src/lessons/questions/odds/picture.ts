@@ -16,7 +16,7 @@ import {
   type Hexagon,
   hexagonRect,
 } from '../../../graphics/scene/world/copies.ts';
-import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { layered } from '../layered.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { risksFor } from './risks.ts';
@@ -57,8 +57,8 @@ export const hasSix = ({ run }: Pick<Moment, 'run'>): boolean =>
 const copiesOf = (name: string, slots: string): readonly Copy[] =>
   [...slots].map((slot) => ({ slot, host: `${name}:${slot}`, look: 'full' }));
 
-function layout(moment: Moment, room: QuestionRoom): Years {
-  const { narrow, k, at, widthPx } = room;
+function layout(moment: Moment, viewport: QuestionViewport): Years {
+  const { narrow, k, at, widthPx } = viewport;
   const [from, decade, y, top] = narrow ? [34, 31.5, 372, 216] : [150, 112, 508, 286];
   // `scaleLog` would load d3-array, which is bundled with the workbench's panels.
   const decadeX = interpolateNumber(at(from, 0).x, at(from + decade, 0).x);
@@ -77,7 +77,7 @@ function layout(moment: Moment, room: QuestionRoom): Years {
   return { fates, ruler: { x: 0, y: at(0, y).y, w: widthPx, h: 40 * k }, k, x };
 }
 
-function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: QuestionRoom): void {
+function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: QuestionViewport): void {
   const { ink } = pen;
   const { y, w } = ruler;
   pen.rect('years', 'band', { x: 0, y: 0, w, h: heightPx }, 0, { fill: ink.band });
@@ -139,7 +139,7 @@ function inTwoLines(text: string): readonly string[] {
 }
 
 /** When the first loss is to be expected, above the copies; a long one takes two lines where there is little room. */
-function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionRoom): void {
+function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionViewport): void {
   const face = sized('ui', narrow ? 28 : Math.max(32, Math.round(60 * k)), 700);
   const margin = narrow ? 20 : 48;
   let right = widthPx - margin;
@@ -180,10 +180,10 @@ export const oddsPicture = (measure: Measure): DrawMoment =>
   layered(measure, {
     layout,
     ground: drawRuler,
-    actors: (pen, years, _, room) => {
+    actors: (pen, years, _, viewport) => {
       drawLosses(pen, years);
       for (const fate of years.fates) pen.for(fate.name, 1, () => drawFate(pen, fate));
-      drawYears(pen, years, room);
+      drawYears(pen, years, viewport);
     },
     front: () => {},
     places: placesOf,

@@ -67,25 +67,25 @@ const described = ({ view, group }: Moment): string =>
 /** The same six copies as everywhere, and a sign of power on all that can be switched off. */
 export const ownPicture = (measure: Measure): DrawMoment =>
   layered(measure, {
-    layout: ({ view }, room) => ({
+    layout: ({ view }, viewport) => ({
       ...strungGroup(
         view,
-        room,
-        room.narrow ? { cy: 330, r: 92, besideY: 150 } : { cy: 408, r: 136 },
+        viewport,
+        viewport.narrow ? { cy: 330, r: 92, besideY: 150 } : { cy: 408, r: 136 },
       ),
-      clientsY: clientY(room),
+      clientsY: clientY(viewport),
     }),
     ground: drawGround,
-    actors: (pen, group, moment, room) => {
+    actors: (pen, group, moment, viewport) => {
       const [copies, middle] = [copiesAt(moment), middleOf(moment)];
-      drawZoneNames(pen, moment.view.zones, zoneNamePlaces(room));
-      actorsOf(pen, group, room, { copies, middle, power: true, types: true });
+      drawZoneNames(pen, moment.view.zones, zoneNamePlaces(viewport));
+      actorsOf(pen, group, viewport, { copies, middle, power: true, types: true });
     },
     front: (pen, strung, { view, group }, look) =>
       drawStrung(pen, view, strung, hostsOf(group), look, 1.5),
     places: (group, moment) => placesOf(group, copiesAt(moment)),
-    spots: (group, moment, room) => {
-      const places = { ...zoneNamePlaces(room), ...placesOf(group, copiesAt(moment)) };
+    spots: (group, moment, viewport) => {
+      const places = { ...zoneNamePlaces(viewport), ...placesOf(group, copiesAt(moment)) };
       // All of it is there to be switched off: nobody has to turn to the picture first.
       return machineSpots(moment.view, places).map((spot) => ({ ...spot, comesLater: false }));
     },

@@ -99,11 +99,11 @@ function aboutReader(reader: InstanceView): QuestionCaption | null {
 }
 
 /** How many other copies could build the page: they run, and have all of its changes. */
-const othersIn = ({ view, group }: Moment, { sight, page }: Seen): number =>
+const othersIn = ({ view, group }: Moment, { focus, page }: Seen): number =>
   group.segments.filter(({ id, host, kind, scl }) => {
     const machine = hostIn(view, host);
     const isWhole = kind === 'full' && scl >= (page?.later.at(-1)?.lsn ?? 0);
-    return id !== sight.segment && isWhole && machine !== undefined && machineAnswers(machine);
+    return id !== focus.segment && isWhole && machine !== undefined && machineAnswers(machine);
   }).length;
 
 const othersText = (count: number): string =>
@@ -134,9 +134,9 @@ function aboutDead({ id, state }: HostView, others: number, isAsked: boolean): Q
 }
 
 /** Nobody has read anything yet. */
-function before({ page, sight }: Seen, host: string): QuestionCaption {
+function before({ page, focus }: Seen, host: string): QuestionCaption {
   const count = page?.later.length ?? 0;
-  const asks = `Read replica ${sight.reader} has not cached this page, so it must ask a storage node.`;
+  const asks = `Read replica ${focus.reader} has not cached this page, so it must ask a storage node.`;
   return count === 0
     ? { headline: `${host} has the latest version of this page.`, why: asks }
     : {
@@ -190,9 +190,9 @@ function aboutCopy(moment: Moment, seen: Seen, machine: HostView): QuestionCapti
 function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const seen = seenIn(moment);
-  const { sight, page } = seen;
-  const reader = instanceIn(view, sight.reader ?? null);
-  const copy = group.segments.find(({ id }) => id === sight.segment);
+  const { focus, page } = seen;
+  const reader = instanceIn(view, focus.reader ?? null);
+  const copy = group.segments.find(({ id }) => id === focus.segment);
   const machine = hostIn(view, copy?.host ?? null);
   if (!reader || !machine || !page) return null;
   return aboutReader(reader) ?? aboutCopy(moment, seen, machine);
@@ -202,5 +202,5 @@ function caption(moment: Moment): QuestionCaption | null {
 export const page: Question = {
   opening,
   caption,
-  picture: (measure: Measure) => copyPicture(measure, (moment) => seenIn(moment).sight),
+  picture: (measure: Measure) => copyPicture(measure, (moment) => seenIn(moment).focus),
 };

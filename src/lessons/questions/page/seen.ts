@@ -3,7 +3,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { type CopiedPage, copyView, nearestCopy } from '../../../sim/aurora/view/view-copy.ts';
 import { openReplicas } from '../../../status/components/machines.ts';
-import type { Sight } from '../copy/copy-picture.ts';
+import type { SegmentFocus } from '../copy/copy-picture.ts';
 import { type LackedRow, lackedRows } from '../lacked-rows.ts';
 import type { Moment } from '../question.ts';
 
@@ -19,7 +19,7 @@ export interface Seen {
   readonly read: PageReadLifecycle | null;
   /** What to read next: of all rows on pages that the replica lacks, one whose page has changed most. */
   readonly next: Next | null;
-  readonly sight: Sight;
+  readonly focus: SegmentFocus;
   /** The page that is shown; null where all are. */
   readonly page: CopiedPage | null;
 }
@@ -36,11 +36,11 @@ export function seenIn(moment: Moment): Seen {
 function look(moment: Moment): Seen {
   const read = readIn(moment);
   const next = nextIn(moment);
-  const sight = sightOf(moment, read, next);
-  return { read, next, sight, page: pageOf(moment, sight) };
+  const focus = chooseFocus(moment, read, next);
+  return { read, next, focus, page: pageOf(moment, focus) };
 }
 
-const pageOf = ({ see }: Moment, { segment, page }: Sight): CopiedPage | null =>
+const pageOf = ({ see }: Moment, { segment, page }: SegmentFocus): CopiedPage | null =>
   page === null ? null : see((world) => copyView(world, segment).page(page));
 
 /** What came of the reader's own last read: the writer fetches pages, too. */
@@ -91,7 +91,11 @@ function nextIn(moment: Moment): Next | null {
   return best;
 }
 
-function sightOf({ group, see }: Moment, read: PageReadLifecycle | null, next: Next | null): Sight {
+function chooseFocus(
+  { group, see }: Moment,
+  read: PageReadLifecycle | null,
+  next: Next | null,
+): SegmentFocus {
   if (read) return { segment: read.segment, page: read.page, reader: read.instance };
   const nearest = next && see((world) => nearestCopy(world, next.row.replica, group.id));
   if (next && nearest) return { segment: nearest, page: next.row.page, reader: next.row.replica };

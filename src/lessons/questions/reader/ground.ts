@@ -1,7 +1,7 @@
 import type { Point, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { type Route, Tracer } from '../../../graphics/scene/travel/route.ts';
 import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
-import { boxAround, type QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 
 /** Where the log lies, with those who stand on it above and the six copies below. */
 export interface LogGround {
@@ -55,7 +55,7 @@ const PHONE = {
   bar: [8, 32],
 } as const;
 
-export function logGround({ narrow, k, at }: QuestionRoom): LogGround {
+export function logGround({ narrow, k, at }: QuestionViewport): LogGround {
   const drawn = narrow ? PHONE : WIDE;
   const [x, y, r] = drawn.hexagon;
   const { writes, reads } = drawn.capsuleW;

@@ -12,7 +12,7 @@ import {
   hexagonRect,
 } from '../../../graphics/scene/world/copies.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
-import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { instanceName } from '../../../graphics/scene/world/strung-group.ts';
 import type { FlightView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { isOff, writerOf } from '../../../status/components/machines.ts';
@@ -213,17 +213,17 @@ function drawFront(pen: Pen, stand: Stand, { view }: Moment, look: SimpleLook): 
 const described = ({ view }: Moment): string =>
   `The writer and a read replica share six storage nodes. The replica trails the writer on the redo log. ${describeMachines(view.instances)}`;
 
-const drawBand = (pen: Pen, _: Stand, { widthPx, heightPx }: QuestionRoom): void =>
+const drawBand = (pen: Pen, _: Stand, { widthPx, heightPx }: QuestionViewport): void =>
   pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: pen.ink.band });
 
 /** Whoever reads stands on the writer's log, and it passes beneath them. */
 export const readerPicture = (measure: Measure): DrawMoment =>
   layered<Stand>(measure, {
-    layout: (moment, room) => ({
-      ground: logGround(room),
+    layout: (moment, viewport) => ({
+      ground: logGround(viewport),
       pursuit: pursuitOf(moment),
       writer: writerOf(moment.view),
-      widthPx: room.widthPx,
+      widthPx: viewport.widthPx,
     }),
     ground: drawBand,
     actors: drawActors,

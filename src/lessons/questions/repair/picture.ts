@@ -10,7 +10,7 @@ import {
   drawCopies,
   hexagonRect,
 } from '../../../graphics/scene/world/copies.ts';
-import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { drawRibbon, drawSheets } from '../../../graphics/scene/world/ribbon.ts';
 import { hostIn, isOff } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
@@ -59,7 +59,7 @@ function drawSpares(pen: Pen, { spares }: Sets): void {
   }
 }
 
-function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionRoom): void {
+function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionViewport): void {
   const { now, next, k } = sets;
   const left = 6 - deadIn(moment.view, moment.group).length;
   const small = left === 6 ? 'segments' : 'left';
@@ -131,11 +131,11 @@ export const repairPicture = (measure: Measure): DrawMoment =>
       if (next) pen.rect('area', 'band', { x: 0, y: 0, w, h }, 0, { fill: pen.ink.band });
       else drawThirds(pen, { centre: now, narrow, zones: [], short: true });
     },
-    actors: (pen, sets, moment, room) => {
+    actors: (pen, sets, moment, viewport) => {
       const { ribbon, k } = sets;
-      const width = (room.narrow ? 30 : 56) * k;
+      const width = (viewport.narrow ? 30 : 56) * k;
       if (ribbon) pen.for('fills', 1, () => drawRibbon(pen, ribbon, width));
-      drawSets(pen, sets, moment, room);
+      drawSets(pen, sets, moment, viewport);
     },
     front: (pen, sets, _, look) => drawFilling(pen, sets, look),
     places: placesOf,

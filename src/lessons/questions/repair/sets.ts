@@ -2,7 +2,7 @@ import type { Rect } from '../../../graphics/scene/drawing/display.ts';
 import { sideOf } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Route } from '../../../graphics/scene/travel/route.ts';
 import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
-import { boxAround, type QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { ribbonRoute, type Side } from '../../../graphics/scene/world/ribbon.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
 import type { Moment } from '../question.ts';
@@ -32,7 +32,7 @@ const SPARES = {
 } as const;
 
 /** One set in the middle, and around it who else could have a copy. */
-function oneSet({ view, group }: Moment, { narrow, k, at }: QuestionRoom): Sets {
+function oneSet({ view, group }: Moment, { narrow, k, at }: QuestionViewport): Sets {
   const now = { ...at(narrow ? 195 : 720, narrow ? 238 : 318), r: (narrow ? 118 : 176) * k };
   const spares = sparesOf(view, group).map((host) => {
     const [x, y] = SPARES[narrow ? 'narrow' : 'wide'][host.az];
@@ -45,11 +45,11 @@ function oneSet({ view, group }: Moment, { narrow, k, at }: QuestionRoom): Sets 
 }
 
 /** Side by side, so that the place of the new copy looks to the set that fills it. */
-export function setsOf(moment: Moment, room: QuestionRoom): Sets {
+export function setsOf(moment: Moment, viewport: QuestionViewport): Sets {
   const { group } = moment;
   const [first] = repairsOf(group);
-  if (!first) return oneSet(moment, room);
-  const { narrow, k, at } = room;
+  if (!first) return oneSet(moment, viewport);
+  const { narrow, k, at } = viewport;
   const side = 'abc'.includes(first.slot) ? -1 : 1;
   const above = 'cd'.includes(first.slot) ? 1 : -1;
   const hexagon = (by: 1 | -1): Hexagon => ({

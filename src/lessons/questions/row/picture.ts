@@ -131,9 +131,9 @@ function described(moment: Moment): string {
 /** The whole way from a row down to its machines in one picture. */
 export const rowPicture = (measure: Measure): DrawMoment =>
   layered<Layout>(measure, {
-    layout: (moment, room) => ({
-      ...rowPlaces(moment.view.groups, room),
-      narrow: room.narrow,
+    layout: (moment, viewport) => ({
+      ...rowPlaces(moment.view.groups, viewport),
+      narrow: viewport.narrow,
       row: foundRow(moment),
     }),
     ground: (pen, _, { widthPx, heightPx }) => {

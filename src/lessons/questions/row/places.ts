@@ -1,7 +1,7 @@
 import type { Point, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
-import { boxAround, type QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 
 /** From a page to its group, and on to the machines of that group: from left to right, on phones downwards. */
@@ -15,22 +15,22 @@ export interface RowPlaces {
 /** As they were drawn: 1440 wide, and 390 on phones. */
 const WIDE = {
   sheet: { x: 270, y: 344, w: 320, h: 356 },
-  cells: { x: 720, y: 344, r: 40, room: 500 },
+  cells: { x: 720, y: 344, r: 40, maxSpan: 500 },
   large: { x: 1_150, y: 344, r: 178 },
 };
 const PHONE = {
   sheet: { x: 195, y: 140, w: 204, h: 158 },
-  cells: { x: 195, y: 245, r: 23, room: 370 },
+  cells: { x: 195, y: 245, r: 23, maxSpan: 370 },
   large: { x: 195, y: 353, r: 76 },
 };
 const APOTHEM = Math.sqrt(3) / 2;
 
-export function rowPlaces(groups: readonly GroupView[], room: QuestionRoom): RowPlaces {
-  const { narrow, k, at } = room;
+export function rowPlaces(groups: readonly GroupView[], viewport: QuestionViewport): RowPlaces {
+  const { narrow, k, at } = viewport;
   const { sheet, cells, large } = narrow ? PHONE : WIDE;
   // Side by side they are as far apart as they are wide, one below another they interlock.
   const step = narrow ? 2 * APOTHEM : 1.5;
-  const r = Math.min(cells.r, cells.room / (step * groups.length + 0.5));
+  const r = Math.min(cells.r, cells.maxSpan / (step * groups.length + 0.5));
   const places = groups.map((_, i) => {
     const along = (i - (groups.length - 1) / 2) * step * r;
     const aside = ((i % 2) - 0.5) * APOTHEM * r;

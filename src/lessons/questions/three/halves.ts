@@ -2,7 +2,7 @@ import type { Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import { type Copy, drawCopy, shapeOf } from '../../../graphics/scene/world/copies.ts';
-import { boxAround, type QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { stringsOf } from '../../../graphics/scene/world/strings.ts';
 import { placesOf, type StrungGroup } from '../../../graphics/scene/world/strung-group.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -55,7 +55,7 @@ const NARROW = {
   bow: 0.34,
 };
 
-function halfOf(view: ClusterView, { narrow, k, at }: QuestionRoom, side: 1 | -1): Half {
+function halfOf(view: ClusterView, { narrow, k, at }: QuestionViewport, side: 1 | -1): Half {
   const { cx, cy, r, apart, w, h, top, clients, bow } = narrow ? NARROW : WIDE;
   const x = cx + side * apart;
   const hexagon = { ...at(x, cy), r: r * k };
@@ -74,9 +74,9 @@ function halfOf(view: ClusterView, { narrow, k, at }: QuestionRoom, side: 1 | -1
 }
 
 /** Where both halves stand. */
-export const halvesOf = (view: ClusterView, room: QuestionRoom): readonly Half[] => [
-  halfOf(view, room, -1),
-  halfOf(view, room, 1),
+export const halvesOf = (view: ClusterView, viewport: QuestionViewport): readonly Half[] => [
+  halfOf(view, viewport, -1),
+  halfOf(view, viewport, 1),
 ];
 
 /** Copies beside the tear keep clear of it. */

@@ -4,7 +4,7 @@ import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { drawThirds } from '../../../graphics/scene/landing/ground.ts';
 import { type Copy, copiesOf } from '../../../graphics/scene/world/copies.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
-import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import {
   actorsOf,
   drawStrung,
@@ -29,10 +29,10 @@ interface Stage {
   readonly halves: readonly Half[];
 }
 
-const stageOf = (moment: Moment, room: QuestionRoom): Stage =>
+const stageOf = (moment: Moment, viewport: QuestionViewport): Stage =>
   isTorn(moment)
-    ? { whole: null, halves: halvesOf(moment.view, room) }
-    : { whole: strungGroup(moment.view, room), halves: [] };
+    ? { whole: null, halves: halvesOf(moment.view, viewport) }
+    : { whole: strungGroup(moment.view, viewport), halves: [] };
 
 /** Who has the row, and who knows nothing of it. */
 function copiesAt(moment: Moment): readonly Copy[] {
@@ -53,7 +53,7 @@ function drawClient(
   pen: Pen,
   { seats: [lead], clientsY: y }: StrungGroup,
   moment: Moment,
-  { narrow, k }: QuestionRoom,
+  { narrow, k }: QuestionViewport,
   { side, aside }: { readonly side: 1 | -1; readonly aside: number },
 ): void {
   const heard = lead && heardAt(lead.instance.id, moment);
@@ -69,7 +69,7 @@ function drawClient(
 }
 
 /** One half: the instance that reaches it, its strings, and its copies. */
-function drawSide(pen: Pen, half: Half, moment: Moment, room: QuestionRoom): void {
+function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewport): void {
   const { ink } = pen;
   const { seats, strings, side, slots } = half;
   const copies = copiesAt(moment);
@@ -87,17 +87,17 @@ function drawSide(pen: Pen, half: Half, moment: Moment, room: QuestionRoom): voi
     pen.for(instance.id, 1, () => drawInstance(pen, box, { name, writes, dead, opens }));
   }
   // On phones what both clients heard stands between them.
-  const beside = room.narrow
+  const beside = viewport.narrow
     ? ({ side: side < 0 ? 1 : -1, aside: 16 * side } as const)
     : { side, aside: 0 };
-  drawClient(pen, half, moment, room, beside);
+  drawClient(pen, half, moment, viewport, beside);
   const mine = copies.filter(({ slot }) => slots.includes(slot));
   const { length } = holdersOf(moment).filter(({ slot }) => slots.includes(slot));
   pen.for('group', 1, () => drawHalf(pen, half, mine, length));
 }
 
 /** The row that nobody knows any more falls between the halves. */
-function drawLost(pen: Pen, { at, narrow, k }: QuestionRoom): void {
+function drawLost(pen: Pen, { at, narrow, k }: QuestionViewport): void {
   const { ink } = pen;
   const [cx, top, bottom, r] = narrow ? [195, 232, 338, 10] : [720, 286, 452, 19];
   const [from, to] = [at(cx - 3, top), at(cx + 5, bottom)];
@@ -111,15 +111,20 @@ function drawLost(pen: Pen, { at, narrow, k }: QuestionRoom): void {
   pen.poly('lost', 'drama', turned, { fill: ink.redo, stroke: ink.redoStroke, width: 1.5 }, true);
 }
 
-function drawActors(pen: Pen, { whole, halves }: Stage, moment: Moment, room: QuestionRoom): void {
-  for (const half of halves) drawSide(pen, half, moment, room);
-  if (moment.lost !== null) drawLost(pen, room);
+function drawActors(
+  pen: Pen,
+  { whole, halves }: Stage,
+  moment: Moment,
+  viewport: QuestionViewport,
+): void {
+  for (const half of halves) drawSide(pen, half, moment, viewport);
+  if (moment.lost !== null) drawLost(pen, viewport);
   if (!whole) return;
   const { length } = holdersOf(moment);
   const sealed = length >= neededIn(moment.group);
   const middle = { big: String(length), small: plural(length, 'copy', 'copies'), sealed };
-  actorsOf(pen, whole, room, { copies: copiesAt(moment), middle, types: true });
-  drawClient(pen, whole, moment, room, { side: room.narrow ? -1 : 1, aside: 0 });
+  actorsOf(pen, whole, viewport, { copies: copiesAt(moment), middle, types: true });
+  drawClient(pen, whole, moment, viewport, { side: viewport.narrow ? -1 : 1, aside: 0 });
 }
 
 const placesOf = ({ whole, halves }: Stage, moment: Moment): Readonly<Record<string, Rect>> =>

@@ -3,7 +3,7 @@ import { bottom, centre } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import { type Copy, copiesOf, type Middle } from '../../../graphics/scene/world/copies.ts';
-import type { QuestionRoom } from '../../../graphics/scene/world/question-room.ts';
+import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import {
   actorsOf,
   drawGround,
@@ -45,7 +45,7 @@ function middleOf(moment: Moment): Middle {
 }
 
 /** Labels each read replica, and each present or former writer with its epoch. */
-function drawRoles(pen: Pen, { seats }: StrungGroup, { narrow }: QuestionRoom): void {
+function drawRoles(pen: Pen, { seats }: StrungGroup, { narrow }: QuestionViewport): void {
   const how = { face: sized('ui', narrow ? 13 : 15, 600), fill: pen.ink.muted } as const;
   const centered = { ...how, align: 'center' } as const;
   const [lead, ...others] = seats;
@@ -79,11 +79,12 @@ const PHONE = { cy: 352, r: 92, besideY: 118 };
 /** The group hangs from whoever writes: when that dies, its strings are cut, and another takes up the same six. */
 export const writerPicture = (measure: Measure): DrawMoment =>
   layered(measure, {
-    layout: ({ view }, room) => strungGroup(view, room, room.narrow ? PHONE : undefined),
+    layout: ({ view }, viewport) =>
+      strungGroup(view, viewport, viewport.narrow ? PHONE : undefined),
     ground: drawGround,
-    actors: (pen, group, moment, room) => {
-      actorsOf(pen, group, room, { copies: copiesAt(moment), middle: middleOf(moment) });
-      drawRoles(pen, group, room);
+    actors: (pen, group, moment, viewport) => {
+      actorsOf(pen, group, viewport, { copies: copiesAt(moment), middle: middleOf(moment) });
+      drawRoles(pen, group, viewport);
     },
     front: (pen, strung, { view, group }, look) =>
       drawStrung(pen, view, strung, hostsOf(group), look, 1.5),

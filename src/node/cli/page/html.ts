@@ -14,11 +14,11 @@ export function htmlCommand(
   const { input, seed, at, out } = command;
   const opened = inputFrom(input);
   if (!opened.ok) return opened;
-  const { run, remarks, ...sight } = opened.value;
+  const { run, remarks, ...viewState } = opened.value;
   const empty = emptyPage();
   if (!empty.ok) return empty;
   const sown = { ...run, seed: seed ?? run.seed };
-  const page = printPage(empty.value, sown, { ...sight, at: at ?? sight.at });
+  const page = printPage(empty.value, sown, { ...viewState, at: at ?? viewState.at });
   if (!page.ok) return page;
   return savedExport({ file: page.value, remarks }, out);
 }

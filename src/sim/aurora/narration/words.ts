@@ -33,9 +33,11 @@ const fixed = (value: number, unit: number, digits: number): string =>
   (value / unit).toFixed(digits);
 
 /** Free text cut to fit, since only what a person typed has no bound of its own. */
-export const clip = (text: string, room: number): string => {
+export const clip = (text: string, maxLength: number): string => {
   const line = text.replace(/\s+/g, ' ').trim();
-  return line.length <= room ? line : `${line.slice(0, Math.max(room - 1, 0)).trimEnd()}…`;
+  return line.length <= maxLength
+    ? line
+    : `${line.slice(0, Math.max(maxLength - 1, 0)).trimEnd()}…`;
 };
 
 /** A fixed beginning followed by as much free text as the line has room for. */

@@ -2,7 +2,7 @@ import type { PageNo, SessionId } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { cached, held, pagesOf, touched, withRoom } from '../../database/pages/page-cache.ts';
+import { cached, evictToFit, held, pagesOf, touched } from '../../database/pages/page-cache.ts';
 import { advanceSelect, startSelect } from '../../database/reads/read.ts';
 import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
 import { type RunSession, runIn } from '../../database/turn.ts';
@@ -294,7 +294,7 @@ export function pageArrived(
 
 /** Every page of a replica is durable as it stands, so the least recently used one can always go. */
 function admitted(replica: Replica, page: Page, effects: Effect[]): Replica {
-  const roomy = withRoom(replica.cache, 1, replica.vdl, []) ?? replica.cache;
+  const roomy = evictToFit(replica.cache, 1, replica.vdl, []) ?? replica.cache;
   if (roomy !== replica.cache)
     for (const { no, lsn } of pagesOf(replica.cache))
       if (cached(roomy, no) === undefined)

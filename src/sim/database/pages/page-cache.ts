@@ -87,7 +87,7 @@ export function evictable(cache: PageCache, vdl: Lsn, keep: readonly PageNo[]): 
 }
 
 /** The cache with room for `count` more pages, or null when too many of its pages must stay. */
-export function withRoom(
+export function evictToFit(
   cache: PageCache,
   count: number,
   vdl: Lsn,

@@ -24,7 +24,9 @@ function rangesOf(key: number, checks: readonly Check[]): readonly KeyRange[] {
   for (const check of checks) {
     if (check.is !== 'any') continue;
     const others = united(check.of.flatMap((alternative) => rangesOf(key, alternative)));
-    ranges = ranges.flatMap((range) => others.map((other) => common(range, other))).filter(hasRoom);
+    ranges = ranges
+      .flatMap((range) => others.map((other) => common(range, other)))
+      .filter(isNonEmptyRange);
   }
   return ranges;
 }
@@ -34,15 +36,15 @@ function common(range: KeyRange, { from, fromOpen, to, toOpen }: KeyRange): KeyR
   return to === null ? above : withUpperBound(above, to, toOpen);
 }
 
-const hasRoom = ({ from, fromOpen, to, toOpen }: KeyRange): boolean =>
+const isNonEmptyRange = ({ from, fromOpen, to, toOpen }: KeyRange): boolean =>
   from === null || to === null || isBefore(from, to) || (from === to && !fromOpen && !toOpen);
 
 /** The same keys as ranges that do not meet. */
 function united(ranges: readonly KeyRange[]): readonly KeyRange[] {
   const apart: KeyRange[] = [];
-  for (const range of ranges.filter(hasRoom).toSorted(byStart)) {
+  for (const range of ranges.filter(isNonEmptyRange).toSorted(byStart)) {
     const last = apart.at(-1);
-    if (last === undefined || !hasRoom(common(last, range))) apart.push(range);
+    if (last === undefined || !isNonEmptyRange(common(last, range))) apart.push(range);
     else if (reachesBeyond(range, last))
       apart[apart.length - 1] = { ...last, to: range.to, toOpen: range.toOpen };
   }

@@ -1,7 +1,7 @@
 import { copyOf, type Database, sessionOf } from '../database.ts';
 import type { PageNo, SessionId } from '../ids.ts';
 import type { Draft } from '../pages/delta.ts';
-import { cached, withRoom } from '../pages/page-cache.ts';
+import { cached, evictToFit } from '../pages/page-cache.ts';
 import type { Miss } from '../reads/read-view.ts';
 import type { Commit, Session, Wait } from '../session.ts';
 import type { QueryResult } from '../statements/statement.ts';
@@ -77,7 +77,7 @@ export function miniTransaction(
   const db = copyOf(after);
   db.issuing = session.id;
   if (fresh.size > 0) {
-    const cache = withRoom(after.cache, fresh.size, after.vdl, pages);
+    const cache = evictToFit(after.cache, fresh.size, after.vdl, pages);
     if (cache === null)
       return sleeps(before, session.id, { reason: 'cache-full', pages: fresh.size, keep: pages });
     db.cache = cache;

@@ -7,7 +7,7 @@ import { oldestPage } from '../pages/undo-chain.ts';
 import { type GetPage, type Miss, miss } from '../reads/read-view.ts';
 import { get } from '../sorted-map.ts';
 
-export interface UndoRoom {
+export interface UndoSpace {
   readonly kind: 'room';
   readonly page: Page;
   /** The page is full, so its chain has to grow. */
@@ -36,11 +36,11 @@ const mayGrow = (db: Database): boolean => db.undoOverflow + db.undoEntries <= d
  * An undo page of the group with room for one more entry, starting from the one in use. If all are full, the one
  * in use grows.
  */
-export function undoRoom(
+export function findUndoSpace(
   db: Database,
   getPage: GetPage,
   group: number,
-): UndoRoom | UndoFull | Miss {
+): UndoSpace | UndoFull | Miss {
   const start = get(db.undoPages, group) ?? undoPageOf(db.layout, group, 0);
   const offset = start - undoPageOf(db.layout, group, 0);
   for (let i = 0; i < UNDO_PAGES; i++) {

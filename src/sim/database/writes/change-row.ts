@@ -19,11 +19,11 @@ import { keyOf, type Table } from '../statements/table.ts';
 import { miniTransaction, missed, type Step, sleeps } from '../transactions/mini-transaction.ts';
 import { failed } from '../transactions/outcome.ts';
 import {
+  findUndoSpace,
   pinnedBy,
   UNDO_EXHAUSTED,
   UNDO_LIMIT_REACHED,
-  type UndoRoom,
-  undoRoom,
+  type UndoSpace,
 } from '../transactions/undo-space.ts';
 
 /** One row to write, where, and where the statement goes on afterwards. */
@@ -49,16 +49,16 @@ export function changeRow(
   change: Change,
 ): Step {
   const group = groupOf(db.layout, change.leaf.no);
-  const room = undoRoom(db, getPage, group);
-  if (room.kind === 'miss') return missed(db, room);
-  if (room.kind === 'full') {
+  const undoSpace = findUndoSpace(db, getPage, group);
+  if (undoSpace.kind === 'miss') return missed(db, undoSpace);
+  if (undoSpace.kind === 'full') {
     if (db.undoLimit > 0) return failed(db, session, UNDO_LIMIT_REACHED);
     return pinnedBy(db, group, [session.id, ...db.waiting])
       ? failed(db, session, UNDO_EXHAUSTED)
       : sleeps(db, session.id, { reason: 'undo-full', group });
   }
   const id = txn.id ?? db.nextTxn;
-  const last: UndoPointer = { page: room.page.no, slot: nextSlot(undoOf(room.page)) };
+  const last: UndoPointer = { page: undoSpace.page.no, slot: nextSlot(undoOf(undoSpace.page)) };
   const home = txn.home ?? last.page;
   const moved = inPhase(session, change.onward);
   const written = sessionWith(moved, {
@@ -68,25 +68,30 @@ export function changeRow(
   next.sessions = put(db.sessions, session.id, written);
   if (txn.id === null) next.nextTxn++;
   next.undoPages = put(db.undoPages, group, last.page);
-  const drafts = records(change, { id, home, nth: txn.changes, previous: txn.last }, room, last);
+  const drafts = records(
+    change,
+    { id, home, nth: txn.changes, previous: txn.last },
+    undoSpace,
+    last,
+  );
   return miniTransaction(db, next, session, drafts);
 }
 
 function records(
   { table, leaf, before, values, deleted }: Change,
   entered: Pick<UndoEntry, 'home' | 'nth' | 'previous'> & { readonly id: TxnId },
-  room: UndoRoom,
+  undoSpace: UndoSpace,
   pointer: UndoPointer,
 ): readonly Draft[] {
   const key = keyOf(table, values);
   const { id, home, nth, previous } = entered;
   const entry = { txn: id, root: table.root, key, before, deletes: deleted, nth, previous, home };
   const row: Row = { key, values, txn: id, undo: pointer, deleted };
-  const append: Delta = room.grows
+  const append: Delta = undoSpace.grows
     ? { kind: 'append-undo', entry, newPage: true }
     : { kind: 'append-undo', entry };
   const drafts: Draft[] = [
-    { page: room.page.no, kind: 'undo', txn: id, delta: append },
+    { page: undoSpace.page.no, kind: 'undo', txn: id, delta: append },
     { page: leaf.no, kind: 'data', txn: id, delta: { kind: 'put-row', row } },
   ];
   const { schema } = table;

@@ -72,7 +72,7 @@ export function createTable(
   }
   const problem = exists
     ? `Table ${name.table} already exists: choose another name.`
-    : (problemOfName(name.table) ?? problemOfRoom(catalogue, statement));
+    : (problemOfName(name.table) ?? validateCatalogCapacity(catalogue, statement));
   if (problem !== null) return failed(db, session, problem);
   const plan = planTable(statement, catalogue.collated === true);
   if (!plan.ok) return failed(db, session, plan.problem);
@@ -122,7 +122,10 @@ function withRoot(
   );
 }
 
-function problemOfRoom(catalogue: CatalogueBody, { columns }: CreateTable): string | null {
+function validateCatalogCapacity(
+  catalogue: CatalogueBody,
+  { columns }: CreateTable,
+): string | null {
   const tables = catalogue.databases.flatMap((database) => database.tables);
   if (tables.length >= CATALOGUE_LIMITS.tables) {
     return `Too many tables: the limit is ${CATALOGUE_LIMITS.tables}.`;

@@ -42,7 +42,7 @@ export function runInsert(
   if (path.kind === 'damage') return failed(db, own, path.problem);
   const row = rowIn(path.leaf, key) ?? null;
   if (row === null && path.leaf.body.rows.length >= LEAF_ROWS)
-    return lazyPageSplit.module.makeRoom(db, own, path, key, getPage);
+    return lazyPageSplit.module.splitForInsert(db, own, path, key, getPage);
   if (row !== null && !row.deleted) return onDuplicate(db, own, phase, path, row, getPage);
   return write(db, own, phase, path, row, values, getPage);
 }

@@ -21,27 +21,27 @@ const isFull = ({ body }: TreePage): boolean =>
   body.kind === 'leaf' ? body.rows.length >= LEAF_ROWS : body.children.length >= BRANCH_CHILDREN;
 
 /** A row more does not fit into its leaf: one step towards room for it. */
-export function makeRoom(
+export function splitForInsert(
   db: Database,
   session: Session,
   path: Path,
   key: Key,
   getPage: GetPage,
 ): Step {
-  const room = split(db, getPage, path, key);
-  switch (room.kind) {
+  const plan = split(db, getPage, path, key);
+  switch (plan.kind) {
     case 'miss':
-      return missed(db, room);
+      return missed(db, plan);
     case 'full':
       return outOfPages(db, session);
     case 'learned':
-      return on(databaseWith(db, { free: room.free }));
+      return on(databaseWith(db, { free: plan.free }));
     case 'split':
       return miniTransaction(
         db,
-        withSession(databaseWith(db, { free: room.free }), session),
+        withSession(databaseWith(db, { free: plan.free }), session),
         session,
-        room.drafts,
+        plan.drafts,
       );
   }
 }

@@ -11,7 +11,7 @@ import type { Micros } from '../../engine/time.ts';
 import { note } from '../notes.ts';
 import { type Mysql, oldestUnwritten } from './mysql.ts';
 import { writeBlock } from './mysql-io.ts';
-import { hasRoom, writeLog } from './mysql-log.ts';
+import { hasLogSpace, writeLog } from './mysql-log.ts';
 
 /** Above this share of the log in use, pages are written without a pause, as InnoDB does. */
 const URGENT_PERMILLE = 750;
@@ -111,7 +111,7 @@ export function checkpointMoved(mysql: Mutable<Mysql>, lsn: number, effects: Eff
     mysql.checkpoint = lsn;
   }
   for (const session of woken(mysql.db, mysql.checkpoint)) effects.push(runSoon(session));
-  if (mysql.stalled.length > 0 && hasRoom(mysql, 1)) {
+  if (mysql.stalled.length > 0 && hasLogSpace(mysql, 1)) {
     const records = mysql.nextLsn - 1 - mysql.checkpoint;
     effects.push(note({ type: 'log-free', records }));
     for (const session of mysql.stalled) effects.push(runSoon(session));

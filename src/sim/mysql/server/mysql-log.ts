@@ -33,7 +33,7 @@ function soil(mysql: Mutable<Mysql>, page: PageNo, lsn: number): void {
 }
 
 /** Whether the redo log has room for so many more records above the last checkpoint. An empty one takes any. */
-export const hasRoom = ({ nextLsn, checkpoint, setup }: Mysql, records: number): boolean =>
+export const hasLogSpace = ({ nextLsn, checkpoint, setup }: Mysql, records: number): boolean =>
   nextLsn + records - 1 - checkpoint <= Math.max(records, setup.logRecords);
 
 /** A commit waits for the group it will be in; one begins at once if none is being written. */

@@ -16,7 +16,7 @@ import { note } from '../notes.ts';
 import { answered, unanswered } from '../reply.ts';
 import { copyOf, count, type Mysql } from './mysql.ts';
 import { flushSoon } from './mysql-flush.ts';
-import { commitSoon, hasRoom, stamp } from './mysql-log.ts';
+import { commitSoon, hasLogSpace, stamp } from './mysql-log.ts';
 import { fetchPage } from './mysql-reads.ts';
 import { wake } from './mysql-wake.ts';
 
@@ -94,7 +94,7 @@ function putInLog(
   session: SessionId,
   effects: Effect[],
 ): void {
-  if (!hasRoom(mysql, drafts.length)) {
+  if (!hasLogSpace(mysql, drafts.length)) {
     const { logRecords: limit } = mysql.setup;
     const records = mysql.nextLsn - 1 - mysql.checkpoint;
     effects.push(note({ type: 'log-full', session, records, limit }));
@@ -134,7 +134,7 @@ export function writeRaw(mysql: Mysql, { message, atUs }: Delivery<Raw>): Outcom
     fetchPage(next, message.page, null, effects);
     return [next, effects];
   }
-  if (!hasRoom(mysql, 1)) return [mysql, []];
+  if (!hasLogSpace(mysql, 1)) return [mysql, []];
   const txn = mysql.nextLsn;
   const draft = { page: message.page, kind: 'commit', txn, delta: { kind: 'touch' } } as const;
   const after = install(mysql.db, stamp(next, [draft]));
@@ -169,7 +169,7 @@ export function purge(mysql: Mysql): Outcome<Mysql> {
     return [next, effects];
   }
   purgeSoon(next, effects);
-  if (!hasRoom(mysql, step.drafts.length)) return [next, effects];
+  if (!hasLogSpace(mysql, step.drafts.length)) return [next, effects];
   next.db = install(step.db, stamp(next, step.drafts));
   flushSoon(next, effects);
   wake(next, effects);

@@ -4,7 +4,7 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { button, element, svg } from '../../../graphics/host/dom.ts';
 import { withTerms } from '../../../graphics/host/terms.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
-import { questionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { createQuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { type QuestionName, stopBeside } from '../../../lessons/questions/names.ts';
 import { QUESTIONS } from '../../../lessons/questions/words.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
@@ -78,7 +78,7 @@ export class AnswersCard {
     );
     new ResizeObserver(([seen]) => {
       const { width = 0, height = 0 } = seen?.contentRect ?? {};
-      this.root.toggleAttribute('data-narrow', questionRoom(width, height).narrow);
+      this.root.toggleAttribute('data-narrow', createQuestionViewport(width, height).narrow);
     }).observe(this.root);
     listenForClicker({
       isOn: () => this.root.isConnected && 'hall' in this.root.dataset,

@@ -4,7 +4,7 @@ import { paintItems } from '../../../graphics/render/canvas-painter.ts';
 import { createSheet, resizeSheet, type Sheet } from '../../../graphics/render/layers.ts';
 import { createSprites } from '../../../graphics/render/sprites.ts';
 import { shades } from '../../../graphics/scene/theme/shades.ts';
-import { between, type Passage, type Sight } from '../../../graphics/scene/world/between.ts';
+import { between, type DiagramFrame, type Passage } from '../../../graphics/scene/world/between.ts';
 
 const MOVE_MS = 760;
 /** What is new takes the first frames longer: the way begins when one comes as soon as this, or after a while. */
@@ -47,7 +47,7 @@ export class Camera {
   }
 
   /** `to` may change on the way: time goes on meanwhile. */
-  move(from: Sight, to: () => Sight): void {
+  move(from: DiagramFrame, to: () => DiagramFrame): void {
     cancelAnimationFrame(this.#frame);
     const sheet = this.#laid();
     const { clientWidth, clientHeight } = this.#drawing;

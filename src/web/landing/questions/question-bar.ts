@@ -9,7 +9,7 @@ import styles from './questions.module.css';
 
 /** The track of a question is at least so many events long, and always a little longer than what has happened. */
 const MIN_TIMELINE_EVENTS = 200;
-const ROOM = 1.15;
+const HEADROOM_FACTOR = 1.15;
 const SKIP = 'Skip to what happens next';
 
 /** The way back, time, and the way on. */
@@ -96,7 +96,10 @@ export class QuestionBar {
     const player = this.#player;
     const count = player.count();
     const from = Math.min(this.#from, count);
-    const length = Math.max(MIN_TIMELINE_EVENTS, Math.ceil((player.kept().to - from) * ROOM));
+    const length = Math.max(
+      MIN_TIMELINE_EVENTS,
+      Math.ceil((player.kept().to - from) * HEADROOM_FACTOR),
+    );
     const key = `${from}/${count}/${length}`;
     if (key === this.#shown) return;
     this.#shown = key;

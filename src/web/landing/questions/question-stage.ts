@@ -9,12 +9,12 @@ import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
 import type { Spot } from '../../../graphics/scene/drawing/picture.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { hasMoved, type Sight, thingAt } from '../../../graphics/scene/world/between.ts';
-import { sightOf } from '../../../graphics/scene/world/first-sight.ts';
+import { type DiagramFrame, hasMoved, thingAt } from '../../../graphics/scene/world/between.ts';
+import { landingDiagramFrame } from '../../../graphics/scene/world/first-sight.ts';
 import {
   clientY,
-  type QuestionRoom,
-  questionRoom,
+  createQuestionViewport,
+  type QuestionViewport,
 } from '../../../graphics/scene/world/question-room.ts';
 import { type StopName, stopBeside } from '../../../lessons/questions/names.ts';
 import type {
@@ -69,12 +69,12 @@ export class QuestionStage {
   #isInHall = false;
   /** The question after which the next one was brought. */
   #prepared: StopName | null = null;
-  #room: QuestionRoom;
+  #viewport: QuestionViewport;
   readonly #camera: Camera;
   /** Moves on the first stage. */
   #cameraHome: Camera | null = null;
   /** What was drawn last. */
-  #sight: Sight | null = null;
+  #lastFrame: DiagramFrame | null = null;
   /** The question that is drawn, and what draws it. */
   #drawn: { readonly question: Question; readonly draw: DrawMoment } | null = null;
 
@@ -86,7 +86,7 @@ export class QuestionStage {
       press: (action) => this.#press(action),
       choose: (slider, step) => {
         // Where a slider leads is shown at once.
-        this.#sight = null;
+        this.#lastFrame = null;
         asking.choose(slider, step);
       },
       undo: () => playing.player.undo(),
@@ -127,10 +127,13 @@ export class QuestionStage {
     this.#host.drawing.after(this.#fade);
     this.#sql = new SqlLine({ ...parts, player: playing.player });
     stage.append(this.#sql.root, this.#captionBox.root);
-    this.#room = questionRoom(this.#host.room.widthPx, this.#host.room.heightPx);
+    this.#viewport = createQuestionViewport(
+      this.#host.viewport.widthPx,
+      this.#host.viewport.heightPx,
+    );
     playing.player.subscribe(() => this.paint());
     asking.subscribe(() => this.paint());
-    listenForZoom(stage, (by, at) => void asking.zoom(by, at && thingAt(this.#sight, at)));
+    listenForZoom(stage, (by, at) => void asking.zoom(by, at && thingAt(this.#lastFrame, at)));
     listenForClicker({
       isOn: () => this.#isShown && this.#isInHall,
       onward: () => this.#onward(),
@@ -167,34 +170,34 @@ export class QuestionStage {
       return;
     }
     if (!this.root.isConnected) this.#container.append(this.root);
-    this.#arrange(from && sightOf(from));
+    this.#arrange(from && landingDiagramFrame(from));
   }
 
   /** The first stage takes over: what both show goes to its place there. */
   leadTo(first: Pick<SimpleStage, 'root' | 'displayList'>): void {
-    const from = this.#sight;
+    const from = this.#lastFrame;
     const drawing = first.root.querySelector<HTMLElement>('[role=img]');
     if (!from || !drawing || this.#parts.playing.reducedMotion()) return;
     this.#cameraHome ??= new Camera(drawing);
-    this.#cameraHome.move(from, () => sightOf(first.displayList()));
+    this.#cameraHome.move(from, () => landingDiagramFrame(first.displayList()));
   }
 
   /** Puts what lies upon the picture to where it has its place. */
-  #arrange(from: Sight | null = null): void {
-    const { widthPx, heightPx } = this.#host.room;
+  #arrange(from: DiagramFrame | null = null): void {
+    const { widthPx, heightPx } = this.#host.viewport;
     // Another size is no way to go.
-    this.#sight = from;
+    this.#lastFrame = from;
     const isSideways =
       this.root.clientWidth >= SIDEWAYS.minWidthPx && heightPx < SIDEWAYS.maxHeightPx;
     const captionPlacement = this.#isInHall ? 'hall' : isSideways ? 'beside' : 'below';
-    this.#room = questionRoom(widthPx, heightPx, captionPlacement);
-    const { narrow, captionY } = this.#room;
+    this.#viewport = createQuestionViewport(widthPx, heightPx, captionPlacement);
+    const { narrow, captionY } = this.#viewport;
     this.root.toggleAttribute('data-narrow', narrow);
     // The picture has half of the width then, and is arranged once more.
     this.root.toggleAttribute('data-sideways', captionPlacement === 'beside');
     this.#captionBox.root.style.insetBlockStart =
       captionPlacement === 'beside' ? '' : `${captionY}px`;
-    this.#sql.root.style.insetBlockEnd = `calc(100% - ${clientY(this.#room) - SQL_GAP_PX}px)`;
+    this.#sql.root.style.insetBlockEnd = `calc(100% - ${clientY(this.#viewport) - SQL_GAP_PX}px)`;
     this.#fade.hidden = captionPlacement === 'beside';
     this.#fade.style.blockSize = `${heightPx - captionY + 56}px`;
     this.paint();
@@ -212,7 +215,7 @@ export class QuestionStage {
     if (!this.#isShown || !question) return;
     const { player } = playing;
     if (this.#drawn?.question !== question) {
-      this.#drawn = { question, draw: question.picture(this.#host.room.measure) };
+      this.#drawn = { question, draw: question.picture(this.#host.viewport.measure) };
     }
     const { draw } = this.#drawn;
     const moment = asking.moment();
@@ -221,7 +224,7 @@ export class QuestionStage {
       rateUs: player.rateUs(),
       reducedMotion: playing.reducedMotion(),
     };
-    this.#host.show(({ theme }) => this.#seen(draw(moment, this.#room, { ...time, theme })));
+    this.#host.show(({ theme }) => this.#seen(draw(moment, this.#viewport, { ...time, theme })));
     const { question: name } = store.getState();
     const caption = this.#currentCaption();
     this.#captionBox.show(name, caption, player.canUndo());
@@ -242,11 +245,11 @@ export class QuestionStage {
   /** What stands elsewhere now than a moment ago goes there. */
   #seen(picture: WorldPicture): WorldPicture {
     const { scene, places } = picture;
-    const before = this.#sight;
+    const before = this.#lastFrame;
     const { ground, actors, front } = scene;
-    this.#sight = { items: [...ground, ...actors, ...front], places };
+    this.#lastFrame = { items: [...ground, ...actors, ...front], places };
     if (before && !this.#parts.playing.reducedMotion() && hasMoved(before.places, places)) {
-      this.#camera.move(before, () => this.#sight ?? before);
+      this.#camera.move(before, () => this.#lastFrame ?? before);
     }
     return picture;
   }
@@ -270,7 +273,7 @@ export class QuestionStage {
   snapshot(theme: Theme): Scene | null {
     const scene = this.#host.snapshot(theme);
     // Words begin there.
-    return scene && { ...scene, height: this.#room.captionY };
+    return scene && { ...scene, height: this.#viewport.captionY };
   }
 
   /** Everything drawn last, bottom first. */

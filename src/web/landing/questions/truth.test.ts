@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { asked } from '../../../app/questions/asking.testkit.ts';
 import { measure } from '../../../graphics/scene/measure.testkit.ts';
-import { questionRoom } from '../../../graphics/scene/world/question-room.ts';
+import { createQuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import type { StopName } from '../../../lessons/questions/names.ts';
 import { QUESTIONS } from '../../../lessons/questions/words.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
@@ -27,7 +27,11 @@ function rng(seed: number) {
 
 type Asked = Awaited<ReturnType<typeof asked>>;
 
-const ROOMS = [questionRoom(1_440, 900), questionRoom(1_280, 720), questionRoom(390, 844)];
+const ROOMS = [
+  createQuestionViewport(1_440, 900),
+  createQuestionViewport(1_280, 720),
+  createQuestionViewport(390, 844),
+];
 /** Playback that takes longer than this many frames never ends. */
 const MAX_FRAMES = 4_000;
 

@@ -76,7 +76,7 @@ export async function allViews(
 async function shown({ showing, frames }: PageParts, view: ViewTab, theme: Theme): Promise<void> {
   const begunMs = frames.now();
   const isThere = (): boolean =>
-    showing.isReady(view) && showing.snapshot({ theme, room: null }) !== null;
+    showing.isReady(view) && showing.snapshot({ theme, size: null }) !== null;
   while (!isThere()) {
     const waitedMs = frames.now() - begunMs;
     const isOnItsWay = showing.offers(view) && !showing.isReady(view);

@@ -28,7 +28,7 @@ export function pictureNow(
   page: PageParts,
   { theme, transparent, link }: Wanted,
 ): ExportedPicture | null {
-  const scene = page.showing.snapshot({ theme, room: null });
+  const scene = page.showing.snapshot({ theme, size: null });
   if (!scene) return null;
   const { tab, view, moment, title, caption, facts } = currentExportCaption(page);
   const annotations = {

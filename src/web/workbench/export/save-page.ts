@@ -23,9 +23,9 @@ export async function savePage({
   const { toast } = store.getState();
   const run = player.run();
   const at = player.position();
-  const sight = { at, rateUs: player.rateUs(), page: publishedIn(location.href) };
+  const viewState = { at, rateUs: player.rateUs(), page: publishedIn(location.href) };
   const page = await emptyPage().then(
-    (empty) => printPage(empty, run, sight),
+    (empty) => printPage(empty, run, viewState),
     () => err(NOT_LOADED),
   );
   if (!page.ok) {

@@ -8,7 +8,7 @@ import type { Size } from './use-element-size.ts';
 export interface PictureWish {
   readonly theme: Theme;
   /** In CSS pixels; null for as much as it has on the screen, seen as it is seen there. */
-  readonly room: Size | null;
+  readonly size: Size | null;
 }
 
 /**

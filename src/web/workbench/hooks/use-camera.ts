@@ -6,7 +6,7 @@ export const STILL: Transform = { k: 1, x: 0, y: 0 };
 
 interface Zooming {
   /** Of the picture; in other room the camera begins anew. */
-  readonly room: PictureSize | null;
+  readonly viewport: PictureSize | null;
   /** How many times closer it may come, if not as many as usual; null for a picture that stays as it is. */
   readonly maxZoom?: number | null;
   /** Where the camera is to be had, once it is there. */
@@ -16,10 +16,10 @@ interface Zooming {
 
 /** Zoom and pan over an element. */
 export function useCamera(element: RefObject<HTMLElement | null>, zooming: Zooming): void {
-  const { room, maxZoom, handle } = zooming;
+  const { viewport, maxZoom, handle } = zooming;
   const latest = useRef(zooming);
   latest.current = zooming;
-  const size = room && `${room.widthPx} ${room.heightPx}`;
+  const size = viewport && `${viewport.widthPx} ${viewport.heightPx}`;
   useEffect(() => {
     const over = element.current;
     if (!over || !size || maxZoom === null) return;

@@ -3,7 +3,12 @@ import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import { createCrossFade } from '../../../graphics/render/cross-fade.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
 import { DEFAULT_LOOK } from '../../../graphics/scene/drawing/look.ts';
-import type { Picture, PictureSize, Room, Spot } from '../../../graphics/scene/drawing/picture.ts';
+import type {
+  Picture,
+  PictureSize,
+  Spot,
+  Viewport,
+} from '../../../graphics/scene/drawing/picture.ts';
 import {
   type ClusterLayout,
   type LayoutOptions,
@@ -29,7 +34,7 @@ export class ClusterPicture {
   readonly frame = document.createElement('div');
   readonly host: PictureHost<Spot>;
   /** Hears that there is other room. */
-  onRoom = NOTHING;
+  onResize = NOTHING;
   readonly #fade = createCrossFade();
   readonly #player: RunPlayer;
   readonly #builder;
@@ -47,14 +52,14 @@ export class ClusterPicture {
     container.prepend(this.frame);
     const changed = (): void => {
       this.#builder.forget();
-      this.onRoom();
+      this.onResize();
       this.#paint();
     };
     this.host = new PictureHost(this.frame, { changed, press: NOTHING, openMenu: NOTHING });
     this.host.drawing.ariaHidden = 'true';
     this.#player = player;
     this.#looks = new LookReader(player);
-    this.#builder = createSceneBuilder(this.host.room.measure);
+    this.#builder = createSceneBuilder(this.host.viewport.measure);
     this.#stop = player.subscribe(() => this.#changed());
   }
 
@@ -65,11 +70,11 @@ export class ClusterPicture {
   }
 
   place(layout: ClusterLayout | null): void {
-    const room = this.#layout?.viewport;
+    const viewport = this.#layout?.viewport;
     this.#layout = layout;
-    const { widthPx, heightPx } = this.host.room;
+    const { widthPx, heightPx } = this.host.viewport;
     // Who takes the picture over finds it painted.
-    if (room?.widthPx === widthPx && room.heightPx === heightPx) this.#paintSoon();
+    if (viewport?.widthPx === widthPx && viewport.heightPx === heightPx) this.#paintSoon();
     else this.#paint();
   }
 
@@ -97,10 +102,10 @@ export class ClusterPicture {
     cancelAnimationFrame(this.#asked);
     this.#asked = 0;
     const layout = this.#layout;
-    if (layout) this.host.show((room) => this.#draw(layout, room));
+    if (layout) this.host.show((viewport) => this.#draw(layout, viewport));
   }
 
-  #draw(layout: ClusterLayout, { theme }: Room): Picture {
+  #draw(layout: ClusterLayout, { theme }: Viewport): Picture {
     const view = this.#player.view();
     const look = this.#looks.now({ ...this.#chosen, theme }, view, performance.now());
     this.#fadeBack();
@@ -131,7 +136,7 @@ export class ClusterPicture {
     const view = this.#player.view();
     const chosen = { ...this.#chosen, theme, hover: null };
     const look = this.#looks.now(chosen, view, performance.now());
-    const once = createSceneBuilder(this.host.room.measure);
+    const once = createSceneBuilder(this.host.viewport.measure);
     return once.frame(view, this.#player.shownUs(), layout, look).scene;
   }
 

@@ -10,7 +10,7 @@ import { currentExportCaption } from '../export/words-now.ts';
 import type { PageParts } from '../hooks/page.ts';
 
 /** The width of an A4 page within its margins in CSS pixels: letters of 12 are 9 points. */
-const ROOM = { width: 688, height: 470 };
+const PRINT_PICTURE_SIZE = { width: 688, height: 470 };
 /** What fits on a sheet or two together with everything else. */
 const MAX_KEY_EVENTS = 30;
 const SEARCHED_EVENTS = 3_000;
@@ -39,7 +39,7 @@ export function printedNow(page: PageParts): PrintedSheet {
   const { player, store, links, showing } = page;
   const { tab, title, caption, facts } = currentExportCaption(page);
   const theme = themeOf('light', store.getState().settings.palette);
-  const scene = showing.snapshot({ theme, room: ROOM });
+  const scene = showing.snapshot({ theme, size: PRINT_PICTURE_SIZE });
   const view = player.view();
   const { groups } = view;
   const worstFirst = groups.toSorted((a, b) => a.healthy - b.healthy || a.id - b.id);

@@ -22,13 +22,13 @@ const MIN_HEIGHT_PX = 96;
 export function ClusterView() {
   const { api } = usePage();
   const element = useRef<HTMLDivElement>(null);
-  const { picture, room } = usePicture(element);
+  const { picture, viewport } = usePicture(element);
   const layoutIn = useClusterLayout(picture);
-  const layout = useMemo(() => room && layoutIn(room), [room, layoutIn]);
-  const { camera, sight } = useZoom(element, picture, layout);
+  const layout = useMemo(() => viewport && layoutIn(viewport), [viewport, layoutIn]);
+  const { camera, transform } = useZoom(element, picture, layout);
   useMessagePick(element, picture, camera);
   const lost = useLostContext(element);
-  useShowing(({ theme, room: other }) => {
+  useShowing(({ theme, size: other }) => {
     const placed = other ? layoutIn({ widthPx: other.width, heightPx: other.height }) : layout;
     return picture?.snapshot(theme, placed) ?? null;
   });
@@ -47,10 +47,12 @@ export function ClusterView() {
     <div
       ref={element}
       className={styles['room']}
-      data-slim={(room && room.heightPx < MIN_HEIGHT_PX) || undefined}
+      data-slim={(viewport && viewport.heightPx < MIN_HEIGHT_PX) || undefined}
       data-kill={killMode ? (hasKilled ? 'goes on' : 'invites') : undefined}
     >
-      {layout ? <OverlayGrid spots={layout.spots} hexagon={layout.hexagon} sight={sight} /> : null}
+      {layout ? (
+        <OverlayGrid spots={layout.spots} hexagon={layout.hexagon} transform={transform} />
+      ) : null}
       {lost ? (
         <p role="alert" className={styles['lost']}>
           The browser temporarily cleared the diagram. It will be redrawn automatically, and its
@@ -65,18 +67,18 @@ export function ClusterView() {
 function usePicture(element: RefObject<HTMLElement | null>) {
   const { picture: first, player } = usePage();
   const [picture, setPicture] = useState<ClusterPicture | null>(null);
-  const [room, setRoom] = useState<PictureSize | null>(null);
+  const [viewport, setViewport] = useState<PictureSize | null>(null);
   // Before the browser paints: what is already drawn must not be gone for a frame.
   useLayoutEffect(() => {
     if (!element.current) return;
     const made = first.take() ?? new ClusterPicture(element.current, player);
     element.current.prepend(made.frame);
-    made.onRoom = () => setRoom(made.host.room);
-    made.onRoom();
+    made.onResize = () => setViewport(made.host.viewport);
+    made.onResize();
     setPicture(made);
     return () => made.destroy();
   }, [element, first, player]);
-  return { picture, room };
+  return { picture, viewport };
 }
 
 /** Where everything stands in some room, for this cluster; the same function as long as nothing about that changes. */
@@ -92,7 +94,8 @@ function useClusterLayout(picture: ClusterPicture | null) {
   const fleet = view && JSON.stringify(topologyOf(view));
   return useMemo(() => {
     const options = { coarse, focusGroup, selected };
-    return (room: PictureSize) => (fleet && picture ? picture.layoutIn(room, options) : null);
+    return (viewport: PictureSize) =>
+      fleet && picture ? picture.layoutIn(viewport, options) : null;
   }, [picture, fleet, coarse, focusGroup, selected]);
 }
 
@@ -103,16 +106,16 @@ function useZoom(
   layout: ClusterLayout | null,
 ) {
   const camera = useRef<Camera | null>(null);
-  const [sight, setSight] = useState(STILL);
+  const [transform, setTransform] = useState(STILL);
   const isClose = useRef(false);
   useCamera(element, {
-    room: layout?.viewport ?? null,
+    viewport: layout?.viewport ?? null,
     handle: camera,
     moved(transform) {
       if (transform.k === 1 && !isClose.current) return;
       isClose.current = transform.k > 1;
       picture?.host.look(transform);
-      setSight(transform);
+      setTransform(transform);
     },
   });
   const { store } = usePage();
@@ -130,12 +133,12 @@ function useZoom(
     show: ({ id }) => {
       const spot = spotOf(id);
       if (!spot) return false;
-      if (sight.k > 1) camera.current?.fit();
+      if (transform.k > 1) camera.current?.fit();
       else camera.current?.show(spot);
       return true;
     },
   });
-  return { camera, sight };
+  return { camera, transform };
 }
 
 function useLook(picture: ClusterPicture | null): void {
@@ -164,10 +167,10 @@ function useLook(picture: ClusterPicture | null): void {
 }
 
 /** A browser short of memory may take a canvas away; it tells when, and when it is back. */
-function useLostContext(room: RefObject<HTMLElement | null>): boolean {
+function useLostContext(container: RefObject<HTMLElement | null>): boolean {
   const [lost, setLost] = useState(false);
   useEffect(() => {
-    const element = room.current;
+    const element = container.current;
     const away = (): void => setLost(true);
     const back = (): void => setLost(false);
     // These events do not bubble, but they can be caught on their way down.
@@ -177,6 +180,6 @@ function useLostContext(room: RefObject<HTMLElement | null>): boolean {
       element?.removeEventListener('contextlost', away, true);
       element?.removeEventListener('contextrestored', back, true);
     };
-  }, [room]);
+  }, [container]);
   return lost;
 }

@@ -23,14 +23,14 @@ interface OverlayGridProps {
   readonly spots: readonly GridSpot[];
   readonly hexagon: ClusterLayout['hexagon'];
   /** Where the camera looks. */
-  readonly sight: Transform;
+  readonly transform: Transform;
 }
 
 /**
  * A real, transparent button over everything drawn that can be pressed: for fingers, keyboards,
  * voices and screen readers alike. One tab stop; arrows go to the nearest neighbour.
  */
-export function OverlayGrid({ spots, hexagon, sight: { k, x, y } }: OverlayGridProps) {
+export function OverlayGrid({ spots, hexagon, transform: { k, x, y } }: OverlayGridProps) {
   const slowView = useSlowSummary(1_000).view;
   const place = useAnswerPlace();
   const [current, setCurrent] = useState('');

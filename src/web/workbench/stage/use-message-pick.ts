@@ -8,13 +8,13 @@ import type { ClusterPicture } from '../painting/cluster-picture.ts';
  * clicks mean something else.
  */
 export function useMessagePick(
-  room: RefObject<HTMLElement | null>,
+  container: RefObject<HTMLElement | null>,
   picture: ClusterPicture | null,
   camera: RefObject<Camera | null>,
 ): void {
   const { store } = usePage();
   useEffect(() => {
-    const element = room.current;
+    const element = container.current;
     if (!element || !picture) return;
     const pick = (event: MouseEvent): void => {
       if (store.getState().killMode) return;
@@ -28,5 +28,5 @@ export function useMessagePick(
     };
     element.addEventListener('click', pick, true);
     return () => element.removeEventListener('click', pick, true);
-  }, [room, picture, camera, store]);
+  }, [container, picture, camera, store]);
 }

@@ -103,11 +103,11 @@ export class Film {
     const { text, muted, stage } = pen.ink;
     const ground = { x: 0, y: captionY, w: width, h: height - captionY };
     pen.rect('words', 'frame', ground, 0, { fill: stage });
-    const [middle, room, clockY] = [width / 2, width - 48, height - 20];
+    const [middle, maxWidth, clockY] = [width / 2, width - 48, height - 20];
     const { measure } = this.#surface;
-    const face = measure(sentence, faces.countLarge.font) <= room ? 'countLarge' : 'count';
+    const face = measure(sentence, faces.countLarge.font) <= maxWidth ? 'countLarge' : 'count';
     const { font, size } = faces[face];
-    const lines = wrapped(sentence, font, room, measure);
+    const lines = wrapped(sentence, font, maxWidth, measure);
     // In the middle between the picture and the clock.
     const top = (captionY + clockY - faces.reading.size - lines.length * size * LINE) / 2;
     for (const [i, line] of lines.entries()) {

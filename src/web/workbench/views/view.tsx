@@ -20,21 +20,21 @@ export function fetchView(tab: ViewTab): void {
   if (tab !== 'cluster') CODE[tab]().catch(() => {});
 }
 
-const Room = () => <div className={styles['room']} aria-busy />;
+const Placeholder = () => <div className={styles['room']} aria-busy />;
 
 const PICTURES = {
-  cluster: Room,
-  log: loadedLater(CODE.log, Room),
-  fleet: loadedLater(CODE.fleet, Room),
-  spacetime: loadedLater(CODE.spacetime, Room),
-  metrics: loadedLater(CODE.metrics, Room),
-  compare: loadedLater(CODE.compare, Room),
-  lab: loadedLater(CODE.lab, Room),
+  cluster: Placeholder,
+  log: loadedLater(CODE.log, Placeholder),
+  fleet: loadedLater(CODE.fleet, Placeholder),
+  spacetime: loadedLater(CODE.spacetime, Placeholder),
+  metrics: loadedLater(CODE.metrics, Placeholder),
+  compare: loadedLater(CODE.compare, Placeholder),
+  lab: loadedLater(CODE.lab, Placeholder),
 } as const;
 
 const ViewTable = loadedLater<{ readonly tab: ViewTab }>(
   async () => (await import('./view-table.tsx')).ViewTable,
-  Room,
+  Placeholder,
 );
 
 /** One way to look at the run: its picture, or the same as a table. What fails in it leaves the rest alone. */

@@ -20,13 +20,13 @@ interface ChartTabProps {
 /** The statechart of what is selected, drawn from the machine that runs it: where it stands, and what it would take. */
 export function ChartTab({ view, selection, name }: ChartTabProps) {
   const { store, player } = usePage();
-  const room = useRef<HTMLDivElement>(null);
-  const size = useElementSize(room);
+  const container = useRef<HTMLDivElement>(null);
+  const size = useElementSize(container);
   const { chart, last } = useChart(selection);
   const taken = last?.taken ?? null;
   return (
     <div className={styles['tab']}>
-      <div ref={room} className={styles['room']}>
+      <div ref={container} className={styles['room']}>
         <StatePaths paths={statePaths(chart)} />
         <ChartDiagram
           chart={chart}

@@ -51,7 +51,7 @@ export function CompareView() {
       reading={bar && `${bar.description} (simulated).`}
       isReady={() => mirrored.isThere}
       onKey={onKey}
-      draw={(room) => comparisonOf(momentNow(), cursor, room)}
+      draw={(viewport) => comparisonOf(momentNow(), cursor, viewport)}
     >
       {(comparison) => <ComparePanel {...{ comparison, both, picked, pick }} />}
     </ViewPicture>

@@ -102,11 +102,11 @@ export function FleetView() {
       }}
       stamp={fleetNow}
       onPoint={(spot) => setUnder(spot ? cursorOf(spot.id) : null)}
-      maxZoom={(room) => (form === 'matrix' ? 1 : maxFleetZoom(size, room))}
-      draw={(room, sight) => {
+      maxZoom={(viewport) => (form === 'matrix' ? 1 : maxFleetZoom(size, viewport))}
+      draw={(viewport, transform) => {
         const hosts = shown?.hosts ?? hostsAt(fleetNow(), under ?? cursor);
-        const look = { theme: room.theme, form, camera: sight, cursor, hosts, selected };
-        drawn.current = fleetSketch(fleetNow(), look, room, room.measure);
+        const look = { theme: viewport.theme, form, camera: transform, cursor, hosts, selected };
+        drawn.current = fleetSketch(fleetNow(), look, viewport, viewport.measure);
         return drawn.current;
       }}
     >
@@ -136,7 +136,7 @@ function useCloser(
     show: ({ kind, id }) => {
       const group = groupOf(kind, id);
       if (group === null || !drawn.current || form !== 'comb') return false;
-      if (sightIsClose(camera.current)) camera.current?.fit();
+      if (isZoomedIn(camera.current)) camera.current?.fit();
       else camera.current?.show(areaOf(drawn.current.plan, group));
       return true;
     },
@@ -155,11 +155,11 @@ function cursorAt(selected: ThingRef | null, groups: number): FleetCursor | null
   return group === null || group >= groups ? null : { group, place: null };
 }
 
-const sightIsClose = (camera: Camera | null): boolean => (camera?.transform.k ?? 1) > 1;
+const isZoomedIn = (camera: Camera | null): boolean => (camera?.transform.k ?? 1) > 1;
 
 /** A group and those around it, before any camera. */
-function areaOf({ fleet, room }: FleetPlan, group: number) {
-  const comb = combFor(fleet.size, room);
+function areaOf({ fleet, size }: FleetPlan, group: number) {
+  const comb = combFor(fleet.size, size);
   const { x, y } = cellOf(comb, group);
   const r = comb.r * 1.7;
   return { x: x - r, y: y - r, w: 2 * r, h: 2 * r };

@@ -4,9 +4,9 @@ import type { Camera, Transform } from '../../../../graphics/render/camera.ts';
 import {
   type Picture,
   type PictureSize,
-  type Room,
   type Spot,
   spotAt,
+  type Viewport,
 } from '../../../../graphics/scene/drawing/picture.ts';
 import { usePage } from '../../hooks/page.ts';
 import { useShowing } from '../../hooks/showing.ts';
@@ -19,15 +19,15 @@ export interface Drawing<P extends Picture> {
   /** What the picture is, for those who do not see it. */
   readonly label: string;
   /** The present moment, seen through the camera where there is one. */
-  draw(room: Room, sight: Transform): P;
+  draw(viewport: Viewport, transform: Transform): P;
   /** The same for paper and files, where that shows more than the screen. */
-  print?(room: Room): Picture;
+  print?(viewport: Viewport): Picture;
   /** Whether what it draws has come to the present moment; without it, it always has. */
   isReady?(): boolean;
   /** What changes whenever the picture does, beside what `draw` closes over. */
   stamp?(): unknown;
   /** With it the picture can be moved and enlarged, so many times at most in that much room. */
-  maxZoom?(room: PictureSize): number;
+  maxZoom?(viewport: PictureSize): number;
   /** Where the camera is to be had, once it is there. */
   readonly camera?: RefObject<Camera | null>;
   /** Something was pressed; true when that was not meant to select it. */
@@ -38,7 +38,7 @@ export interface Drawing<P extends Picture> {
 export interface Hosted<P extends Picture> {
   host: PictureHost<Spot> | null;
   picture: P | null;
-  sight: Transform;
+  transform: Transform;
   /** Hears of a picture that is new for another reason than that the run has moved. */
   redrawn(): void;
 }
@@ -52,13 +52,18 @@ export function useHost<P extends Picture>(
   const intervene = useIntervene();
   const latest = useRef(drawing);
   latest.current = drawing;
-  const [hosted] = useState<Hosted<P>>({ host: null, picture: null, sight: STILL, redrawn() {} });
+  const [hosted] = useState<Hosted<P>>({
+    host: null,
+    picture: null,
+    transform: STILL,
+    redrawn() {},
+  });
   const [size, setSize] = useState<PictureSize | null>(null);
   useLayoutEffect(() => {
     if (!frame.current) return;
     const host: PictureHost<Spot> = new PictureHost(frame.current, {
       // The room is another object whenever anything about it has changed.
-      changed: () => setSize(host.room),
+      changed: () => setSize(host.viewport),
       openMenu: (subject) => store.getState().openMenu(subject),
       press: (spot) => {
         if (spot.action?.act) intervene(spot.action.act);
@@ -67,7 +72,7 @@ export function useHost<P extends Picture>(
       },
     });
     hosted.host = host;
-    setSize(host.room);
+    setSize(host.viewport);
     return () => {
       host.destroy();
       hosted.host = null;
@@ -86,23 +91,23 @@ export function useHost<P extends Picture>(
   });
   const asked = useRef(0);
   useCamera(frame, {
-    room: size,
+    viewport: size,
     maxZoom: (size && drawing.maxZoom?.(size)) ?? null,
     handle: drawing.camera,
     // The picture is drawn anew through it, once a frame.
     moved(transform) {
-      hosted.sight = transform;
+      hosted.transform = transform;
       cancelAnimationFrame(asked.current);
       asked.current = requestAnimationFrame(() => paint(hosted, latest.current));
     },
   });
   useShowing(
-    ({ theme, room }) => {
+    ({ theme, size }) => {
       if (!hosted.host || !hosted.picture) return null;
       const { draw, print = draw } = latest.current;
-      const here = { ...hosted.host.room, theme };
-      if (!room) return print(here, hosted.sight).scene;
-      return print({ ...here, widthPx: room.width, heightPx: room.height }, STILL).scene;
+      const here = { ...hosted.host.viewport, theme };
+      if (!size) return print(here, hosted.transform).scene;
+      return print({ ...here, widthPx: size.width, heightPx: size.height }, STILL).scene;
     },
     () => latest.current.isReady?.() ?? true,
   );
@@ -110,8 +115,8 @@ export function useHost<P extends Picture>(
 }
 
 function paint<P extends Picture>(hosted: Hosted<P>, { draw, label }: Drawing<P>): void {
-  hosted.host?.show((room) => {
-    const picture = draw(room, hosted.sight);
+  hosted.host?.show((viewport) => {
+    const picture = draw(viewport, hosted.transform);
     const dirty = hosted.picture && differences(hosted.picture.scene, picture.scene);
     hosted.picture = picture;
     // Marks are too many for a button each: arrow keys read them. What acts on the run has one.

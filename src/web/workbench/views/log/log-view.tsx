@@ -73,9 +73,9 @@ export function LogView() {
       onPan={(dxPx, { plan: { columns, from, to } }) =>
         setBack((now) => clamp(now - dxPx / shownPx.current, 0, columns.length - (to - from)))
       }
-      draw={(room) => {
+      draw={(viewport) => {
         const look = { group, selected, hovered, columnPx, back: Math.round(back), cursor };
-        const picture = logPicture(player.view(), log().entries, look, room);
+        const picture = logPicture(player.view(), log().entries, look, viewport);
         shownPx.current = picture.plan.columnPx;
         return picture;
       }}

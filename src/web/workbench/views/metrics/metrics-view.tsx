@@ -62,8 +62,10 @@ export function MetricsView() {
           else setOpen(pressed.plot);
           return true;
         }}
-        draw={(room) => metricsPicture({ ...charted, bill }, { open, reading, selected }, room)}
-        print={(room) => chartSheet({ ...charted, bill }, room)}
+        draw={(viewport) =>
+          metricsPicture({ ...charted, bill }, { open, reading, selected }, viewport)
+        }
+        print={(viewport) => chartSheet({ ...charted, bill }, viewport)}
       />
       {isBillOpen ? <BillBar known={known} /> : null}
       <MetricsPanel

@@ -57,11 +57,11 @@ export function SpacetimeView() {
       onPress={toggle}
       onPan={scroll}
       onZoom={zoom}
-      draw={(room) => {
+      draw={(viewport) => {
         const cursor = at?.cursor ?? null;
         const now = { nowUs: player.shownUs(), group: at?.group ?? group };
         const look = { ...now, labels, selected, pointed, cursor, pxPerMs, folds, endUs, opened };
-        const diagram = diagramOf(player.view(), history(), look, room);
+        const diagram = diagramOf(player.view(), history(), look, viewport);
         shown.current = diagram.plan.axis.pxPerUs * 1_000;
         return diagram;
       }}

@@ -44,7 +44,7 @@ export function BrokenQuestion() {
               open(run, line);
               return true;
             }}
-            draw={(room) => brokenPicture(story, cursor?.id ?? null, room)}
+            draw={(viewport) => brokenPicture(story, cursor?.id ?? null, viewport)}
           />
         </div>
       )}

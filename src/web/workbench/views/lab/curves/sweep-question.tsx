@@ -28,7 +28,7 @@ export function SweepQuestion(sheet: SweepSheet) {
               setCursor(id);
               return true;
             }}
-            draw={(room) => curvesPicture(report, cursor, room)}
+            draw={(viewport) => curvesPicture(report, cursor, viewport)}
           />
         </div>
       )}

@@ -37,7 +37,7 @@ export function QuorumQuestion() {
           hint="Arrow keys move between quorum rules."
           reading={read ? riskText(read.name, loss, read.risks[loss]) : null}
           onKey={({ key }, picture) => onKey(key, picture)}
-          draw={(room) => quorumPicture(rows, { loss, cursor }, room)}
+          draw={(viewport) => quorumPicture(rows, { loss, cursor }, viewport)}
         />
       </div>
     </QuorumFrame>

@@ -77,7 +77,7 @@ export function RulesQuestion() {
             open(rule, example);
             return true;
           }}
-          draw={(room) => rulesPicture(rows, { hanging, cursor: cursor?.id ?? null }, room)}
+          draw={(viewport) => rulesPicture(rows, { hanging, cursor: cursor?.id ?? null }, viewport)}
         />
       </div>
     </RulesFrame>

@@ -141,7 +141,7 @@ async function answering(served: Served): Promise<readonly Row[]> {
 
 /** A node on its way up can be neither killed nor restored: lets time pass, untouched, until it is there. */
 async function upOrDown(page: Page): Promise<void> {
-  const underWay = page.getByRole('button', { name: 'Restart B2', disabled: true });
-  while ((await underWay.count()) > 0)
+  const restarting = page.getByRole('button', { name: 'Restart B2', disabled: true });
+  while ((await restarting.count()) > 0)
     await page.evaluate(() => window.redoscope?.seek(window.redoscope.time() + 200_000));
 }

@@ -12,9 +12,9 @@ const isWindows = process.platform === 'win32';
 
 /** @param {string} path @param {string} folder */
 function isIn(path, folder) {
-  const way = relative(folder, path);
+  const relativePath = relative(folder, path);
   // On Windows no relative way leads to another drive.
-  return way.split(sep)[0] !== '..' && !isAbsolute(way);
+  return relativePath.split(sep)[0] !== '..' && !isAbsolute(relativePath);
 }
 
 /** @param {string} program @param {string[]} args */

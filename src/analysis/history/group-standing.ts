@@ -34,8 +34,8 @@ export function standingOf(
 ): GroupStanding {
   const { healthy: left, copies, writesOk, meter } = group;
   const needed = meter?.needed ?? minQuorumSize(group.write);
-  const isUnderWay = write !== null && write.passed.length > 1 && write.passed.length < 4;
-  const waits = isUnderWay && meter !== null && !meter.durable && willAnswer(view, meter) < needed;
+  const isInFlight = write !== null && write.passed.length > 1 && write.passed.length < 4;
+  const waits = isInFlight && meter !== null && !meter.durable && willAnswer(view, meter) < needed;
   const toOpen = minQuorumSize(group.read);
   return { left, copies, needed, toOpen, readsOk: servesReads(view, group), writesOk, waits };
 }

@@ -269,8 +269,8 @@ export class Follower {
 
   /** Its writer is gone: whoever opens the volume next finds out what is left of it. */
   #cutOff(instance: ActorId): void {
-    const isUnderWay = this.#records.length > 0 && this.#endedWith === null;
-    if (isUnderWay && instance === this.#instance) this.#failure = 'unheard';
+    const isInProgress = this.#records.length > 0 && this.#endedWith === null;
+    if (isInProgress && instance === this.#instance) this.#failure = 'unheard';
   }
 
   #annulled({ above, upTo }: NoteOf<'range-recorded'>): void {

@@ -4,7 +4,7 @@ import type { SessionId } from '../../sim/database/ids.ts';
 import { CATALOGUE } from '../../sim/database/pages/layout.ts';
 import { catalogueOf, type Page } from '../../sim/database/pages/page.ts';
 import { cached } from '../../sim/database/pages/page-cache.ts';
-import type { PageOnWay, Survey } from '../../sim/database/reads/explain.ts';
+import type { Survey, VisitedPage } from '../../sim/database/reads/explain.ts';
 import { lazyQueries } from '../../sim/database/reads/read.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
@@ -18,7 +18,7 @@ export function pagesAsked(
   player: Pick<RunPlayer, 'view' | 'see'>,
   session: SessionId,
   statement: Statement,
-): readonly PageOnWay[] {
+): readonly VisitedPage[] {
   if (statement.kind !== 'select' && statement.kind !== 'update') return [];
   return player.see((world) => {
     const { cache, sessions } = writerIn(world).context.db;
@@ -35,7 +35,10 @@ export function pagesAsked(
   });
 }
 
-function surveyed(begun: Survey, getPage: (no: number) => Page | undefined): readonly PageOnWay[] {
+function surveyed(
+  begun: Survey,
+  getPage: (no: number) => Page | undefined,
+): readonly VisitedPage[] {
   let survey = begun;
   while (survey.rest !== null) {
     const next = lazyQueries.module.surveyOn(survey, survey.rest, getPage);

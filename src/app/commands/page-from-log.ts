@@ -15,7 +15,7 @@ type Asked = Extract<AuroraNote, { readonly type: 'page-requested' }>;
  * What becomes of the question, and how fast time runs until then: messages take some tenths of a millisecond,
  * and each record that is put into the page a few microseconds.
  */
-const WAY: readonly (readonly [until: PageNote['type'], rateUs: Micros])[] = [
+const PLAYBACK_STAGES: readonly (readonly [until: PageNote['type'], rateUs: Micros])[] = [
   ['page-base', 100],
   ['page-answered', 5],
   ['page-admitted', 100],
@@ -68,7 +68,7 @@ async function watchPage(player: RunPlayer): Promise<void> {
     player.setRate(rateUs);
     slowUs = rateUs;
   };
-  for (const [until, rateUs] of WAY) {
+  for (const [until, rateUs] of PLAYBACK_STAGES) {
     setRate(rateUs);
     const isNext = (note: AuroraNote): boolean =>
       note.type === until && note.page === asked.page && note.instance === asked.instance;

@@ -8,7 +8,7 @@ import type { Copies, DryRun, DryRunReading } from './dry-run-reading.ts';
 const MAX_SENTENCES = 2;
 
 /** Commits of this stretch are compared: those of its first part were under way already. */
-const UNDER_WAY_US = 20_000;
+const WARMUP_US = 20_000;
 
 /** Two runs from one moment: with the act, and without it. `over`: neither is played any further. */
 export interface Runs {
@@ -181,7 +181,7 @@ function repairSentence(runs: Runs): string | null {
   const segmentCount = Math.max(...done.readings.map(({ copying }) => copying?.count ?? 0));
   const repair = `Repair of ${spellCount(segmentCount, 'segment')} would start`;
   const begins =
-    begun.afterUs < UNDER_WAY_US
+    begun.afterUs < WARMUP_US
       ? `${repair} immediately`
       : `${repair} after ${spanWithoutZeros(begun.afterUs)}`;
   return `${begins}${copyingEnds(runs, at)}.`;
@@ -230,7 +230,7 @@ function changeSentence(runs: Runs): string | null {
 /** How many commits, and how long they wait: said where it differs, or where nothing else does. */
 function commitsSentence({ done, without, comparedUs }: Runs, alone: boolean): string | null {
   const [here, there] = [commitsIn(done, comparedUs), commitsIn(without, comparedUs)];
-  const stretch = `in the next ${spanWithoutZeros(comparedUs - UNDER_WAY_US)}`;
+  const stretch = `in the next ${spanWithoutZeros(comparedUs - WARMUP_US)}`;
   if (there.count === 0)
     return alone ? `There are no writes ${stretch}, so no commit would be affected.` : null;
   if (here.count === 0) return alone ? 'Writes would be blocked: no commit would complete.' : null;
@@ -252,7 +252,7 @@ function commitsIn(
   { commits }: DryRun,
   comparedUs: Micros,
 ): { readonly count: number; readonly medianUs: Micros } {
-  const counted = commits.filter(({ afterUs }) => afterUs > UNDER_WAY_US && afterUs <= comparedUs);
+  const counted = commits.filter(({ afterUs }) => afterUs > WARMUP_US && afterUs <= comparedUs);
   const waits = counted.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b);
   return { count: counted.length, medianUs: waits[waits.length >> 1] ?? 0 };
 }

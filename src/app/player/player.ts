@@ -35,7 +35,7 @@ import { playerMachine } from './player-machine.ts';
 import { Playhead } from './playhead.ts';
 import { Running } from './running.ts';
 import type { Goal, Grains } from './step-target.ts';
-import { UnderWay } from './under-way.ts';
+import { TaskRunner } from './under-way.ts';
 
 /** A long way is shown this often. */
 const SEEN_EVERY_MS = 250;
@@ -64,7 +64,7 @@ export class TimelinePlayer implements RunPlayer {
   readonly #chart = createActor(playerMachine).start();
   readonly #slice: TimeSlice;
   readonly #head: Playhead;
-  readonly #underWay = new UnderWay();
+  readonly #tasks = new TaskRunner();
   readonly #audience = new Audience();
   readonly #loop: FrameLoop;
   readonly #running: Running;
@@ -143,14 +143,14 @@ export class TimelinePlayer implements RunPlayer {
 
   seeking(): Seeking | null {
     if (this.state() !== 'seeking') return null;
-    const { way } = this.#head;
-    if (way === null) return { toUs: null, part: 0 };
-    const { fromUs, toUs } = way;
+    const { seekRange } = this.#head;
+    if (seekRange === null) return { toUs: null, part: 0 };
+    const { fromUs, toUs } = seekRange;
     return { toUs, part: (this.position().timeUs - fromUs) / Math.max(1, toUs - fromUs) };
   }
 
   settled(): Promise<boolean> {
-    return this.#underWay.settled();
+    return this.#tasks.settled();
   }
 
   open(run: Run, at: Position = START, endUs: Micros | null = null, given = 0): void {
@@ -175,7 +175,7 @@ export class TimelinePlayer implements RunPlayer {
     // Nothing was turned to where a script still stands at its end.
     if (!goesOn || this.#fault !== null || this.replays()) return;
     this.#do(() => {
-      if (this.#underWay.busy) this.#underWay.playAfterwards();
+      if (this.#tasks.busy) this.#tasks.playAfterwards();
       else this.#chart.send({ type: 'PLAY' });
     });
   }
@@ -183,7 +183,7 @@ export class TimelinePlayer implements RunPlayer {
   /** Whether somebody who turns to another run expects time to run there. */
   #goesOn = (): boolean => (this.plays() && !this.awaits()) || this.replays();
 
-  plays = (): boolean => this.state() === 'playing' || this.#underWay.plays;
+  plays = (): boolean => this.state() === 'playing' || this.#tasks.plays;
 
   beginAnew(run: Run, from: Position = START): void {
     this.#become(begunAnew(this.#history, run), from);
@@ -214,21 +214,21 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   stepTo(goal: Goal): void {
-    this.#leave((underWay) => {
-      if (!underWay) this.#begin(this.#stepForward(goal), { isStep: true });
+    this.#leave((wasStepping) => {
+      if (!wasStepping) this.#begin(this.#stepForward(goal), { isStep: true });
     });
   }
 
   /** Takes a step from where the one under way, if any, would have ended. */
-  #leave(step: (underWay: boolean) => void): void {
+  #leave(step: (wasStepping: boolean) => void): void {
     // A key held down does not make a long look begin anew.
-    if (this.#underWay.isStep) return;
+    if (this.#tasks.isStep) return;
     this.#do(() => {
-      const underWay = this.#head.stepping;
+      const wasStepping = this.#head.stepping;
       this.#head.finishStep();
       this.#chart.send({ type: 'JUMP' });
       this.#running.jumped();
-      step(underWay);
+      step(wasStepping);
     });
   }
 
@@ -346,12 +346,12 @@ export class TimelinePlayer implements RunPlayer {
     if (this.awaits()) this.pause();
   }
 
-  #jump(way: () => SlicedTask<unknown>): void {
+  #jump(createTask: () => SlicedTask<unknown>): void {
     this.#do(() => {
       this.#chart.send({ type: 'JUMP' });
       this.#fault = null;
       this.#running.jumped();
-      this.#begin(way());
+      this.#begin(createTask());
     });
   }
 
@@ -396,15 +396,15 @@ export class TimelinePlayer implements RunPlayer {
 
   /** Does the first slice of something in place of what is under way; `plays`: time runs on afterwards. */
   #begin(task: SlicedTask<unknown>, { plays = false, isStep = false } = {}): void {
-    this.#underWay.begin(task, { plays, isStep });
+    this.#tasks.begin(task, { plays, isStep });
     this.#goOn();
   }
 
   /** Does one slice of what is under way. */
   #goOn(): void {
     this.#slice.begin();
-    const { plays } = this.#underWay;
-    const done = this.#underWay.goOn();
+    const { plays } = this.#tasks;
+    const done = this.#tasks.goOn();
     this.#parts.computed();
     if (done) {
       if (this.state() === 'seeking') this.#chart.send({ type: plays ? 'PLAY' : 'FOUND' });
@@ -417,7 +417,7 @@ export class TimelinePlayer implements RunPlayer {
 
   /** Ends what is under way where it is. */
   #abandon(): void {
-    this.#underWay.end();
+    this.#tasks.end();
     this.#head.abandon();
   }
 
@@ -433,13 +433,13 @@ export class TimelinePlayer implements RunPlayer {
       this.#chart.send({ type: 'PAUSE' });
     }
     this.#loop.ask(this.#turn());
-    if (shown || !this.#underWay.busy) this.#audience.notify();
+    if (shown || !this.#tasks.busy) this.#audience.notify();
   }
 
   /** What is to come: something if, and only if, it moves and somebody can see it. */
   #turn(): Turn | null {
     const chart = this.#chart.getSnapshot();
-    const { busy } = this.#underWay;
+    const { busy } = this.#tasks;
     // Somebody waits for a long way to end, whether or not they look.
     if (!chart.hasTag('moving') || !(chart.hasTag('seen') || busy)) return null;
     if (busy) return 'slice';

@@ -41,7 +41,7 @@ const MAX_STEP_ORIGINS = 64;
 export type Stops = ((event: AuroraEvent) => boolean) | null;
 
 /** A way that takes longer than a frame: from where to where. */
-interface Way {
+interface SeekRange {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
@@ -78,7 +78,7 @@ export class Playhead {
   #origins: readonly Origin[] = [];
   #view: ClusterView | null = null;
   #viewCount = -1;
-  #way: Way | null = null;
+  #seekRange: SeekRange | null = null;
 
   constructor(open: OpenTimeline, grains: Grains, slice: TimeSlice, run: Run) {
     this.#open = open;
@@ -100,8 +100,8 @@ export class Playhead {
     return this.#seenCount;
   }
   /** The way under way; null when there is none, or when its end is still being looked for. */
-  get way(): Way | null {
-    return this.#way;
+  get seekRange(): SeekRange | null {
+    return this.#seekRange;
   }
   get stepping(): boolean {
     return this.#stepping !== null;
@@ -171,11 +171,11 @@ export class Playhead {
     const fromUs = this.#timeline.position.timeUs;
     while (!this.#timeline.onward(to, CHUNK)) {
       if (!this.#slice.late()) continue;
-      this.#way = { fromUs, toUs: to.timeUs };
+      this.#seekRange = { fromUs, toUs: to.timeUs };
       this.#arrived();
       yield;
     }
-    this.#way = null;
+    this.#seekRange = null;
     this.#arrived();
   }
 
@@ -212,12 +212,12 @@ export class Playhead {
     const fromUs = this.#shownUs;
     let outcome = this.#onwardTo(toUs, stops);
     while (outcome === 'late') {
-      this.#way = { fromUs, toUs };
+      this.#seekRange = { fromUs, toUs };
       this.#arrived();
       yield;
       outcome = this.#onwardTo(toUs, stops);
     }
-    this.#way = null;
+    this.#seekRange = null;
     this.#arrived();
     return outcome === 'stopped';
   }
@@ -322,22 +322,22 @@ export class Playhead {
     if (this.#comeBack((origin) => origin.count === count - 1)) return;
     const origins = this.#origins;
     this.#timeline.leapToCount(Math.max(count - 1, 0));
-    const way = { fromUs: this.#timeline.position.timeUs, toUs: position.timeUs };
+    const range = { fromUs: this.#timeline.position.timeUs, toUs: position.timeUs };
     while (this.#timeline.count < count - 1) {
       this.#timeline.stepForward();
       if (this.#timeline.count % CHUNK > 0 || !this.#slice.late()) continue;
-      this.#way = way;
+      this.#seekRange = range;
       this.#arrived();
       yield;
     }
-    this.#way = null;
+    this.#seekRange = null;
     this.#origins = origins;
     this.#arrived();
   }
 
   #leaveStep(): void {
     this.#stepping = null;
-    this.#way = null;
+    this.#seekRange = null;
   }
 
   #onwardTo(toUs: number, stops: Stops): 'arrived' | 'late' | 'stopped' {

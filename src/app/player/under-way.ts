@@ -9,7 +9,7 @@ interface Kind {
 const NOTHING: Kind = { plays: false, isStep: false };
 
 /** The one errand that is under way, if any, and whoever waits for its end. */
-export class UnderWay {
+export class TaskRunner {
   #task: SlicedTask<unknown> | null = null;
   #kind = NOTHING;
   #waiting: ((done: boolean) => void)[] = [];

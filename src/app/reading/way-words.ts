@@ -3,7 +3,7 @@ import type { Seeking } from '../run/run-player.ts';
 
 /** What is said of a long way through a run, on every stage. */
 
-export const STOP_WAY = 'Stop here';
+export const STOP_SEEK_LABEL = 'Stop here';
 
 /** Screen readers hear of a way that takes longer than this. */
 export const SEEK_ANNOUNCE_DELAY_MS = 1_000;
@@ -12,4 +12,4 @@ export const seekProgressText = ({ toUs }: Seeking): string =>
   toUs === null ? 'Searching for the next event' : `Going to ${clockText(toUs)}`;
 
 export const seekAnnouncement = (progressText: string): string =>
-  `${progressText}. Choose “${STOP_WAY}” to cancel.`;
+  `${progressText}. Choose “${STOP_SEEK_LABEL}” to cancel.`;

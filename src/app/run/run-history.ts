@@ -122,13 +122,13 @@ export function redone(history: RunHistory): RunHistory | null {
 
 /** Goes that way as often as asked, or as it goes; null when it does not go at all. */
 export function repeated(
-  way: typeof undone,
+  step: typeof undone,
   history: RunHistory,
   times: number,
 ): RunHistory | null {
   let reached: RunHistory | null = null;
   for (let done = 0; done < times; done++) {
-    const next = way(reached ?? history);
+    const next = step(reached ?? history);
     if (next === null) break;
     reached = next;
   }
@@ -149,13 +149,13 @@ export function redoable(history: RunHistory, describe: Leaving['describe']): re
 }
 
 function along(
-  way: typeof undone,
+  step: typeof undone,
   history: RunHistory,
   labelOf: (from: Run, to: Run) => string,
 ): readonly string[] {
   const labels: string[] = [];
   let from = history;
-  for (let to = way(from); to !== null && labels.length < MAX_LISTED_STEPS; to = way(from)) {
+  for (let to = step(from); to !== null && labels.length < MAX_LISTED_STEPS; to = step(from)) {
     labels.push(labelOf(from.run, to.run));
     from = to;
   }

@@ -1,7 +1,7 @@
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId, TxnId, Value } from '../../sim/database/ids.ts';
-import type { PageOnWay } from '../../sim/database/reads/explain.ts';
+import type { VisitedPage } from '../../sim/database/reads/explain.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -44,7 +44,7 @@ export type SqlOutcome =
       readonly tables: readonly ResultTable[];
       readonly heard: Heard;
       /** Where the rows are that a single statement asked for. */
-      readonly pages: readonly PageOnWay[];
+      readonly pages: readonly VisitedPage[];
     }
   | {
       readonly kind: 'problem';

@@ -1,5 +1,5 @@
 import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
-import { type StepWay, wayOf } from '../../lessons/steps/way.ts';
+import { type StoryStepRange, stepRangeOf } from '../../lessons/steps/way.ts';
 import { deepEqual } from '../../scenario/plain.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
@@ -18,7 +18,7 @@ export interface Attempt {
   readonly chapter: Chapter;
   readonly number: number;
   readonly step: StoryStep;
-  readonly way: StepWay;
+  readonly span: StoryStepRange;
   /** What happened up to here is not the step's. */
   readonly since: Position;
   /** So many interventions had been made by then. */
@@ -36,16 +36,16 @@ export function attemptAt(
   from: { readonly run: Run; readonly at: Position } | null,
 ): Attempt | null {
   const step = chapter.steps[number];
-  const way = wayOf(chapter, number);
-  if (!step || !way) return null;
-  const since = from?.at ?? way.begin.at;
+  const span = stepRangeOf(chapter, number);
+  if (!step || !span) return null;
+  const since = from?.at ?? span.begin.at;
   return {
     chapter,
     number,
     step,
-    way,
+    span,
     since,
-    before: interventionsUpTo(from?.run ?? way.begin.run, since).length,
+    before: interventionsUpTo(from?.run ?? span.begin.run, since).length,
     reader: new RunReader(() => new StepReader(step, since)),
     looked: new Set(),
     met: null,

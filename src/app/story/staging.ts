@@ -1,5 +1,5 @@
 import type { StoryStep } from '../../lessons/steps/step.ts';
-import type { StepWay } from '../../lessons/steps/way.ts';
+import type { StoryStepRange } from '../../lessons/steps/way.ts';
 import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import { settingsOf } from '../../sim/aurora/settings/config.ts';
@@ -27,8 +27,8 @@ export const isSameWorld = (a: Run, b: Run): boolean =>
     deepEqual(settingsOf(a.scenario.config), settingsOf(b.scenario.config)));
 
 /** How fast a step plays: one write slowly, a failover of seconds within a few. */
-export const rateFor = (way: StepWay): number =>
-  Math.max(SLOW_US, Math.round(lengthUs(way) / STEP_SECONDS));
+export const rateFor = (span: StoryStepRange): number =>
+  Math.max(SLOW_US, Math.round(lengthUs(span) / STEP_SECONDS));
 
 /** How much simulated time a step takes by itself. */
-export const lengthUs = ({ begin, end }: StepWay): Micros => end.at.timeUs - begin.at.timeUs;
+export const lengthUs = ({ begin, end }: StoryStepRange): Micros => end.at.timeUs - begin.at.timeUs;

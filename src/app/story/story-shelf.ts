@@ -37,8 +37,8 @@ export class StoryShelf {
   }
 
   /** Goes on, goes back, or does what the step asks for. */
-  turn(way: 'next' | 'back' | 'show'): void {
-    this.#controller?.[way]();
+  turn(command: 'next' | 'back' | 'show'): void {
+    this.#controller?.[command]();
   }
 
   /** Goes on at a step in the run that a link has opened. False when the story has no such step. */

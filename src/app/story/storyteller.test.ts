@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { readPlace } from '../../lessons/steps/place.ts';
-import { wayOf } from '../../lessons/steps/way.ts';
+import { stepRangeOf } from '../../lessons/steps/way.ts';
 import { openedApp, testApp } from '../app.testkit.ts';
 import { readingMs } from './watching.ts';
 
@@ -115,7 +115,7 @@ it.each([
     for (let i = 0; i < 500 && app.player.state() === 'seeking'; i++) frames.pass(16);
     await app.player.settled();
     await Promise.resolve();
-    const way = wayOf(
+    const way = stepRangeOf(
       CHAPTERS.find(({ id }) => id === chapter)!,
       CHAPTERS.find(({ id }) => id === chapter)!.steps.findIndex(({ id }) => id === step),
     )!;
@@ -173,7 +173,7 @@ it('goes on from where everything came true that a step waits for, when the chec
   app.story.turn('next');
   await app.player.settled();
   const chapter = CHAPTERS.find(({ id }) => id === 's19')!;
-  const { begin } = wayOf(
+  const { begin } = stepRangeOf(
     chapter,
     chapter.steps.findIndex(({ id }) => id === 'miss'),
   )!;

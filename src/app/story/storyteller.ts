@@ -153,7 +153,7 @@ export class Storyteller {
   async #showAtOnce(at: Attempt): Promise<void> {
     const { player } = this.#parts;
     this.#keep({ atOnce: true });
-    player.seekStop(player.position().timeUs + lengthUs(at.way));
+    player.seekStop(player.position().timeUs + lengthUs(at.span));
     const isThere = await player.settled();
     if (this.#at !== at) return;
     if (isThere) this.refresh();
@@ -245,7 +245,7 @@ export class Storyteller {
     if (!at) return false;
     // What comes now is not the step's that is left.
     this.#at = null;
-    if (since === null) player.open(at.way.begin.run, at.way.begin.at);
+    if (since === null) player.open(at.span.begin.run, at.span.begin.at);
     else {
       player.pause();
       // The run may have gone on since, perhaps past what this step waits for.
@@ -257,7 +257,7 @@ export class Storyteller {
     if (!isOnFirstStage(at.step)) setSimple(false);
     setTab(at.step.view);
     setFocusGroup(groupOf(at.step));
-    player.setRate(rateFor(at.way));
+    player.setRate(rateFor(at.span));
     this.#stand(at);
     this.refresh();
     this.#turnPage();
@@ -349,7 +349,7 @@ export class Storyteller {
   #strayed(at: Attempt): boolean {
     const { player } = this.#parts;
     if (isBeforeAttempt(player.position(), at) && player.state() !== 'seeking') return true;
-    return !isSameWorld(player.run(), at.way.begin.run);
+    return !isSameWorld(player.run(), at.span.begin.run);
   }
 
   #giveHint(): void {

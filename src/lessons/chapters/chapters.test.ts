@@ -10,7 +10,7 @@ import { textsOf } from '../glossary/step-texts.ts';
 import { figuresOf } from '../steps/figures.ts';
 import { printPlace } from '../steps/place.ts';
 import { walk } from '../steps/walk.ts';
-import { wayOf } from '../steps/way.ts';
+import { stepRangeOf } from '../steps/way.ts';
 import { CHAPTERS } from './chapters.ts';
 
 it('gives every chapter and every step of it a name of its own', () => {
@@ -38,7 +38,7 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
   (_, { chapter, walked }) => {
     it('goes the way that the page takes it', () => {
       const ways = walked.map(({ begin, end }) => ({ begin, end }));
-      expect(chapter.steps.map((_, number) => wayOf(chapter, number))).toEqual(ways);
+      expect(chapter.steps.map((_, number) => stepRangeOf(chapter, number))).toEqual(ways);
     });
 
     it.each([

@@ -121,7 +121,7 @@ export const FAILOVER: Chapter = {
       focus: ['instance:R1'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: {
-        all: [{ noted: { type: 'commit-returned' } }, { ask: 'failover', underWay: false }],
+        all: [{ noted: { type: 'commit-returned' } }, { ask: 'failover', inProgress: false }],
       },
       hint: 'Press W, then let the simulation run until the failover is complete.',
       out: 'Failover is often said to take only 30 seconds because the replica already has all the data loaded. The time is about right: under 60 seconds, and often under 30 (Aurora User Guide, June 2023). But no data has to be loaded, because the volume is shared. In this run, most of the time went to detecting the failure and to clients finding the new address.',

@@ -33,7 +33,7 @@ export type MomentQuestion =
   /** Whether nothing of a crash is left to be undone at an instance. */
   | { readonly ask: 'undone'; readonly instance: string }
   /** Whether a writer is being replaced, from its first missed heartbeat to the last client. */
-  | { readonly ask: 'failover'; readonly underWay: boolean }
+  | { readonly ask: 'failover'; readonly inProgress: boolean }
   /** How many lists of members a write has to satisfy: two while one is being replaced. */
   | { readonly ask: 'write sets'; readonly group: number; readonly count: number }
   | { readonly ask: 'healthy'; readonly group: number; readonly copies: number }

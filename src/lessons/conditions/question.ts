@@ -24,7 +24,7 @@ export function isTrueAt(question: MomentQuestion, view: ClusterView): boolean {
     case 'undone':
       return instanceIn(view, question.instance)?.undoLeft === 0;
     case 'failover':
-      return (view.control.failover !== null) === question.underWay;
+      return (view.control.failover !== null) === question.inProgress;
     case 'write sets':
       return writeSets(groupIn(view, question.group)) === question.count;
     case 'gap':

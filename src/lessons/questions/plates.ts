@@ -5,7 +5,11 @@ import { described } from '../../graphics/scene/landing/described.ts';
 import { drawThirds } from '../../graphics/scene/landing/ground.ts';
 import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
 import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
-import { actorItems, hostsInSlots, waysOf } from '../../graphics/scene/landing/simple-scene.ts';
+import {
+  actorItems,
+  buildLandingRoutes,
+  hostsInSlots,
+} from '../../graphics/scene/landing/simple-scene.ts';
 import { drawTags } from '../../graphics/scene/landing/tags.ts';
 import { drawTravellers } from '../../graphics/scene/landing/travellers.ts';
 import { travelled } from '../../graphics/scene/travel/progress.ts';
@@ -50,18 +54,18 @@ export function platesPicture(measure: Measure, besides: Besides = {}): DrawMome
     layout: (moment, viewport) => {
       const layout = sixPlates(viewport);
       const burnt = zonesDown(moment.view);
-      return { layout, ways: waysOf(layout), burnt, now: shown(moment) };
+      return { layout, routes: buildLandingRoutes(layout), burnt, now: shown(moment) };
     },
     ground: (pen, { layout, burnt }) => {
       drawThirds(pen, { ...layout, zones: [] });
       for (const az of burnt) drawBurnt(pen, layout, az);
     },
-    actors: (pen, { layout, ways, now }, { view }, viewport) => {
+    actors: (pen, { layout, routes, now }, { view }, viewport) => {
       drawZoneNames(pen, view.zones, zoneLabelsBetween(layout, viewport));
-      actorItems(now, layout, ways, pen);
+      actorItems(now, layout, routes, pen);
       draw?.(pen, now, layout);
     },
-    front: (pen, { layout, ways, now }, { view }, look) => {
+    front: (pen, { layout, routes, now }, { view }, look) => {
       const rateUs = Math.min(look.rateUs, TAILS_US);
       // Copies ask each other all the time: that is another story. What a client asks comes out from under it.
       const flights = view.flights.filter(
@@ -70,9 +74,9 @@ export function platesPicture(measure: Measure, besides: Besides = {}): DrawMome
           !(flight.kind === 'query' && travelled(flight, look.shownUs) < HIDDEN),
       );
       const filteredMoment = { ...now, view: { ...view, flights } };
-      drawTravellers(pen, filteredMoment, hostsInSlots(now), ways, layout, { ...look, rateUs });
+      drawTravellers(pen, filteredMoment, hostsInSlots(now), routes, layout, { ...look, rateUs });
       if (!now.stepping) return;
-      drawTags(pen, filteredMoment, hostsInSlots(now), ways, layout, look, obstacles?.(layout));
+      drawTags(pen, filteredMoment, hostsInSlots(now), routes, layout, look, obstacles?.(layout));
     },
     places: ({ layout }, moment) => placesOf(moment, layout),
     spots: ({ layout }, moment, viewport) =>

@@ -84,7 +84,7 @@ it('a transaction is open that has written and was not told to commit', () => {
 
 it('a failover is under way from the first heartbeat that is missed', () => {
   const action = { ...write, acts: [{ op: 'crash', target: 'W' } as const] };
-  const { done, view } = walked({ action, until: { ask: 'failover', underWay: true } });
+  const { done, view } = walked({ action, until: { ask: 'failover', inProgress: true } });
   expect(done).toBe(true);
   expect(view.control.failover?.phase).toBe('detecting');
 });

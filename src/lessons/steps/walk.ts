@@ -15,13 +15,13 @@ import {
 } from '../conditions/watch.ts';
 import { figurePatterns } from './figures.ts';
 import type { Chapter, StoryStep } from './step.ts';
-import { runWithStepActs, type StepWay } from './way.ts';
+import { runWithStepActs, type StoryStepRange } from './way.ts';
 
 /** More events than any step needs. */
 const MAX_EVENTS_PER_STEP = 200_000;
 
 /** A step as it goes when nobody does anything but what the step asks for. */
-export interface Walked extends StepWay {
+export interface Walked extends StoryStepRange {
   readonly step: StoryStep;
   readonly watch: Watch;
   readonly view: ClusterView;

@@ -7,7 +7,7 @@ import { printPlace } from './place.ts';
 import type { Chapter, StoryStep } from './step.ts';
 
 /** Where a step begins, and where its condition comes true, when nobody does anything but what the steps ask for. */
-export interface StepWay {
+export interface StoryStepRange {
   readonly begin: Opening;
   readonly end: Opening;
 }
@@ -16,16 +16,16 @@ export interface StepWay {
 const ENDS_AT: Readonly<Record<string, Position>> = ENDS;
 
 /** The way of the step of that number; null when there is none. */
-export function wayOf(chapter: Chapter, number: number): StepWay | null {
+export function stepRangeOf(chapter: Chapter, number: number): StoryStepRange | null {
   if (!chapter.steps[number]) return null;
-  let way: StepWay | null = null;
+  let range: StoryStepRange | null = null;
   for (const step of chapter.steps.slice(0, number + 1)) {
-    const begin: Opening = step.opening ?? way?.end ?? chapter.opening;
+    const begin: Opening = step.opening ?? range?.end ?? chapter.opening;
     const at = ENDS_AT[printPlace({ chapter: chapter.id, step: step.id })];
     if (!at) return null;
-    way = { begin, end: { run: runWithStepActs(begin, step), at } };
+    range = { begin, end: { run: runWithStepActs(begin, step), at } };
   }
-  return way;
+  return range;
 }
 
 /** The run with what a step does, done where it begins; what was to come after that is not done any more. */

@@ -13,7 +13,7 @@ export interface Help {
 }
 
 /** A deed, and the storage nodes that it would bring back. */
-interface Way {
+interface RestoreOption {
   readonly help: Help;
   readonly back: readonly string[];
 }
@@ -40,8 +40,8 @@ export const restoreZone = (az: Az): Help => ({
 });
 
 /** Whole zones that are dead or cut off: their machines come back together. */
-function zoneWays(view: ClusterView): readonly Way[] {
-  return view.zones.flatMap((zone): readonly Way[] => {
+function zoneRestoreOptions(view: ClusterView): readonly RestoreOption[] {
+  return view.zones.flatMap((zone): readonly RestoreOption[] => {
     const { az } = zone;
     const { name } = zoneCondition(view, zone);
     const back = hostsOfZone(view, az).map(({ id }) => id);
@@ -63,22 +63,28 @@ export function suggestReconnectLinks({ hosts, instances }: ClusterView): Help {
   };
 }
 
-function linkWays(view: ClusterView, asker: InstanceView | undefined): readonly Way[] {
+function linkRestoreOptions(
+  view: ClusterView,
+  asker: InstanceView | undefined,
+): readonly RestoreOption[] {
   const back = asker ? cutFrom(view, asker) : [];
   return back.length > 0 ? [{ help: suggestReconnectLinks(view), back }] : [];
 }
 
 /** All that could bring copies back, single machines first. */
-function waysBack(view: ClusterView, asker: InstanceView | undefined): readonly Way[] {
-  const zones = zoneWays(view);
+function allRestoreOptions(
+  view: ClusterView,
+  asker: InstanceView | undefined,
+): readonly RestoreOption[] {
+  const zones = zoneRestoreOptions(view);
   const together = zones.flatMap(({ back }) => back);
   const alone = view.hosts
     .filter((host) => !together.includes(host.id) && !isStarting(host))
-    .flatMap((host): readonly Way[] => {
+    .flatMap((host): readonly RestoreOption[] => {
       if (host.state === 'down') return [{ help: bringBack(host.id), back: [host.id] }];
       return host.isolated ? [{ help: reconnect(host.id), back: [host.id] }] : [];
     });
-  return [...alone, ...linkWays(view, asker), ...zones];
+  return [...alone, ...linkRestoreOptions(view, asker), ...zones];
 }
 
 /** Whom to bring back first, so that the fewest copies are missing; null where nobody can be. */
@@ -92,7 +98,7 @@ export function copyToBringBack(view: ClusterView, asker?: InstanceView): Help |
   // Nobody waits: then whoever is away comes back all the same.
   const missing = lack([]) > 0 ? lack : away;
   let [best, fewest]: [Help | null, number] = [null, missing([])];
-  for (const { help, back } of waysBack(view, asker)) {
+  for (const { help, back } of allRestoreOptions(view, asker)) {
     const left = missing(back);
     if (left < fewest) [best, fewest] = [help, left];
     if (missing === away && best) break;

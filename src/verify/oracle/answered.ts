@@ -106,10 +106,10 @@ function rounded(sum: bigint, count: bigint): string {
 }
 
 function inOrder(table: Table, { order = [] }: Select, rows: readonly Row[]): readonly Row[] {
-  const ways = order.map(({ by, descending }) => {
+  const comparators = order.map(({ by, descending }) => {
     const at = columnIndexOf(table, by);
     const compare = comparing(table, at);
     return (a: Row, b: Row) => (descending ? -1 : 1) * compare(a[at] ?? null, b[at] ?? null);
   });
-  return rows.toSorted((a, b) => ways.reduce((way, next) => way || next(a, b), 0));
+  return rows.toSorted((a, b) => comparators.reduce((result, next) => result || next(a, b), 0));
 }

@@ -27,26 +27,26 @@ export function meetsCondition(
   if (condition.is === 'not-like') return !fits(compare, String(value), condition.value);
   const { type } = table.columns[at] ?? {};
   const isTime = table.exactTimes && /^(?:date|time)/.test(type?.kind ?? '');
-  const way = isTime
+  const order = isTime
     ? compare(moment(`${value}`, 6), moment(`${condition.value}`, 6))
     : compare(value, kept(type, condition.value));
-  return isSo(way, condition.is);
+  return isSo(order, condition.is);
 }
 
-function isSo(way: number, is: string): boolean {
+function isSo(order: number, is: string): boolean {
   switch (is) {
     case '=':
-      return way === 0;
+      return order === 0;
     case '!=':
-      return way !== 0;
+      return order !== 0;
     case '<':
-      return way < 0;
+      return order < 0;
     case '<=':
-      return way <= 0;
+      return order <= 0;
     case '>':
-      return way > 0;
+      return order > 0;
     default:
-      return way >= 0;
+      return order >= 0;
   }
 }
 

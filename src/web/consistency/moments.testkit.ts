@@ -14,7 +14,7 @@ interface Case {
 
 type Done = readonly [ms: number, act: Act];
 
-interface Way {
+interface StatusSetup {
   readonly is: string;
   readonly done: readonly Done[];
   /** The first moment after all was done at which this is true; by default that is at once. */
@@ -63,7 +63,7 @@ const BEHIND: readonly Done[] = [
   [60, restore('A1')],
 ];
 
-const NODE: readonly Way[] = [
+const NODE: readonly StatusSetup[] = [
   { is: 'well', done: [] },
   { is: 'lost', done: [[5, { op: 'lose', target: 'A1' }]] },
   {
@@ -117,7 +117,7 @@ const NODE: readonly Way[] = [
   },
 ];
 
-const WRITER: readonly Way[] = [
+const WRITER: readonly StatusSetup[] = [
   { is: 'well', done: [] },
   { is: 'down', done: [[5, crash('W')]] },
   {
@@ -151,7 +151,7 @@ const WRITER: readonly Way[] = [
   },
 ];
 
-const REPLICA: readonly Way[] = [
+const REPLICA: readonly StatusSetup[] = [
   { is: 'well', done: [] },
   { is: 'down', done: [[5, crash('R1')]] },
   {
@@ -170,14 +170,14 @@ const REPLICA: readonly Way[] = [
   },
 ];
 
-const ADDED: Way = {
+const ADDED: StatusSetup = {
   is: 'being created',
   done: [[5, { op: 'add-instance', az: 'A' }]],
   when: instance('R3', ({ state }) => state === 'restarting'),
   changes: { replicas: 2 },
 };
 
-const ZONE: readonly Way[] = [
+const ZONE: readonly StatusSetup[] = [
   { is: 'well', done: [] },
   { is: 'down', done: [[5, { op: 'crash-zone', az: 'A' }]] },
   { is: 'partly down', done: [[5, crash('A1')]] },
@@ -192,7 +192,7 @@ const ZONE: readonly Way[] = [
   },
 ];
 
-const COPY: readonly Way[] = [
+const COPY: readonly StatusSetup[] = [
   { is: 'well', done: [] },
   { is: 'down', done: [[5, crash('A1')]] },
   { is: 'cut off', done: [[5, cut('A1')]] },
@@ -205,26 +205,26 @@ const COPY: readonly Way[] = [
   },
 ];
 
-const GROUP: readonly Way[] = [
+const GROUP: readonly StatusSetup[] = [
   { is: 'well', done: [] },
   { is: 'short of one', done: [[5, crash('A1')]] },
   { is: 'without a write quorum', done: ['A1', 'A2', 'B1'].map((id) => [5, crash(id)]) },
   { is: 'without a read quorum', done: ['A1', 'A2', 'B1', 'B2'].map((id) => [5, crash(id)]) },
 ];
 
-const CONTROL: readonly Way[] = [
+const CONTROL: readonly StatusSetup[] = [
   { is: 'well', done: [] },
   { is: 'down', done: [[5, { op: 'control', on: false }]] },
 ];
 
-const restored = (is: string, when: NonNullable<Way['when']>): Way => ({
+const restored = (is: string, when: NonNullable<StatusSetup['when']>): StatusSetup => ({
   is,
   done: [[50, { op: 'restore-volume', toUs: 30_000 }]],
   when,
   changes: { ...SOON, backupEveryUs: 5_000 },
 });
 
-const RESTORED: readonly Way[] = [
+const RESTORED: readonly StatusSetup[] = [
   restored('being made', (view) => view.restored !== null),
   restored('well', (view) => view.restored?.state === 'open'),
 ];
@@ -232,7 +232,7 @@ const RESTORED: readonly Way[] = [
 /** Half a millisecond is less than any state lasts. */
 const LOOK_EVERY_MS = 0.5;
 
-function reached({ is, done, when = () => true, changes }: Way): ClusterView {
+function reached({ is, done, when = () => true, changes }: StatusSetup): ClusterView {
   const trial = new Trial(
     quiet(changes),
     done.map(([ms, act]) => at(ms, act)),
@@ -245,8 +245,8 @@ function reached({ is, done, when = () => true, changes }: Way): ClusterView {
   throw new Error(`A run never comes to what is ${is}.`);
 }
 
-const casesOf = (kind: ThingKind, id: string, ways: readonly Way[]): readonly Case[] =>
-  ways.map((way) => ({ kind, id, is: way.is, reach: () => reached(way) }));
+const casesOf = (kind: ThingKind, id: string, setups: readonly StatusSetup[]): readonly Case[] =>
+  setups.map((setup) => ({ kind, id, is: setup.is, reach: () => reached(setup) }));
 
 /** Each kind of thing in each state that it can have. */
 export const CASES: readonly Case[] = [

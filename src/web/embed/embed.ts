@@ -10,7 +10,7 @@ import { decodeLink, encodeLink, engineNotice } from '../../scenario/links/link.
 import type { LinkContent } from '../../scenario/links/payload.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import type { Result } from '../../sim/engine/result.ts';
-import { LongWay } from '../landing/long-way.ts';
+import { SeekProgressBanner } from '../landing/long-way.ts';
 import { SimpleStage } from '../landing/simple-stage.ts';
 import { explainTerms } from '../landing/terms/term-popover.ts';
 import { commandsFor } from './commands.ts';
@@ -100,7 +100,7 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
   stage.root.dataset['show'] = embedding.show;
   stage.reserveCaptionSpace(embedCaptionHeight(embedding.show));
   stage.show(true);
-  new LongWay(player).show(true);
+  new SeekProgressBanner(player).show(true);
   explainTerms(player, { appUrl: browserAddress.base(), opensNewTab: true });
   const notifier = new EmbedNotifier(player, () => stage.says, problems);
   // A press may change the sentence and leave the run where it is.

@@ -30,7 +30,7 @@ export const embedCaptionHeight =
 const ARROW = 'M9 5H5v14h14v-4M13 4h7v7M20 4l-9 9';
 
 /** The one way from here to the whole page. `link`: asked for anew whenever somebody turns to it. */
-export function wayOut(link: () => string): HTMLElement {
+export function createOpenInAppLink(link: () => string): HTMLElement {
   const label = element('span', undefined, 'Open in Redoscope');
   const out = element('a', styles['out'], label, svg('0 0 24 24', ARROW));
   const turnedTo = (): void => {
@@ -43,7 +43,7 @@ export function wayOut(link: () => string): HTMLElement {
 
 /** What stands above an embedded run: what of its address could not be taken as it was, and the way out. */
 export function embeddedHeader(problems: readonly string[], link: () => string): HTMLElement {
-  const header = element('header', styles['header'], wayOut(link));
+  const header = element('header', styles['header'], createOpenInAppLink(link));
   if (problems.length > 0) {
     const notice = element('div', styles['problems']);
     notice.role = 'alert';

@@ -7,7 +7,7 @@ import { isStarting } from '../../status/components/machines.ts';
 /** A machine takes 50 ms to start: two seconds of the screen. */
 const FAST_FORWARD_RATE_US = 25_000;
 
-const isOnItsWay = ({ hosts, groups }: ClusterView): boolean =>
+const isStorageRecovering = ({ hosts, groups }: ClusterView): boolean =>
   hosts.some(isStarting) || groups.some((group) => behindIn(group).length > 0);
 
 /** Lets time run faster while a machine is on its way back, and as before afterwards. */
@@ -21,7 +21,7 @@ export class AutoFastForward {
 
   follow(view: ClusterView): void {
     const player = this.#player;
-    if (player.state() !== 'playing' || !isOnItsWay(view)) this.end();
+    if (player.state() !== 'playing' || !isStorageRecovering(view)) this.end();
     else if (this.#beforeUs === null && player.rateUs() <= FAST_FORWARD_RATE_US) {
       // A link that was copied meanwhile opens in a hurry.
       this.#beforeUs = player.rateUs() === FAST_FORWARD_RATE_US ? FIRST_RATE_US : player.rateUs();

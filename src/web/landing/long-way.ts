@@ -1,6 +1,6 @@
 import {
   SEEK_ANNOUNCE_DELAY_MS,
-  STOP_WAY,
+  STOP_SEEK_LABEL,
   seekAnnouncement,
   seekProgressText,
 } from '../../app/reading/way-words.ts';
@@ -10,7 +10,7 @@ import styles from './long-way.module.css';
 import simple from './simple.module.css';
 
 /** A long way through a run, over any stage but the workbench: how far it has come, and a way to end it where it is. */
-export class LongWay {
+export class SeekProgressBanner {
   readonly #player: RunPlayer;
   readonly #label = element('span', undefined);
   readonly #bar = element('progress', undefined);
@@ -24,7 +24,11 @@ export class LongWay {
   /** Shows nothing before it is told to. */
   constructor(player: RunPlayer) {
     this.#player = player;
-    const stop = button(`${simple['button']} ${simple['line']}`, () => player.pause(), STOP_WAY);
+    const stop = button(
+      `${simple['button']} ${simple['line']}`,
+      () => player.pause(),
+      STOP_SEEK_LABEL,
+    );
     const label = element('label', undefined, this.#label, this.#bar);
     this.#root = element('section', styles['way'], label, this.#part, stop);
     this.#root.ariaLabel = 'Seek progress';

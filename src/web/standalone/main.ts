@@ -13,9 +13,9 @@ import { encodeLink } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START } from '../../sim/engine/time.ts';
 import { watchOlderEngine } from '../embed/older-engine.ts';
-import { wayOut } from '../embed/surrounding.ts';
+import { createOpenInAppLink } from '../embed/surrounding.ts';
 import { brand } from '../landing/header.ts';
-import { LongWay } from '../landing/long-way.ts';
+import { SeekProgressBanner } from '../landing/long-way.ts';
 import styles from '../landing/simple.module.css';
 import { SimpleStage } from '../landing/simple-stage.ts';
 import { playFirst } from '../landing/start.ts';
@@ -44,7 +44,7 @@ function show(saved: OpenedFile | null): void {
   } else if (!prefersReducedMotion()) player.play();
   const linkHere = (): string => linkOf(player, page);
   const header = element('header', styles['header'], brand());
-  if (page !== null && !isConfined()) header.append(wayOut(linkHere));
+  if (page !== null && !isConfined()) header.append(createOpenInAppLink(linkHere));
   const surrounding = {
     header,
     stage: element('main', undefined),
@@ -53,7 +53,7 @@ function show(saved: OpenedFile | null): void {
   };
   const stage = new SimpleStage(document.body, playing, surrounding);
   stage.show(true);
-  new LongWay(player).show(true);
+  new SeekProgressBanner(player).show(true);
   explainTerms(player, { appUrl: isConfined() ? null : page, opensNewTab: true });
   if (player.run().scenario.config.engine !== ENGINE_VERSION) watchOlderEngine(playing, header);
   const console = installConsole(window, {

@@ -16,7 +16,7 @@ interface Submission {
 type Asking = Pick<Query, 'session' | 'statement'>;
 
 /** The statement a connection was sent last, by the place it has in all that its client was given. */
-interface UnderWay {
+interface InFlightStatement {
   readonly submission: Submission;
   readonly index: number;
 }
@@ -30,7 +30,7 @@ const sameStatement = (a: Statement | undefined, b: Statement): boolean =>
  */
 export class Submissions {
   readonly #waiting = new Map<string, Submission[]>();
-  readonly #underWay = new Map<SessionId, UnderWay>();
+  readonly #inFlight = new Map<SessionId, InFlightStatement>();
   readonly #served = new Map<SessionId, string>();
   #lastUs: Micros = -1;
   #inThisMicrosecond = 0;
@@ -50,7 +50,7 @@ export class Submissions {
   }
 
   #begun({ session }: Pick<NoteOf<'statement'>, 'session'>): void {
-    const asked = this.#underWay.get(session);
+    const asked = this.#inFlight.get(session);
     if (asked) this.#served.set(session, `${asked.submission.key} ${asked.index}`);
   }
 
@@ -65,9 +65,9 @@ export class Submissions {
 
   /** A statement leaves: the next of what is under way, the first of something later, or the same again. */
   #asked(from: ActorId, { session, statement }: Asking): void {
-    const now = this.#underWay.get(session);
+    const now = this.#inFlight.get(session);
     if (now && sameStatement(now.submission.statements[now.index + 1], statement)) {
-      this.#underWay.set(session, { submission: now.submission, index: now.index + 1 });
+      this.#inFlight.set(session, { submission: now.submission, index: now.index + 1 });
       return;
     }
     const waiting = this.#waiting.get(from) ?? [];
@@ -77,6 +77,6 @@ export class Submissions {
     const submission = waiting[at];
     if (submission === undefined || (repeats && at > 0)) return;
     this.#waiting.set(from, waiting.slice(at + 1));
-    this.#underWay.set(session, { submission, index: 0 });
+    this.#inFlight.set(session, { submission, index: 0 });
   }
 }

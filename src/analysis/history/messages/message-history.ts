@@ -41,7 +41,7 @@ export class MessageHistory {
   #count = 0;
   /** The longest that any message has taken. */
   #longestUs = 0;
-  readonly #underWay = new Map<number, Message>();
+  readonly #inFlight = new Map<number, Message>();
   readonly #commits = new Commits();
   readonly #usual = new UsualDelay();
   /** A picture asks with every frame, and the past does not change. */
@@ -132,7 +132,7 @@ export class MessageHistory {
     this.#messages.push(message);
     this.#longestUs = Math.max(this.#longestUs, atUs - sentUs);
     if (kind !== 'heartbeat') this.#stir(sentUs, atUs - sentUs > LONG_US ? sentUs : atUs);
-    this.#underWay.set(order, message);
+    this.#inFlight.set(order, message);
   }
 
   /** What begins later than all before can only go on with the last stretch, or begin another. */
@@ -159,9 +159,9 @@ export class MessageHistory {
   }
 
   #ended({ order, sentUs, atUs, lost }: AuroraEnvelope, accepted: boolean, n: number): void {
-    const message = this.#underWay.get(order);
+    const message = this.#inFlight.get(order);
     if (message === undefined) return;
-    this.#underWay.delete(order);
+    this.#inFlight.delete(order);
     if (atUs - sentUs > LONG_US) this.#stir(atUs, atUs);
     if (lost !== null) return;
     this.#cones.delete(message);

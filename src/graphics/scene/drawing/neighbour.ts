@@ -18,7 +18,7 @@ const ASIDE = 2;
 export const isMove = (key: string): boolean => key in MOVES;
 
 /** How far it is from one rectangle to another by a key; infinite where the other does not lie that way. */
-function way(from: Rect, to: Rect, key: string): number {
+function directionalDistance(from: Rect, to: Rect, key: string): number {
   const [axis, direction] = MOVES[key] ?? ['x', 1];
   const [across, side] = axis === 'x' ? (['y', 'h'] as const) : (['x', 'w'] as const);
   const along = (to[axis] - from[axis]) * direction;
@@ -40,7 +40,7 @@ export function neighbour<T>(
 ): T | undefined {
   let [best, bestPx]: [T | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
   for (const thing of all) {
-    const px = way(from, rectOf(thing), key);
+    const px = directionalDistance(from, rectOf(thing), key);
     if (px < bestPx) [best, bestPx] = [thing, px];
   }
   return best;

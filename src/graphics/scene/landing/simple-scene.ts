@@ -15,7 +15,7 @@ import { drawQuorum, type Seat } from './quorum.ts';
 import type { SimpleLook, SimpleMoment } from './simple-moment.ts';
 import { drawTags, lsnRange } from './tags.ts';
 import { type Tally, tallyOf } from './tally.ts';
-import { drawTravellers, drawWave, type Ways } from './travellers.ts';
+import { drawTravellers, drawWave, type LandingRoutes } from './travellers.ts';
 import { wiresOf } from './wires.ts';
 
 /** Records that have a place on every plate. */
@@ -91,7 +91,7 @@ function seatState({ page }: SimpleMoment, { slots }: Tally, copy: PlateCopy): S
 export function actorItems(
   moment: SimpleMoment,
   layout: SimpleLayout,
-  ways: Ways,
+  routes: LandingRoutes,
   pen: Pen,
 ): readonly DisplayItem[] {
   const tally = tallyOf(moment);
@@ -100,7 +100,7 @@ export function actorItems(
   for (const copy of copies) {
     const k = places.indexOf(copy.name);
     const box = layout.plates[k];
-    const wire = ways.wires[k];
+    const wire = routes.wires[k];
     if (!box || !wire) continue;
     const up = copy.away === null;
     const stroke = { stroke: pen.ink.wire, width: 1.25, ...(up ? {} : { dash: [3, 5] }) };
@@ -122,10 +122,10 @@ export function actorItems(
 }
 
 /** The ways that messages take in a picture of this layout. */
-export function waysOf(layout: SimpleLayout): Ways {
+export function buildLandingRoutes(layout: SimpleLayout): LandingRoutes {
   const { client, writer } = layout;
-  const way = new Tracer().to(client.x, client.y).to(client.x, writer.y).route();
-  return { wires: wiresOf(layout), client: way };
+  const clientRoute = new Tracer().to(client.x, client.y).to(client.x, writer.y).route();
+  return { wires: wiresOf(layout), client: clientRoute };
 }
 
 /**
@@ -137,7 +137,7 @@ export function createSimpleScene(measure: Measure) {
     layout: SimpleLayout;
     theme: string;
     ground: readonly DisplayItem[];
-    ways: Ways;
+    routes: LandingRoutes;
   } | null = null;
   let acted: { moment: SimpleMoment; actors: readonly DisplayItem[] } | null = null;
   return {
@@ -153,19 +153,24 @@ export function createSimpleScene(measure: Measure) {
       if (grounded === null || isFresh) {
         const pen = new Pen(ink, measure);
         drawThirds(pen, layout);
-        grounded = { layout, theme: look.theme, ground: pen.items, ways: waysOf(layout) };
+        grounded = {
+          layout,
+          theme: look.theme,
+          ground: pen.items,
+          routes: buildLandingRoutes(layout),
+        };
         acted = null;
       }
-      const { ground, ways } = grounded;
+      const { ground, routes } = grounded;
       const isNew = acted?.moment !== moment;
       if (acted === null || isNew) {
-        acted = { moment, actors: actorItems(moment, layout, ways, new Pen(ink, measure)) };
+        acted = { moment, actors: actorItems(moment, layout, routes, new Pen(ink, measure)) };
       }
       const pen = new Pen(ink, measure);
       const hosts = hostsInSlots(moment);
       drawWave(pen, moment, layout, look);
-      drawTravellers(pen, moment, hosts, ways, layout, look);
-      drawTags(pen, moment, hosts, ways, layout, look);
+      drawTravellers(pen, moment, hosts, routes, layout, look);
+      drawTags(pen, moment, hosts, routes, layout, look);
       const { page, asked } = moment;
       const plate = page && plateRect(moment, layout, page.segment);
       if (page && plate) withPage?.(pen, page, layout, plate, asked);

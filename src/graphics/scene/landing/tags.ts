@@ -6,7 +6,7 @@ import type { Pen } from '../drawing/pen.ts';
 import { sized } from '../theme/fonts.ts';
 import type { SimpleLayout } from './layout.ts';
 import type { SimpleLook, SimpleMoment } from './simple-moment.ts';
-import { flightsShown, placeOn, type Ways, wayOf } from './travellers.ts';
+import { flightsShown, type LandingRoutes, placeOn, routeForFlight } from './travellers.ts';
 
 /** From the center of a mark to the edge of its tag. */
 const GAP_PX = 15;
@@ -44,7 +44,7 @@ export function drawTags(
   pen: Pen,
   moment: SimpleMoment,
   hosts: readonly string[],
-  ways: Ways,
+  routes: LandingRoutes,
   layout: SimpleLayout,
   { shownUs }: SimpleLook,
   obstacles: readonly Rect[] = [],
@@ -66,8 +66,8 @@ export function drawTags(
       .filter((flight) => flight.kind === kind && flight.lost === null)
       .sort((a, b) => a.sentUs - b.sentUs || b.dueUs - a.dueUs);
     for (const flight of flights) {
-      const way = wayOf(flight, hosts, ways, layout);
-      const places = way ? placesAround(placeOn(way, flight, shownUs), layout, w, h) : [];
+      const route = routeForFlight(flight, hosts, routes, layout);
+      const places = route ? placesAround(placeOn(route, flight, shownUs), layout, w, h) : [];
       const box = places.find((place) => isFree(place, layout, taken));
       if (!box) continue;
       taken.push(box);

@@ -8,7 +8,7 @@ import { travelled } from '../travel/progress.ts';
 import { pointOn, type Route } from '../travel/route.ts';
 import type { SimpleLayout } from './layout.ts';
 import type { SimpleLook, SimpleMoment } from './simple-moment.ts';
-import { wayBetween } from './wires.ts';
+import { routeBetweenNodes } from './wires.ts';
 
 /** What is shown between the quorum and a copy; the way back is the same way. */
 const OUTWARD: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
@@ -25,44 +25,49 @@ const waveAlpha = interpolateNumber(0.7, 0);
 const waveWidth = interpolateNumber(3.5, 0.5);
 
 /** The ways there are, made once for a layout. */
-export interface Ways {
+export interface LandingRoutes {
   readonly wires: readonly Route[];
   /** From the client down to the writer. */
   readonly client: Route;
 }
 
 /** A route, and whether it is gone from its end. */
-export interface Way {
+export interface DirectedRoute {
   readonly route: Route;
   readonly back: boolean;
 }
 
 /** By which way a message goes; null for those that this picture leaves out. */
-export function wayOf(
+export function routeForFlight(
   { kind, fromHost, toHost }: FlightView,
   hosts: readonly string[],
-  ways: Ways,
+  routes: LandingRoutes,
   layout: SimpleLayout,
-): Way | null {
+): DirectedRoute | null {
   const [from, to] = [hosts.indexOf(fromHost), hosts.indexOf(toHost)];
-  const wire = (k: number, back: boolean): Way | null => {
-    const route = ways.wires[k];
+  const wire = (k: number, back: boolean): DirectedRoute | null => {
+    const route = routes.wires[k];
     return route ? { route, back } : null;
   };
   if (OUTWARD.includes(kind)) return wire(to, false);
   if (INWARD.includes(kind)) return wire(from, true);
   if (AMONG.includes(kind) && from >= 0 && to >= 0) {
-    return { route: wayBetween(layout, from, to), back: false };
+    return { route: routeBetweenNodes(layout, from, to), back: false };
   }
-  if (kind === 'query') return { route: ways.client, back: false };
-  return kind === 'reply' ? { route: ways.client, back: true } : null;
+  if (kind === 'query') return { route: routes.client, back: false };
+  return kind === 'reply' ? { route: routes.client, back: true } : null;
 }
 
-function drawTail(pen: Pen, flight: FlightView, way: Way, { shownUs, rateUs }: SimpleLook): void {
+function drawTail(
+  pen: Pen,
+  flight: FlightView,
+  route: DirectedRoute,
+  { shownUs, rateUs }: SimpleLook,
+): void {
   const points: number[] = [];
   for (let k = 0; k < TAIL_POINTS; k++) {
     const thenUs = shownUs - (rateUs * TAIL * k) / (TAIL_POINTS - 1);
-    const { x, y } = placeOn(way, flight, thenUs);
+    const { x, y } = placeOn(route, flight, thenUs);
     points.push(x, y);
     if (thenUs <= flight.sentUs) break;
   }
@@ -78,7 +83,7 @@ function drawTail(pen: Pen, flight: FlightView, way: Way, { shownUs, rateUs }: S
   });
 }
 
-export function placeOn({ route, back }: Way, flight: FlightView, atUs: Micros) {
+export function placeOn({ route, back }: DirectedRoute, flight: FlightView, atUs: Micros) {
   const share = travelled(flight, atUs);
   return pointOn(route, back ? 1 - share : share);
 }
@@ -87,13 +92,13 @@ export function placeOn({ route, back }: Way, flight: FlightView, atUs: Micros) 
 export function drawFlight(
   pen: Pen,
   flight: FlightView,
-  way: Way,
+  route: DirectedRoute,
   look: SimpleLook,
   scale: number,
 ): void {
-  const { x, y } = placeOn(way, flight, look.shownUs);
+  const { x, y } = placeOn(route, flight, look.shownUs);
   const doom = flight.lost === null ? 0 : travelled(flight, look.shownUs) / flight.reach;
-  if (!look.reducedMotion && doom < 0.9) drawTail(pen, flight, way, look);
+  if (!look.reducedMotion && doom < 0.9) drawTail(pen, flight, route, look);
   pen.for(String(flight.id), 1, () => {
     if (doom < 0.9) drawGlyph(pen, flight.kind, x, y, { scale });
     else drawLoss(pen, x, y, 1);
@@ -115,14 +120,14 @@ export function drawTravellers(
   pen: Pen,
   moment: SimpleMoment,
   hosts: readonly string[],
-  ways: Ways,
+  routes: LandingRoutes,
   layout: SimpleLayout,
   look: SimpleLook,
 ): void {
   const scale = layout.narrow ? 1.15 : 1.5;
   for (const flight of flightsShown(moment)) {
-    const way = wayOf(flight, hosts, ways, layout);
-    if (way) drawFlight(pen, flight, way, look, scale);
+    const route = routeForFlight(flight, hosts, routes, layout);
+    if (route) drawFlight(pen, flight, route, look, scale);
   }
 }
 

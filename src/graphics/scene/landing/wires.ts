@@ -43,14 +43,18 @@ export function wiresOf({ plates, centre, r }: SimpleLayout): readonly Route[] {
 }
 
 /** Between two copies, around the quorum. */
-export function wayBetween({ plates, centre, r }: SimpleLayout, from: number, to: number): Route {
+export function routeBetweenNodes(
+  { plates, centre, r }: SimpleLayout,
+  from: number,
+  to: number,
+): Route {
   const [a, b] = [plates[from], plates[to]].map((plate) => (plate ? middle(plate) : centre));
   if (!a || !b) return new Tracer().to(centre.x, centre.y).route();
   const [mx, my] = [(a.x + b.x) / 2 - centre.x, (a.y + b.y) / 2 - centre.y];
   const off = Math.hypot(mx, my);
   // Opposite each other: below the quorum.
-  const way = off < 1 ? { x: 0, y: 1 } : { x: mx / off, y: my / off };
+  const direction = off < 1 ? { x: 0, y: 1 } : { x: mx / off, y: my / off };
   const out = Math.max(off, r * 1.7);
-  const control = { x: centre.x + way.x * out, y: centre.y + way.y * out };
+  const control = { x: centre.x + direction.x * out, y: centre.y + direction.y * out };
   return arc(a, control, b);
 }

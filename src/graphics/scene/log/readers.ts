@@ -65,8 +65,8 @@ export function drawReaders(pen: Pen, plan: LogPlan, capsules: readonly Capsule[
   const face = faceOf(plan);
   for (const { ids, text, writes, atX, x, y, w, h } of capsules)
     pen.for(ids.join(' '), 1, () => {
-      const way = [x + w / 2, y + h, atX, plan.top - 2, atX, plan.bottom];
-      pen.poly('line', 'ruler', way, { stroke: ink.lineStrong, width: 1 });
+      const leaderLine = [x + w / 2, y + h, atX, plan.top - 2, atX, plan.bottom];
+      pen.poly('line', 'ruler', leaderLine, { stroke: ink.lineStrong, width: 1 });
       const outline = writes
         ? { stroke: ink.text, width: 2 }
         : { stroke: ink.lineStrong, width: 1.25 };

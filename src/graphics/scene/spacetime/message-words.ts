@@ -85,7 +85,7 @@ export function describeMessage(
   const { kind, from, to, sentUs, dueUs, lost } = message;
   const cargo = describePayload(message);
   const what = `${KINDS[kind]}${cargo ? ` (${cargo})` : ''}`;
-  const way = `${actorDisplayName(view, from)} to ${actorDisplayName(view, to)}`;
+  const route = `${actorDisplayName(view, from)} to ${actorDisplayName(view, to)}`;
   const took = durationText(dueUs - sentUs);
   const ends = {
     'in flight': 'still in flight',
@@ -94,7 +94,7 @@ export function describeMessage(
     ignored: `took ${took} and was ignored`,
     lost: `never arrived (${lost})`,
   }[fateOf(message, nowUs, slow)];
-  return `${what} from ${way}: sent at ${momentText(sentUs)}, ${ends}.`;
+  return `${what} from ${route}: sent at ${momentText(sentUs)}, ${ends}.`;
 }
 
 /** What somebody did, in a sentence. */

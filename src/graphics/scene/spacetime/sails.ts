@@ -10,7 +10,7 @@ import type { FollowedWrite, SpacetimePlan, Trip } from './seen.ts';
 /** How much of a sail's colour shows: four lie upon each other. */
 const SAIL = 0.13;
 
-function wayOf(plan: SpacetimePlan, message: SentMessage | null): MessageLine | null {
+function lineUnlessLost(plan: SpacetimePlan, message: SentMessage | null): MessageLine | null {
   const [from, to] = message ? [plan.lanes.of(message.from), plan.lanes.of(message.to)] : [];
   return message && from && to && message.lost === null
     ? lineOf(plan, { message, from, to })
@@ -20,7 +20,7 @@ function wayOf(plan: SpacetimePlan, message: SentMessage | null): MessageLine | 
 /** A sail for each round trip that counted: what it covers, the write has waited for. */
 export function drawSails(pen: Pen, plan: SpacetimePlan): void {
   for (const { there, back, part } of plan.write?.trips ?? []) {
-    const [out, home] = [wayOf(plan, there), wayOf(plan, back)];
+    const [out, home] = [lineUnlessLost(plan, there), lineUnlessLost(plan, back)];
     if (!out || home?.state !== 'arrived' || part === 'late') continue;
     const corners = [out.x0, out.y0, out.x1, out.y1, home.x0, home.y0, home.x1, home.y1];
     const cloth = { fill: pen.ink.redo, fade: pen.ink.ack };
@@ -46,7 +46,7 @@ const ends = ({ x0, y0, x1, y1 }: MessageLine): readonly number[] => [x0, y0, x1
 
 function drawTrip(pen: Pen, plan: SpacetimePlan, { there, back, part }: Trip, size: number): void {
   const { ink } = pen;
-  const [out, home] = [wayOf(plan, there), wayOf(plan, back)];
+  const [out, home] = [lineUnlessLost(plan, there), lineUnlessLost(plan, back)];
   const isLate = part === 'late';
   const line = (stroke: string): Stroke =>
     isLate
@@ -73,7 +73,7 @@ function drawTrip(pen: Pen, plan: SpacetimePlan, { there, back, part }: Trip, si
 function drawEnds(pen: Pen, plan: SpacetimePlan, write: FollowedWrite, size: number): void {
   const { ink } = pen;
   const { durableUs, brokenUs, instance } = write.commit;
-  const [query, reply] = [wayOf(plan, write.query), wayOf(plan, write.reply)];
+  const [query, reply] = [lineUnlessLost(plan, write.query), lineUnlessLost(plan, write.reply)];
   const y = plan.lanes.of(instance)?.y ?? 0;
   if (query) {
     pen.lines('query', 'flight', ends(query), { stroke: ink.text, width: 1.75 });

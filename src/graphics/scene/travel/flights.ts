@@ -50,7 +50,7 @@ function hasWire({ kind, group, lost }: FlightView, focus: Look['focusGroup']): 
   return kind === 'stream' || (ON_WIRES.includes(kind) && (focus === 'all' || group === focus));
 }
 
-function drawWay(pen: Pen, { flight, route }: Bundle, focus: Look['focusGroup']): void {
+function drawRoute(pen: Pen, { flight, route }: Bundle, focus: Look['focusGroup']): void {
   if (hasWire(flight, focus)) return;
   const { line, colour } = glyphs[flight.kind];
   if (line === 'dotted') {
@@ -131,7 +131,7 @@ export function drawFlights(
     const strength = isLit(flight, look) ? 1 : dim;
     const own = String(flight.id);
     pen.for(own, strength * 0.5, () => {
-      drawWay(pen, bundle, look.focusGroup);
+      drawRoute(pen, bundle, look.focusGroup);
     });
   }
   for (const bundle of bundles) {

@@ -219,7 +219,7 @@ export function drawRebuild(
   pen.for(`rebuild ${rebuild.segment} ${rebuild.page}`, 1, () => {
     pen.rect('ground', 'drama', staging.area, 8, { fill: pen.ink.band }, 0.94);
     drawHalo(pen, staging.page, followed);
-    if (followed) drawWay(pen, staging);
+    if (followed) drawReadRoute(pen, staging);
     const { page, slide } = staging;
     const y = page.y + Math.round((1 - moment.out) * slide);
     pen.for(pen.owner, 0.35 + 0.65 * moment.out, () => {
@@ -239,7 +239,7 @@ function drawHalo(pen: Pen, page: Rect, followed: boolean): void {
 }
 
 /** The way from the reader through the page to its rack, lit while everything else is dimmed. */
-function drawWay(pen: Pen, { above, below }: Staging): void {
+function drawReadRoute(pen: Pen, { above, below }: Staging): void {
   const stroke = { stroke: pen.ink.pageStroke, width: 2 };
   pen.poly('way-above', 'edge', above.samples, stroke);
   pen.poly('way-below', 'edge', below.samples, stroke);

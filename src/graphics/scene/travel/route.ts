@@ -124,7 +124,7 @@ export function pointOn({ samples }: Route, share: number): Point {
 }
 
 /** The same way back. */
-export function wayBack({ samples, length }: Route): Route {
+export function reverseRoute({ samples, length }: Route): Route {
   const back: number[] = [];
   for (let k = samples.length - 2; k >= 0; k -= 2) back.push(num(samples, k), num(samples, k + 1));
   return { samples: back, length };

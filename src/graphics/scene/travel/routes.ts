@@ -3,7 +3,7 @@ import type { HostId, SegmentId, Slot } from '../../../sim/aurora/volume/topolog
 import type { Point } from '../drawing/display.ts';
 import { bottom, centre, right } from '../drawing/geometry.ts';
 import { type ClusterLayout, type HostPlace, leadIn } from '../layout/layout-types.ts';
-import { type Route, Tracer, wayBack } from './route.ts';
+import { type Route, reverseRoute, Tracer } from './route.ts';
 import { APOTHEM, type Stand, strandOf } from './strands.ts';
 
 /** The ends of a message, as a flight names them. */
@@ -136,12 +136,12 @@ function build(layout: ClusterLayout, { from, to, fromHost, toHost: host }: Ends
   const [a, b] = [layout.hosts.get(fromHost), layout.hosts.get(host)];
   if (a && b) return overNodes(layout, a, b);
   if (b) return toHost(layout, from, to, b);
-  if (a) return wayBack(toHost(layout, to, from, a));
+  if (a) return reverseRoute(toHost(layout, to, from, a));
   if (isService(layout, to)) return toService(layout, from, to);
-  if (isService(layout, from)) return wayBack(toService(layout, to, from));
+  if (isService(layout, from)) return reverseRoute(toService(layout, to, from));
   const [isFrom, isTo] = [from, to].map((id) => boxOf(layout, id) !== undefined);
   if (isFrom && isTo) return alongRow(layout, from, to);
-  return isTo ? fromClient(layout, to) : wayBack(fromClient(layout, from));
+  return isTo ? fromClient(layout, to) : reverseRoute(fromClient(layout, from));
 }
 
 const cache = new WeakMap<ClusterLayout, Map<string, Route>>();

@@ -14,22 +14,22 @@ const GAP_PX = 8;
  * How a wire leaves a sector and comes down to its node, for a hexagon above the first of the three zones: the
  * first two go around its outer side and beneath it, the last two over everything else.
  */
-type Way = 'around' | 'beneath' | 'near' | 'next' | 'far' | 'farthest' | 'down';
-const FROM_SIDE: readonly Way[] = ['around', 'beneath', 'near', 'next', 'far', 'farthest'];
-const FROM_MIDDLE: readonly Way[] = ['farthest', 'far', 'down', 'down', 'far', 'farthest'];
+type WireShape = 'around' | 'beneath' | 'near' | 'next' | 'far' | 'farthest' | 'down';
+const FROM_SIDE: readonly WireShape[] = ['around', 'beneath', 'near', 'next', 'far', 'farthest'];
+const FROM_MIDDLE: readonly WireShape[] = ['farthest', 'far', 'down', 'down', 'far', 'farthest'];
 
 /**
  * Both pulls of a curve: where the first is, told from the start, and how far above the end the last is. x grows
  * away from the side. The shares were searched for: with them no wires cross at any size of stage.
  */
 function pullsOf(
-  way: Way,
+  shape: WireShape,
   dx: number,
   fall: number,
   u: number,
   aside: number,
 ): readonly [x: number, y: number, last: number] {
-  switch (way) {
+  switch (shape) {
     case 'around':
       // A third of the way along, the curve is as far aside as it gets: there both pulls weigh 0.444 and 0.282.
       return [
@@ -72,10 +72,11 @@ export function strandOf(
   const start = polar(FACING[k] ?? 0, r * APOTHEM + GAP_PX, { x, y });
   const isMirrored = zone === 'last' || (zone === 'middle' && k < 3);
   const side = isMirrored ? -1 : 1;
-  const way = zone === 'middle' ? FROM_MIDDLE[k] : FROM_SIDE[isMirrored ? ORDER.length - 1 - k : k];
+  const shape =
+    zone === 'middle' ? FROM_MIDDLE[k] : FROM_SIDE[isMirrored ? ORDER.length - 1 - k : k];
   const aside = Math.min(ASIDE_PX, marginPx * 0.65) + r * APOTHEM - Math.abs(start.x - x);
   const [dx, fall] = [(end.x - start.x) * side, end.y - start.y];
-  const [outX, outY, last] = pullsOf(way ?? 'down', dx, fall, r / 100, aside);
+  const [outX, outY, last] = pullsOf(shape ?? 'down', dx, fall, r / 100, aside);
   return new Tracer(2)
     .to(start.x, start.y)
     .curve(

@@ -66,8 +66,8 @@ function passages(
       run = [];
       name = by;
       const [own, a, b] = [frame, from, to].map(({ places }) => (by ? places[by] : undefined));
-      const way = own && a && b ? placed(own, a, b, share) : { k: 1, x: 0, y: 0 };
-      found.push({ items: run, ...way, strength });
+      const transform = own && a && b ? placed(own, a, b, share) : { k: 1, x: 0, y: 0 };
+      found.push({ items: run, ...transform, strength });
     }
     run.push(item);
   }

@@ -13,7 +13,7 @@ export interface ChangeEnds {
 }
 
 /** The way of a change from the log to its row. */
-export interface ChangeWay extends ChangeEnds {
+export interface RedoConnector extends ChangeEnds {
   /** Where it comes to the row: at the left end of it (−1), or at the right one. */
   readonly side: -1 | 1;
   /** Where it passes by the page. */
@@ -25,7 +25,10 @@ const ASIDE = 0.14;
 const NEXT_LANE = 0.09;
 
 /** The ways of all changes of a page: those from below it go where they cross fewer others, and beside each other. */
-export function changeWays(ends: readonly ChangeEnds[], sheet: Rect): readonly ChangeWay[] {
+export function layoutRedoConnectors(
+  ends: readonly ChangeEnds[],
+  sheet: Rect,
+): readonly RedoConnector[] {
   const sideOf = ({ from: { x }, rowY }: ChangeEnds): -1 | 1 => {
     const nearer = x < centre(sheet).x ? -1 : 1;
     if (x < sheet.x || x > right(sheet)) return nearer;
@@ -62,8 +65,8 @@ const reversed = (points: readonly number[]): readonly number[] =>
   points.map((_, i) => points[points.length - 1 - (i ^ 1)] ?? 0);
 
 /** Its right edge and its left one, from the record to the row. */
-function edgesOf(way: ChangeWay, sheet: Rect, { halfFrom, halfRow }: ChangeSize) {
-  const { from, rowY, side, laneX: x } = way;
+function edgesOf(connector: RedoConnector, sheet: Rect, { halfFrom, halfRow }: ChangeSize) {
+  const { from, rowY, side, laneX: x } = connector;
   const below = Math.min(from.y, Math.max(rowY + 2.4 * halfRow, bottom(sheet) - sheet.h * 0.1));
   const middle = (from.y + below) / 2;
   const stem = new Tracer()
@@ -84,12 +87,12 @@ function edgesOf(way: ChangeWay, sheet: Rect, { halfFrom, halfRow }: ChangeSize)
 /** Draws it as far as it has come, from 0 to 1. */
 export function drawChange(
   pen: Pen,
-  way: ChangeWay,
+  connector: RedoConnector,
   sheet: Rect,
   size: ChangeSize,
   share = 1,
 ): void {
-  const [there, back] = edgesOf(way, sheet, size);
+  const [there, back] = edgesOf(connector, sheet, size);
   const fill = { fill: pen.ink.redo };
   const part = (upTo: number): readonly number[] => {
     const end = 2 * Math.max(2, Math.round((there.length / 2) * upTo));

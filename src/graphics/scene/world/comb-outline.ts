@@ -8,12 +8,18 @@ export interface Row {
   readonly to: number;
 }
 
-/** Steps of half a width along the hexagons above (`way` -1) or below a row, both ends left out. */
-function teeth(from: number, to: number, y: number, way: 1 | -1, r: number): readonly Point[] {
+/** Steps of half a width along the hexagons above (`direction` -1) or below a row, both ends left out. */
+function teeth(
+  from: number,
+  to: number,
+  y: number,
+  direction: 1 | -1,
+  r: number,
+): readonly Point[] {
   const step = Math.sign(to - from) / 2;
   return Array.from({ length: Math.max(0, 2 * Math.abs(to - from) - 1) }, (_, i) => ({
     x: from + step * (i + 1),
-    y: y + way * r * (i % 2 === 0 ? 1 : 0.5),
+    y: y + direction * r * (i % 2 === 0 ? 1 : 0.5),
   }));
 }
 

@@ -14,7 +14,7 @@ import type { DisplayItem, Rect } from '../drawing/display.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawThirds } from '../landing/ground.ts';
 import type { SimpleLook } from '../landing/simple-moment.ts';
-import { drawFlight, type Way } from '../landing/travellers.ts';
+import { type DirectedRoute, drawFlight } from '../landing/travellers.ts';
 import type { Route } from '../travel/route.ts';
 import {
   type Copy,
@@ -113,8 +113,8 @@ function drawClients(
   for (const i of types ? [0] : [-1, 0, 1]) {
     const at = x + i * apart;
     if (isServed) {
-      const way = [at, y + r, x + i * apart * 0.3, box.y];
-      pen.lines(`client-${i}.way`, 'edge', way, { stroke: ink.wire, width: 1.25 });
+      const wire = [at, y + r, x + i * apart * 0.3, box.y];
+      pen.lines(`client-${i}.way`, 'edge', wire, { stroke: ink.wire, width: 1.25 });
     }
     const ink_ = isServed
       ? { fill: ink.lineStrong }
@@ -184,11 +184,11 @@ const DOWN: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery']
 const UP: readonly FlightView['kind'][] = ['ack', 'page', 'refusal', 'recovery-answer'];
 
 /** By which string a message goes; null for those that are not shown. */
-function wayOf(
+function flightRouteOf(
   { kind, fromHost, toHost, from, to }: FlightView,
   { strings, seats: [lead] }: StrungGroup,
   hosts: readonly string[],
-): Way | null {
+): DirectedRoute | null {
   const isDown = DOWN.includes(kind) && from === lead?.instance.id;
   const isUp = UP.includes(kind) && to === lead?.instance.id;
   const route = strings[hosts.indexOf(isDown ? toHost : fromHost)];
@@ -205,8 +205,8 @@ export function drawStrung(
   scale: number,
 ): void {
   for (const flight of view.flights) {
-    const way = wayOf(flight, group, hosts);
-    if (way) drawFlight(pen, flight, way, look, scale);
+    const route = flightRouteOf(flight, group, hosts);
+    if (route) drawFlight(pen, flight, route, look, scale);
   }
 }
 

@@ -10,7 +10,7 @@ import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
 import { machineSpots } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
-import { type CopyLayout, drawWays, layoutOf, type SegmentFocus } from './layout.ts';
+import { type CopyLayout, drawRedoConnectors, layoutOf, type SegmentFocus } from './layout.ts';
 import { drawPages, pagePlaces, placeOfPage } from './pages.ts';
 import { drawMoving, drawReader } from './reader.ts';
 
@@ -24,7 +24,7 @@ function drawMade(pen: Pen, layout: CopyLayout): void {
       const behind = { ...sheet, x: sheet.x - sheet.w * 0.034, y: sheet.y - sheet.h * 0.032 };
       pen.for('stored', 0.8, () => drawSheet(pen, behind, outlineOf(pen, 'stored', 1)));
     }
-    drawWays(pen, layout, ({ isApplied }) => isApplied);
+    drawRedoConnectors(pen, layout, ({ isApplied }) => isApplied);
     pen.for(placeOfPage(page.no), 1, () => drawPage(pen, sheet, page));
   }
 }

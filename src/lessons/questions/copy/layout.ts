@@ -1,6 +1,6 @@
 import { centre, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { changeWays, drawChange } from '../../../graphics/scene/world/change-way.ts';
+import { drawChange, layoutRedoConnectors } from '../../../graphics/scene/world/change-way.ts';
 import { type CopyFrame, copyFrame } from '../../../graphics/scene/world/copy-frame.ts';
 import {
   barOf,
@@ -88,7 +88,7 @@ export function layoutOf(
 }
 
 /** Draws changes of the page on their way to their rows. */
-export function drawWays(
+export function drawRedoConnectors(
   pen: Pen,
   { ruler, sheet, shown: [page], copy }: CopyLayout,
   isDrawn: (change: Change) => boolean,
@@ -103,9 +103,9 @@ export function drawWays(
     return row ? [{ change, from, rowY: centre(row).y }] : [];
   });
   const size = { halfFrom: w / 2, halfRow: places[0] ? halfOf(places[0]) : 0 };
-  changeWays(seen, sheet).forEach((way, i) => {
+  layoutRedoConnectors(seen, sheet).forEach((connector, i) => {
     const change = seen[i]?.change;
     if (!change || !isDrawn(change)) return;
-    pen.for(`change-${change.lsn}`, 1, () => drawChange(pen, way, sheet, size, share));
+    pen.for(`change-${change.lsn}`, 1, () => drawChange(pen, connector, sheet, size, share));
   });
 }

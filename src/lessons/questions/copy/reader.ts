@@ -7,10 +7,10 @@ import { type Route, Tracer } from '../../../graphics/scene/travel/route.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
 import { isOff } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
-import { type CopyLayout, drawWays } from './layout.ts';
+import { type CopyLayout, drawRedoConnectors } from './layout.ts';
 
 /** From whoever asks to the page. */
-function wayOf({ sheet, reader, frame }: CopyLayout): Route {
+function requestRoute({ sheet, reader, frame }: CopyLayout): Route {
   const x = reader ? centre(reader).x : right(sheet) + sheet.w * 0.1;
   const end = { x: right(sheet) - sheet.w * 0.06, y: sheet.y + sheet.h * 0.09 };
   const corner = { x, y: end.y };
@@ -29,7 +29,7 @@ export function drawReader(pen: Pen, layout: CopyLayout): void {
   const role = writes ? 'writer' : 'replica';
   pen.for(asks.id, 1, () => {
     const stroke = { stroke: pen.ink.wire, width: 1.5 };
-    if (!dead) pen.poly('way', 'edge', wayOf(layout).samples, stroke);
+    if (!dead) pen.poly('way', 'edge', requestRoute(layout).samples, stroke);
     drawInstance(pen, reader, { name: `${role} ${asks.id}`, writes, dead, strung: false });
   });
 }
@@ -40,14 +40,14 @@ function drawNext(pen: Pen, layout: CopyLayout, { shownUs }: SimpleLook): void {
   const next = shown[0]?.changes.find(({ isApplied }) => !isApplied);
   if (!rebuild || !next) return;
   const { settling } = rebuildMoment(rebuild, shownUs);
-  if (settling > 0) drawWays(pen, layout, (change) => change === next, settling);
+  if (settling > 0) drawRedoConnectors(pen, layout, (change) => change === next, settling);
 }
 
 /** The next change on its way to its row, the question for the page, and the page on its way to whoever asked. */
 export function drawMoving(pen: Pen, layout: CopyLayout, { view }: Moment, look: SimpleLook): void {
   const { segment, page } = layout.focus;
   drawNext(pen, layout, look);
-  const route = wayOf(layout);
+  const route = requestRoute(layout);
   for (const flight of view.flights) {
     if (flight.page === null || flight.page !== page) continue;
     const back = flight.from === segment;

@@ -67,7 +67,7 @@ const isFounded = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'group-founded');
 
 /** Rows are being written. */
-function underWay({ view, run }: Moment): QuestionCaption {
+function growingCaption({ view, run }: Moment): QuestionCaption {
   const dead = view.hosts.find(isOff);
   const growsOnQuorum = playsBy(run.scenario.config.engine, 'a write quorum founds a group');
   if (view.control.growing && dead && growsOnQuorum) {
@@ -103,7 +103,8 @@ function caption(moment: Moment): QuestionCaption | null {
   const writer = writerOf(view);
   if (!writer || !machineAnswers(writer) || view.groups.some(({ writesOk }) => !writesOk))
     return null;
-  if (view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null)) return underWay(moment);
+  if (view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null))
+    return growingCaption(moment);
   const { length } = view.groups;
   if (length === 1) {
     return {

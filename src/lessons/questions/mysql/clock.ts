@@ -97,7 +97,7 @@ export function pointAt(clock: Clock, swing: Swing, us: number): Point {
 const STEPS = 28;
 
 /** The way so far: all numbers of its points. */
-export function wayUpTo(clock: Clock, swing: Swing, us: number): readonly number[] {
+export function arcPointsUpTo(clock: Clock, swing: Swing, us: number): readonly number[] {
   const { fromUs, toUs } = swing;
   const part = Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
   // Even steps of the angle: the ends are the steepest.

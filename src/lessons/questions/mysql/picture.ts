@@ -11,7 +11,7 @@ import {
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { layered } from '../layered.ts';
 import type { DrawMoment, Moment } from '../question.ts';
-import { type Clock, clockIn, pointAt, type Swing, wayUpTo } from './clock.ts';
+import { arcPointsUpTo, type Clock, clockIn, pointAt, type Swing } from './clock.ts';
 import { type Race, raceAt, type Step } from './race.ts';
 
 interface Stand {
@@ -40,7 +40,7 @@ const NAMES: Readonly<Record<Step['step'], string>> = {
 };
 
 /** How a way looks. */
-interface Way {
+interface ArcStyle {
   readonly stroke: Stroke;
   /** What it encloses when it is over. */
   readonly area?: { readonly fill: string; readonly alpha: number };
@@ -80,17 +80,17 @@ function drawClock(
 }
 
 /** A way as far as it has been gone, and who is on it. */
-function drawWay(pen: Pen, clock: Clock, swing: Swing, nowUs: number, way: Way): void {
-  const points = wayUpTo(clock, swing, nowUs);
+function drawArc(pen: Pen, clock: Clock, swing: Swing, nowUs: number, style: ArcStyle): void {
+  const points = arcPointsUpTo(clock, swing, nowUs);
   const isOver = nowUs >= swing.toUs;
-  if (isOver && way.area) {
-    const { fill, alpha } = way.area;
+  if (isOver && style.area) {
+    const { fill, alpha } = style.area;
     pen.for(`${pen.owner}.area`, alpha, () => pen.poly('area', 'light', points, { fill }));
   }
-  pen.poly('way', 'edge', points, way.stroke);
+  pen.poly('way', 'edge', points, style.stroke);
   if (isOver) return;
   const { x, y } = pointAt(clock, swing, nowUs);
-  const answers = swing.side === 'up' ? nowUs > swing.toUs / 2 : way.answers === true;
+  const answers = swing.side === 'up' ? nowUs > swing.toUs / 2 : style.answers === true;
   drawGlyph(pen, answers ? 'ack' : 'redo', x, y, { scale: 1.5 });
 }
 
@@ -99,7 +99,7 @@ function drawTrips(pen: Pen, { clock, race }: Stand, nowUs: number): void {
   const { ink } = pen;
   for (const [i, { host, backUs }] of (race?.aurora.trips ?? []).entries()) {
     const decides = i === ENOUGH - 1;
-    const way: Way = {
+    const style: ArcStyle = {
       stroke:
         i < ENOUGH
           ? { stroke: ink.ackStroke, width: decides ? 4 : 1.75 }
@@ -107,7 +107,7 @@ function drawTrips(pen: Pen, { clock, race }: Stand, nowUs: number): void {
       ...(decides ? { area: { fill: ink.ack, alpha: 0.12 } } : {}),
     };
     const swing: Swing = { fromUs: 0, toUs: backUs, side: 'up' };
-    pen.for(host, 1, () => drawWay(pen, clock, swing, nowUs, way));
+    pen.for(host, 1, () => drawArc(pen, clock, swing, nowUs, style));
   }
 }
 
@@ -117,13 +117,13 @@ function drawSteps(pen: Pen, { clock, race }: Stand, nowUs: number): void {
   for (const { block, step, fromUs, toUs } of race?.mysql.steps ?? []) {
     if (nowUs <= fromUs) break;
     const answers = step === 'ack';
-    const way: Way = {
+    const style: ArcStyle = {
       stroke: { stroke: ink.redoStroke, width: clock.narrow ? 2 : 2.75 },
       ...(answers ? { answers } : { area: { fill: ink.redo, alpha: 0.16 } }),
     };
     const swing: Swing = { fromUs, toUs, side: 'down' };
     pen.for(`${block} ${step}`, 1, () => {
-      drawWay(pen, clock, swing, nowUs, way);
+      drawArc(pen, clock, swing, nowUs, style);
       if (block === 'redo') drawName(pen, clock, swing, NAMES[step]);
     });
   }
@@ -165,7 +165,7 @@ function drawAhead(pen: Pen, { clock }: Stand): void {
   const dash = [2, 6];
   for (let i = 0; i < 6; i++) {
     const swing: Swing = { fromUs: 0, toUs: each * (0.8 + i * 0.24), side: 'up' };
-    pen.poly(`trip-${i}`, 'edge', wayUpTo(clock, swing, BEFORE_US), {
+    pen.poly(`trip-${i}`, 'edge', arcPointsUpTo(clock, swing, BEFORE_US), {
       stroke: ink.ackStroke,
       width: 1.75,
       dash,
@@ -175,7 +175,7 @@ function drawAhead(pen: Pen, { clock }: Stand): void {
   for (let i = 0; i < STEPS; i++) {
     const swing: Swing = { fromUs: each * i, toUs: each * (i + 1), side: 'down' };
     pen.for(`step-${i}`, 1, () => {
-      pen.poly('way', 'edge', wayUpTo(clock, swing, BEFORE_US), {
+      pen.poly('way', 'edge', arcPointsUpTo(clock, swing, BEFORE_US), {
         stroke: ink.redoStroke,
         width: 1.75,
         dash,

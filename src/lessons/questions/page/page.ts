@@ -112,7 +112,10 @@ const othersText = (count: number): string =>
     : `${capitalize(spellCount(count, 'other storage node'))} can reconstruct the same page from the same redo records.`;
 
 /** A page is asked for, and not there yet. */
-function underWay({ instance, changes }: PageReadLifecycle, host: string): QuestionCaption {
+function pendingReadCaption(
+  { instance, changes }: PageReadLifecycle,
+  host: string,
+): QuestionCaption {
   return changes === null
     ? {
         headline: `${instance} asks ${host} for this page.`,
@@ -175,14 +178,14 @@ const after = ({ changes }: PageReadLifecycle, { page }: Seen, host: string): Qu
 /** What the copy that is shown has, or makes. */
 function aboutCopy(moment: Moment, seen: Seen, machine: HostView): QuestionCaption {
   const { read } = seen;
-  const isUnderWay = read !== null && read.passed.length < BUILT;
-  const answers = read !== null && !isUnderWay;
+  const isPending = read !== null && read.passed.length < BUILT;
+  const answers = read !== null && !isPending;
   if (isOff(machine)) {
     const others = othersIn(moment, seen);
-    const action = isUnderWay || others === 0 ? {} : reading(seen, true);
-    return { ...aboutDead(machine, others, isUnderWay), answers, ...action };
+    const action = isPending || others === 0 ? {} : reading(seen, true);
+    return { ...aboutDead(machine, others, isPending), answers, ...action };
   }
-  if (isUnderWay) return underWay(read, machine.id);
+  if (isPending) return pendingReadCaption(read, machine.id);
   const baseCaption = read ? after(read, seen, machine.id) : before(seen, machine.id);
   return { ...baseCaption, answers, ...reading(seen, false) };
 }

@@ -87,7 +87,7 @@ export const capsuleAt = (ground: LogGround, x: number, does: 'writes' | 'reads'
   boxAround({ x, y: ground.capsuleY }, ground.capsuleW[does], ground.capsuleH);
 
 /** From an instance down through the log to the copies. */
-export function wayDown({ capsuleY, capsuleH, rulerY, door }: LogGround, x: number): Route {
+export function routeToStorage({ capsuleY, capsuleH, rulerY, door }: LogGround, x: number): Route {
   const drop = door.y - rulerY;
   return new Tracer()
     .to(x, capsuleY + capsuleH / 2)

@@ -2,7 +2,7 @@ import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import type { SimpleLook } from '../../../graphics/scene/landing/simple-moment.ts';
-import { drawFlight, type Way } from '../../../graphics/scene/landing/travellers.ts';
+import { type DirectedRoute, drawFlight } from '../../../graphics/scene/landing/travellers.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import { Tracer } from '../../../graphics/scene/travel/route.ts';
 import {
@@ -21,7 +21,7 @@ import { describeMachines } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
 import { machineSpots } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
-import { capsuleAt, type LogGround, logGround, pxPerUs, wayDown } from './ground.ts';
+import { capsuleAt, type LogGround, logGround, pxPerUs, routeToStorage } from './ground.ts';
 import { behindUs, msText, type Pursuit, pursuitOf, seenBehindUs } from './pursuit.ts';
 
 /** Trails show where things were at this pace. */
@@ -70,12 +70,12 @@ function placesOf(stand: Stand, moment: Moment): Readonly<Record<string, Rect>> 
 }
 
 /** The line from an instance to the copies, and what it does with them. */
-function drawWay(pen: Pen, ground: LogGround, x: number, does: 'writes' | 'reads'): void {
+function drawStorageLink(pen: Pen, ground: LogGround, x: number, does: 'writes' | 'reads'): void {
   const { ink } = pen;
   const { capsuleY, rulerY, lettersPx } = ground;
   const isWriter = does === 'writes';
   const stroke = isWriter ? { stroke: ink.text, width: 2 } : { stroke: ink.lineStrong, width: 1.5 };
-  pen.poly(does, 'edge', wayDown(ground, x).samples, stroke);
+  pen.poly(does, 'edge', routeToStorage(ground, x).samples, stroke);
   const beside = lettersPx * (isWriter ? 0.7 : -0.7);
   pen.text(`${does}.word`, does, x + beside, (capsuleY + rulerY) / 2 + lettersPx * 0.35, {
     face: sized('ui', lettersPx, 600),
@@ -87,7 +87,7 @@ function drawWay(pen: Pen, ground: LogGround, x: number, does: 'writes' | 'reads
 /** What never moves: whoever writes, and the copies that all share. */
 function drawActors(pen: Pen, { ground, writer }: Stand, moment: Moment): void {
   if (writer) {
-    if (!isOff(writer)) drawWay(pen, ground, ground.endX, 'writes');
+    if (!isOff(writer)) drawStorageLink(pen, ground, ground.endX, 'writes');
     const box = capsuleAt(ground, ground.endX, 'writes');
     pen.for(writer.id, 1, () => drawInstance(pen, box, lookOf(writer, true)));
   }
@@ -163,7 +163,11 @@ const DOWN: readonly FlightView['kind'][] = ['redo', 'page-request'];
 const UP: readonly FlightView['kind'][] = ['ack', 'page'];
 
 /** By which way a message goes; null for those that are not shown. */
-function wayOf({ kind, from, to }: FlightView, stand: Stand, readerX: number): Way | null {
+function flightRouteOf(
+  { kind, from, to }: FlightView,
+  stand: Stand,
+  readerX: number,
+): DirectedRoute | null {
   const { ground, writer, pursuit } = stand;
   const { endX, capsuleY: y } = ground;
   if (kind === 'stream') {
@@ -178,7 +182,7 @@ function wayOf({ kind, from, to }: FlightView, stand: Stand, readerX: number): W
   }
   const who = DOWN.includes(kind) ? from : UP.includes(kind) ? to : null;
   const x = who === writer?.id ? endX : who === pursuit?.reader.id ? readerX : null;
-  return x === null ? null : { route: wayDown(ground, x), back: UP.includes(kind) };
+  return x === null ? null : { route: routeToStorage(ground, x), back: UP.includes(kind) };
 }
 
 /** The one that reads, where it stands now. */
@@ -187,7 +191,7 @@ function drawReader(pen: Pen, stand: Stand, shown: Shown, pursuit: Pursuit): voi
   const { ground, writer } = stand;
   const box = capsuleAt(ground, shown.readerX, 'reads');
   if (!isOff(reader)) {
-    drawWay(pen, ground, shown.readerX, 'reads');
+    drawStorageLink(pen, ground, shown.readerX, 'reads');
     if (writer && !isOff(writer)) {
       const { x } = capsuleAt(ground, ground.endX, 'writes');
       const wire = [right(box), ground.capsuleY, x, ground.capsuleY];
@@ -205,8 +209,8 @@ function drawFront(pen: Pen, stand: Stand, { view }: Moment, look: SimpleLook): 
   // Where time runs fast, a trail would be as long as the way.
   const slow = { ...look, rateUs: Math.min(look.rateUs, TRAIL_US) };
   for (const flight of view.flights) {
-    const way = wayOf(flight, stand, shown.readerX);
-    if (way) drawFlight(pen, flight, way, slow, 1.5);
+    const route = flightRouteOf(flight, stand, shown.readerX);
+    if (route) drawFlight(pen, flight, route, slow, 1.5);
   }
 }
 

@@ -40,13 +40,13 @@ function linesOf({ leaf, key }: FoundRow): readonly PageLine[] {
 
 /** How far the row has come to each copy of its group. */
 function copiesAt({ view }: Moment, { group, holders }: FoundRow): readonly Copy[] {
-  const isOnItsWay = (host: string): boolean =>
+  const isInFlight = (host: string): boolean =>
     view.flights.some(
       ({ kind, toHost, group: to }) => kind === 'redo' && toHost === host && to === group.id,
     );
   return copiesOf({ view, group }, (segment) => {
     if (holders.includes(segment)) return 'change';
-    return isOnItsWay(segment.host) ? 'sent' : 'waits';
+    return isInFlight(segment.host) ? 'sent' : 'waits';
   });
 }
 

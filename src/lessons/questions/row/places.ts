@@ -50,16 +50,16 @@ export function beams(
   cell: Hexagon,
   narrow: boolean,
 ): readonly (readonly Point[])[] {
-  const side = (hexagon: Hexagon, way: 1 | -1): readonly [Point, Point] => {
+  const side = (hexagon: Hexagon, direction: 1 | -1): readonly [Point, Point] => {
     const { x, y, r } = hexagon;
     return narrow
       ? [
-          { x: x - r * APOTHEM, y: y + (way * r) / 2 },
-          { x: x + r * APOTHEM, y: y + (way * r) / 2 },
+          { x: x - r * APOTHEM, y: y + (direction * r) / 2 },
+          { x: x + r * APOTHEM, y: y + (direction * r) / 2 },
         ]
       : [
-          { x: x + way * r * APOTHEM, y: y - r / 2 },
-          { x: x + way * r * APOTHEM, y: y + r / 2 },
+          { x: x + direction * r * APOTHEM, y: y - r / 2 },
+          { x: x + direction * r * APOTHEM, y: y + r / 2 },
         ];
   };
   const page: readonly [Point, Point] = narrow

@@ -86,7 +86,7 @@ const nextStep = (
 });
 
 /** Where the reader's write is. */
-function underWay(write: WriteLifecycle, moment: Moment): QuestionCaption {
+function writeStageCaption(write: WriteLifecycle, moment: Moment): QuestionCaption {
   const { needed, copies } = standingOf(moment.view, moment.group, write);
   switch (write.passed.length) {
     case 1:
@@ -128,7 +128,7 @@ function caption(moment: Moment): QuestionCaption | null {
   const write = ownWrite(moment);
   const { waits, writesOk } = standingOf(view, group, write);
   if (!writer || !machineAnswers(writer) || waits || !writesOk) return null;
-  if (write) return underWay(write, moment);
+  if (write) return writeStageCaption(write, moment);
   const isAsked = view.clients.some(
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
   );

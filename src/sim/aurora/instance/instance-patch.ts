@@ -40,13 +40,13 @@ function sessionsOf({ db, settings }: Writer): readonly Session[] {
 }
 
 /** Sessions in a transaction or a statement, or whose commit is not answered yet; null stands for bare records. */
-function inTheWay(writer: Writer): readonly (SessionId | null)[] {
+function blockingSessions(writer: Writer): readonly (SessionId | null)[] {
   const busy = sessionsOf(writer).filter(({ txn, work }) => txn !== null || work !== null);
   const waiting = [...writer.commits, ...writer.statusQueries].map(({ session }) => session);
   return [...new Set([...busy.map(({ id }) => id), ...waiting])];
 }
 
-export const isQuiet = (writer: Writer): boolean => inTheWay(writer).length === 0;
+export const isQuiet = (writer: Writer): boolean => blockingSessions(writer).length === 0;
 
 const patchNote = (
   { id }: Writer,
@@ -68,7 +68,10 @@ export function lookAgain(writer: Writer, { atUs }: Delivery): Outcome<Writer> {
   const phase = isWaiting ? 'given up' : 'waiting';
   return [
     { ...writer, patch: { phase, sinceUs: atUs } },
-    [isWaiting ? disarm('patch') : again, patchNote(writer, phase, inTheWay(writer).length, forUs)],
+    [
+      isWaiting ? disarm('patch') : again,
+      patchNote(writer, phase, blockingSessions(writer).length, forUs),
+    ],
   ];
 }
 
@@ -151,5 +154,5 @@ export function patchView(writer: Writer, atUs: Micros): { patch?: PatchView; pa
       ? {}
       : { patch: { phase, sessions: patch.kept, held: 0 } };
   if (phase === 'given up' && atUs - patch.sinceUs > REMEMBERED_US) return {};
-  return { patch: { phase, sessions: inTheWay(writer).length, held: 0 } };
+  return { patch: { phase, sessions: blockingSessions(writer).length, held: 0 } };
 }

@@ -169,7 +169,7 @@ function meterOf(
   const { boxcar, points } = group;
   const lsn = boxcar[0]?.prevSegmentLsn ?? points.tail;
   if (lsn <= firstLsn) return null;
-  const under = underWay(world, group.id, lsn);
+  const under = segmentsAwaitingRecord(world, group.id, lsn);
   const slots = segments.map((segment) => ({
     slot: segment.slot,
     member: segment.member,
@@ -193,7 +193,7 @@ function meterState(
 }
 
 /** Members for which a batch with this record is in flight or waits for a disk. */
-function underWay(world: World, group: GroupId, lsn: number): ReadonlySet<string> {
+function segmentsAwaitingRecord(world: World, group: GroupId, lsn: number): ReadonlySet<string> {
   const flying = world.waiting.flatMap(({ message, to, lost }) =>
     lost === null && message.type === 'WRITE' && carries(message, group, lsn) ? [to] : [],
   );

@@ -28,10 +28,10 @@ export function aggregated(
   }
 }
 
-function outermost(values: readonly Key[], way: -1 | 1, collated: boolean): Value {
+function outermost(values: readonly Key[], direction: -1 | 1, collated: boolean): Value {
   let [extreme = null]: readonly Value[] = values;
   for (const value of values)
-    if (compared(ranked(value, collated), ranked(extreme, collated)) === way) extreme = value;
+    if (compared(ranked(value, collated), ranked(extreme, collated)) === direction) extreme = value;
   return extreme;
 }
 

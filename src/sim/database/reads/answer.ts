@@ -163,8 +163,8 @@ export function inOrder(rows: readonly Row[], order: readonly Sorting[]): readon
   }));
   const sorted = placed.toSorted((a, b) => {
     for (const [i, { descending }] of order.entries()) {
-      const way = compared(a.ranks[i] ?? null, b.ranks[i] ?? null);
-      if (way !== 0) return descending ? -way : way;
+      const comparison = compared(a.ranks[i] ?? null, b.ranks[i] ?? null);
+      if (comparison !== 0) return descending ? -comparison : comparison;
     }
     return 0;
   });

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import type { Page } from '../pages/page.ts';
 import type { Condition } from '../statements/select.ts';
 import { insert, remove, World } from '../world.testkit.ts';
-import { type PageOnWay, pagesOnWay } from './explain.ts';
+import { parseExplainRows, type VisitedPage } from './explain.ts';
 
 const at = (is: '=' | '>=' | '<', value: number): Condition => ({ column: 'id', is, value });
 
-function asked(world: World, ...where: readonly Condition[]): readonly PageOnWay[] {
+function asked(world: World, ...where: readonly Condition[]): readonly VisitedPage[] {
   const table = { database: null, table: 'orders' };
   const answer = world.ok(1, { kind: 'explain', of: { kind: 'delete', table, where } });
-  return pagesOnWay(answer.kind === 'rows' ? answer.rows : []);
+  return parseExplainRows(answer.kind === 'rows' ? answer.rows : []);
 }
 
 const rowsOf = ({ body }: Page) => (body.kind === 'leaf' ? body.rows : []);

@@ -9,7 +9,7 @@ import { type KeyRange, type LeafRows, rowsFrom } from './tree.ts';
 import { planWhere } from './where.ts';
 
 /** A page on the way from a table's root to the rows that a statement looks at. */
-export interface PageOnWay {
+export interface VisitedPage {
   readonly page: PageNo;
   readonly kind: 'branch' | 'leaf';
   /** Rows of a leaf that the statement looks at. */
@@ -27,7 +27,7 @@ export interface Survey {
   readonly table: Table;
   /** What is still to be gone through; null at the end. */
   readonly rest: KeyRange | null;
-  readonly pages: readonly PageOnWay[];
+  readonly pages: readonly VisitedPage[];
   /** Pages that had to be fetched. */
   readonly fetched: readonly PageNo[];
 }
@@ -56,18 +56,18 @@ export function surveyOn(
   if (leaf.kind === 'miss') {
     return { survey: { ...survey, fetched: [...survey.fetched, leaf.page] }, stop: leaf };
   }
-  const way = newOn(leaf, survey);
+  const visited = newOn(leaf, survey);
   const last = survey.pages.at(-1);
-  const [again] = way;
+  const [again] = visited;
   const pages =
     last !== undefined && again !== undefined && last.page === again.page
       ? [...survey.pages.slice(0, -1), together(last, again)]
-      : [...survey.pages, ...way];
+      : [...survey.pages, ...visited];
   return { survey: { ...survey, rest: leaf.rest, pages }, stop: null };
 }
 
 /** A leaf that has rows of two ranges, as IN makes them. */
-const together = (before: PageOnWay, { rows, transaction }: PageOnWay): PageOnWay => ({
+const together = (before: VisitedPage, { rows, transaction }: VisitedPage): VisitedPage => ({
   ...before,
   rows: (before.rows ?? 0) + (rows ?? 0),
   transaction:
@@ -75,14 +75,14 @@ const together = (before: PageOnWay, { rows, transaction }: PageOnWay): PageOnWa
 });
 
 /** Pages on the way to a leaf that earlier leaves have not led over. */
-function newOn({ path, rows }: LeafRows, { pages, fetched }: Survey): readonly PageOnWay[] {
+function newOn({ path, rows }: LeafRows, { pages, fetched }: Survey): readonly VisitedPage[] {
   const readFrom = (page: PageNo) => (fetched.includes(page) ? 'storage' : 'cache');
   const branches = path.branches.filter(({ no }) => pages.every(({ page }) => page !== no));
   const there = rows.filter(({ deleted }) => !deleted);
   const { no } = path.leaf;
   return [
     ...branches.map(
-      ({ no }): PageOnWay => ({
+      ({ no }): VisitedPage => ({
         page: no,
         kind: 'branch',
         rows: null,
@@ -116,7 +116,7 @@ export const resultOfSurvey = ({ pages }: Survey): QueryResult => ({
 });
 
 /** The pages that an answer tells of. */
-export const pagesOnWay = (rows: readonly (readonly Value[])[]): readonly PageOnWay[] =>
+export const parseExplainRows = (rows: readonly (readonly Value[])[]): readonly VisitedPage[] =>
   rows.map(([page, kind, found, transaction, readFrom]) => ({
     page: Number(page),
     kind: kind === 'branch' ? 'branch' : 'leaf',

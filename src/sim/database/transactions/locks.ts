@@ -7,7 +7,12 @@ import type { Table } from '../statements/table.ts';
 const lockName = (table: Table, key: Key): string => `${table.root}/${key}`;
 
 /** Who else holds the lock of a row, as something to wait for; null when nobody does. */
-export function inTheWay(db: Database, id: SessionId, table: Table, key: Key): Wait | null {
+export function findRowLockConflict(
+  db: Database,
+  id: SessionId,
+  table: Table,
+  key: Key,
+): Wait | null {
   const name = lockName(table, key);
   const lock = get(db.locks, name);
   if (lock === undefined || lock.holder === id) return null;
@@ -18,7 +23,7 @@ export function inTheWay(db: Database, id: SessionId, table: Table, key: Key): W
 export function lockOn(db: Database, id: SessionId, table: Table): Wait | null {
   let wait: Wait | null = null;
   each(db.locks, (name, { key }) => {
-    if (name.startsWith(`${table.root}/`)) wait ??= inTheWay(db, id, table, key);
+    if (name.startsWith(`${table.root}/`)) wait ??= findRowLockConflict(db, id, table, key);
   });
   return wait;
 }

@@ -7,7 +7,7 @@ import { isSelected } from '../reads/selection.ts';
 import { after, type KeyRange, type LeafRows, rowsFrom } from '../reads/tree.ts';
 import type { Phase, Session } from '../session.ts';
 import { waitsFor } from '../transactions/deadlock.ts';
-import { inTheWay, locked } from '../transactions/locks.ts';
+import { findRowLockConflict, locked } from '../transactions/locks.ts';
 import { missed, on, type Step } from '../transactions/mini-transaction.ts';
 import { failed, finished, rowsText, unchanged } from '../transactions/outcome.ts';
 import { changeRow } from './change-row.ts';
@@ -34,7 +34,7 @@ export function runChange(
   if (leaf.kind === 'miss') return missed(db, leaf);
   if (leaf.kind === 'damage') return failed(db, own, leaf.problem);
   for (const row of leaf.rows) {
-    const wait = inTheWay(db, own.id, phase.table, row.key);
+    const wait = findRowLockConflict(db, own.id, phase.table, row.key);
     if (wait !== null) return waitsFor(db, own.id, wait);
     if (!row.deleted && isSelected(row.values, phase.checks)) {
       return changeOne(db, own, phase, phase.rest, leaf, row, getPage);

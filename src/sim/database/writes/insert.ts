@@ -11,7 +11,7 @@ import { type Phase, type Session, sessionWith } from '../session.ts';
 import { widened } from '../statements/schema.ts';
 import { keyOf } from '../statements/table.ts';
 import { waitsFor } from '../transactions/deadlock.ts';
-import { inTheWay, locked } from '../transactions/locks.ts';
+import { findRowLockConflict, locked } from '../transactions/locks.ts';
 import { missed, on, type Step } from '../transactions/mini-transaction.ts';
 import { failed, finished, rowsText, unchanged } from '../transactions/outcome.ts';
 import { changeRow } from './change-row.ts';
@@ -35,7 +35,7 @@ export function runInsert(
   const { db, session: own } = withTransaction(before, session, false);
   const { table } = phase;
   const key = keyOf(table, values);
-  const wait = inTheWay(db, own.id, table, key);
+  const wait = findRowLockConflict(db, own.id, table, key);
   if (wait !== null) return waitsFor(db, own.id, wait);
   const path = descend(getPage, table.root, key);
   if (path.kind === 'miss') return missed(db, path);

@@ -12,7 +12,7 @@ import { planWhere } from '../reads/where.ts';
 import type { Phase, Session } from '../session.ts';
 import type { Select } from '../statements/select.ts';
 import { waitsFor } from '../transactions/deadlock.ts';
-import { inTheWay, locked } from '../transactions/locks.ts';
+import { findRowLockConflict, locked } from '../transactions/locks.ts';
 import { missed, on, type Step } from '../transactions/mini-transaction.ts';
 import { failed, finished, READ_ONLY } from '../transactions/outcome.ts';
 
@@ -61,7 +61,7 @@ export function runLock(before: Database, session: Session, phase: Lock, getPage
   const all: (readonly Value[])[] = [...found];
   for (const { key, values, deleted } of leaf.rows) {
     if (all.length === enough) break;
-    const wait = inTheWay(db, id, table, key);
+    const wait = findRowLockConflict(db, id, table, key);
     if (wait !== null) return waitsFor(db, id, wait);
     if (deleted || !satisfies(values, checks)) continue;
     db = locked(db, sessionOf(db, id), table, key);

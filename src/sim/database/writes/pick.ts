@@ -6,7 +6,7 @@ import { type KeyRange, rowsFrom } from '../reads/tree.ts';
 import type { Phase, Session } from '../session.ts';
 import { keyOf } from '../statements/table.ts';
 import { waitsFor } from '../transactions/deadlock.ts';
-import { inTheWay } from '../transactions/locks.ts';
+import { findRowLockConflict } from '../transactions/locks.ts';
 import { missed, on, type Step } from '../transactions/mini-transaction.ts';
 import { failed } from '../transactions/outcome.ts';
 
@@ -32,7 +32,7 @@ export function runPick(before: Database, session: Session, phase: Pick, getPage
   if (leaf.kind === 'miss') return missed(db, leaf);
   if (leaf.kind === 'damage') return failed(db, own, leaf.problem);
   for (const row of leaf.rows) {
-    const wait = inTheWay(db, own.id, table, row.key);
+    const wait = findRowLockConflict(db, own.id, table, row.key);
     if (wait !== null) return waitsFor(db, own.id, wait);
   }
   const more = leaf.rows.filter(({ deleted, values }) => !deleted && satisfies(values, checks));

@@ -57,11 +57,11 @@ function split(
   path: Path,
   key: Key,
 ): Split | Learned | Miss | VolumeFull {
-  const way: readonly TreePage[] = [...path.branches, path.leaf];
-  let at = way.length - 1;
-  while (at > 0 && isFull(way[at - 1] ?? path.leaf)) at--;
-  const page = way[at] ?? path.leaf;
-  const parent = way[at - 1];
+  const pathPages: readonly TreePage[] = [...path.branches, path.leaf];
+  let at = pathPages.length - 1;
+  while (at > 0 && isFull(pathPages[at - 1] ?? path.leaf)) at--;
+  const page = pathPages[at] ?? path.leaf;
+  const parent = pathPages[at - 1];
   const taken = takePages(db, getPage, parent === undefined ? 2 : 1);
   if (taken.kind !== 'taken') return taken;
   const half = halves(page, splitPoint(path, page, key));

@@ -79,8 +79,8 @@ async function shown({ showing, frames }: PageParts, view: ViewTab, theme: Theme
     showing.isReady(view) && showing.snapshot({ theme, size: null }) !== null;
   while (!isThere()) {
     const waitedMs = frames.now() - begunMs;
-    const isOnItsWay = showing.offers(view) && !showing.isReady(view);
-    if (waitedMs > (isOnItsWay ? LOADING_VIEW_TIMEOUT_MS : VIEW_TIMEOUT_MS)) return;
+    const isLoading = showing.offers(view) && !showing.isReady(view);
+    if (waitedMs > (isLoading ? LOADING_VIEW_TIMEOUT_MS : VIEW_TIMEOUT_MS)) return;
     await new Promise<void>((resolve) => frames.after(LOOK_EVERY_MS, resolve));
   }
 }

@@ -24,7 +24,7 @@ class Inquiry<T> {
 
   /** Goes on until the slice is used up. True when there is nothing newer to find out. */
   goOn(slice: TimeSlice, onResult: (found: T) => void): boolean {
-    const task = this.#underWay();
+    const task = this.#currentTask();
     slice.begin();
     let step = task.next();
     while (!step.done && !slice.late()) step = task.next();
@@ -36,7 +36,7 @@ class Inquiry<T> {
   }
 
   /** What was begun a moment ago is finished first: while time runs, nothing would ever be otherwise. */
-  #underWay(): SlicedTask<T> {
+  #currentTask(): SlicedTask<T> {
     const run = this.#player.run();
     if (this.#task === null || run !== this.#run) {
       this.#task = this.#knowing.now();

@@ -10,8 +10,8 @@ import { usePageOwners } from '../hooks/use-page-owners.ts';
 import { IconButton } from '../kit/button.tsx';
 import { Standing } from '../kit/glyphs/standing.tsx';
 import { TermText } from '../kit/term-text.tsx';
-import { RecordWay } from '../way/record-way.tsx';
-import { TransactionWay } from '../way/transaction-way.tsx';
+import { RedoRecordOrigin } from '../way/record-way.tsx';
+import { TransactionTimeline } from '../way/transaction-way.tsx';
 import { Acts } from './acts.tsx';
 import { atAGlance } from './facts/at-a-glance.ts';
 import type { Facts } from './facts/fact.ts';
@@ -117,8 +117,8 @@ function About({ view, selection, facts }: AboutProps) {
 function EntityExplanation({ view, selection: { kind, id }, facts }: AboutProps) {
   const group = view.groups[Number(id)];
   if (kind === 'group' && group) return <QuorumMeter view={view} group={group} />;
-  if (kind === 'transaction') return <TransactionWay txn={Number(id)} />;
-  if (kind === 'record') return <RecordWay lsn={Number(id)} />;
+  if (kind === 'transaction') return <TransactionTimeline txn={Number(id)} />;
+  if (kind === 'record') return <RedoRecordOrigin lsn={Number(id)} />;
   return (
     <>
       {facts.description === '' ? null : (

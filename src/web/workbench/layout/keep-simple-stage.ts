@@ -1,7 +1,7 @@
 import type { AppParts } from '../../../app/app.ts';
 import { holdTime } from '../../../app/run/hold-time.ts';
 import { type RestOfPage, surroundingOf, TOOLS_ID } from '../../landing/header.ts';
-import { LongWay } from '../../landing/long-way.ts';
+import { SeekProgressBanner } from '../../landing/long-way.ts';
 import type { ShareCard } from '../../landing/share-card.ts';
 import type { FirstStage } from '../../landing/start.ts';
 import type { Showing } from '../hooks/offer.ts';
@@ -73,12 +73,12 @@ export function keepSimpleStage(
       own: { caption: () => stage.says, marks: MARKS },
     });
   };
-  const longWay = new LongWay(app.player);
+  const seekProgress = new SeekProgressBanner(app.player);
   const turned = (stage: Stage | null): void => {
     takeBack();
     if (stage) bring(stage);
     const isSimple = stage !== null;
-    longWay.show(isSimple);
+    seekProgress.show(isSimple);
     // The button that was pressed is gone: keys go on from the one that leads back.
     if (wasSimple !== null && wasSimple !== isSimple)
       focusOnceThere(isSimple ? TOOLS_ID : 'show-simple');

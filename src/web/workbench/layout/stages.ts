@@ -30,7 +30,7 @@ export class Stages {
   #questions: QuestionStage | null = null;
   #answers: AnswersCard | null = null;
   /** A closer look at the first stage, and a lecturer's keys there, come a moment later. */
-  #ways: Promise<void> | null = null;
+  #extrasLoaded: Promise<void> | null = null;
   #shown: Stage | null | undefined;
   /** Since which link the story is read in place of a question: a later one has the run that is meant. */
   #readsSince: number | null = null;
@@ -89,7 +89,7 @@ export class Stages {
     // Something else may have been asked for meanwhile.
     if (now.question === state.question && isSimple(now) === isSimple(state)) this.#turn(next);
     // Whoever sees that it is a lecture has its keys.
-    if (now.presenting) await Promise.allSettled([this.#ways]);
+    if (now.presenting) await Promise.allSettled([this.#extrasLoaded]);
     const look = lookOf(store.getState());
     this.#simple?.wear(look);
     this.#questions?.wear(look);
@@ -102,7 +102,7 @@ export class Stages {
     if ((question === 'copies' && asking.question === null) || story !== null) {
       const first = this.#simple ?? new SimpleStage(document.body, playing, this.#surrounding());
       this.#simple = first;
-      this.#ways ??= this.#giveWays(first);
+      this.#extrasLoaded ??= this.#loadExtras(first);
       return first;
     }
     if (question === 'answers') {
@@ -116,7 +116,7 @@ export class Stages {
   }
 
   /** What the first stage can do without for its first picture: a closer look, and a lecturer's keys. */
-  async #giveWays(first: SimpleStage): Promise<void> {
+  async #loadExtras(first: SimpleStage): Promise<void> {
     const { asking, player, store } = this.#app;
     const { letZoom, lectureOn } = await import('../../landing/questions/first-ways.ts');
     letZoom(first, asking);

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import {
   SEEK_ANNOUNCE_DELAY_MS,
-  STOP_WAY,
+  STOP_SEEK_LABEL,
   seekAnnouncement,
   seekProgressText,
 } from '../../../app/reading/way-words.ts';
@@ -34,7 +34,7 @@ export function SeekProgress() {
       </label>
       {toUs === null ? null : <span className={styles['part']}>{Math.floor(100 * part)}%</span>}
       <Button keys="K" onClick={stop}>
-        {STOP_WAY}
+        {STOP_SEEK_LABEL}
       </Button>
     </div>
   );

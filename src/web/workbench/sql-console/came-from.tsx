@@ -11,12 +11,12 @@ import { TermText } from '../kit/term-text.tsx';
 import { To } from '../way/way.tsx';
 import styles from './sql-console.module.css';
 
-const PagesWay = loadedLater(async () => (await import('../way/pages-way.tsx')).PagesWay);
+const LazyPagesPath = loadedLater(async () => (await import('../way/pages-way.tsx')).RowLocation);
 
 export type Answered = Extract<SqlOutcome, { readonly kind: 'result' }>;
 
 /** Whoever follows a way to a thing, which another panel shows, finds it open when they come back. */
-const openWays = new WeakSet<Answered>();
+const expandedResults = new WeakSet<Answered>();
 
 interface CameFromProps {
   readonly endpoint: HistoryEntry['endpoint'];
@@ -27,10 +27,10 @@ interface CameFromProps {
 export function CameFrom({ endpoint, answered }: CameFromProps) {
   const { tables, heard, pages } = answered;
   const view = useView();
-  const [isOpen, setOpen] = useState(openWays.has(answered));
+  const [isOpen, setOpen] = useState(expandedResults.has(answered));
   const turn = (): void => {
-    if (isOpen) openWays.delete(answered);
-    else openWays.add(answered);
+    if (isOpen) expandedResults.delete(answered);
+    else expandedResults.add(answered);
     setOpen(!isOpen);
   };
   const last = tables.at(-1);
@@ -54,7 +54,7 @@ export function CameFrom({ endpoint, answered }: CameFromProps) {
           </button>
         ) : null}
       </p>
-      {isOpen ? <PagesWay pages={pages} /> : null}
+      {isOpen ? <LazyPagesPath pages={pages} /> : null}
     </>
   );
 }

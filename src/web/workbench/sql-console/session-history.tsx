@@ -10,7 +10,9 @@ import { keepFocusInRegion } from '../layout/regions.ts';
 import { type Answered, CameFrom } from './came-from.tsx';
 import styles from './sql-console.module.css';
 
-const ExplainedWay = loadedLater(async () => (await import('../way/pages-way.tsx')).ExplainedWay);
+const LazyExplainPath = loadedLater(
+  async () => (await import('../way/pages-way.tsx')).ExplainRowLocation,
+);
 const Forwarding = loadedLater(async () => (await import('./forwarding.tsx')).Forwarding);
 
 const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
@@ -144,13 +146,13 @@ interface AnswerProps {
 function Answer({ endpoint, answered }: AnswerProps) {
   const { tables } = answered;
   // What stores the restored volume is not on the stage.
-  const isWay = ({ explains }: ResultTable): boolean => explains && endpoint !== RESTORED;
+  const showsPagePath = ({ explains }: ResultTable): boolean => explains && endpoint !== RESTORED;
   return (
     <>
       {tables.map((table, index) =>
-        isWay(table) ? (
+        showsPagePath(table) ? (
           // biome-ignore lint/suspicious/noArrayIndexKey: answers keep the order of their statements.
-          <ExplainedWay key={index} rows={table.rows} />
+          <LazyExplainPath key={index} rows={table.rows} />
         ) : (
           // biome-ignore lint/suspicious/noArrayIndexKey: answers keep the order of their statements.
           <Result key={index} table={table} isLast={index === tables.length - 1} />

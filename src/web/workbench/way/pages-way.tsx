@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { groupOfPage } from '../../../lessons/questions/newest-page.ts';
 import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/view.ts';
 import type { Value } from '../../../sim/database/ids.ts';
-import { type PageOnWay, pagesOnWay } from '../../../sim/database/reads/explain.ts';
+import { parseExplainRows, type VisitedPage } from '../../../sim/database/reads/explain.ts';
 import { versionOf } from '../../../sim/database/statements/schema.ts';
 import { machineCondition } from '../../../status/components/copies.ts';
 import { hostIn } from '../../../status/components/machines.ts';
@@ -11,7 +11,7 @@ import { useView } from '../hooks/page.ts';
 import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
 import { Trouble } from '../kit/glyphs/standing.tsx';
 import styles from './way.module.css';
-import { To, WayList, WayStop } from './way.tsx';
+import { StepList, StepListItem, To } from './way.tsx';
 
 /** The nodes that have a copy of a group. */
 const hostsOf = (view: ClusterView, { segments }: GroupView): readonly HostView[] =>
@@ -21,12 +21,12 @@ const cachesOf = ({ instances }: ClusterView, page: number): readonly string[] =
   instances.filter(({ cache }) => cache.some((held) => held.page === page)).map(({ id }) => id);
 
 /** What an EXPLAIN has answered. */
-export const ExplainedWay = ({ rows }: { readonly rows: readonly (readonly Value[])[] }) => (
-  <PagesWay pages={pagesOnWay(rows)} />
+export const ExplainRowLocation = ({ rows }: { readonly rows: readonly (readonly Value[])[] }) => (
+  <RowLocation pages={parseExplainRows(rows)} />
 );
 
 /** Where the rows of a statement are: their pages, who stores these, and who has them in memory now. */
-export function PagesWay({ pages }: { readonly pages: readonly PageOnWay[] }) {
+export function RowLocation({ pages }: { readonly pages: readonly VisitedPage[] }) {
   const view = useView();
   const place = useRef<HTMLDivElement>(null);
   // This code may have come after the answer was given its place.
@@ -50,8 +50,8 @@ export function PagesWay({ pages }: { readonly pages: readonly PageOnWay[] }) {
 }
 
 interface OnePageProps {
-  readonly leaf: PageOnWay;
-  readonly branches: readonly PageOnWay[];
+  readonly leaf: VisitedPage;
+  readonly branches: readonly VisitedPage[];
   readonly view: ClusterView;
 }
 
@@ -60,9 +60,9 @@ function OnePage({ leaf, branches, view }: OnePageProps) {
   const altered = useLeafSchemas().find(({ page }) => page === leaf.page);
   const caches = cachesOf(view, leaf.page);
   return (
-    <WayList label="Row location">
+    <StepList label="Row location">
       {branches.length > 0 ? (
-        <WayStop title="B+tree path">
+        <StepListItem title="B+tree path">
           <p className={styles['things']}>
             {branches.map(({ page }) => (
               <To key={page} kind="page" id={page}>
@@ -70,9 +70,9 @@ function OnePage({ leaf, branches, view }: OnePageProps) {
               </To>
             ))}
           </p>
-        </WayStop>
+        </StepListItem>
       ) : null}
-      <WayStop
+      <StepListItem
         title={
           <To kind="page" id={leaf.page}>
             Page {leaf.page}
@@ -85,9 +85,9 @@ function OnePage({ leaf, branches, view }: OnePageProps) {
             Schema version {altered.version} of {versionOf(altered.table.schema)}
           </p>
         ) : null}
-      </WayStop>
+      </StepListItem>
       {group ? (
-        <WayStop
+        <StepListItem
           title={
             <To kind="group" id={group.id}>
               PG {group.id}
@@ -101,9 +101,9 @@ function OnePage({ leaf, branches, view }: OnePageProps) {
               </To>
             ))}
           </p>
-        </WayStop>
+        </StepListItem>
       ) : null}
-      <WayStop title={caches.length > 0 ? 'Cached on' : 'Not in any buffer cache'}>
+      <StepListItem title={caches.length > 0 ? 'Cached on' : 'Not in any buffer cache'}>
         <p className={styles['things']}>
           {caches.map((id) => (
             <To key={id} kind="instance" id={id} mark>
@@ -111,8 +111,8 @@ function OnePage({ leaf, branches, view }: OnePageProps) {
             </To>
           ))}
         </p>
-      </WayStop>
-    </WayList>
+      </StepListItem>
+    </StepList>
   );
 }
 
@@ -129,7 +129,7 @@ const Rows = ({ leaf: { rows, transaction } }: Pick<OnePageProps, 'leaf'>) =>
   );
 
 interface ManyPagesProps {
-  readonly leaves: readonly PageOnWay[];
+  readonly leaves: readonly VisitedPage[];
   readonly view: ClusterView;
 }
 

@@ -5,17 +5,17 @@ import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
 import { capitalize } from '../../../text/format.ts';
 import { usePage } from '../hooks/page.ts';
 import { useTimeSlicedTask } from '../hooks/use-errand.ts';
-import { To, WayList, WayStop } from './way.tsx';
+import { StepList, StepListItem, To } from './way.tsx';
 
 /** What a record changes, and for whom; nothing of one that came with the volume. */
-export function RecordWay({ lsn }: { readonly lsn: Lsn }) {
+export function RedoRecordOrigin({ lsn }: { readonly lsn: Lsn }) {
   const { player } = usePage();
   const [reader] = useState(() => new RecordReader(player, lsn));
   const record = useTimeSlicedTask(reader);
   if (!record) return null;
   return (
-    <WayList label={`Origin of redo record ${lsn}`}>
-      <WayStop
+    <StepList label={`Origin of redo record ${lsn}`}>
+      <StepListItem
         title={
           record.txn === 0 ? (
             'Written by the database engine, outside any transaction'
@@ -40,7 +40,7 @@ export function RecordWay({ lsn }: { readonly lsn: Lsn }) {
           </To>
           .
         </p>
-      </WayStop>
-    </WayList>
+      </StepListItem>
+    </StepList>
   );
 }

@@ -14,10 +14,10 @@ import { clientOf } from '../../../sim/database/statements/connections.ts';
 import { useTransaction } from '../hooks/use-transaction.ts';
 import { RecordChanges } from './changes.tsx';
 import styles from './way.module.css';
-import { Time, To, WayList, WayStop } from './way.tsx';
+import { StepList, StepListItem, Time, To } from './way.tsx';
 
 /** All that became of a transaction, from its statement to its client's answer. */
-export function TransactionWay({ txn }: { readonly txn: TxnId }) {
+export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
   const account = useTransaction(txn);
   switch (account?.kind) {
     case undefined:
@@ -53,7 +53,7 @@ function TimelineStages({ following }: { readonly following: Following }) {
   const startUs = stages[0]?.doneAt?.timeUs ?? null;
   const [statement] = stages;
   return (
-    <WayList label={`Timeline of transaction ${txn}`}>
+    <StepList label={`Timeline of transaction ${txn}`}>
       <Stage kind="statement" of={following}>
         {statement?.points.map(({ text, at }) => (
           <code key={`${at.timeUs} ${at.n}`}>{text}</code>
@@ -77,8 +77,8 @@ function TimelineStages({ following }: { readonly following: Following }) {
         {session === null ? null : <p>to {clientOf(session)}</p>}
       </Stage>
       <Stage kind="replicas" of={following} />
-      {failure ? <WayStop title={FAILURE_LABELS[failure]} failed /> : null}
-    </WayList>
+      {failure ? <StepListItem title={FAILURE_LABELS[failure]} failed /> : null}
+    </StepList>
   );
 }
 
@@ -94,13 +94,13 @@ function Stage({ kind, of: { stages, failure }, children }: StageProps) {
   if (at === null && failure !== null) return null;
   const sinceUs = kind === 'statement' ? null : (stages[0]?.doneAt?.timeUs ?? null);
   return (
-    <WayStop
+    <StepListItem
       title={TITLES[kind]}
       passed={at !== null}
       time={at ? <Time at={at} sinceUs={sinceUs} /> : null}
     >
       {children}
-    </WayStop>
+    </StepListItem>
   );
 }
 

@@ -6,19 +6,19 @@ import type { Position } from '../../../sim/engine/time.ts';
 import { usePage } from '../hooks/page.ts';
 import styles from './way.module.css';
 
-interface WayListProps {
+interface StepListProps {
   readonly label: string;
   readonly children: ReactNode;
 }
 
 /** One thing leading to the next, from top to bottom. */
-export const WayList = ({ label, children }: WayListProps) => (
+export const StepList = ({ label, children }: StepListProps) => (
   <ol className={styles['way']} aria-label={label}>
     {children}
   </ol>
 );
 
-interface WayStopProps {
+interface StepListItemProps {
   readonly title: ReactNode;
   /** Whether it has been passed; left out where that means nothing. */
   readonly passed?: boolean;
@@ -28,7 +28,7 @@ interface WayStopProps {
   readonly children?: ReactNode;
 }
 
-export const WayStop = ({ title, passed, failed, time, children }: WayStopProps) => (
+export const StepListItem = ({ title, passed, failed, time, children }: StepListItemProps) => (
   <li className={styles['stop']} data-passed={passed} data-failed={failed || undefined}>
     <div className={styles['head']}>
       <h3>{title}</h3>

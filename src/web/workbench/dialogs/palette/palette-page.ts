@@ -247,8 +247,10 @@ function fullScreenLine({ store }: Pick<PageParts, 'store'>): PaletteLine {
     others: ['fullscreen', 'maximise', 'maximize', 'projector'],
     why: document.fullscreenEnabled ? undefined : REFUSED,
     choose: () => {
-      const way = isFull ? document.exitFullscreen() : document.documentElement.requestFullscreen();
-      way.catch(() => store.getState().toast(REFUSED, { tone: 'problem' }));
+      const request = isFull
+        ? document.exitFullscreen()
+        : document.documentElement.requestFullscreen();
+      request.catch(() => store.getState().toast(REFUSED, { tone: 'problem' }));
     },
   };
 }

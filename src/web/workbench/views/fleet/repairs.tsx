@@ -2,14 +2,14 @@ import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { Note } from '../frame/panel.tsx';
 
-interface CopyUnderWay {
+interface SegmentRepair {
   readonly id: string;
   readonly percent: number;
   readonly from: string;
   readonly label: string;
 }
 
-function copiesIn({ groups, timeUs }: ClusterView): readonly CopyUnderWay[] {
+function copiesIn({ groups, timeUs }: ClusterView): readonly SegmentRepair[] {
   return groups.flatMap(({ id, places, segments }) =>
     places.flatMap(({ slot, replacement }) => {
       if (replacement === null || replacement.hydrated) return [];

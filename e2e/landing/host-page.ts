@@ -1,18 +1,18 @@
 /** The page of `host.spec.ts`: a picture of two boxes, seen through a camera. */
 import { PictureHost } from '../../src/graphics/host/picture-host.ts';
 import { createCamera } from '../../src/graphics/render/camera.ts';
-import type { Spot, Viewport } from '../../src/graphics/scene/drawing/picture.ts';
+import type { HitTarget, Viewport } from '../../src/graphics/scene/drawing/picture.ts';
 
-const LEFT: Spot = {
+const LEFT: HitTarget = {
   ...{ id: 'left', name: 'Left', stands: { kind: 'node', id: 'A1' } },
   ...{ x: 50, y: 100, w: 60, h: 40 },
 };
 /** It has no button as long as nobody has turned to the picture. */
-const RIGHT: Spot = { ...LEFT, id: 'right', name: 'Right', x: 290, comesLater: true };
+const RIGHT: HitTarget = { ...LEFT, id: 'right', name: 'Right', x: 290, comesLater: true };
 
 const picture = ({ widthPx: width, heightPx: height }: Viewport) => ({
   scene: { width, height, background: 'white', ground: [], actors: [], front: [] },
-  spots: [LEFT, RIGHT],
+  hitTargets: [LEFT, RIGHT],
   description: `Two boxes on ${width} by ${height}`,
 });
 

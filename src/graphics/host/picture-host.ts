@@ -1,18 +1,23 @@
 import type { Transform } from '../render/camera.ts';
 import { createSurface, type Surface } from '../render/surface.ts';
 import type { DisplayItem, Scene } from '../scene/drawing/display.ts';
-import { type Picture, type Spot, spotAt, type Viewport } from '../scene/drawing/picture.ts';
+import {
+  type HitTarget,
+  hitTargetAt,
+  type Picture,
+  type Viewport,
+} from '../scene/drawing/picture.ts';
 import type { Theme } from '../scene/theme/palettes.ts';
 import { element } from './dom.ts';
 import { faultNote } from './fault-note.ts';
 import styles from './picture.module.css';
-import { type SpotActs, SpotButtons } from './spot-buttons.ts';
+import { HitTargetButtons, type HitTargetHandlers } from './spot-buttons.ts';
 import { themeNow, watchTheme } from './theme-now.ts';
 
 /** Makes the picture of a moment. */
-export type Draw<S extends Spot> = (viewport: Viewport) => Picture<S>;
+export type Draw<S extends HitTarget> = (viewport: Viewport) => Picture<S>;
 
-interface HostActs<S extends Spot> extends SpotActs<S> {
+interface HostActs<S extends HitTarget> extends HitTargetHandlers<S> {
   /** There is other room, other colours or other letters: the picture has to be shown anew. */
   changed(): void;
 }
@@ -21,9 +26,9 @@ interface HostActs<S extends Spot> extends SpotActs<S> {
  * Puts pictures into a container: the drawing, and over it a button for everything that can be pressed. One that cannot
  * be drawn is told in its place, and nothing else suffers from it.
  */
-export class PictureHost<S extends Spot> {
+export class PictureHost<S extends HitTarget> {
   readonly drawing = element('div', styles['drawing']);
-  readonly #buttons: SpotButtons<S>;
+  readonly #buttons: HitTargetButtons<S>;
   readonly #end = new AbortController();
   readonly #resizing: ResizeObserver;
   #surface: Surface | null = null;
@@ -44,7 +49,7 @@ export class PictureHost<S extends Spot> {
   };
 
   constructor(container: HTMLElement, acts: HostActs<S>) {
-    this.#buttons = new SpotButtons(container, acts);
+    this.#buttons = new HitTargetButtons(container, acts);
     container.append(this.drawing, this.#buttons.root);
     this.drawing.role = 'img';
     this.#fit();
@@ -63,8 +68,9 @@ export class PictureHost<S extends Spot> {
     document.fonts.addEventListener('loadingdone', lettersCame, { signal });
     this.drawing.addEventListener('click', ({ offsetX, offsetY }) => {
       const { k, x, y } = this.#camera;
-      const spot = this.#picture && spotAt(this.#picture, (offsetX - x) / k, (offsetY - y) / k);
-      if (spot) this.#buttons.press(spot);
+      const target =
+        this.#picture && hitTargetAt(this.#picture, (offsetX - x) / k, (offsetY - y) / k);
+      if (target) this.#buttons.press(target);
     });
   }
 
@@ -125,7 +131,7 @@ export class PictureHost<S extends Spot> {
     // What can be heard and pressed does not depend on what can be drawn.
     if (picture.description !== this.#picture?.description)
       this.drawing.ariaLabel = picture.description ?? '';
-    this.#buttons.show(picture.spots);
+    this.#buttons.show(picture.hitTargets);
     this.#picture = picture;
     if (this.#isCovered) {
       this.#isStale = true;

@@ -1,28 +1,28 @@
 import { isMove, neighbour } from '../scene/drawing/neighbour.ts';
-import type { Spot, ThingRef } from '../scene/drawing/picture.ts';
+import type { HitTarget, ThingRef } from '../scene/drawing/picture.ts';
 import { button, element } from './dom.ts';
 import styles from './picture.module.css';
 
-export interface SpotActs<S extends Spot> {
+export interface HitTargetHandlers<S extends HitTarget> {
   /** Does what pressing it does; what cannot be done now does not come here. */
-  press(spot: S): void;
+  press(hitTarget: S): void;
   /** Opens everything that can be done to a thing. */
   openMenu(subject: ThingRef): void;
 }
 
 /** The buttons over a picture: for fingers, keyboards, voices and screen readers alike. */
-export class SpotButtons<S extends Spot> {
+export class HitTargetButtons<S extends HitTarget> {
   readonly root = element('div', styles['buttons']);
-  readonly #acts: SpotActs<S>;
+  readonly #acts: HitTargetHandlers<S>;
   readonly #buttons = new Map<string, HTMLButtonElement>();
   /** Why what was pressed cannot be done now, beside it. */
   readonly #refusal = element('p', styles['refusal']);
   #refused = '';
-  #spots: readonly S[] = [];
+  #targets: readonly S[] = [];
   /** Somebody has turned to the picture. */
   #isAwake = false;
 
-  constructor(container: HTMLElement, acts: SpotActs<S>) {
+  constructor(container: HTMLElement, acts: HitTargetHandlers<S>) {
     this.#acts = acts;
     const { root } = this;
     root.hidden = true;
@@ -31,7 +31,7 @@ export class SpotButtons<S extends Spot> {
     this.#refusal.role = 'status';
     root.append(this.#refusal);
     root.addEventListener('contextmenu', (event) => {
-      const stands = this.#spotOf(event.target)?.stands;
+      const stands = this.#targetOf(event.target)?.stands;
       if (!stands) return;
       event.preventDefault();
       acts.openMenu(stands);
@@ -48,48 +48,49 @@ export class SpotButtons<S extends Spot> {
     root.addEventListener('focusin', wake, { once: true });
   }
 
-  #spotOf(target: EventTarget | null): S | undefined {
-    return this.#spots.find(({ id }) => this.#buttons.get(id) === target);
+  #targetOf(target: EventTarget | null): S | undefined {
+    return this.#targets.find(({ id }) => this.#buttons.get(id) === target);
   }
 
   /** Arrow keys go on to the nearest button that way. */
   #go(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
-    const from = this.#spotOf(target);
+    const from = this.#targetOf(target);
     if (!from || !isMove(key) || altKey || ctrlKey || metaKey || shiftKey) return;
     event.preventDefault();
-    const next = neighbour(this.#spots, from, key, (spot) => spot);
+    const next = neighbour(this.#targets, from, key, (hitTarget) => hitTarget);
     if (next) this.#buttons.get(next.id)?.focus();
   }
 
-  press(spot: S): void {
-    this.#refuse(spot);
-    if (!this.#refused) this.#acts.press(spot);
+  press(hitTarget: S): void {
+    this.#refuse(hitTarget);
+    if (!this.#refused) this.#acts.press(hitTarget);
   }
 
   /** Tells why something cannot be done, for as long as that is so. */
-  #refuse(spot?: S): void {
-    const why = spot?.action?.reason ?? '';
-    this.#refused = why && (spot?.id ?? '');
+  #refuse(hitTarget?: S): void {
+    const why = hitTarget?.action?.reason ?? '';
+    this.#refused = why && (hitTarget?.id ?? '');
     if (this.#refusal.textContent === why) return;
     this.#refusal.textContent = why;
-    if (spot) this.#refusal.style.cssText = `--x:${spot.x + spot.w / 2}px;top:${spot.y + spot.h}px`;
+    if (hitTarget)
+      this.#refusal.style.cssText = `--x:${hitTarget.x + hitTarget.w / 2}px;top:${hitTarget.y + hitTarget.h}px`;
   }
 
-  show(spots: readonly S[]): void {
+  show(targets: readonly S[]): void {
     // Even to hide what is hidden has the page's styles computed anew.
-    if (spots === this.#spots || spots.length + this.#spots.length === 0) return;
-    this.#spots = spots;
+    if (targets === this.#targets || targets.length + this.#targets.length === 0) return;
+    this.#targets = targets;
     this.#put();
   }
 
   #put(): void {
-    if (this.#refused) this.#refuse(this.#spots.find(({ id }) => id === this.#refused));
-    const shown = this.#spots.filter(({ comesLater }) => this.#isAwake || !comesLater);
+    if (this.#refused) this.#refuse(this.#targets.find(({ id }) => id === this.#refused));
+    const shown = this.#targets.filter(({ comesLater }) => this.#isAwake || !comesLater);
     this.root.hidden = shown.length === 0;
-    for (const spot of shown) label(this.#buttonOf(spot), spot);
+    for (const hitTarget of shown) label(this.#buttonOf(hitTarget), hitTarget);
     for (const [id, made] of this.#buttons) {
-      if (shown.some((spot) => spot.id === id)) continue;
+      if (shown.some((hitTarget) => hitTarget.id === id)) continue;
       made.remove();
       this.#buttons.delete(id);
     }
@@ -99,8 +100,8 @@ export class SpotButtons<S extends Spot> {
     const known = this.#buttons.get(id);
     if (known) return known;
     const press = (): void => {
-      const spot = this.#spotOf(made);
-      if (spot) this.press(spot);
+      const hitTarget = this.#targetOf(made);
+      if (hitTarget) this.press(hitTarget);
     };
     const made = button(styles['spot'], press, element('span', undefined));
     if (stands) Object.assign(made.dataset, { target: stands.id, kind: stands.kind });
@@ -110,7 +111,7 @@ export class SpotButtons<S extends Spot> {
   }
 }
 
-function label(made: HTMLButtonElement, { name, action, x, y, w, h }: Spot): void {
+function label(made: HTMLButtonElement, { name, action, x, y, w, h }: HitTarget): void {
   const place = `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
   const why = action?.reason ?? '';
   const cacheKey = `${name}${why}${place}`;

@@ -73,9 +73,9 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
       (_id, { step, view }) => {
         const room = { widthPx: 1_088, heightPx: 692 };
         const options = { coarse: false, focusGroup: 'all' } as const;
-        const { spots } = layoutCluster(topologyOf(view), room, options);
+        const { hitTargets } = layoutCluster(topologyOf(view), room, options);
         // The hexagon shows the group at hand, which is no spot where it is the only one.
-        const there = [...spots.flatMap(namesOf), 'group:0'];
+        const there = [...hitTargets.flatMap(namesOf), 'group:0'];
         expect(step.focus.filter((place) => !there.includes(place))).toEqual([]);
       },
     );

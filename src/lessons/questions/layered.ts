@@ -1,6 +1,6 @@
 import type { DisplayItem, Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import { Pen } from '../../graphics/scene/drawing/pen.ts';
-import type { Spot } from '../../graphics/scene/drawing/picture.ts';
+import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
 import { shades } from '../../graphics/scene/theme/shades.ts';
 import type { QuestionViewport } from '../../graphics/scene/world/question-room.ts';
@@ -16,13 +16,13 @@ interface Parts<Layout> {
   actors(pen: Pen, layout: Layout, moment: Moment, viewport: QuestionViewport): void;
   /** What moves with time. */
   front(pen: Pen, layout: Layout, moment: Moment, look: SimpleLook): void;
-  spots(layout: Layout, moment: Moment, viewport: QuestionViewport): readonly Spot[];
+  hitTargets(layout: Layout, moment: Moment, viewport: QuestionViewport): readonly HitTarget[];
   places(layout: Layout, moment: Moment): Readonly<Record<string, Rect>>;
   /** For those who do not see it. */
   describe(moment: Moment, layout: Layout): string;
 }
 
-interface Made<Layout> extends Pick<WorldPicture, 'spots' | 'description' | 'places'> {
+interface Made<Layout> extends Pick<WorldPicture, 'hitTargets' | 'description' | 'places'> {
   readonly moment: Moment;
   readonly viewport: QuestionViewport;
   readonly theme: SimpleLook['theme'];
@@ -51,7 +51,7 @@ export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMom
       // Most events leave it as it was, and what is the same object is not painted again.
       ground: made && isSame && areAlike(made.ground, ground.items) ? made.ground : ground.items,
       actors: actors.items,
-      spots: parts.spots(layout, moment, viewport),
+      hitTargets: parts.hitTargets(layout, moment, viewport),
       places: parts.places(layout, moment),
       description: parts.describe(moment, layout),
     };
@@ -65,12 +65,12 @@ export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMom
     const ink = shades(look.theme);
     const front = new Pen(ink, measure);
     parts.front(front, now.layout, moment, look);
-    const { ground, actors, spots, places, description } = now;
+    const { ground, actors, hitTargets, places, description } = now;
     const size = { width: viewport.widthPx, height: viewport.heightPx, background: ink.stage };
     return {
       scene: { ...size, ground, actors, front: front.items },
       dirty: { ground: ground !== before?.ground, actors: actors !== before?.actors, front: true },
-      spots,
+      hitTargets,
       places,
       description: description ?? '',
     };

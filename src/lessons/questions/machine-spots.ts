@@ -1,5 +1,5 @@
 import type { Rect } from '../../graphics/scene/drawing/display.ts';
-import type { Spot, ThingKind } from '../../graphics/scene/drawing/picture.ts';
+import type { HitTarget, ThingKind } from '../../graphics/scene/drawing/picture.ts';
 import { press } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { hostIn, instanceIn, writerOf } from '../../status/components/machines.ts';
@@ -30,10 +30,10 @@ function nameOf(view: ClusterView, kind: ThingKind, id: string): string {
 }
 
 /** Everything in a picture that has power can be killed and brought back where it stands. */
-export const machineSpots = (
+export const powerHitTargets = (
   view: ClusterView,
   places: Readonly<Record<string, Rect>>,
-): readonly Spot[] =>
+): readonly HitTarget[] =>
   Object.entries(places).flatMap(([id, rect]) => {
     const kind = kindOf(view, id);
     if (kind === null) return [];

@@ -19,7 +19,7 @@ import { drawZoneNames, zoneLabelsBetween } from '../../graphics/scene/world/zon
 import { recoveringIn, writerOf } from '../../status/components/machines.ts';
 import { zonesDown } from '../../status/components/zones.ts';
 import { layered } from './layered.ts';
-import { machineSpots } from './machine-spots.ts';
+import { powerHitTargets } from './machine-spots.ts';
 import type { DrawMoment, Moment } from './question.ts';
 
 /** Where time has hurried, tails are no longer than at this pace. */
@@ -79,8 +79,8 @@ export function platesPicture(measure: Measure, besides: Besides = {}): DrawMome
       drawTags(pen, filteredMoment, hostsInSlots(now), routes, layout, look, obstacles?.(layout));
     },
     places: ({ layout }, moment) => placesOf(moment, layout),
-    spots: ({ layout }, moment, viewport) =>
-      machineSpots(moment.view, {
+    hitTargets: ({ layout }, moment, viewport) =>
+      powerHitTargets(moment.view, {
         ...zoneLabelsBetween(layout, viewport),
         ...placesOf(moment, layout),
       }),

@@ -1,5 +1,5 @@
 import type { Measure } from '../../graphics/scene/drawing/display.ts';
-import type { Spot } from '../../graphics/scene/drawing/picture.ts';
+import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import {
   drawGroups,
   drawVolumeCapacity,
@@ -12,9 +12,9 @@ import { VOLUME_LIMITS, type VolumeLimit } from '../../sim/aurora/settings/volum
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { freeIn } from '../../sim/database/pages/layout.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
-import { groupSpots } from './group-spots.ts';
+import { groupHitTargets } from './group-spots.ts';
 import { layered } from './layered.ts';
-import { machineSpots } from './machine-spots.ts';
+import { powerHitTargets } from './machine-spots.ts';
 import { newestPage } from './newest-page.ts';
 import type { DrawMoment, Moment } from './question.ts';
 
@@ -38,9 +38,9 @@ const looksOf = (moment: Moment): readonly GroupLook[] =>
   });
 
 /** Machines lie above the group that they carry. */
-function spotsOf(volume: Volume, { view }: Moment): readonly Spot[] {
+function volumeHitTargets(volume: Volume, { view }: Moment): readonly HitTarget[] {
   const places = volumePlaces(volume, view);
-  return [...groupSpots(places), ...machineSpots(view, places)];
+  return [...groupHitTargets(places), ...powerHitTargets(view, places)];
 }
 
 /**
@@ -61,7 +61,7 @@ export const volumePicture = (
     actors: (pen, volume, moment) => drawGroups(pen, volume, moment.view, looksOf(moment)),
     front: () => {},
     places: (volume, { view }) => volumePlaces(volume, view),
-    spots: spotsOf,
+    hitTargets: volumeHitTargets,
     describe: ({ view }) => {
       const { length } = view.groups;
       return `A volume of ${formatCount(length, 'protection group')}, with room for ${formatNumber(VOLUME_LIMIT.groups - length)} more.`;

@@ -18,7 +18,7 @@ import { readMoment } from '../landing/read-moment.ts';
 import { sentenceOf } from '../landing/sentence.ts';
 import { deadOf } from '../landing/share-card.ts';
 import { factsOf } from '../workbench/inspector/facts/facts.ts';
-import { spotName } from '../workbench/stage/spot-names.ts';
+import { entityAccessibleName } from '../workbench/stage/spot-names.ts';
 import { clusterRows } from '../workbench/views/cluster-rows.ts';
 import { describeLossTarget, hostTarget, zoneTarget } from '../workbench/views/fleet/targets.ts';
 
@@ -148,7 +148,7 @@ export const FACES: readonly Face[] = [
     of: ['node', 'instance', 'zone', 'segment', 'service'],
     omits: 'trifles',
     usesLabel: true,
-    textFor: ({ kind, id, view }) => spotName(view, { kind, id }),
+    textFor: ({ kind, id, view }) => entityAccessibleName(view, { kind, id }),
   },
   {
     name: 'inspector',

@@ -23,13 +23,13 @@ export interface Switch {
 }
 
 function simpleSwitch({ id, view }: Subject, group: GroupView): readonly Pressed[] {
-  const spots = machines(
+  const targets = machines(
     { ...simpleMoment(view), group },
     hostsInSlots({ group }),
     SIMPLE,
     measure,
   );
-  return spots.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
+  return targets.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
 }
 
 export const SWITCHES: readonly Switch[] = [

@@ -1,5 +1,5 @@
 import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
-import type { Spot, ThingKind } from '../../graphics/scene/drawing/picture.ts';
+import type { HitTarget, ThingKind } from '../../graphics/scene/drawing/picture.ts';
 import { zoneLabelWidth } from '../../graphics/scene/landing/ground.ts';
 import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
 import { otherHosts } from '../../graphics/scene/landing/others.ts';
@@ -63,7 +63,7 @@ export function machines(
   hosts: readonly string[],
   layout: SimpleLayout,
   measure: Measure,
-): readonly Spot[] {
+): readonly HitTarget[] {
   const { view } = moment;
   const named = [...zones(layout, measure), ...lead(moment, layout, measure)];
   // The last one at a place is pressed.

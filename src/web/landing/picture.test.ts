@@ -42,13 +42,13 @@ function pictureOf(
     asked: null,
   });
   const look = { theme: 'light', shownUs: 0, rateUs: 500, reducedMotion: true } as const;
-  const { scene, spots } = createSimplePicture(measure)(
+  const { scene, hitTargets } = createSimplePicture(measure)(
     read.moment,
     layoutSimple(widthPx, heightPx),
     look,
   );
   const items = [...scene.ground, ...scene.actors];
-  return { read, items, spots, text: (id: string) => textOf(items, id) };
+  return { read, items, spots: hitTargets, text: (id: string) => textOf(items, id) };
 }
 
 const textOf = (items: readonly DisplayItem[], id: string): string | undefined =>

@@ -1,5 +1,5 @@
 import type { Measure } from '../../graphics/scene/drawing/display.ts';
-import type { Picture, Spot } from '../../graphics/scene/drawing/picture.ts';
+import type { HitTarget, Picture } from '../../graphics/scene/drawing/picture.ts';
 import { described } from '../../graphics/scene/landing/described.ts';
 import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
 import type { SimpleLook, SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
@@ -8,24 +8,24 @@ import { machines } from './machines.ts';
 import type { Origin } from './stepping/origins.ts';
 import type { Stepping } from './stepping/stepping.ts';
 
-export type SimpleSpot = Spot | Origin;
+export type LandingHitTarget = HitTarget | Origin;
 
 /** Makes pictures of the simple stage. `steps`: what only those need who go step by step, while somebody does. */
 export function createSimplePicture(measure: Measure) {
   const { frame } = createSimpleScene(measure);
-  let made: Pick<Picture<SimpleSpot>, 'spots' | 'description'> = { spots: [] };
+  let made: Pick<Picture<LandingHitTarget>, 'hitTargets' | 'description'> = { hitTargets: [] };
   return (
     moment: SimpleMoment,
     layout: SimpleLayout,
     look: SimpleLook,
     steps?: Pick<Stepping, 'origins' | 'drawPage'>,
-  ): Picture<SimpleSpot> => {
+  ): Picture<LandingHitTarget> => {
     const drawn = frame(moment, layout, look, steps?.drawPage);
     if (drawn.dirty.actors) {
       const hosts = hostsInSlots(moment);
       const originHits = steps?.origins(moment, layout) ?? [];
-      const spots = [...machines(moment, hosts, layout, measure), ...originHits];
-      made = { spots, description: described(moment, hosts) };
+      const hitTargets = [...machines(moment, hosts, layout, measure), ...originHits];
+      made = { hitTargets, description: described(moment, hosts) };
     }
     return { ...drawn, ...made };
   };

@@ -13,7 +13,7 @@ import { afterAll } from '../../sim/engine/time.ts';
 import { Dial } from './dial.ts';
 import { AutoFastForward } from './hurry.ts';
 import { TrackMarks } from './marks.ts';
-import { createSimplePicture, type SimpleSpot } from './picture.ts';
+import { createSimplePicture, type LandingHitTarget } from './picture.ts';
 import { type Read, readMoment } from './read-moment.ts';
 import { sentenceOf } from './sentence.ts';
 import { type CaptionLink, SentenceBox } from './sentence-box.ts';
@@ -58,7 +58,7 @@ export class SimpleStage {
   readonly root: HTMLElement;
   readonly #container: HTMLElement;
   readonly #playing: Playing;
-  readonly #host: PictureHost<SimpleSpot>;
+  readonly #host: PictureHost<LandingHitTarget>;
   readonly #picture;
   readonly #captionBox = new SentenceBox();
   readonly #bar: TimeBar;
@@ -112,7 +112,7 @@ export class SimpleStage {
     container.append(this.root);
     this.#host = new PictureHost(stage, {
       changed: () => this.#arrange(),
-      press: (spot) => this.#press(spot),
+      press: (target) => this.#press(target),
       openMenu,
     });
     this.#host.drawing.after(this.#fade);
@@ -280,15 +280,15 @@ export class SimpleStage {
     });
   }
 
-  #press(spot: SimpleSpot): void {
+  #press(target: LandingHitTarget): void {
     const { player } = this.#playing;
-    if (spot.action?.act) {
+    if (target.action?.act) {
       // The last step's caption would not change, whatever is killed.
       const isFinished = this.#stepping()?.stepCaption(this.#now())?.isLast;
-      player.carryOut(spot.action.act);
+      player.carryOut(target.action.act);
       if (isFinished) this.stopStepping();
-    } else if ('lsn' in spot && this.#steps) {
-      const asked = this.#steps.askedOf(spot, this.#now().moment, this.#reader);
+    } else if ('lsn' in target && this.#steps) {
+      const asked = this.#steps.askedOf(target, this.#now().moment, this.#reader);
       this.#asked = { ...asked, count: player.count() };
       this.#refresh();
     }

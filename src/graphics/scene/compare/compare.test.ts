@@ -175,9 +175,9 @@ describe('what both cost', () => {
 
 describe('the picture', () => {
   it('has six trips above the clock and twelve hops below, each of which can be pointed at', () => {
-    const { spots, description } = drawn(momentAt(300).moment);
-    const hops = spots.filter(({ name }) => name.startsWith('MySQL'));
-    const trips = spots.filter((spot) => !hops.includes(spot));
+    const { hitTargets, description } = drawn(momentAt(300).moment);
+    const hops = hitTargets.filter(({ name }) => name.startsWith('MySQL'));
+    const trips = hitTargets.filter((spot) => !hops.includes(spot));
     expect([trips.length, hops.length]).toEqual([6, 12]);
     for (const { y, h } of trips) expect(y + h).toBeLessThanOrEqual(hops[0]!.y + 0.01);
     expect(description).toBe('One parallel round trip versus 12 sequential hops.');
@@ -185,9 +185,9 @@ describe('the picture', () => {
 
   it('has both on one clock', () => {
     const { moment } = momentAt(300);
-    const { spots } = drawn(moment);
+    const { hitTargets } = drawn(moment);
     const bars = [...moment.shown!.mysql!.bars, ...moment.shown!.aurora.bars];
-    const [first, ...others] = spots.map(({ id, x }) => ({
+    const [first, ...others] = hitTargets.map(({ id, x }) => ({
       x,
       us: bars.find((bar) => bar.id === id)!.fromUs,
     }));

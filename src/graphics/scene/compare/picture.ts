@@ -1,7 +1,7 @@
 import { max } from 'd3-array';
 import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
+import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { drawSeal } from '../drawing/seal.ts';
 import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
 import type { Micros } from '../drawing/view-types.ts';
@@ -60,11 +60,13 @@ export function comparisonOf(
   const marked = [...trips, ...hops].find((arc) => read && arc.bars.includes(read));
   if (marked)
     actors.path('cursor', 'frame', marked.d, AT_ORIGIN, { stroke: actors.ink.focus, width: 5 });
-  const spots = [...trips, ...hops].sort((a, b) => b.w - a.w).map((arc) => spotOf(arc, shown?.txn));
-  return { scene, moment, spots, description: comparisonHeadline(moment) };
+  const hitTargets = [...trips, ...hops]
+    .sort((a, b) => b.w - a.w)
+    .map((arc) => arcHitTarget(arc, shown?.txn));
+  return { scene, moment, hitTargets, description: comparisonHeadline(moment) };
 }
 
-const spotOf = ({ bars, x, y, w, h }: Arc, txn = 0): Spot => ({
+const arcHitTarget = ({ bars, x, y, w, h }: Arc, txn = 0): HitTarget => ({
   id: bars[0]?.id ?? '',
   name: `${bars.map(({ description }) => description).join('. ')} (simulated).`,
   stands: { kind: 'transaction', id: String(txn) },

@@ -22,7 +22,7 @@ export interface ThingRef {
 }
 
 /** Something at a place in a picture: it can be pointed at, and pressed. */
-export interface Spot extends Rect {
+export interface HitTarget extends Rect {
   /** Unique within its picture. */
   readonly id: string;
   /** What it is, in words; where it can be pressed as a button, what that does. */
@@ -47,12 +47,12 @@ export interface Viewport extends PictureSize {
 }
 
 /** What is to be seen of a run at a moment: drawn, pointed at, and told. */
-export interface Picture<S extends Spot = Spot> {
+export interface Picture<S extends HitTarget = HitTarget> {
   readonly scene: Scene;
   /** The layers in which it differs from the picture before it; where it does not say, all do. */
   readonly dirty?: Dirty;
   /** Later ones lie above earlier ones. */
-  readonly spots: readonly S[];
+  readonly hitTargets: readonly S[];
   /** What those hear who do not see it. */
   readonly description?: string;
   /** What lies at a place where rectangles do not tell: asked before the spots. */
@@ -60,7 +60,11 @@ export interface Picture<S extends Spot = Spot> {
 }
 
 /** The topmost thing at a place. */
-export const spotAt = <S extends Spot>(picture: Picture<S>, px: number, py: number): S | null =>
+export const hitTargetAt = <S extends HitTarget>(
+  picture: Picture<S>,
+  px: number,
+  py: number,
+): S | null =>
   picture.at?.(px, py) ??
-  picture.spots.findLast(({ x, y, w, h }) => px >= x && px < x + w && py >= y && py < y + h) ??
+  picture.hitTargets.findLast(({ x, y, w, h }) => px >= x && px < x + w && py >= y && py < y + h) ??
   null;

@@ -26,10 +26,10 @@ const drawn = (acts: number, partedUs: number, widthPx: number) => {
 
 describe('the picture of a broken rule', () => {
   it('has an act once before the runs part, and on both tracks after it', () => {
-    const { spots } = drawn(4, 25, 760);
-    expect(spots.filter(({ line: { kind } }) => kind === 'act')).toHaveLength(2 + 2 * 2);
-    expect(spots.filter(({ run }) => run === 'whole')).toHaveLength(2 + 1);
-    expect(new Set(spots.map(({ id }) => id)).size).toBe(spots.length);
+    const { hitTargets } = drawn(4, 25, 760);
+    expect(hitTargets.filter(({ line: { kind } }) => kind === 'act')).toHaveLength(2 + 2 * 2);
+    expect(hitTargets.filter(({ run }) => run === 'whole')).toHaveLength(2 + 1);
+    expect(new Set(hitTargets.map(({ id }) => id)).size).toBe(hitTargets.length);
   });
 
   it.each([

@@ -4,20 +4,20 @@ import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { outlinePath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
+import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { drawPower } from '../machines/power.ts';
 import { faces } from '../theme/fonts.ts';
 
 /** A place on one of the tracks, and the sentence it stands for. */
-export interface StopSpot extends Spot {
+export interface StepHitTarget extends HitTarget {
   readonly line: StoryLine;
   /** The run that it leads to. */
   readonly run: 'broken' | 'whole';
 }
 
 export interface BrokenPicture extends Picture {
-  readonly spots: readonly StopSpot[];
+  readonly hitTargets: readonly StepHitTarget[];
 }
 
 const MARGIN_PX = 16;
@@ -33,7 +33,7 @@ interface Stop {
 
 /** The way of one run, or of both before they part. */
 interface Track {
-  readonly run: StopSpot['run'];
+  readonly run: StepHitTarget['run'];
   readonly y: number;
   /** The room of an act, and how large its sign is. */
   readonly stepPx: number;
@@ -93,14 +93,14 @@ export function brokenPicture(
       ...(end ? [drawEnd(pen, { line: end, x: endX }, track, endR)] : []),
     ];
   });
-  const spots = [...before, ...after].sort((a, b) => a.x - b.x || a.y - b.y);
-  const here = spots.find(({ id }) => id === cursor);
+  const hitTargets = [...before, ...after].sort((a, b) => a.x - b.x || a.y - b.y);
+  const here = hitTargets.find(({ id }) => id === cursor);
   if (here) pen.rect('cursor', 'frame', here, 6, { stroke: ink.focus, width: 2 });
-  return { scene, spots };
+  return { scene, hitTargets };
 }
 
 /** The acts, which are alike on both tracks, and what only this one does. */
-function drawStops(pen: Pen, stops: readonly Stop[], track: Track): readonly StopSpot[] {
+function drawStops(pen: Pen, stops: readonly Stop[], track: Track): readonly StepHitTarget[] {
   const acts = stops.filter(({ line }) => line.kind === 'act');
   const own = stops.filter(({ line }) => line.side === track.run);
   return [
@@ -115,10 +115,10 @@ function drawAct(
   { line, x }: Stop,
   { run, y, r, stepPx, widthPx }: Track,
   nth: number,
-): StopSpot {
+): StepHitTarget {
   const { surface, failStroke, failText, redo, redoStroke, muted } = pen.ink;
-  const spot = spotOf(line, { x, y }, run, r);
-  pen.for(spot.id, 1, () => {
+  const target = stepHitTarget(line, { x, y }, run, r);
+  pen.for(target.id, 1, () => {
     if (line.isFault) {
       pen.circle('ring', 'mark', x, y, r, {
         fill: surface,
@@ -144,7 +144,7 @@ function drawAct(
       { face, fill: line.isFault ? failText : muted, align: 'center', maxWidth },
     );
   });
-  return spot;
+  return target;
 }
 
 /** The first of a run is where the difference begins: it is told. */
@@ -153,14 +153,14 @@ function drawPin(
   { line, x }: Stop,
   { run, y, widthPx }: Track,
   isFirst: boolean,
-): StopSpot {
+): StepHitTarget {
   const { surface, text, lineStrong } = pen.ink;
   const top = y - (isFirst ? PIN_PX : PIN_PX / 2);
-  const spot = spotOf(line, { x, y: top }, run, 0);
+  const target = stepHitTarget(line, { x, y: top }, run, 0);
   const isLeft = x > widthPx / 2;
   const maxWidth = (isLeft ? x : widthPx - x) - 14 - MARGIN_PX;
   const how = { face: 'name', fill: text, maxWidth, align: isLeft ? 'right' : 'left' } as const;
-  pen.for(spot.id, 1, () => {
+  pen.for(target.id, 1, () => {
     pen.lines('pin', 'ruler', [x, y, x, top], { stroke: lineStrong, width: 1.25 });
     pen.circle('head', 'mark', x, top, isFirst ? 6 : 4, {
       fill: isFirst ? text : surface,
@@ -169,11 +169,11 @@ function drawPin(
     });
     if (isFirst) pen.text('says', line.says, x + (isLeft ? -14 : 14), top + 4.5, how);
   });
-  return spot;
+  return target;
 }
 
 /** A cross where something was lost, and a tick where nothing was. */
-function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): StopSpot {
+function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): StepHitTarget {
   const { failStroke, failText, ackStroke, ackText, surface } = pen.ink;
   const isBroken = run === 'broken';
   const stroke = isBroken ? failStroke : ackStroke;
@@ -198,10 +198,15 @@ function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): Sto
     y + Math.max(r + 26, 70),
     how,
   );
-  return spotOf(line, { x, y }, run, r);
+  return stepHitTarget(line, { x, y }, run, r);
 }
 
-function spotOf(line: StoryLine, { x, y }: Point, run: StopSpot['run'], r: number): StopSpot {
+function stepHitTarget(
+  line: StoryLine,
+  { x, y }: Point,
+  run: StepHitTarget['run'],
+  r: number,
+): StepHitTarget {
   const half = Math.max(14, r + 4);
   const id = `${run} ${line.at.timeUs} ${line.says}`;
   return {

@@ -46,10 +46,10 @@ describe.each([
   [900, 540],
 ])('a chart of %i × %i', (widthPx, heightPx) => {
   it.each([DOUBLING, PARTING])('keeps its words apart, and reads each point: $scale', (report) => {
-    const { scene, spots } = curvesPicture(report, null, testViewport({ widthPx, heightPx }));
+    const { scene, hitTargets } = curvesPicture(report, null, testViewport({ widthPx, heightPx }));
     expect(illegibleIn(scene)).toEqual([]);
-    expect(spots).toHaveLength(report.curves.flatMap(({ points }) => points).length);
-    for (const { id, name } of spots) expect(textOfPoint(report, id)).toBe(name);
+    expect(hitTargets).toHaveLength(report.curves.flatMap(({ points }) => points).length);
+    for (const { id, name } of hitTargets) expect(textOfPoint(report, id)).toBe(name);
   });
 });
 

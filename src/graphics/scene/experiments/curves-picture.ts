@@ -7,7 +7,7 @@ import type {
 import { formatNumber } from '../../../text/format.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
+import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
 import { axisFromZero } from '../metrics/axis-words.ts';
 import { faces } from '../theme/fonts.ts';
@@ -20,7 +20,7 @@ const FOOT_PX = 48;
 const DIGIT_PX = 8;
 /** Between the outermost points and the ends of the lines of the grid. */
 const INSET_PX = 32;
-const SPOT_PX = 28;
+const HIT_TARGET_PX = 28;
 const APART_PX = 3;
 const LOW_PX = 340;
 
@@ -44,14 +44,14 @@ export function curvesPicture(
   const { ground, actors: pen, scene } = sheetsFor(viewport);
   const { widthPx, heightPx } = viewport;
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: pen.ink.band });
-  if (report === null) return { scene, spots: [] };
+  if (report === null) return { scene, hitTargets: [] };
   const isLarge = widthPx >= NARROW_PX && heightPx >= LOW_PX;
   const chart = { ...drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOT_PX), isLarge };
   drawKey(chart);
-  const spots = report.curves.flatMap((curve, i) => drawCurve(chart, curve, i));
-  const chosen = spots.find(({ id }) => id === cursor);
+  const hitTargets = report.curves.flatMap((curve, i) => drawCurve(chart, curve, i));
+  const chosen = hitTargets.find(({ id }) => id === cursor);
   if (chosen) pen.rect('cursor', 'frame', chosen, 6, { stroke: pen.ink.text, width: 2 });
-  return { scene, spots };
+  return { scene, hitTargets };
 }
 
 function upwardAxis(report: CurvesReport) {
@@ -112,7 +112,7 @@ function drawKey({ pen, report }: Chart): void {
   }
 }
 
-function drawCurve(chart: Chart, { name, points }: Curve, index: number): readonly Spot[] {
+function drawCurve(chart: Chart, { name, points }: Curve, index: number): readonly HitTarget[] {
   const { pen, report, x, y } = chart;
   const stroke = index === 0 ? pen.ink.ackStroke : pen.ink.redoStroke;
   const line = points.flatMap((point) => [x(point.x), y(point.simulated)]);
@@ -125,7 +125,12 @@ function drawCurve(chart: Chart, { name, points }: Curve, index: number): readon
     if (published) drawRing(pen, `${id} paper`, published.isDerived, px, y(published.value));
     drawMark(pen, id, index, px, py);
     drawFigures(chart, id, point);
-    const box = { x: px - SPOT_PX / 2, y: py - SPOT_PX / 2, w: SPOT_PX, h: SPOT_PX };
+    const box = {
+      x: px - HIT_TARGET_PX / 2,
+      y: py - HIT_TARGET_PX / 2,
+      w: HIT_TARGET_PX,
+      h: HIT_TARGET_PX,
+    };
     return { id, name: pointText(report, name, point), stands: null, ...box };
   });
 }
@@ -158,7 +163,7 @@ function drawFigures({ pen, report, isLarge, x, y }: Chart, id: string, point: C
     (other) =>
       other.x === point.x &&
       other.simulated > simulated &&
-      abovePx(other.simulated) < SPOT_PX + faces[face].size / 2,
+      abovePx(other.simulated) < HIT_TARGET_PX + faces[face].size / 2,
   );
   if (!isCovered) write('text', simulated, paperPx > APART_PX, pen.ink.text);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { spotAt } from '../drawing/picture.ts';
+import { hitTargetAt } from '../drawing/picture.ts';
 import { illegibleIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { quorumPicture } from './quorum-picture.ts';
 import {
@@ -44,9 +44,9 @@ describe.each(['writes', 'reads', 'data'] as const)(
       (size) => {
         const picture = quorumPicture(ROWS, { loss, cursor: null }, testViewport(size));
         expect(illegibleIn(picture.scene)).toEqual([]);
-        for (const spot of picture.spots)
-          expect(spotAt(picture, 1, spot.y + spot.h / 2)?.id).toBe(spot.id);
-        const often = picture.spots.map(
+        for (const spot of picture.hitTargets)
+          expect(hitTargetAt(picture, 1, spot.y + spot.h / 2)?.id).toBe(spot.id);
+        const often = picture.hitTargets.map(
           ({ id }) => ROWS.find((each) => each.id === id)!.risks[loss].perYear,
         );
         expect(often).toEqual(ROWS.map(({ risks }) => risks[loss].perYear).sort((a, b) => b - a));

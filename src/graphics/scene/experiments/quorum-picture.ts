@@ -3,7 +3,7 @@ import type { Loss } from '../../../analysis/experiments/quorum/group.ts';
 import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
+import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { everyText, type RiskRow, riskText } from './quorum-words.ts';
@@ -58,7 +58,7 @@ export function quorumPicture(
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.ink.band });
   drawYears(ground, stairs);
   const rising = rows.toSorted((a, b) => b.risks[loss].perYear - a.risks[loss].perYear);
-  const spots = rising.map((row, i): Spot => {
+  const hitTargets = rising.map((row, i): HitTarget => {
     const { id, name, risks } = row;
     const at = { x: xOf(1 / risks[loss].perYear), y: y - 16 - (i + 0.5) * stepPx };
     ground.for(id, 1, () => drawStem(ground, row, loss, at, stairs));
@@ -68,7 +68,7 @@ export function quorumPicture(
     const step = rect(0, at.y - stepPx / 2, widthPx, stepPx);
     return { id, name: riskText(name, loss, risks[loss]), stands: null, ...step };
   });
-  return { scene, spots };
+  return { scene, hitTargets };
 }
 
 function drawYears(pen: Pen, { y, widthPx, xOf, isNarrow }: Stairs): void {

@@ -5,7 +5,7 @@ import { durationText } from '../drawing/amount-words.ts';
 import type { Rect } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
+import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { type Hanging, type Icicle, iciclesOf, type RuleRow } from './icicles.ts';
@@ -13,12 +13,12 @@ import { drawRuleMark } from './rule-mark.ts';
 import { shareShort, waitShort } from './rules-words.ts';
 
 /** An icicle, which leads to a moment of a run. */
-export interface IcicleSpot extends Spot, Pick<Icicle, 'example'> {
+export interface DurationBarHitTarget extends HitTarget, Pick<Icicle, 'example'> {
   readonly rule: string;
 }
 
 export interface RulesPicture extends Picture {
-  readonly spots: readonly IcicleSpot[];
+  readonly hitTargets: readonly DurationBarHitTarget[];
 }
 
 interface Look {
@@ -51,14 +51,14 @@ export function rulesPicture(
   }));
   const longestUs = max(all, ({ icicles }) => max(icicles, ({ lengthUs }) => lengthUs));
   const depth = scaleLinear([0, longestUs || 1_000], [TOP_PX, viewport.heightPx - FOOT_PX - 12]);
-  const spots = all.flatMap(({ row, places, icicles }, i) => {
+  const hitTargets = all.flatMap(({ row, places, icicles }, i) => {
     const column = rect(i * (w + GAP_PX), 0, w, viewport.heightPx);
     const inside = rect(column.x + edgePx, TOP_PX, w - 2 * edgePx, column.h - TOP_PX);
     ground.rect(row.id, 'band', column, 0, { fill: ground.ink.band });
     ground.for(row.id, 1, () => drawScale(ground, depth, inside));
     if (i === 0) drawLengths(front, depth, inside.x);
     pen.for(row.id, 1, () => drawFoot(pen, row, look.hanging, inside));
-    return icicles.map((icicle): IcicleSpot => {
+    return icicles.map((icicle): DurationBarHitTarget => {
       const id = `${row.id} ${icicle.place}`;
       const thick = clamp(inside.w / places - 1, 1.5, 12);
       const tipY = depth(icicle.lengthUs ?? depth.domain()[1] ?? 0);
@@ -79,11 +79,11 @@ export function rulesPicture(
       };
     });
   });
-  const at = (px: number, py: number): IcicleSpot | null => {
-    const nearest = least(spots, (spot) => distanceTo(spot, px, py));
+  const at = (px: number, py: number): DurationBarHitTarget | null => {
+    const nearest = least(hitTargets, (target) => distanceTo(target, px, py));
     return nearest && distanceTo(nearest, px, py) < REACH_PX ? nearest : null;
   };
-  return { scene, spots, at };
+  return { scene, hitTargets, at };
 }
 
 /** From a place to the nearest of a rectangle. */

@@ -53,13 +53,13 @@ describe.each(SIZES)('the picture of four rules at $widthPx × $heightPx', (size
   it.each(['standstills', 'waits'] as const)(
     'can be read, and has its %s where they can be pressed',
     (hanging) => {
-      const { scene, spots, at } = rulesPicture(
+      const { scene, hitTargets, at } = rulesPicture(
         rows(),
         { hanging, cursor: null },
         testViewport(size),
       );
       expect(illegibleIn(scene)).toEqual([]);
-      for (const { x, y, w, h, rule } of spots)
+      for (const { x, y, w, h, rule } of hitTargets)
         expect(at!(x + w / 2, y + h / 2)).toMatchObject({ rule });
       expect(at!(size.widthPx / 2, -100)).toBeNull();
     },
@@ -68,12 +68,12 @@ describe.each(SIZES)('the picture of four rules at $widthPx × $heightPx', (size
 
 describe('icicles', () => {
   it('hang on one scale, above the figure that the verdict has', () => {
-    const { spots, scene } = rulesPicture(
+    const { hitTargets, scene } = rulesPicture(
       rows(),
       { hanging: 'standstills', cursor: null },
       testViewport(),
     );
-    const lengths = spots.filter(({ example }) => example.seed === 150).map(({ h }) => h);
+    const lengths = hitTargets.filter(({ example }) => example.seed === 150).map(({ h }) => h);
     expect(lengths.map((h) => Math.round((h / lengths[0]!) * 100))).toEqual([100, 200, 300, 400]);
     expect(verdictOf(rows(), () => true)).toContain('99.4%');
     expect(sceneTexts(scene).filter((words) => words.includes('99.4%'))).toHaveLength(4);

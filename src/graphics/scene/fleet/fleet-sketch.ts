@@ -1,12 +1,12 @@
 import type { Fleet } from '../../../analysis/history/fleet/fleet.ts';
 import type { Measure } from '../drawing/display.ts';
 import { Pen } from '../drawing/pen.ts';
-import type { Picture, PictureSize, Spot } from '../drawing/picture.ts';
+import type { HitTarget, Picture, PictureSize } from '../drawing/picture.ts';
 import { cellUnder } from './comb.ts';
 import { describeFleet, describeGroup, describeSegment } from './fleet-words.ts';
 import { drawHexagons } from './hexagons.ts';
 import { drawPointedAt } from './marks.ts';
-import { drawMatrix, matrixSpot } from './matrix.ts';
+import { drawMatrix, matrixCursorAt } from './matrix.ts';
 import { type FleetCursor, type FleetLook, type FleetPlan, planFor } from './plan.ts';
 import { NAMED, sectorTowards } from './shapes.ts';
 import { drawSum } from './sum.ts';
@@ -39,10 +39,10 @@ export function fleetSketch(
   }
   if (fleet.extrapolated) drawExtrapolated(front, size);
   const pointAt = (px: number, py: number): FleetCursor | null =>
-    asMatrix ? matrixSpot(plan, px, py) : combPoint(plan, px, py);
-  const at = (px: number, py: number): Spot | null => {
+    asMatrix ? matrixCursorAt(plan, px, py) : combPoint(plan, px, py);
+  const at = (px: number, py: number): HitTarget | null => {
     const cursor = pointAt(px, py);
-    return cursor && spotOf(plan, cursor, px, py);
+    return cursor && cursorHitTarget(plan, cursor, px, py);
   };
   const scene = {
     width: size.widthPx,
@@ -52,7 +52,7 @@ export function fleetSketch(
     actors: pen.items,
     front: front.items,
   };
-  return { scene, spots: [], plan, description: describeFleet(fleet), pointAt, at };
+  return { scene, hitTargets: [], plan, description: describeFleet(fleet), pointAt, at };
 }
 
 /** In the picture itself, so that no copy of it goes without. */
@@ -74,7 +74,7 @@ function combPoint({ comb, detail }: FleetPlan, px: number, py: number): FleetCu
 }
 
 /** What is told and selected by a place of the picture. */
-function spotOf(plan: FleetPlan, at: FleetCursor, px: number, py: number): Spot {
+function cursorHitTarget(plan: FleetPlan, at: FleetCursor, px: number, py: number): HitTarget {
   const { fleet } = plan;
   const copy = at.place === null ? null : fleet.copy(at.group, at.place);
   return {
@@ -95,7 +95,7 @@ export function cursorOf(id: string): FleetCursor {
 }
 
 /** What the run knows by that name; null for what is laid out by rule. */
-export function standsFor(fleet: Fleet, { group, place }: FleetCursor): Spot['stands'] {
+export function standsFor(fleet: Fleet, { group, place }: FleetCursor): HitTarget['stands'] {
   const live = fleet.detail(group);
   if (live === null) return null;
   const slot = place === null ? null : (fleet.copy(group, place)?.slot ?? null);

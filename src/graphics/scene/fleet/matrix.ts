@@ -100,7 +100,7 @@ function drawMatrixCursor(pen: Pen, { look, fleet, ink }: FleetPlan, grid: Grid)
 }
 
 /** Which place of which group a point of the matrix is; the group alone where its node has none. */
-export function matrixSpot(plan: FleetPlan, px: number, py: number): FleetCursor | null {
+export function matrixCursorAt(plan: FleetPlan, px: number, py: number): FleetCursor | null {
   const { fleet } = plan;
   const { columnPx, rowPx, left, top } = gridOf(plan);
   const group = Math.floor((px - left) / columnPx);

@@ -3,9 +3,9 @@ import { centre, rect, right } from '../drawing/geometry.ts';
 import type { ThingKind } from '../drawing/picture.ts';
 import { takesTurns } from './layout-groups.ts';
 import { FINGER_PX, type LayoutMetrics, MOUSE_PX } from './layout-metrics.ts';
-import type { ClusterLayout, GridSpot, LayoutOptions } from './layout-types.ts';
+import type { ClusterLayout, GridHitTarget, LayoutOptions } from './layout-types.ts';
 
-type Placed = Omit<ClusterLayout, 'spots'>;
+type Placed = Omit<ClusterLayout, 'hitTargets'>;
 
 /** What a finger needs, or a mouse. */
 export const minTargetSizePx = (m: LayoutMetrics, { coarse }: LayoutOptions): number =>
@@ -20,7 +20,7 @@ export function expandToMinSize(box: Rect, minSizePx: number): Rect {
 
 const thing = (kind: ThingKind, id: string, box: Rect) => ({ id, stands: { kind, id }, ...box });
 
-function zoneSpots({ zones }: Placed): readonly GridSpot[] {
+function zoneTargets({ zones }: Placed): readonly GridHitTarget[] {
   return zones.map(({ az, header }, col) => ({
     ...thing('zone', az, header),
     power: rect(right(header) - FINGER_PX, header.y, FINGER_PX, header.h),
@@ -29,7 +29,10 @@ function zoneSpots({ zones }: Placed): readonly GridSpot[] {
   }));
 }
 
-function instanceSpots({ zones, instances }: Placed, minSizePx: number): readonly GridSpot[] {
+function instanceTargets(
+  { zones, instances }: Placed,
+  minSizePx: number,
+): readonly GridHitTarget[] {
   return [...instances.values()].map(({ id, az, rect: box, power }) => ({
     ...thing('instance', id, expandToMinSize(box, minSizePx)),
     power: power && expandToMinSize(power, minSizePx),
@@ -38,13 +41,13 @@ function instanceSpots({ zones, instances }: Placed, minSizePx: number): readonl
   }));
 }
 
-function groupSpots(
+function groupTargets(
   { groups, hexagon: { x, y, r } }: Placed,
   count: number,
   m: LayoutMetrics,
   options: LayoutOptions,
-): readonly GridSpot[] {
-  const spot = (id: number, box: Rect, col: number): GridSpot => ({
+): readonly GridHitTarget[] {
+  const groupTarget = (id: number, box: Rect, col: number): GridHitTarget => ({
     ...thing('group', String(id), box),
     power: null,
     row: 2,
@@ -54,17 +57,21 @@ function groupSpots(
   if (takesTurns(m, options)) {
     const next = options.focusGroup === 'all' ? 0 : (options.focusGroup + 1) % count;
     return [
-      spot(next, expandToMinSize(rect(x - r * 0.866, y - r, r * 1.732, 2 * r), FINGER_PX), 0),
+      groupTarget(
+        next,
+        expandToMinSize(rect(x - r * 0.866, y - r, r * 1.732, 2 * r), FINGER_PX),
+        0,
+      ),
     ];
   }
   return groups.map((each, col) =>
-    spot(each.id, expandToMinSize(rect(each.x, each.y, 0, 0), MOUSE_PX), col),
+    groupTarget(each.id, expandToMinSize(rect(each.x, each.y, 0, 0), MOUSE_PX), col),
   );
 }
 
 /** Nodes; where one has several copies, each with its own log to press, if that is high enough. */
-function hostSpots({ zones, hosts }: Placed, m: LayoutMetrics, minSizePx: number) {
-  return [...hosts.values()].flatMap((host): readonly GridSpot[] => {
+function hostTargets({ zones, hosts }: Placed, m: LayoutMetrics, minSizePx: number) {
+  return [...hosts.values()].flatMap((host): readonly GridHitTarget[] => {
     const zone = zones.findIndex(({ az }) => az === host.az);
     const place = { row: 3 + host.row, col: zone * m.nodeCols + host.col };
     const { id, rect: box, power, copies, segments } = host;
@@ -72,7 +79,7 @@ function hostSpots({ zones, hosts }: Placed, m: LayoutMetrics, minSizePx: number
     const held = segments.filter((copy) => !logs.some((log) => log.id === copy));
     return [
       { ...thing('node', id, box), power, copies: held, ...place },
-      ...logs.map((copy): GridSpot => {
+      ...logs.map((copy): GridHitTarget => {
         return { ...thing('segment', copy.id, copy.rect), power: null, ...place };
       }),
     ];
@@ -80,22 +87,22 @@ function hostSpots({ zones, hosts }: Placed, m: LayoutMetrics, minSizePx: number
 }
 
 /** Everything that can be pressed, in grid order: client, services, zones, instances, groups, nodes row by row. */
-export function spotsOf(
+export function buildClusterHitTargets(
   placed: Placed,
   client: Rect,
   groups: number,
   m: LayoutMetrics,
   options: LayoutOptions,
-): readonly GridSpot[] {
+): readonly GridHitTarget[] {
   const minSizePx = minTargetSizePx(m, options);
-  const services = placed.services.map(({ id, rect: box }, k): GridSpot => {
+  const services = placed.services.map(({ id, rect: box }, k): GridHitTarget => {
     return { ...thing('service', id, box), power: null, row: -1, col: 1 + k };
   });
   const inOrder = [
-    ...zoneSpots(placed),
-    ...instanceSpots(placed, minSizePx),
-    ...groupSpots(placed, groups, m, options),
-    ...hostSpots(placed, m, minSizePx),
+    ...zoneTargets(placed),
+    ...instanceTargets(placed, minSizePx),
+    ...groupTargets(placed, groups, m, options),
+    ...hostTargets(placed, m, minSizePx),
   ].sort((a, b) => a.row - b.row || a.col - b.col);
   return [
     { ...thing('client', 'clients', client), power: null, row: -1, col: 0 },

@@ -2,7 +2,7 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Az, HostId, SegmentId, Slot } from '../../../sim/aurora/volume/topology.ts';
 import { recoveringIn, writerOf } from '../../../status/components/machines.ts';
 import type { Point, Rect } from '../drawing/display.ts';
-import type { Spot, ThingRef } from '../drawing/picture.ts';
+import type { HitTarget, ThingRef } from '../drawing/picture.ts';
 import { servicesWithNews } from './service-news.ts';
 
 /** What has to be placed. Taken from a view, and equal for two views of the same cluster. */
@@ -102,7 +102,7 @@ export interface GroupPlace extends HexagonPlace {
 }
 
 /** A spot with its place in the grid of buttons. Its name tells how it stands, and so comes with the moment. */
-export interface GridSpot extends Omit<Spot, 'name'> {
+export interface GridHitTarget extends Omit<HitTarget, 'name'> {
   readonly stands: ThingRef;
   readonly power: Rect | null;
   /** Copies that it stands for: those without a spot of their own. */
@@ -132,7 +132,7 @@ export interface ClusterLayout {
   /** Where a page is rebuilt, by zone; one area across the stage when a column is too narrow. */
   readonly rebuild: ReadonlyMap<Az, Rect>;
   /** What can be pressed, in grid order. */
-  readonly spots: readonly GridSpot[];
+  readonly hitTargets: readonly GridHitTarget[];
 }
 
 /** Whoever the group at hand hangs from. */

@@ -59,7 +59,7 @@ describe('what stands beside the cluster', () => {
     const topology = { ...topologyOf(restingView()), services };
     const options = { coarse: widthPx < 560, focusGroup: 0, selected };
     const layout = layoutCluster(topology, { widthPx, heightPx: 640 }, options);
-    return layout.spots.filter(({ stands }) => stands.kind === 'service').map(({ id }) => id);
+    return layout.hitTargets.filter(({ stands }) => stands.kind === 'service').map(({ id }) => id);
   };
 
   it.each([390, 724, 1088])(
@@ -103,11 +103,11 @@ describe('a layout', () => {
 
   it('makes every spot large enough for what presses it', () => {
     const min = ({ w, h }: Rect): number => Math.min(w, h);
-    hold(({ spots, narrow }) =>
-      spots.filter((box) => min(box) < (narrow ? 44 : 24)).map(({ id }) => id),
+    hold(({ hitTargets, narrow }) =>
+      hitTargets.filter((box) => min(box) < (narrow ? 44 : 24)).map(({ id }) => id),
     );
-    hold(({ spots }) =>
-      spots
+    hold(({ hitTargets }) =>
+      hitTargets
         .filter(({ power, ...box }) => power && !(min(power) >= 24 && encloses(box, power)))
         .map(({ id }) => `power of ${id}`),
     );
@@ -124,7 +124,7 @@ describe('a layout', () => {
       fc.property(fc.constantFrom(...SIZES), fc.integer({ min: 0, max: 15 }), (size, replicas) => {
         const layout = layoutOf(size, 4, replicas);
         expect(layout).toEqual(layoutOf(size, 4, replicas));
-        const numbers = layout.spots.flatMap(({ x, y, w, h }) => [x, y, w, h]);
+        const numbers = layout.hitTargets.flatMap(({ x, y, w, h }) => [x, y, w, h]);
         expect(numbers.every(Number.isInteger)).toBe(true);
       }),
       { numRuns: 20 },
@@ -134,7 +134,9 @@ describe('a layout', () => {
 
 describe('what can be pressed', () => {
   it('comes in grid order: client, zones, instances, groups, then nodes row by row', () => {
-    const ids = layoutOf([1088, 692], 4, 2).spots.filter(({ stands }) => stands.kind !== 'segment');
+    const ids = layoutOf([1088, 692], 4, 2).hitTargets.filter(
+      ({ stands }) => stands.kind !== 'segment',
+    );
     expect(ids.map(({ id }) => id).join(' ')).toBe(
       'clients A B C W R1 R2 0 1 2 3 A1 A2 B1 B2 C1 C2 A3 A4 B3 B4 C3 C4',
     );
@@ -142,12 +144,14 @@ describe('what can be pressed', () => {
   it('is at most 25 buttons where there is one group', () => {
     const view = restingView({ hostsPerZone: 2, replicas: 2, groups: 1 });
     const size = { widthPx: 1088, heightPx: 692 };
-    const { spots } = layoutCluster(topologyOf(view), size, { coarse: false, focusGroup: 0 });
-    expect(spots.length + spots.filter(({ power }) => power).length).toBeLessThanOrEqual(25);
+    const { hitTargets } = layoutCluster(topologyOf(view), size, { coarse: false, focusGroup: 0 });
+    expect(hitTargets.length + hitTargets.filter(({ power }) => power).length).toBeLessThanOrEqual(
+      25,
+    );
   });
   it('takes a finger from group to group on the large hexagon', () => {
-    const { spots } = layoutOf([390, 508], 2, 2);
-    expect(spots.filter(({ stands }) => stands.kind === 'group').map(({ id }) => id)).toEqual([
+    const { hitTargets } = layoutOf([390, 508], 2, 2);
+    expect(hitTargets.filter(({ stands }) => stands.kind === 'group').map(({ id }) => id)).toEqual([
       '1',
     ]);
   });

@@ -6,7 +6,7 @@ import { placeInstances } from './layout-instances.ts';
 import { FINGER_PX, type LayoutMetrics, metricsFor } from './layout-metrics.ts';
 import { placeNodes } from './layout-nodes.ts';
 import { placeServices } from './layout-services.ts';
-import { expandToMinSize, minTargetSizePx, spotsOf } from './layout-spots.ts';
+import { buildClusterHitTargets, expandToMinSize, minTargetSizePx } from './layout-spots.ts';
 import type {
   ClusterLayout,
   HexagonPlace,
@@ -119,12 +119,15 @@ export function layoutCluster(
     nodesY: m.nodesY,
     rebuild: placeRebuilds(zones, hexagon, m),
   };
-  return { ...placed, spots: spotsOf(placed, clientBox, topology.groups, m, options) };
+  return {
+    ...placed,
+    hitTargets: buildClusterHitTargets(placed, clientBox, topology.groups, m, options),
+  };
 }
 
 export type {
   ClusterLayout,
-  GridSpot,
+  GridHitTarget,
   LayoutOptions,
   Topology,
   Viewport,

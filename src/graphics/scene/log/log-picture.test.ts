@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { LogHistory } from '../../../analysis/history/log-history.ts';
 import { act, played } from '../../../analysis/history/messages/played.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
-import { type PictureSize, spotAt } from '../drawing/picture.ts';
+import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { logPicture } from './log-picture.ts';
 import { describeLogCursor } from './log-words.ts';
@@ -63,7 +63,7 @@ describe('the log as rulers', () => {
       const picture = logAt(untilMs);
       const [line] = named(picture, /^safe$/);
       const x = line?.kind === 'lines' ? line.points[0]! : Number.NaN;
-      for (const spot of picture.spots.filter(({ stands }) => stands?.kind === 'record'))
+      for (const spot of picture.hitTargets.filter(({ stands }) => stands?.kind === 'record'))
         expect(spot.x < x).toBe(Number(spot.stands?.id) <= picture.plan.view.volume.vdl);
     }
   });
@@ -98,15 +98,17 @@ describe('the log as rulers', () => {
   });
 
   it('brings a dead node back by its sign of power', () => {
-    const { spots } = logAt(20, { group: 0 }, [act(5, { op: 'crash', target: 'B1' })]);
-    const { action } = spots.find(({ name }) => name === 'Restart B1')!;
+    const { hitTargets } = logAt(20, { group: 0 }, [act(5, { op: 'crash', target: 'B1' })]);
+    const { action } = hitTargets.find(({ name }) => name === 'Restart B1')!;
     expect(action?.act).toEqual({ op: 'restore', target: 'B1' });
   });
 
   it('tells what lies under the pointer and under the cursor', () => {
     const picture = logAt(40, { group: 0 });
-    const [first] = picture.spots;
-    expect(spotAt(picture, first!.x + 1, 200)?.name).toMatch(/^Redo record \d+, PG 0, page \d+/);
+    const [first] = picture.hitTargets;
+    expect(hitTargetAt(picture, first!.x + 1, 200)?.name).toMatch(
+      /^Redo record \d+, PG 0, page \d+/,
+    );
     const at = picture.plan.columns.findIndex(({ kind }) => kind === 'record');
     expect(describeLogCursor(picture.plan, 0, at)).toMatch(/^LSN \d+ on A1: acknowledged/);
   });

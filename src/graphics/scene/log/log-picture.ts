@@ -4,14 +4,14 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isOff } from '../../../status/components/machines.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
+import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { drawLogRuler, everywhereIn, powerAt } from './draw-ruler.ts';
 import { describeDurableLsn, describeRecord } from './log-words.ts';
 import { type LogLook, type LogPlan, logPlan } from './plan.ts';
 import { annulledIn, drawPoints } from './points.ts';
-import { type Capsule, capsulesOf, drawReaders, readerSpots } from './readers.ts';
+import { type Capsule, capsulesOf, drawReaders, instanceMarkerTargets } from './readers.ts';
 
 export interface LogPicture extends Picture {
   readonly plan: LogPlan;
@@ -38,8 +38,12 @@ export function logPicture(
   drawPoints(actors, plan);
   drawCursor(actors, plan);
   drawEmpty(actors, plan);
-  const spots = [...recordSpots(plan), ...readerSpots(plan, capsules), ...rulerSpots(plan)];
-  return { scene, plan, description: describeDurableLsn(plan), spots };
+  const hitTargets = [
+    ...recordTargets(plan),
+    ...instanceMarkerTargets(plan, capsules),
+    ...trackTargets(plan),
+  ];
+  return { scene, plan, description: describeDurableLsn(plan), hitTargets };
 }
 
 function drawZones(pen: Pen, { rulers, yOf, rowPx, widthPx }: LogPlan): void {
@@ -113,7 +117,7 @@ function drawEmpty(pen: Pen, { columns, groups, left, right, yOf, rowPx }: LogPl
   });
 }
 
-function recordSpots(plan: LogPlan): readonly Spot[] {
+function recordTargets(plan: LogPlan): readonly HitTarget[] {
   const { columns, from, to, xOf, columnPx, top, heightPx } = plan;
   return columns.slice(from, to).flatMap((column, i) => {
     if (column.kind !== 'record') return [];
@@ -133,17 +137,17 @@ function recordSpots(plan: LogPlan): readonly Spot[] {
 const FINGER_PX = 44;
 
 /** The name of a ruler selects its copy; the sign of power of a dead one brings its machine back. */
-const rulerSpots = (plan: LogPlan): readonly Spot[] =>
-  plan.rulers.flatMap(({ segment }, row): readonly Spot[] => {
+const trackTargets = (plan: LogPlan): readonly HitTarget[] =>
+  plan.rulers.flatMap(({ segment }, row): readonly HitTarget[] => {
     if (!segment) return [];
     const { id, host, member, scl } = segment;
     const name = `Segment ${member} on ${host} is complete up to LSN ${scl} (its SCL).`;
     const box = rect(0, plan.yOf(row), plan.left, plan.rowPx);
-    const ruler: Spot = { id, name, stands: { kind: 'segment', id }, ...box };
+    const ruler: HitTarget = { id, name, stands: { kind: 'segment', id }, ...box };
     if (!isOff(segment)) return [ruler];
     const { x, y } = powerAt(plan, row);
     const h = Math.min(FINGER_PX, plan.rowPx);
-    const power: Spot = {
+    const power: HitTarget = {
       id: `power ${id}`,
       name: `Restart ${host}`,
       stands: { kind: 'node', id: host },

@@ -4,7 +4,7 @@ import { formatList, plural } from '../../../text/format.ts';
 import type { Rect } from '../drawing/display.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Spot } from '../drawing/picture.ts';
+import type { HitTarget } from '../drawing/picture.ts';
 import { faces } from '../theme/fonts.ts';
 import { edgeOf, type LogPlan } from './plan.ts';
 
@@ -76,7 +76,10 @@ export function drawReaders(pen: Pen, plan: LogPlan, capsules: readonly Capsule[
     });
 }
 
-export const readerSpots = ({ view }: LogPlan, capsules: readonly Capsule[]): readonly Spot[] =>
+export const instanceMarkerTargets = (
+  { view }: LogPlan,
+  capsules: readonly Capsule[],
+): readonly HitTarget[] =>
   capsules.map(({ ids, writes, x, y, w, h }) => {
     const [id = ''] = ids;
     const point = view.instances.find((each) => each.id === id)?.readPoint;

@@ -1,5 +1,5 @@
 import { clamp, contains, rect } from '../drawing/geometry.ts';
-import type { Picture, Spot, Viewport } from '../drawing/picture.ts';
+import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { wrapped } from '../drawing/plate.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
@@ -26,7 +26,7 @@ export interface MetricsLook {
 }
 
 /** A point of a chart that is read; of a small chart, none: a press opens that. */
-export interface ChartSpot extends Spot {
+export interface ChartHitTarget extends HitTarget {
   readonly plot: Plot['id'];
   readonly reading: ChartReading | null;
 }
@@ -42,7 +42,7 @@ export function metricsPicture(
   charted: Charted,
   look: MetricsLook,
   viewport: Viewport,
-): Picture<ChartSpot> {
+): Picture<ChartHitTarget> {
   const { plots, range } = charted;
   const { widthPx, heightPx } = viewport;
   const open = plots.find(({ id }) => id === look.open);
@@ -78,7 +78,7 @@ export function chartSheet(
   charted: Charted,
   viewport: Viewport,
   look?: MetricsLook,
-): Picture<ChartSpot> {
+): Picture<ChartHitTarget> {
   const { plots, range } = charted;
   const bill = billLines(charted, viewport);
   const columns = Math.min(
@@ -108,7 +108,7 @@ function pictureOf(
   { reading, selected }: Omit<MetricsLook, 'open'>,
   viewport: Viewport,
   bill: ReturnType<typeof billLines> = [],
-): Picture<ChartSpot> {
+): Picture<ChartHitTarget> {
   const { actors: pen, scene } = sheetsFor(viewport);
   for (const chart of charts)
     pen.for(chart.plot.id, 1, () => {
@@ -125,18 +125,18 @@ function pictureOf(
       fill: face === 'name' ? pen.ink.text : pen.ink.muted,
     });
   });
-  const at = (px: number, py: number): ChartSpot | null => {
+  const at = (px: number, py: number): ChartHitTarget | null => {
     const chart = charts.find((each) => contains(each, { x: px, y: py }));
     const read = chart && chart.size !== 'small' ? readingAt(chart, range, px, py) : null;
-    return chart ? spotOf(chart, read) : null;
+    return chart ? chartHitTarget(chart, read) : null;
   };
-  return { scene, spots: [], at };
+  return { scene, hitTargets: [], at };
 }
 
 export const describeReadout = ({ point, timeUs }: ChartReading): string =>
   `At ${lengthText(timeUs)}: ${point.description}`;
 
-function spotOf({ plot, x, y, w, h }: Chart, reading: ChartReading | null): ChartSpot {
+function chartHitTarget({ plot, x, y, w, h }: Chart, reading: ChartReading | null): ChartHitTarget {
   const txn = reading?.point.txn ?? null;
   return {
     id: `${plot.id} ${reading?.timeUs}`,

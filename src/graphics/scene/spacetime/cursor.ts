@@ -1,6 +1,6 @@
 import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Spot } from '../drawing/picture.ts';
+import type { HitTarget } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { eventSubject, messageSubject } from './hit.ts';
 import type { Lane } from './lanes.ts';
@@ -65,7 +65,7 @@ export function describeCursorStop(
 }
 
 /** What is selected by it. */
-export function stopStands({ message, event }: CursorStop): Spot['stands'] {
+export function stopStands({ message, event }: CursorStop): HitTarget['stands'] {
   if (message) return messageSubject(message);
   return event ? eventSubject(event) : null;
 }

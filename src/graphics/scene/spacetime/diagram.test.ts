@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import { act, played } from '../../../analysis/history/messages/played.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
-import { type PictureSize, spotAt } from '../drawing/picture.ts';
+import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { describeCursorStop, stopsOf } from './cursor.ts';
 import { type Diagram, diagramOf } from './diagram.ts';
@@ -114,7 +114,7 @@ describe('the space-time diagram', () => {
     const { diagram } = diagramAt(400, wide, recovered);
     const [pill] = diagram.pills;
     const { x, y, w, h } = pill!.box;
-    const spot = spotAt(diagram, x + w / 2, y + h / 2)!;
+    const spot = hitTargetAt(diagram, x + w / 2, y + h / 2)!;
     expect(spot.name).toMatch(/in a row.*Click to expand\.$/);
     const { diagram: told } = diagramAt(400, { ...wide, opened: runAt(spot) }, recovered);
     const rows = all(told).filter(({ id }) => id.startsWith('opened.row'));
@@ -143,10 +143,10 @@ describe('the space-time diagram', () => {
     const { plan } = diagram;
     const seen = plan.messages.find(({ message }) => message.kind === 'redo');
     const { x0, y0, x1, y1 } = lineOf(plan, seen!);
-    const spot = spotAt(diagram, x1 - (x1 - x0) * 0.02, y1 - (y1 - y0) * 0.02);
+    const spot = hitTargetAt(diagram, x1 - (x1 - x0) * 0.02, y1 - (y1 - y0) * 0.02);
     expect(spot?.name).toMatch(/^Redo batch \(LSN \d+/);
     expect(spot?.stands?.kind).toBe('record');
-    expect(spotAt(diagram, 20, plan.lanes.of('W')!.y)?.stands).toEqual({
+    expect(hitTargetAt(diagram, 20, plan.lanes.of('W')!.y)?.stands).toEqual({
       kind: 'instance',
       id: 'W',
     });

@@ -4,7 +4,7 @@ import type { Picture, Viewport } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { drawLaneCursor } from './cursor.ts';
 import { drawLaneFrame, drawLaneNames, drawTimes } from './frame.ts';
-import { laneSpots, thingAt } from './hit.ts';
+import { laneHitTargets, thingAt } from './hit.ts';
 import { drawMarkLabels } from './labels.ts';
 import { drawMessages } from './lines.ts';
 import { drawLaneMarks, type Pill } from './marks.ts';
@@ -51,7 +51,7 @@ export function diagramOf(
     plan,
     pills,
     description: spacetimeCaption(plan),
-    spots: laneSpots(plan),
+    hitTargets: laneHitTargets(plan),
     at,
   };
 }

@@ -1,12 +1,12 @@
 import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import { rect } from '../drawing/geometry.ts';
-import type { Spot } from '../drawing/picture.ts';
+import type { HitTarget } from '../drawing/picture.ts';
 import { lineOf, type MessageLine } from './lines.ts';
 import { MIN_PILL_EVENTS, runsOf } from './marks.ts';
 import { actorDisplayName, describeEventStreak, describeMessage } from './message-words.ts';
 import type { SpacetimePlan } from './seen.ts';
 
-type Stands = Spot['stands'];
+type Stands = HitTarget['stands'];
 
 /** What a message is about: the page it is after, its newest record, or whom it comes from. */
 export function messageSubject({ page, last, kind, from }: SentMessage): Stands {
@@ -31,7 +31,7 @@ function actorStands(actor: string): Stands {
 }
 
 /** The names of the lanes. */
-export const laneSpots = ({ lanes, view, leftPx }: SpacetimePlan): readonly Spot[] =>
+export const laneHitTargets = ({ lanes, view, leftPx }: SpacetimePlan): readonly HitTarget[] =>
   lanes.all
     .filter(({ kind }) => kind !== 'clients')
     .map(({ id, more, kind, y, stands }) => ({
@@ -47,10 +47,10 @@ export const laneSpots = ({ lanes, view, leftPx }: SpacetimePlan): readonly Spot
 const NEAR_PX = 6;
 
 /** What lies at a place: a mark on a lane, else the nearest line. */
-export const thingAt = (plan: SpacetimePlan, px: number, py: number): Spot | null =>
+export const thingAt = (plan: SpacetimePlan, px: number, py: number): HitTarget | null =>
   px < plan.leftPx ? null : (markAt(plan, px, py) ?? lineAt(plan, px, py));
 
-function markAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
+function markAt(plan: SpacetimePlan, px: number, py: number): HitTarget | null {
   const lane = plan.lanes.all.find(({ y }) => Math.abs(py - y) <= NEAR_PX);
   if (lane === undefined) return null;
   const isNear = ({ atUs }: LocalEvent): boolean => Math.abs(plan.xOf(atUs) - px) <= 4;
@@ -68,7 +68,7 @@ function markAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
   };
 }
 
-function lineAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
+function lineAt(plan: SpacetimePlan, px: number, py: number): HitTarget | null {
   let nearest: SentMessage | null = null;
   let nearestPx = NEAR_PX;
   for (const seen of plan.messages) {
@@ -77,15 +77,15 @@ function lineAt(plan: SpacetimePlan, px: number, py: number): Spot | null {
     nearestPx = awayPx;
     nearest = seen.message;
   }
-  return nearest === null ? null : messageSpot(plan, nearest, px, py);
+  return nearest === null ? null : messageHitTarget(plan, nearest, px, py);
 }
 
-function messageSpot(
+function messageHitTarget(
   { view, look, history }: SpacetimePlan,
   message: SentMessage,
   px: number,
   py: number,
-): Spot {
+): HitTarget {
   return {
     id: `m${message.order}`,
     name: describeMessage(view, message, look.nowUs, history.isSlow(message)),

@@ -1,7 +1,7 @@
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { recoveringIn, writerOf } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { Spot } from '../drawing/picture.ts';
+import type { HitTarget } from '../drawing/picture.ts';
 
 export interface Lane {
   readonly id: string;
@@ -11,7 +11,7 @@ export interface Lane {
   readonly kind: 'clients' | 'instance' | 'member' | 'others';
   /** The zone whose band it lies in; null outside the bands. */
   readonly zone: string | null;
-  readonly stands: Spot['stands'];
+  readonly stands: HitTarget['stands'];
   readonly actors: readonly string[];
   readonly y: number;
 }

@@ -1,6 +1,6 @@
 import { clamp, contains, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Spot } from '../drawing/picture.ts';
+import type { HitTarget } from '../drawing/picture.ts';
 import { faces } from '../theme/fonts.ts';
 import type { Pill } from './marks.ts';
 import { describeEventStreak, momentText } from './message-words.ts';
@@ -12,7 +12,7 @@ const nameOfRun = ({ run }: Pill): string => run.events[0]?.id ?? '';
 const PREFIX = 'pill ';
 
 /** The run that a spot unfolds; null when it is no pill. */
-export const runAt = ({ id }: Spot): string | null =>
+export const runAt = ({ id }: HitTarget): string | null =>
   id.startsWith(PREFIX) ? id.slice(PREFIX.length) : null;
 
 /** The pill at a place: pressing it tells its deeds one by one. */
@@ -21,7 +21,7 @@ export function pillAt(
   pills: readonly Pill[],
   px: number,
   py: number,
-): Spot | null {
+): HitTarget | null {
   const pill = pills.find(({ box }) => contains(box, { x: px, y: py }));
   if (pill === undefined || px < plan.leftPx) return null;
   const how = plan.look.opened === nameOfRun(pill) ? 'Click to collapse.' : 'Click to expand.';

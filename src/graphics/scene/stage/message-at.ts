@@ -1,7 +1,7 @@
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import type { DisplayItem, Point, Scene } from '../drawing/display.ts';
 import { centre, rect } from '../drawing/geometry.ts';
-import type { Spot, ThingRef } from '../drawing/picture.ts';
+import type { HitTarget, ThingRef } from '../drawing/picture.ts';
 
 /** How far from its middle a message can still be pointed at. */
 const REACH_PX = 14;
@@ -29,8 +29,13 @@ function subjectOf({ page, last }: FlightView): ThingRef | null {
 }
 
 /** The message nearest to a point of the stage, if one is near enough to be meant. */
-export function messageAt(scene: Scene, view: ClusterView, px: number, py: number): Spot | null {
-  let nearest: Spot | null = null;
+export function messageAt(
+  scene: Scene,
+  view: ClusterView,
+  px: number,
+  py: number,
+): HitTarget | null {
+  let nearest: HitTarget | null = null;
   let nearestPx = REACH_PX;
   for (const item of scene.front) {
     const at = placeOf(item);

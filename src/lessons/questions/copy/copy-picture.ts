@@ -8,7 +8,7 @@ import { drawSheet } from '../../../graphics/scene/world/sheet.ts';
 import { hostIn, isOff } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
-import { machineSpots } from '../machine-spots.ts';
+import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { type CopyLayout, drawRedoConnectors, layoutOf, type SegmentFocus } from './layout.ts';
 import { drawPages, pagePlaces, placeOfPage } from './pages.ts';
@@ -105,7 +105,7 @@ export const copyPicture = (
     actors: drawActors,
     front: drawMoving,
     places: placesOf,
-    spots: (layout, { view }) =>
-      machineSpots(view, { [layout.segment.host]: layout.name, ...readerPlace(layout) }),
+    hitTargets: (layout, { view }) =>
+      powerHitTargets(view, { [layout.segment.host]: layout.name, ...readerPlace(layout) }),
     describe: (_, layout) => described(layout),
   });

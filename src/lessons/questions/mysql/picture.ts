@@ -268,6 +268,6 @@ export const mysqlPicture = (measure: Measure): DrawMoment =>
       }
     },
     places: (stand) => ({ group: hexagonRect(sealOf(stand)) }),
-    spots: () => [],
+    hitTargets: () => [],
     describe: described,
   });

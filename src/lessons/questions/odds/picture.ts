@@ -187,6 +187,6 @@ export const oddsPicture = (measure: Measure): DrawMoment =>
     },
     front: () => {},
     places: placesOf,
-    spots: () => [],
+    hitTargets: () => [],
     describe: described,
   });

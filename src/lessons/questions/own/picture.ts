@@ -20,7 +20,7 @@ import { recoveringIn } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
 import { describeMachines } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
-import { machineSpots } from '../machine-spots.ts';
+import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 
 /** Who has answered: to whoever opens the volume, else for the newest change. */
@@ -84,10 +84,13 @@ export const ownPicture = (measure: Measure): DrawMoment =>
     front: (pen, strung, { view, group }, look) =>
       drawStrung(pen, view, strung, hostsOf(group), look, 1.5),
     places: (group, moment) => placesOf(group, copiesAt(moment)),
-    spots: (group, moment, viewport) => {
+    hitTargets: (group, moment, viewport) => {
       const places = { ...zoneNamePlaces(viewport), ...placesOf(group, copiesAt(moment)) };
       // All of it is there to be switched off: nobody has to turn to the picture first.
-      return machineSpots(moment.view, places).map((spot) => ({ ...spot, comesLater: false }));
+      return powerHitTargets(moment.view, places).map((target) => ({
+        ...target,
+        comesLater: false,
+      }));
     },
     describe: described,
   });

@@ -19,7 +19,7 @@ import { isOff, writerOf } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
 import { describeMachines } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
-import { machineSpots } from '../machine-spots.ts';
+import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { capsuleAt, type LogGround, logGround, pxPerUs, routeToStorage } from './ground.ts';
 import { behindUs, msText, type Pursuit, pursuitOf, seenBehindUs } from './pursuit.ts';
@@ -233,6 +233,6 @@ export const readerPicture = (measure: Measure): DrawMoment =>
     actors: drawActors,
     front: drawFront,
     places: placesOf,
-    spots: (stand, moment) => machineSpots(moment.view, placesOf(stand, moment)),
+    hitTargets: (stand, moment) => powerHitTargets(moment.view, placesOf(stand, moment)),
     describe: described,
   });

@@ -15,7 +15,7 @@ import { drawRibbon, drawSheets } from '../../../graphics/scene/world/ribbon.ts'
 import { hostIn, isOff } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
-import { machineSpots } from '../machine-spots.ts';
+import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { drawGossipArc } from './gossip-arc.ts';
 import { lastRepair } from './last-repair.ts';
@@ -139,6 +139,6 @@ export const repairPicture = (measure: Measure): DrawMoment =>
     },
     front: (pen, sets, _, look) => drawFilling(pen, sets, look),
     places: placesOf,
-    spots: (sets, moment) => machineSpots(moment.view, placesOf(sets, moment)),
+    hitTargets: (sets, moment) => powerHitTargets(moment.view, placesOf(sets, moment)),
     describe: described,
   });

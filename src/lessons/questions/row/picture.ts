@@ -14,9 +14,9 @@ import { drawPage, type PageLine } from '../../../graphics/scene/world/page-rows
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import { placeOfPage } from '../copy/pages.ts';
-import { groupSpots } from '../group-spots.ts';
+import { groupHitTargets } from '../group-spots.ts';
 import { layered } from '../layered.ts';
-import { machineSpots } from '../machine-spots.ts';
+import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { type FoundRow, foundRow } from './found.ts';
 import { beams, type RowPlaces, rowPlaces } from './places.ts';
@@ -143,9 +143,9 @@ export const rowPicture = (measure: Measure): DrawMoment =>
     actors: drawRow,
     front: () => {},
     places: placesOf,
-    spots: (layout, moment) => {
+    hitTargets: (layout, moment) => {
       const places = placesOf(layout, moment);
-      return [...groupSpots(places), ...machineSpots(moment.view, places)];
+      return [...groupHitTargets(places), ...powerHitTargets(moment.view, places)];
     },
     describe: described,
   });

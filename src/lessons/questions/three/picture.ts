@@ -17,7 +17,7 @@ import {
 import { isOff, writerOf } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
-import { machineSpots } from '../machine-spots.ts';
+import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { drawHalf, type Half, halvesOf, placesOfHalves } from './halves.ts';
 import { drawHeard, type Heard } from './heard.ts';
@@ -152,6 +152,6 @@ export const threePicture = (measure: Measure): DrawMoment =>
         drawStrung(pen, view, each, hostsOf(group), look, 1.7);
     },
     places: placesOf,
-    spots: (stage, moment) => machineSpots(moment.view, placesOf(stage, moment)),
+    hitTargets: (stage, moment) => powerHitTargets(moment.view, placesOf(stage, moment)),
     describe: described,
   });

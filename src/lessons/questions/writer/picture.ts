@@ -18,7 +18,7 @@ import { isOff, recoveringIn, writerOf } from '../../../status/components/machin
 import { plural } from '../../../text/format.ts';
 import { describeMachines } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
-import { machineSpots } from '../machine-spots.ts';
+import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { segmentsReportedToRecovery } from './told.ts';
 
@@ -89,6 +89,6 @@ export const writerPicture = (measure: Measure): DrawMoment =>
     front: (pen, strung, { view, group }, look) =>
       drawStrung(pen, view, strung, hostsOf(group), look, 1.5),
     places: (group, moment) => placesOf(group, copiesAt(moment)),
-    spots: (group, moment) => machineSpots(moment.view, placesOf(group, copiesAt(moment))),
+    hitTargets: (group, moment) => powerHitTargets(moment.view, placesOf(group, copiesAt(moment))),
     describe: described,
   });

@@ -7,7 +7,7 @@ import type { StoryShelf } from '../../../app/story/story-shelf.ts';
 import { element } from '../../../graphics/host/dom.ts';
 import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
-import type { Spot } from '../../../graphics/scene/drawing/picture.ts';
+import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { type DiagramFrame, hasMoved, thingAt } from '../../../graphics/scene/world/between.ts';
 import { landingDiagramFrame } from '../../../graphics/scene/world/first-sight.ts';
@@ -59,7 +59,7 @@ export class QuestionStage {
   readonly root: HTMLElement;
   readonly #parts: StageParts;
   readonly #container: HTMLElement;
-  readonly #host: PictureHost<Spot>;
+  readonly #host: PictureHost<HitTarget>;
   readonly #captionBox: QuestionCaptionBox;
   readonly #sql: SqlLine;
   readonly #bar: QuestionBar;

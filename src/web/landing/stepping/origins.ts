@@ -1,6 +1,6 @@
 import { copyOriginOf, originOf } from '../../../analysis/history/record-origin.ts';
 import type { LifecycleTracker } from '../../../app/reading/tales.ts';
-import type { Spot } from '../../../graphics/scene/drawing/picture.ts';
+import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
 import type { SimpleLayout } from '../../../graphics/scene/landing/layout.ts';
 import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
 import { logRect } from '../../../graphics/scene/landing/plate.ts';
@@ -10,7 +10,7 @@ import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
 /** A row or a log: where its newest record came from can be asked. */
-export interface Origin extends Spot {
+export interface Origin extends HitTarget {
   readonly lsn: Lsn;
   /** The copy that has it; null for a row, which only one record wrote. */
   readonly holder: SegmentView | null;

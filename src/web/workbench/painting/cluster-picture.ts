@@ -4,9 +4,9 @@ import { createCrossFade } from '../../../graphics/render/cross-fade.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
 import { DEFAULT_LOOK } from '../../../graphics/scene/drawing/look.ts';
 import type {
+  HitTarget,
   Picture,
   PictureSize,
-  Spot,
   Viewport,
 } from '../../../graphics/scene/drawing/picture.ts';
 import {
@@ -32,7 +32,7 @@ const NOTHING = (): void => {};
 export class ClusterPicture {
   /** Goes with its pixels from the page's skeleton into the page. */
   readonly frame = document.createElement('div');
-  readonly host: PictureHost<Spot>;
+  readonly host: PictureHost<HitTarget>;
   /** Hears that there is other room. */
   onResize = NOTHING;
   readonly #fade = createCrossFade();
@@ -112,7 +112,7 @@ export class ClusterPicture {
     const frame = this.#builder.frame(view, this.#player.shownUs(), layout, look);
     const at = (px: number, py: number) => messageAt(frame.scene, view, px, py);
     // Its buttons are a grid of their own, which knows what each press would do.
-    this.#picture = { ...frame, spots: [], at };
+    this.#picture = { ...frame, hitTargets: [], at };
     return this.#picture;
   }
 
@@ -126,7 +126,7 @@ export class ClusterPicture {
   }
 
   /** The message that is drawn at a place. */
-  at(px: number, py: number): Spot | null {
+  at(px: number, py: number): HitTarget | null {
     return this.#picture?.at?.(px, py) ?? null;
   }
 

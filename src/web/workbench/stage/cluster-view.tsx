@@ -51,7 +51,11 @@ export function ClusterView() {
       data-kill={killMode ? (hasKilled ? 'goes on' : 'invites') : undefined}
     >
       {layout ? (
-        <OverlayGrid spots={layout.spots} hexagon={layout.hexagon} transform={transform} />
+        <OverlayGrid
+          hitTargets={layout.hitTargets}
+          hexagon={layout.hexagon}
+          transform={transform}
+        />
       ) : null}
       {lost ? (
         <p role="alert" className={styles['lost']}>
@@ -119,22 +123,24 @@ function useZoom(
     },
   });
   const { store } = usePage();
-  const spotOf = (id: string | undefined) =>
-    layout?.spots.find((each) => each.id === id || each.copies?.some((copy) => copy === id));
+  const findHitTarget = (id: string | undefined) =>
+    layout?.hitTargets.find((each) => each.id === id || each.copies?.some((copy) => copy === id));
   useZoomable({
     zoomIn: () => {
-      const spot = spotOf(store.getState().selection?.id);
+      const target = findHitTarget(store.getState().selection?.id);
       // The middle of the picture has nothing but wires.
-      const to = spot ? { x: spot.x + spot.w / 2, y: spot.y + spot.h / 2 } : layout?.hexagon;
+      const to = target
+        ? { x: target.x + target.w / 2, y: target.y + target.h / 2 }
+        : layout?.hexagon;
       camera.current?.zoomIn(to);
     },
     zoomOut: () => camera.current?.zoomOut(),
     fit: () => camera.current?.fit(),
     show: ({ id }) => {
-      const spot = spotOf(id);
-      if (!spot) return false;
+      const target = findHitTarget(id);
+      if (!target) return false;
       if (transform.k > 1) camera.current?.fit();
-      else camera.current?.show(spot);
+      else camera.current?.show(target);
       return true;
     },
   });

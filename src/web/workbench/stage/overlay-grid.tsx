@@ -2,7 +2,7 @@ import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } 
 import type { ThingRef } from '../../../app/store/app-store.ts';
 import type { Transform } from '../../../graphics/render/camera.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display.ts';
-import type { ClusterLayout, GridSpot } from '../../../graphics/scene/layout/layout.ts';
+import type { ClusterLayout, GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
 import { meteredGroup } from '../../../graphics/scene/machines/quorum-readings.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { type Action, powerAction } from '../actions/power-action.ts';
@@ -12,15 +12,15 @@ import { useApp, usePage, useSummary } from '../hooks/page.ts';
 import { useMedia } from '../hooks/use-media.ts';
 import { usePerform } from '../hooks/use-perform.ts';
 import { useSlowSummary } from '../hooks/use-slow-summary.ts';
-import { spotAfterKey } from './neighbour.ts';
+import { nextHitTargetForKey } from './neighbour.ts';
 import styles from './overlay-grid.module.css';
-import { namesOf, spotName } from './spot-names.ts';
+import { entityAccessibleName, namesOf } from './spot-names.ts';
 
 /** Whether a thing is pointed out: by its name, or with all of its kind. */
 const isMeant = (at: string, name: string): boolean => at === name || name.startsWith(`${at}:`);
 
 interface OverlayGridProps {
-  readonly spots: readonly GridSpot[];
+  readonly hitTargets: readonly GridHitTarget[];
   readonly hexagon: ClusterLayout['hexagon'];
   /** Where the camera looks. */
   readonly transform: Transform;
@@ -30,21 +30,21 @@ interface OverlayGridProps {
  * A real, transparent button over everything drawn that can be pressed: for fingers, keyboards,
  * voices and screen readers alike. One tab stop; arrows go to the nearest neighbour.
  */
-export function OverlayGrid({ spots, hexagon, transform: { k, x, y } }: OverlayGridProps) {
+export function OverlayGrid({ hitTargets, hexagon, transform: { k, x, y } }: OverlayGridProps) {
   const slowView = useSlowSummary(1_000).view;
   const place = useAnswerPlace();
   const [current, setCurrent] = useState('');
   const grid = useRef<HTMLDivElement>(null);
-  const rows = useMemo(() => rowsOf(spots), [spots]);
+  const rows = useMemo(() => rowsOf(hitTargets), [hitTargets]);
   if (!slowView) return null;
-  const tabStop = spots.some(({ id }) => id === current) ? current : spots[0]?.id;
+  const tabStop = hitTargets.some(({ id }) => id === current) ? current : hitTargets[0]?.id;
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     // With these, arrows go back and forward in the browser.
     if (event.altKey || event.metaKey) return;
     const from = (event.target as HTMLElement).dataset['target'];
-    const spot = spots.find(({ id }) => id === from);
-    const next = spot && spotAfterKey(spots, spot, event.key, event.ctrlKey);
+    const hitTarget = hitTargets.find(({ id }) => id === from);
+    const next = hitTarget && nextHitTargetForKey(hitTargets, hitTarget, event.key, event.ctrlKey);
     if (!next) return;
     event.preventDefault();
     event.stopPropagation();
@@ -69,12 +69,12 @@ export function OverlayGrid({ spots, hexagon, transform: { k, x, y } }: OverlayG
     >
       {rows.map((row) => (
         <div role="row" key={row[0]?.row} className={styles['row']}>
-          {row.map((spot) => (
+          {row.map((hitTarget) => (
             <Cell
-              key={spot.id}
-              spot={spot}
-              name={spotName(slowView, spot.stands)}
-              tabStop={spot.id === tabStop}
+              key={hitTarget.id}
+              hitTarget={hitTarget}
+              name={entityAccessibleName(slowView, hitTarget.stands)}
+              tabStop={hitTarget.id === tabStop}
               place={place}
             />
           ))}
@@ -106,9 +106,10 @@ function useAnswerPlace(): AnswerPlace {
   return isLow && !killMode ? 'beside' : 'stage';
 }
 
-function rowsOf(spots: readonly GridSpot[]): readonly (readonly GridSpot[])[] {
-  const rows = new Map<number, GridSpot[]>();
-  for (const spot of spots) rows.set(spot.row, [...(rows.get(spot.row) ?? []), spot]);
+function rowsOf(hitTargets: readonly GridHitTarget[]): readonly (readonly GridHitTarget[])[] {
+  const rows = new Map<number, GridHitTarget[]>();
+  for (const hitTarget of hitTargets)
+    rows.set(hitTarget.row, [...(rows.get(hitTarget.row) ?? []), hitTarget]);
   return [...rows.values()];
 }
 
@@ -121,7 +122,7 @@ function usePower(idOf: ((view: ClusterView) => string) | null) {
 }
 
 interface CellProps {
-  readonly spot: GridSpot;
+  readonly hitTarget: GridHitTarget;
   readonly name: string;
   readonly tabStop: boolean;
   /** Where it says what it would do. */
@@ -129,10 +130,10 @@ interface CellProps {
 }
 
 /** Everything about it stands still while time runs on: it is not rendered again for each summary. */
-const Cell = memo(function Cell({ spot, name, tabStop, place }: CellProps) {
+const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) {
   const { store } = usePage();
   const perform = usePerform();
-  const names = useMemo(() => namesOf(spot), [spot]);
+  const names = useMemo(() => namesOf(hitTarget), [hitTarget]);
   const selected = useApp(
     ({ selection }) => selection !== null && names.includes(`${selection.kind}:${selection.id}`),
   );
@@ -140,11 +141,11 @@ const Cell = memo(function Cell({ spot, name, tabStop, place }: CellProps) {
     state.pointed.some((at) => names.some((name) => isMeant(at, name))),
   );
   const killMode = useApp((state) => state.killMode);
-  const subject = spot.stands;
+  const subject = hitTarget.stands;
   const { select, openMenu, setHover } = store.getState();
   const isGroup = subject.kind === 'group';
   const isAtHand = useApp(
-    ({ focusPinned, focusGroup }) => isGroup && focusPinned && String(focusGroup) === spot.id,
+    ({ focusPinned, focusGroup }) => isGroup && focusPinned && String(focusGroup) === hitTarget.id,
   );
   const killable = !isGroup && subject.kind !== 'client' && subject.kind !== 'service';
   const kills = usePower(killMode && killable ? (view) => machineId(view, subject) : null);
@@ -156,19 +157,19 @@ const Cell = memo(function Cell({ spot, name, tabStop, place }: CellProps) {
   const onClick = (): void => {
     if (kills) perform(kills);
     // Pressed again, it lets the picture go on with whatever is written.
-    else if (isGroup) store.getState().setFocusGroup(isAtHand ? null : Number(spot.id));
+    else if (isGroup) store.getState().setFocusGroup(isAtHand ? null : Number(hitTarget.id));
     else select(subject);
   };
   return (
     <div role="gridcell" className={styles['cell']} aria-selected={selected}>
       <button
         type="button"
-        data-target={spot.id}
+        data-target={hitTarget.id}
         data-kind={subject.kind}
         data-pointed={pointed || undefined}
         tabIndex={tabStop ? 0 : -1}
         className={styles['target']}
-        style={placeOf(spot)}
+        style={placeOf(hitTarget)}
         aria-label={name}
         aria-pressed={isGroup ? isAtHand : undefined}
         onClick={onClick}
@@ -189,7 +190,7 @@ const Cell = memo(function Cell({ spot, name, tabStop, place }: CellProps) {
           onPointerLeave(event);
         }}
       />
-      {spot.power ? <PowerButton spot={spot} place={place} /> : null}
+      {hitTarget.power ? <PowerButton hitTarget={hitTarget} place={place} /> : null}
     </div>
   );
 });
@@ -201,17 +202,17 @@ function machineId(view: ClusterView, { kind, id }: ThingRef): string {
   return segments.find((segment) => segment.id === id)?.host ?? id;
 }
 
-function PowerButton({ spot, place }: Pick<CellProps, 'spot' | 'place'>) {
+function PowerButton({ hitTarget, place }: Pick<CellProps, 'hitTarget' | 'place'>) {
   const perform = usePerform();
-  const action = usePower(() => spot.id);
+  const action = usePower(() => hitTarget.id);
   const asking = useForesight(action && foreseeable(action), place);
-  if (!spot.power || !action) return null;
+  if (!hitTarget.power || !action) return null;
   return (
     <button
       type="button"
       tabIndex={-1}
       className={styles['power']}
-      style={placeOf(spot.power)}
+      style={placeOf(hitTarget.power)}
       aria-label={action.label}
       title={action.blocked}
       aria-disabled={action.blocked !== undefined}

@@ -1,5 +1,5 @@
 import type { ThingRef } from '../../../app/store/app-store.ts';
-import type { GridSpot } from '../../../graphics/scene/layout/layout.ts';
+import type { GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
 import type {
   ClusterView,
   HostView,
@@ -16,13 +16,16 @@ import { formatCount, formatList } from '../../../text/format.ts';
 import { segmentOf, segmentsOf } from '../actions/segments.ts';
 
 /** What a spot is called where things are pointed out: by itself, and by the copies that it stands for. */
-export const namesOf = ({ stands: { kind, id }, copies = [] }: GridSpot): readonly string[] => [
+export const namesOf = ({
+  stands: { kind, id },
+  copies = [],
+}: GridHitTarget): readonly string[] => [
   `${kind}:${id}`,
   ...copies.map((copy) => `segment:${copy}`),
 ];
 
 /** What a spot is called, with its state in words. */
-export function spotName(view: ClusterView, { kind, id }: ThingRef): string {
+export function entityAccessibleName(view: ClusterView, { kind, id }: ThingRef): string {
   switch (kind) {
     case 'group': {
       const group = view.groups[Number(id)];

@@ -20,11 +20,11 @@ export function useMessagePick(
       if (store.getState().killMode) return;
       const { left, top } = element.getBoundingClientRect();
       const { k = 1, x = 0, y = 0 } = camera.current?.transform ?? {};
-      const spot = picture.at((event.clientX - left - x) / k, (event.clientY - top - y) / k);
-      if (!spot?.stands) return;
+      const target = picture.at((event.clientX - left - x) / k, (event.clientY - top - y) / k);
+      if (!target?.stands) return;
       event.preventDefault();
       event.stopPropagation();
-      store.getState().select(spot.stands);
+      store.getState().select(target.stands);
     };
     element.addEventListener('click', pick, true);
     return () => element.removeEventListener('click', pick, true);

@@ -101,7 +101,7 @@ export function FleetView() {
         camera,
       }}
       stamp={fleetNow}
-      onPoint={(spot) => setUnder(spot ? cursorOf(spot.id) : null)}
+      onPoint={(hitTarget) => setUnder(hitTarget ? cursorOf(hitTarget.id) : null)}
       maxZoom={(viewport) => (form === 'matrix' ? 1 : maxFleetZoom(size, viewport))}
       draw={(viewport, transform) => {
         const hosts = shown?.hosts ?? hostsAt(fleetNow(), under ?? cursor);

@@ -2,10 +2,10 @@ import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { PictureHost } from '../../../../graphics/host/picture-host.ts';
 import type { Camera, Transform } from '../../../../graphics/render/camera.ts';
 import {
+  type HitTarget,
+  hitTargetAt,
   type Picture,
   type PictureSize,
-  type Spot,
-  spotAt,
   type Viewport,
 } from '../../../../graphics/scene/drawing/picture.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -31,12 +31,12 @@ export interface Drawing<P extends Picture> {
   /** Where the camera is to be had, once it is there. */
   readonly camera?: RefObject<Camera | null>;
   /** Something was pressed; true when that was not meant to select it. */
-  onPress?(spot: Spot): boolean;
+  onPress?(hitTarget: HitTarget): boolean;
 }
 
 /** A view's picture in its host. */
 export interface Hosted<P extends Picture> {
-  host: PictureHost<Spot> | null;
+  host: PictureHost<HitTarget> | null;
   picture: P | null;
   transform: Transform;
   /** Hears of a picture that is new for another reason than that the run has moved. */
@@ -61,14 +61,14 @@ export function useHost<P extends Picture>(
   const [size, setSize] = useState<PictureSize | null>(null);
   useLayoutEffect(() => {
     if (!frame.current) return;
-    const host: PictureHost<Spot> = new PictureHost(frame.current, {
+    const host: PictureHost<HitTarget> = new PictureHost(frame.current, {
       // The room is another object whenever anything about it has changed.
       changed: () => setSize(host.viewport),
       openMenu: (subject) => store.getState().openMenu(subject),
-      press: (spot) => {
-        if (spot.action?.act) intervene(spot.action.act);
-        else if (!latest.current.onPress?.(spot) && spot.stands)
-          store.getState().select(spot.stands);
+      press: (hitTarget) => {
+        if (hitTarget.action?.act) intervene(hitTarget.action.act);
+        else if (!latest.current.onPress?.(hitTarget) && hitTarget.stands)
+          store.getState().select(hitTarget.stands);
       },
     });
     hosted.host = host;
@@ -120,12 +120,12 @@ function paint<P extends Picture>(hosted: Hosted<P>, { draw, label }: Drawing<P>
     const dirty = hosted.picture && differences(hosted.picture.scene, picture.scene);
     hosted.picture = picture;
     // Marks are too many for a button each: arrow keys read them. What acts on the run has one.
-    const spots = picture.spots.filter(({ action }) => action);
-    const at = (px: number, py: number) => spotAt(picture, px, py);
+    const hitTargets = picture.hitTargets.filter(({ action }) => action);
+    const at = (px: number, py: number) => hitTargetAt(picture, px, py);
     return {
       scene: picture.scene,
       description: picture.description || label,
-      spots,
+      hitTargets,
       at,
       ...(dirty && { dirty }),
     };

@@ -7,7 +7,11 @@ import {
   useRef,
   useState,
 } from 'react';
-import { type Picture, type Spot, spotAt } from '../../../../graphics/scene/drawing/picture.ts';
+import {
+  type HitTarget,
+  hitTargetAt,
+  type Picture,
+} from '../../../../graphics/scene/drawing/picture.ts';
 import { usePage, useSummary } from '../../hooks/page.ts';
 import { type Dragged, useDrag, useLeaving, useWheel } from './gestures.ts';
 import { type Drawing, type Hosted, useHost } from './use-host.ts';
@@ -21,7 +25,7 @@ interface ViewPictureProps<P extends Picture> extends Drawing<P> {
   /** A key pressed on the picture; true when it meant something. */
   onKey(event: KeyboardEvent, picture: P): boolean;
   /** What is pointed at now; null for nothing. */
-  onPoint?(spot: Spot | null): void;
+  onPoint?(hitTarget: HitTarget | null): void;
   /** The picture was dragged or wheeled so far towards later; pictures without it stay where they are. */
   onPan?(dxPx: number, picture: P): void;
   /** The wheel was turned with Control: 1 asks for more of less, −1 for less of more. */
@@ -38,7 +42,7 @@ export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
   const { store } = usePage();
   const frame = useRef<HTMLDivElement>(null);
   const hosted = useHost(frame, props);
-  const [pointed, setPointed] = useState<Spot | null>(null);
+  const [pointed, setPointed] = useState<HitTarget | null>(null);
   // What a finger has touched stays to be read, but not over another picture.
   const [label, setLabel] = useState(props.label);
   if (label !== props.label) {
@@ -48,15 +52,15 @@ export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
   const pan: Dragged = (dxPx) => hosted.picture && props.onPan?.(dxPx, hosted.picture);
   const drag = useDrag(props.onPan ? pan : null);
   useWheel(frame, props.onPan ? { pan, zoom: (direction) => props.onZoom?.(direction) } : null);
-  const point = (spot: Spot | null): void => {
-    setPointed((old) => (old?.id === spot?.id ? old : spot));
-    if (spot?.id !== pointed?.id) props.onPoint?.(spot);
-    store.getState().setHover(spot?.stands ?? null);
+  const point = (hitTarget: HitTarget | null): void => {
+    setPointed((old) => (old?.id === hitTarget?.id ? old : hitTarget));
+    if (hitTarget?.id !== pointed?.id) props.onPoint?.(hitTarget);
+    store.getState().setHover(hitTarget?.stands ?? null);
   };
   useLeaving(frame, pointed && (() => point(null)));
-  const at = ({ currentTarget, clientX, clientY }: PointerEvent<HTMLElement>): Spot | null => {
+  const at = ({ currentTarget, clientX, clientY }: PointerEvent<HTMLElement>): HitTarget | null => {
     const { left, top } = currentTarget.getBoundingClientRect();
-    return hosted.picture && spotAt(hosted.picture, clientX - left, clientY - top);
+    return hosted.picture && hitTargetAt(hosted.picture, clientX - left, clientY - top);
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.target !== event.currentTarget || !hosted.picture) return;

@@ -1,4 +1,4 @@
-import type { Spot } from '../../../../graphics/scene/drawing/picture.ts';
+import type { HitTarget } from '../../../../graphics/scene/drawing/picture.ts';
 
 type Move = (at: number, last: number) => number;
 
@@ -14,12 +14,12 @@ const MOVES: Readonly<Record<string, Move>> = {
 };
 
 /** Where a key leads from one mark of a picture; undefined for a key that leads nowhere. */
-export function nextSpot<S extends Spot>(
+export function nextChartTargetForKey<S extends HitTarget>(
   key: string,
   from: string | null,
-  spots: readonly S[],
+  targets: readonly S[],
 ): S | undefined {
-  const at = spots.findIndex(({ id }) => id === from);
-  const to = MOVES[key]?.(at, spots.length - 1);
-  return to === undefined ? undefined : spots[to];
+  const at = targets.findIndex(({ id }) => id === from);
+  const to = MOVES[key]?.(at, targets.length - 1);
+  return to === undefined ? undefined : targets[to];
 }

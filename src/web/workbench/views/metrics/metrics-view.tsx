@@ -3,7 +3,7 @@ import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import { billFinding } from '../../../../graphics/scene/metrics/bill-words.ts';
 import { type ChartReading, indexAt } from '../../../../graphics/scene/metrics/chart.ts';
 import {
-  type ChartSpot,
+  type ChartHitTarget,
   chartSheet,
   describeReadout,
   type MetricsLook,
@@ -55,9 +55,9 @@ export function MetricsView() {
         hint={`${plot?.key} ${HINT}`}
         reading={reading && describeReadout(reading)}
         onKey={onKey}
-        onPoint={(spot) => setReading((spot as ChartSpot | null)?.reading ?? null)}
-        onPress={(spot) => {
-          const pressed = spot as ChartSpot;
+        onPoint={(hitTarget) => setReading((hitTarget as ChartHitTarget | null)?.reading ?? null)}
+        onPress={(hitTarget) => {
+          const pressed = hitTarget as ChartHitTarget;
           if (pressed.reading) go(pressed.reading);
           else setOpen(pressed.plot);
           return true;

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
-import type { Spot } from '../../../../graphics/scene/drawing/picture.ts';
+import type { HitTarget } from '../../../../graphics/scene/drawing/picture.ts';
 import {
   type CursorStop,
   describeCursorStop,
@@ -41,8 +41,8 @@ export function SpacetimeView() {
   const [pointed, setPointed] = useState<string | null>(null);
   const [opened, setOpened] = useState<string | null>(null);
   const { endUs, at, onKey, scroll, find } = useCursor();
-  const toggle = (spot: Spot): boolean => {
-    const run = runAt(spot);
+  const toggle = (hitTarget: HitTarget): boolean => {
+    const run = runAt(hitTarget);
     if (run !== null) setOpened(run === opened ? null : run);
     return run !== null;
   };
@@ -53,7 +53,7 @@ export function SpacetimeView() {
       reading={at?.text ?? null}
       stamp={() => `${player.count()} ${player.shownUs()}`}
       onKey={onKey}
-      onPoint={(spot) => setPointed(spot?.id ?? null)}
+      onPoint={(hitTarget) => setPointed(hitTarget?.id ?? null)}
       onPress={toggle}
       onPan={scroll}
       onZoom={zoom}

@@ -4,14 +4,14 @@ import type { ViewAction } from '../../../../../app/store/look.ts';
 import {
   type BrokenPicture,
   brokenPicture,
-  type StopSpot,
+  type StepHitTarget,
 } from '../../../../../graphics/scene/experiments/broken-picture.ts';
 import { usePage } from '../../../hooks/page.ts';
 import { Button } from '../../../kit/button.tsx';
 import { Buttons, Fold } from '../../frame/panel.tsx';
 import { ViewPicture } from '../../frame/view-picture.tsx';
 import styles from '../lab.module.css';
-import { nextSpot } from '../next-spot.ts';
+import { nextChartTargetForKey } from '../next-spot.ts';
 import { QuestionSheet } from '../question.tsx';
 import { BrokenLines } from './broken-lines.tsx';
 import { BreakableRules } from './broken-rules.tsx';
@@ -21,13 +21,16 @@ import { useBroken } from './use-broken.ts';
 /** A rule is broken, and the shortest run that suffers from it stands beside the same acts with the rule. */
 export function BrokenQuestion() {
   const { story, open } = useBroken();
-  const [chosen, choose] = useState<{ readonly of: unknown; readonly spot: StopSpot } | null>(null);
+  const [chosen, choose] = useState<{
+    readonly of: unknown;
+    readonly hitTarget: StepHitTarget;
+  } | null>(null);
   // In another picture it is nowhere.
-  const cursor = chosen && chosen.of === story ? chosen.spot : null;
-  const onKey = (key: string, { spots }: BrokenPicture): boolean => {
+  const cursor = chosen && chosen.of === story ? chosen.hitTarget : null;
+  const onKey = (key: string, { hitTargets }: BrokenPicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.run, cursor.line);
-    const next = nextSpot(key, cursor?.id ?? null, spots);
-    if (next) choose({ of: story, spot: next });
+    const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);
+    if (next) choose({ of: story, hitTarget: next });
     return next !== undefined || key === 'Enter';
   };
   return (
@@ -39,8 +42,8 @@ export function BrokenQuestion() {
             hint="Arrow keys move between steps; Enter opens the run at that step."
             reading={cursor?.name ?? null}
             onKey={({ key }, picture) => onKey(key, picture)}
-            onPress={(spot) => {
-              const { run, line } = spot as StopSpot;
+            onPress={(hitTarget) => {
+              const { run, line } = hitTarget as StepHitTarget;
               open(run, line);
               return true;
             }}

@@ -3,7 +3,7 @@ import { curvesPicture } from '../../../../../graphics/scene/experiments/curves-
 import { textOfPoint } from '../../../../../graphics/scene/experiments/curves-words.ts';
 import { ViewPicture } from '../../frame/view-picture.tsx';
 import styles from '../lab.module.css';
-import { nextSpot } from '../next-spot.ts';
+import { nextChartTargetForKey } from '../next-spot.ts';
 import { SweepFrame } from './sweep-frame.tsx';
 import type { SweepSheet } from './sweep-sheets.ts';
 
@@ -19,8 +19,8 @@ export function SweepQuestion(sheet: SweepSheet) {
             hint="Arrow keys move between points."
             reading={report && textOfPoint(report, cursor)}
             isReady={() => report !== null}
-            onKey={({ key }, { spots }) => {
-              const next = nextSpot(key, cursor, spots);
+            onKey={({ key }, { hitTargets }) => {
+              const next = nextChartTargetForKey(key, cursor, hitTargets);
               if (next) setCursor(next.id);
               return next !== undefined;
             }}

@@ -7,7 +7,7 @@ import { riskAnswer, riskText } from '../../../../../graphics/scene/experiments/
 import { ViewPicture } from '../../frame/view-picture.tsx';
 import { ChoiceField } from '../choice.tsx';
 import styles from '../lab.module.css';
-import { nextSpot } from '../next-spot.ts';
+import { nextChartTargetForKey } from '../next-spot.ts';
 import { QuestionSheet } from '../question.tsx';
 import { useAnswer } from '../use-answer.ts';
 import { useAsked } from '../use-asked.ts';
@@ -24,8 +24,8 @@ export function QuorumQuestion() {
   const loss = LOSSES.find((each) => each === settings.get('show')) ?? 'reads';
   const setLoss = (next: Loss): void => change({ show: next === 'reads' ? null : next });
   const read = rows.find(({ id }) => id === cursor);
-  const onKey = (key: string, { spots }: Picture): boolean => {
-    const next = nextSpot(key, cursor, spots);
+  const onKey = (key: string, { hitTargets }: Picture): boolean => {
+    const next = nextChartTargetForKey(key, cursor, hitTargets);
     if (next) setCursor(next.id);
     return next !== undefined;
   };

@@ -10,7 +10,7 @@ import type { StudyState } from '../../../../../analysis/experiments/study.ts';
 import { durationText } from '../../../../../graphics/scene/drawing/amount-words.ts';
 import { type Hanging, hangingIn } from '../../../../../graphics/scene/experiments/icicles.ts';
 import {
-  type IcicleSpot,
+  type DurationBarHitTarget,
   type RulesPicture,
   rulesPicture,
 } from '../../../../../graphics/scene/experiments/rules-picture.ts';
@@ -19,7 +19,7 @@ import { formatCount } from '../../../../../text/format.ts';
 import { ViewPicture } from '../../frame/view-picture.tsx';
 import { ChoiceField } from '../choice.tsx';
 import styles from '../lab.module.css';
-import { nextSpot } from '../next-spot.ts';
+import { nextChartTargetForKey } from '../next-spot.ts';
 import { QuestionSheet, studied } from '../question.tsx';
 import { useAnswer } from '../use-answer.ts';
 import { useAsked } from '../use-asked.ts';
@@ -41,15 +41,16 @@ export function RulesQuestion() {
   const { rows, open, state } = used;
   const { settings, change } = useAsked('rules');
   const hanging = HANGINGS.find((each) => each === settings.get('show')) ?? hangingIn(rows);
-  const [chosen, choose] = useState<{ readonly of: unknown; readonly spot: IcicleSpot } | null>(
-    null,
-  );
+  const [chosen, choose] = useState<{
+    readonly of: unknown;
+    readonly hitTarget: DurationBarHitTarget;
+  } | null>(null);
   // Another question has other icicles.
-  const cursor = chosen && chosen.of === state.setup ? chosen.spot : null;
-  const onKey = (key: string, { spots }: RulesPicture): boolean => {
+  const cursor = chosen && chosen.of === state.setup ? chosen.hitTarget : null;
+  const onKey = (key: string, { hitTargets }: RulesPicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.rule, cursor.example);
-    const next = nextSpot(key, cursor?.id ?? null, spots);
-    if (next) choose({ of: state.setup, spot: next });
+    const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);
+    if (next) choose({ of: state.setup, hitTarget: next });
     return next !== undefined || key === 'Enter';
   };
   return (
@@ -72,8 +73,8 @@ export function RulesQuestion() {
           reading={cursor?.name ?? null}
           isReady={() => rows.length > 0}
           onKey={({ key }, picture) => onKey(key, picture)}
-          onPress={(spot) => {
-            const { rule, example } = spot as IcicleSpot;
+          onPress={(hitTarget) => {
+            const { rule, example } = hitTarget as DurationBarHitTarget;
             open(rule, example);
             return true;
           }}

@@ -9,8 +9,8 @@ import { HISTORY_RULES } from './client-history/rules.ts';
 import { INVARIANTS } from './invariants/catalogue.ts';
 import type { Breach, Checks, Invariant, Violation } from './invariants/invariant.ts';
 import { AFTER_HEALING, type Liveness } from './invariants/liveness.ts';
-import { Bookkeeper } from './ledger/bookkeeper.ts';
-import { Books } from './ledger/books.ts';
+import { LedgerUpdater } from './ledger/bookkeeper.ts';
+import { Ledger } from './ledger/books.ts';
 import type { SegmentDisk } from './ledger/copies.ts';
 import type { Issue, Truncation } from './ledger/entries.ts';
 import { STALL, stallViolation } from './stall-violation.ts';
@@ -20,7 +20,10 @@ const NONE: readonly Violation[] = [];
 /** Costly checks are made once in so many events. */
 const SELDOM = 1_024;
 
-type Check<S> = readonly [invariant: Invariant, check: (subject: S, books: Books) => Breach | null];
+type Check<S> = readonly [
+  invariant: Invariant,
+  check: (subject: S, ledger: Ledger) => Breach | null,
+];
 type Table<S> = ReadonlyMap<string, readonly Check<S>[]>;
 
 /**
@@ -28,16 +31,16 @@ type Table<S> = ReadonlyMap<string, readonly Check<S>[]>;
  * of its own, and never changes anything. Call `see` after every event of the run, from its first one.
  */
 export class Checker {
-  readonly #books: Books;
-  readonly #keeper: Bookkeeper;
+  readonly #ledger: Ledger;
+  readonly #keeper: LedgerUpdater;
   readonly #history: ClientHistory;
   readonly #found = new Map<string, Violation>();
   #events = 0;
 
   constructor(world: World) {
-    this.#books = new Books(world);
+    this.#ledger = new Ledger(world);
     this.#history = new ClientHistory(world.network.cluster.config.volume, WRITER);
-    this.#keeper = new Bookkeeper(this.#books, {
+    this.#keeper = new LedgerUpdater(this.#ledger, {
       issued: (issue) => this.#each(ISSUED, issue),
       truncated: (truncation) => this.#each(TRUNCATED, truncation),
       opened: (writer) => this.#each(OPENED, writer),
@@ -54,8 +57,8 @@ export class Checker {
 
   /** What happened, and the world as it is after it. */
   see(event: AuroraEvent, world: World): void {
-    const books = this.#books;
-    books.turnTo(event, world);
+    const ledger = this.#ledger;
+    ledger.turnTo(event, world);
     const { envelope, accepted } = event;
     this.#keeper.before(event);
     for (const note of event.notes) {
@@ -74,19 +77,19 @@ export class Checker {
   /** Makes the costly checks now, as at the end of a run. */
   finish(): void {
     this.#memberships();
-    for (const [invariant, check] of SELDOM_CHECKS) this.#report(invariant, check(this.#books));
+    for (const [invariant, check] of SELDOM_CHECKS) this.#report(invariant, check(this.#ledger));
   }
 
   /** Members of groups that were not seen before. */
   #memberships(): void {
-    for (const configuration of this.#books.newMemberships())
+    for (const configuration of this.#ledger.newMemberships())
       this.#each(MEMBERSHIPS, configuration);
   }
 
   /** Promises of progress that are not kept yet: for a run that was healed some time ago. */
   open(promises: readonly Liveness[] = AFTER_HEALING): readonly Violation[] {
     return promises.flatMap((promise) => {
-      const found = promise.open(this.#books);
+      const found = promise.open(this.#ledger);
       return found === null ? [] : [this.#violation(promise, found)];
     });
   }
@@ -100,7 +103,7 @@ export class Checker {
 
   /** The kernel cannot get past the next event. */
   stalled(error: StallError): void {
-    this.#found.set(STALL, stallViolation(error, this.#books.world.count));
+    this.#found.set(STALL, stallViolation(error, this.#ledger.world.count));
   }
 
   /** Says so of every promise that is not kept. */
@@ -128,33 +131,34 @@ export class Checker {
 
   /** The actor that the event happened to. What its chart did not accept has not changed it. */
   #actor({ to }: AuroraEnvelope, accepted: boolean): void {
-    const copy = this.#books.copyHere;
+    const copy = this.#ledger.copyHere;
     if (copy !== null) this.#segment(copy);
     else if (accepted) this.#instance(to);
   }
 
   #segment(copy: SegmentDisk): void {
-    const books = this.#books;
-    const segment = books.segmentIn(copy.id);
+    const ledger = this.#ledger;
+    const segment = ledger.segmentIn(copy.id);
     if (segment === null) return;
-    for (const [invariant, check] of SEGMENTS) this.#report(invariant, check(segment, copy, books));
+    for (const [invariant, check] of SEGMENTS)
+      this.#report(invariant, check(segment, copy, ledger));
   }
 
   #instance(id: ActorId): void {
-    const books = this.#books;
-    const writer = books.writerIn(id);
-    const incarnation = writer && books.isOpen(id) ? books.writing(id) : undefined;
+    const ledger = this.#ledger;
+    const writer = ledger.writerIn(id);
+    const incarnation = writer && ledger.isOpen(id) ? ledger.writing(id) : undefined;
     if (writer && incarnation)
       for (const [invariant, check] of WRITERS)
-        this.#report(invariant, check(writer, incarnation, books));
-    const replica = books.replicaIn(id);
+        this.#report(invariant, check(writer, incarnation, ledger));
+    const replica = ledger.replicaIn(id);
     // What one that is not attached remembers is of the time before.
-    if (replica !== null && books.isFollowing(id))
-      for (const [invariant, check] of FOLLOWERS) this.#report(invariant, check(replica, books));
+    if (replica !== null && ledger.isFollowing(id))
+      for (const [invariant, check] of FOLLOWERS) this.#report(invariant, check(replica, ledger));
   }
 
   #each<S>(checks: readonly Check<S>[], subject: S): void {
-    for (const [invariant, check] of checks) this.#report(invariant, check(subject, this.#books));
+    for (const [invariant, check] of checks) this.#report(invariant, check(subject, this.#ledger));
   }
 
   #all<S>(checks: readonly Check<S>[] | undefined, subject: S): void {
@@ -170,8 +174,8 @@ export class Checker {
     { id, title }: { readonly id: string; readonly title: string },
     found: Breach,
   ): Violation {
-    const { timeUs, n } = this.#books.world.position;
-    return { ...found, invariant: id, title, at: { timeUs, n }, count: this.#books.world.count };
+    const { timeUs, n } = this.#ledger.world.position;
+    return { ...found, invariant: id, title, at: { timeUs, n }, count: this.#ledger.world.count };
   }
 }
 

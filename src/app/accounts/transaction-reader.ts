@@ -12,7 +12,7 @@ import { Follower, followSubject } from './follow.ts';
 import type { Following } from './following.ts';
 
 /** What is known of a transaction at the present moment. */
-export type Account =
+export type TransactionLookup =
   | { readonly kind: 'told'; readonly following: Following }
   /** It begins later. */
   | { readonly kind: 'ahead'; readonly at: Position }
@@ -45,7 +45,7 @@ export class TransactionReader {
   }
 
   /** Only what has happened since it was asked last is read. */
-  *now(): SlicedTask<Account> {
+  *now(): SlicedTask<TransactionLookup> {
     const run = this.#player.run();
     const { config } = run.scenario;
     if (this.#txn < bootstrapVolume(config.volume, config).nextTxn) return { kind: 'older' };

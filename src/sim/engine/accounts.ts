@@ -2,7 +2,7 @@ import type { SimEvent } from './happening.ts';
 import type { System } from './model.ts';
 
 /** Accounts of events by their count, in pages. Keeps the pages begun last and lets go of others. */
-export class Accounts<S extends System> {
+export class EventCache<S extends System> {
   readonly #pages = new Map<number, (SimEvent<S> | undefined)[]>();
   readonly #pageSize: number;
   readonly #maxPages: number;

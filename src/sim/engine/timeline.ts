@@ -1,4 +1,4 @@
-import { Accounts } from './accounts.ts';
+import { EventCache } from './accounts.ts';
 import { assert } from './assert.ts';
 import { compiled, type Driver } from './charts/driver.ts';
 import type { SimEvent } from './happening.ts';
@@ -51,7 +51,7 @@ export class Timeline<S extends System> {
   readonly #kernel: Kernel<S>;
   readonly #memory: Memory;
   readonly #latest: SimEvent<S>[] = [];
-  readonly #accounts: Accounts<S>;
+  readonly #eventCache: EventCache<S>;
   readonly #isLandmark: Landmark<S>;
   #landmarks: SimEvent<S>[] = [];
   #keyframes: Keyframe<S['network']>[];
@@ -76,7 +76,7 @@ export class Timeline<S extends System> {
     this.#isLandmark = isLandmark;
     this.#interventions = interventions;
     this.#memory = memory;
-    this.#accounts = new Accounts(memory.page, memory.pages);
+    this.#eventCache = new EventCache(memory.page, memory.pages);
     this.#kernel = new Kernel(model, seed, interventions, driver);
     this.#keyframes = [this.#kernel.save()];
   }
@@ -125,7 +125,7 @@ export class Timeline<S extends System> {
     else if (!isNew && event.count % PASSED === 0)
       this.#passed = [...this.#passed.slice(-1), this.#kernel.save()];
     if (isNew) {
-      if (event.count <= FIRST) this.#accounts.set(event);
+      if (event.count <= FIRST) this.#eventCache.set(event);
       if (this.#isLandmark(event)) this.#landmarks.push(event);
       this.#edgeIsHere(event);
     }
@@ -188,13 +188,16 @@ export class Timeline<S extends System> {
     if (count < 1 || count > this.#edgeCount) return null;
     const latest = this.#latest[count % LATEST];
     if (latest?.count === count) return latest;
-    return this.#accounts.get(count) ?? this.#recall(count);
+    return this.#eventCache.get(count) ?? this.#recall(count);
   }
 
   /** The oldest event whose account is sure to be at hand: older ones may take time to recompute. */
   get oldestKept(): number {
     const { page, pages } = this.#memory;
-    return Math.max(1, this.#accounts.pageOf(Math.max(this.#edgeCount, 1))[0] - page * (pages - 1));
+    return Math.max(
+      1,
+      this.#eventCache.pageOf(Math.max(this.#edgeCount, 1))[0] - page * (pages - 1),
+    );
   }
 
   /**
@@ -219,7 +222,7 @@ export class Timeline<S extends System> {
     const { applied, position, count } = this.#kernel;
     if (!holds(applied, position) || count < keyframe.count) this.#kernel.restore(keyframe);
     this.#edgeIsHere(this.#kernel.position);
-    this.#accounts.truncate(this.#edgeCount);
+    this.#eventCache.truncate(this.#edgeCount);
     this.#landmarks = this.#landmarks.filter(({ count: at }) => at <= this.#edgeCount);
   }
 
@@ -256,15 +259,15 @@ export class Timeline<S extends System> {
   /** Recomputes the accounts around an event, and comes back. */
   #recall(count: number): SimEvent<S> | null {
     const present = this.#kernel.save();
-    const [first, last] = this.#accounts.pageOf(count);
+    const [first, last] = this.#eventCache.pageOf(count);
     this.#toCount(first - 1);
     while (this.#kernel.count < Math.min(last, this.#edgeCount)) {
       const event = this.stepForward();
       if (event === null) break;
-      this.#accounts.set(event);
+      this.#eventCache.set(event);
     }
     this.#kernel.restore(present);
-    return this.#accounts.get(count) ?? null;
+    return this.#eventCache.get(count) ?? null;
   }
 
   /** The count of the first event after a position. */

@@ -25,7 +25,7 @@ import {
   zoneOfInstance,
 } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 
 /** True for a storage node or instance that has power and a network. */
 export function isInService(world: World, machine: ActorId): boolean {
@@ -36,18 +36,18 @@ export function isInService(world: World, machine: ActorId): boolean {
 }
 
 /** True if every protection group has a read quorum and enough nodes for a write quorum, and an instance can run. */
-export function isProgressPossible(books: Books): boolean {
-  const { state, context } = controlIn(books.world);
-  if (state === 'unavailable' || !books.cluster.config.detection.on) return false;
+export function isProgressPossible(ledger: Ledger): boolean {
+  const { state, context } = controlIn(ledger.world);
+  if (state === 'unavailable' || !ledger.cluster.config.detection.on) return false;
   return (
-    canRunInstance(books) &&
-    membershipsIn(context.repair).every((each) => canHeal(books.world, each))
+    canRunInstance(ledger) &&
+    membershipsIn(context.repair).every((each) => canHeal(ledger.world, each))
   );
 }
 
 /** An instance is alive, or the control plane can create one in the first writer's zone. */
-function canRunInstance(books: Books): boolean {
-  const { world, outages } = books;
+function canRunInstance(ledger: Ledger): boolean {
+  const { world, outages } = ledger;
   const az = zoneOfInstance(WRITER);
   const canCreate = !outages.has(az) && !world.network.isolated.includes(az);
   return canCreate || instanceIds(world).some((id) => isInService(world, id));

@@ -9,34 +9,34 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatNumber } from '../../text/format.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import { type Breach, breach } from './invariant.ts';
 import { readSetOf } from './quorums.ts';
 
 /** Log up to a floor is gone at one segment: the object store and full members have it. */
-export function notBackedUp(books: Books, segment: SegmentId, floor: Lsn): Breach | null {
+export function notBackedUp(ledger: Ledger, segment: SegmentId, floor: Lsn): Breach | null {
   const { group } = partsOf(segment);
-  const tail = books.line.tail(group, floor);
+  const tail = ledger.line.tail(group, floor);
   const evidence = { segments: [segment], lsns: [floor] };
-  const store = books.world.actor(STORE)?.context as ObjectStore | undefined;
-  const stored = store === undefined ? books.cluster.firstLsn : upToOf(store, group);
-  if (books.cluster.config.backupEveryUs > 0 && stored < tail)
+  const store = ledger.world.actor(STORE)?.context as ObjectStore | undefined;
+  const stored = store === undefined ? ledger.cluster.firstLsn : upToOf(store, group);
+  if (ledger.cluster.config.backupEveryUs > 0 && stored < tail)
     return breach(
       `${segment} discarded redo records up to LSN ${floor}, but the backup has them only up to LSN ${stored}.`,
       evidence,
     );
-  const isTail = books.segmentIn(segment)?.kind === 'tail';
-  if (isTail && (books.folded.get(group) ?? books.cluster.firstLsn) < floor)
+  const isTail = ledger.segmentIn(segment)?.kind === 'tail';
+  if (isTail && (ledger.folded.get(group) ?? ledger.cluster.firstLsn) < floor)
     return breach(
       `${segment} discarded redo records up to LSN ${floor} before a full segment had applied them to its pages.`,
       evidence,
     );
-  const writer = books.writerIn(books.incarnation.instance);
+  const writer = ledger.writerIn(ledger.incarnation.instance);
   const known = writer?.groups.at(group);
   if (known === undefined) return null;
   // Who is gone for good answers nobody, as part of no quorum.
   const lacks = (id: SegmentId): boolean =>
-    !books.copy(id).gone && (!isFull(known.membership, id) || books.copy(id).scl < tail);
+    !ledger.copy(id).gone && (!isFull(known.membership, id) || ledger.copy(id).scl < tail);
   if (!satisfies(readSetOf(known), lacks)) return null;
   return breach(
     `${segment} discarded redo records up to LSN ${floor}, but one read quorum has no full segment that holds them.`,
@@ -45,10 +45,10 @@ export function notBackedUp(books: Books, segment: SegmentId, floor: Lsn): Breac
 }
 
 /** A page image that is handed on is what the log makes of it at its own LSN. */
-export function imageBreach(books: Books, from: ActorId, page: Page | null): Breach | null {
+export function imageBreach(ledger: Ledger, from: ActorId, page: Page | null): Breach | null {
   if (page === null || !isSegment(from)) return null;
-  const { line } = books.copy(from);
-  const wrong = books.wrongPage(line, page, page.lsn);
+  const { line } = ledger.copy(from);
+  const wrong = ledger.wrongPage(line, page, page.lsn);
   if (wrong === null) return null;
   return breach(`${from} sent ${wrong}.`, { segments: [from], pages: [page.no] });
 }
@@ -68,11 +68,11 @@ export function firstBreach<T>(
 /** Page by page, and at a point that was durable at the time asked for. */
 export function restoredTruly(
   { volume, lsn, wantedUs }: NoteOf<'volume-restored'>,
-  books: Books,
+  ledger: Ledger,
 ): Breach | null {
   const evidence = { instances: [volume], lsns: [lsn] };
-  const { line } = books;
-  const reachedUs = books.reachedUs.get(lsn);
+  const { line } = ledger;
+  const reachedUs = ledger.reachedUs.get(lsn);
   if (!line.isPoint(lsn))
     return breach(
       `The volume was restored to LSN ${lsn}, which is not a consistency point.`,
@@ -83,10 +83,10 @@ export function restoredTruly(
       `The volume was restored to LSN ${lsn}, which was not yet durable at the requested time, ${formatNumber(wantedUs)} µs.`,
       evidence,
     );
-  const restored = books.world.actor(volume)?.context as RestoredVolume | undefined;
+  const restored = ledger.world.actor(volume)?.context as RestoredVolume | undefined;
   if (restored === undefined) return null;
   return firstBreach(line.pageNumbers(), (no) => {
-    const wrong = books.wrongPage(line, pageIn(restored, no), lsn);
+    const wrong = ledger.wrongPage(line, pageIn(restored, no), lsn);
     return wrong === null ? null : breach(`${volume} has ${wrong}.`, { ...evidence, pages: [no] });
   });
 }

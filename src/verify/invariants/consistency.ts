@@ -7,13 +7,13 @@ export const CONSISTENCY_INVARIANT: Invariant = {
   says: 'At session consistency, a read view includes every commit acknowledged to that session. At global consistency, it includes every commit that the replica’s writer had acknowledged when the read began.',
   checks: {
     sent: {
-      REPLY({ from, message: { session, result } }, books) {
-        const promised = books.sessions.at(from, session);
+      REPLY({ from, message: { session, result } }, ledger) {
+        const promised = ledger.sessions.at(from, session);
         if (!promised || session === null || result === null) return null;
         const { level, own, anybodys } = promised;
-        const view = books.askedAt(from).get(session)?.lsn;
+        const view = ledger.askedAt(from).get(session)?.lsn;
         if (view === undefined || level === '' || level === 'eventual') return null;
-        const line = books.lineOf(from);
+        const line = ledger.lineOf(from);
         // A writer that was replaced and has not heard of it cannot tell of its successor's commits.
         const isOwed = level === 'global' && line.record(anybodys) !== undefined;
         const due = Math.max(own, isOwed ? anybodys : 0);

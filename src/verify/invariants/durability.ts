@@ -1,5 +1,5 @@
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import { lackingReaders } from './durable.ts';
 import { type Breach, breach, type Invariant } from './invariant.ts';
 
@@ -11,9 +11,9 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
     says: 'The writer acknowledges a commit only when its commit record is at or below the VDL, counting only acks from the writer’s own epoch.',
     checks: {
       sent: {
-        REPLY: ({ from, message }, books) => early(books, from, message.commit?.lsn),
-        FORWARDED: ({ from, message: { answer } }, books) =>
-          answer.kind === 'ran' ? early(books, from, answer.reply.commit?.lsn) : null,
+        REPLY: ({ from, message }, ledger) => early(ledger, from, message.commit?.lsn),
+        FORWARDED: ({ from, message: { answer } }, ledger) =>
+          answer.kind === 'ran' ? early(ledger, from, answer.reply.commit?.lsn) : null,
       },
     },
   },
@@ -22,9 +22,9 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
     title: 'Durable records stay readable',
     says: 'Every read quorum holds at least one copy of each redo record at or below the highest VDL ever reached.',
     checks: {
-      notes: { vdl: ({ from, to }, books) => lackingReaders(books, from, to) },
-      opened: ({ vdl }, books) => lackingReaders(books, books.cluster.firstLsn, vdl),
-      seldom: (books) => lackingReaders(books, books.cluster.firstLsn, books.incarnation.vdl),
+      notes: { vdl: ({ from, to }, ledger) => lackingReaders(ledger, from, to) },
+      opened: ({ vdl }, ledger) => lackingReaders(ledger, ledger.cluster.firstLsn, vdl),
+      seldom: (ledger) => lackingReaders(ledger, ledger.cluster.firstLsn, ledger.incarnation.vdl),
     },
   },
   {
@@ -59,7 +59,7 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
     id: 'I14',
     title: 'Transactions are atomic',
     says: 'A transaction that is rolled back, even by crash recovery, leaves no row versions behind. Only transactions with a commit record are visible.',
-    checks: { notes: { 'rolled-back': ({ txn }, books) => nothingLeft(books, txn) } },
+    checks: { notes: { 'rolled-back': ({ txn }, ledger) => nothingLeft(ledger, txn) } },
   },
   {
     id: 'I15',
@@ -78,8 +78,8 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
 ];
 
 /** Rows that a transaction wrote, on the pages it changed. */
-function nothingLeft(books: Books, txn: number): Breach | null {
-  const line = books.lineOf(books.event?.envelope.to ?? '');
+function nothingLeft(ledger: Ledger, txn: number): Breach | null {
+  const line = ledger.lineOf(ledger.event?.envelope.to ?? '');
   const found: Lsn[] = [];
   for (const no of line.pageNumbers()) {
     const { body, lsn } = line.page(no);
@@ -91,8 +91,8 @@ function nothingLeft(books: Books, txn: number): Breach | null {
   });
 }
 
-function early(books: Books, from: string, lsn: Lsn | undefined): Breach | null {
-  const vdl = books.writing(from)?.vdl;
+function early(ledger: Ledger, from: string, lsn: Lsn | undefined): Breach | null {
+  const vdl = ledger.writing(from)?.vdl;
   if (lsn === undefined || vdl === undefined || lsn <= vdl) return null;
   return breach(`${from} acknowledged the commit at LSN ${lsn} while the VDL was only ${vdl}.`, {
     lsns: [lsn, vdl],

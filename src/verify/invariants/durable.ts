@@ -3,7 +3,7 @@ import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { WriterGroup } from '../../sim/aurora/writer/writer.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { formatList } from '../../text/format.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import { type Breach, breach } from './invariant.ts';
 import { readSetOf } from './quorums.ts';
 
@@ -12,27 +12,27 @@ import { readSetOf } from './quorums.ts';
  * form one. Looked at from the newest record of each group down, because whoever is complete to it holds
  * all others.
  */
-export function lackingReaders(books: Books, above: Lsn, upTo: Lsn): Breach | null {
-  const writer = books.writerIn(books.incarnation.instance);
+export function lackingReaders(ledger: Ledger, above: Lsn, upTo: Lsn): Breach | null {
+  const writer = ledger.writerIn(ledger.incarnation.instance);
   if (writer === null) return null;
   for (const group of writer.groups) {
-    const found = lackingIn(books, group, above, upTo);
+    const found = lackingIn(ledger, group, above, upTo);
     if (found !== null) return found;
   }
   return null;
 }
 
-function lackingIn(books: Books, group: WriterGroup, above: Lsn, upTo: Lsn): Breach | null {
-  const chain = books.line.chain(group.id);
+function lackingIn(ledger: Ledger, group: WriterGroup, above: Lsn, upTo: Lsn): Breach | null {
+  const chain = ledger.line.chain(group.id);
   const first = chain.indexAbove(above);
   let last = chain.indexAbove(upTo) - 1;
   if (last < first) return null;
   const newest = chain.at(last)?.lsn ?? 0;
-  if (isFound(books, group, (segment) => books.copy(segment).scl >= newest)) return null;
+  if (isFound(ledger, group, (segment) => ledger.copy(segment).scl >= newest)) return null;
   for (; last >= first; last--) {
     const lsn = chain.at(last)?.lsn ?? 0;
-    if (isFound(books, group, (segment) => books.copy(segment).holds(lsn))) continue;
-    const holders = group.members.filter((segment) => books.copy(segment).holds(lsn));
+    if (isFound(ledger, group, (segment) => ledger.copy(segment).holds(lsn))) continue;
+    const holders = group.members.filter((segment) => ledger.copy(segment).holds(lsn));
     return breach(
       `Redo record ${lsn} counts as durable, but a read quorum could miss it: it is held by ${holders.length > 0 ? `only ${formatList(holders)}` : 'no segment'}.`,
       { lsns: [lsn], segments: holders },
@@ -43,8 +43,8 @@ function lackingIn(books: Books, group: WriterGroup, above: Lsn, upTo: Lsn): Bre
 
 /** Whether those who could answer and do not hold something are too few to be a read quorum. */
 const isFound = (
-  books: Books,
+  ledger: Ledger,
   group: WriterGroup,
   holds: (segment: SegmentId) => boolean,
 ): boolean =>
-  !satisfies(readSetOf(group), (segment) => !books.copy(segment).gone && !holds(segment));
+  !satisfies(readSetOf(group), (segment) => !ledger.copy(segment).gone && !holds(segment));

@@ -7,7 +7,7 @@ import {
 } from '../../sim/aurora/volume/membership.ts';
 import { type Quorum, satisfies } from '../../sim/aurora/volume/quorum.ts';
 import { hostOfSegment, type SegmentId, zoneOfHost } from '../../sim/aurora/volume/topology.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import {
   durableForOld,
   handsOnAnnulled,
@@ -25,8 +25,8 @@ export const EPOCH_INVARIANTS: readonly Invariant[] = [
     says: 'Once a segment accepts a volume epoch, it rejects writes from older epochs, so an old writer cannot make anything durable. Each epoch has one writer.',
     checks: {
       arrived: { DISK_DONE: storedForOld },
-      notes: { vdl: (_, books) => durableForOld(books) },
-      opened: (writer, books) => secondWriter(writer, books),
+      notes: { vdl: (_, ledger) => durableForOld(ledger) },
+      opened: (writer, ledger) => secondWriter(writer, ledger),
     },
   },
   {
@@ -48,7 +48,7 @@ export const EPOCH_INVARIANTS: readonly Invariant[] = [
     id: 'I31',
     title: 'Segments are spread across nodes and AZs',
     says: 'The segments of a protection group are on different storage nodes, two per Availability Zone. With full and tail segments, each AZ has one of each.',
-    checks: { membership: ({ after }, books) => misplaced(after, books) },
+    checks: { membership: ({ after }, ledger) => misplaced(after, ledger) },
   },
 ];
 
@@ -91,7 +91,7 @@ function disjointFrom(before: Membership | null, after: Membership): Breach | nu
   return null;
 }
 
-function misplaced(membership: Membership, { cluster }: Books): Breach | null {
+function misplaced(membership: Membership, { cluster }: Ledger): Breach | null {
   const hostOf = (id: SegmentId): string => hostOfSegment(cluster.config.hostsPerZone, id);
   const hosts = membersOf(membership).map(hostOf);
   const zones = new Map<string, boolean[]>();

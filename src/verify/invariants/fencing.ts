@@ -3,18 +3,18 @@ import type { DiskDone, GossipFill } from '../../sim/aurora/messages/messages.ts
 import type { Segment } from '../../sim/aurora/storage/segment.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 import { isAnnulled } from '../ledger/annulled.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import type { SegmentDisk } from '../ledger/copies.ts';
 import type { Incarnation } from '../ledger/incarnation.ts';
 import { type Breach, breach } from './invariant.ts';
 
 /** A segment acknowledges what an older epoch's writer sent, though it has promised a newer one. */
-export function storedForOld({ to, message }: Envelope<DiskDone>, books: Books): Breach | null {
+export function storedForOld({ to, message }: Envelope<DiskDone>, ledger: Ledger): Breach | null {
   const { job } = message;
   if (job.kind !== 'write' || !isSegment(to)) return null;
-  const promised = books.copy(to).epochs.volume;
+  const promised = ledger.copy(to).epochs.volume;
   const { epochs, records } = job.write;
-  const acknowledges = books.event?.sent.some(({ type }) => type === 'ACK');
+  const acknowledges = ledger.event?.sent.some(({ type }) => type === 'ACK');
   if (epochs.volume >= promised || !acknowledges) return null;
   return breach(
     `${to} had accepted epoch ${promised}, but stored a write from epoch ${epochs.volume}.`,
@@ -26,11 +26,11 @@ export function storedForOld({ to, message }: Envelope<DiskDone>, books: Books):
 }
 
 /** A writer that was replaced gets something durable that its successor does not have. */
-export function durableForOld(books: Books): Breach | null {
-  const writing = books.writing(books.event?.envelope.to ?? '');
-  if (writing === undefined || writing.line === books.line) return null;
+export function durableForOld(ledger: Ledger): Breach | null {
+  const writing = ledger.writing(ledger.event?.envelope.to ?? '');
+  if (writing === undefined || writing.line === ledger.line) return null;
   const { vdl, instance, epoch } = writing;
-  if (vdl <= books.cluster.firstLsn || books.line.isPoint(vdl)) return null;
+  if (vdl <= ledger.cluster.firstLsn || ledger.line.isPoint(vdl)) return null;
   return breach(
     `${instance} (epoch ${epoch}) advanced its VDL to LSN ${vdl}, which recovery had truncated.`,
     {
@@ -41,8 +41,8 @@ export function durableForOld(books: Books): Breach | null {
 }
 
 /** Of one epoch there is one writer (SIGMOD'18 §2.4). */
-export function secondWriter({ instance, epoch }: Incarnation, books: Books): Breach | null {
-  const other = books.incarnations.find(
+export function secondWriter({ instance, epoch }: Incarnation, ledger: Ledger): Breach | null {
+  const other = ledger.incarnations.find(
     (each) => each.epoch === epoch && each.instance !== instance,
   );
   if (other === undefined) return null;
@@ -73,11 +73,11 @@ export function keepsAnnulled(
 /** What a segment knows to be annulled it gives to no peer (SIGMOD'17 §4.3). */
 export function handsOnAnnulled(
   { from, message }: Envelope<GossipFill>,
-  books: Books,
+  ledger: Ledger,
 ): Breach | null {
   const { records } = message;
   if (!isSegment(from)) return null;
-  const ranges = books.segmentIn(from)?.ranges ?? [];
+  const ranges = ledger.segmentIn(from)?.ranges ?? [];
   const given = ranges.length > 0 && records.find((record) => isAnnulled(ranges, record));
   if (!given) return null;
   return breach(`${from} sent redo record ${given.lsn}, which recovery had truncated.`, {

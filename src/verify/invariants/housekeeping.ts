@@ -10,8 +10,8 @@ export const HOUSEKEEPING_INVARIANTS: readonly Invariant[] = [
     says: 'No segment discards data needed by a running read, or by a future read at or above the minimum read point (PGMRPL).',
     checks: {
       notes: {
-        collected({ segment, floor }, books) {
-          const needed = oldestNeeded(books);
+        collected({ segment, floor }, ledger) {
+          const needed = oldestNeeded(ledger);
           if (floor <= needed.lsn) return null;
           return breach(
             `${segment} discarded data that ${needed.instance} needs for a read as of LSN ${needed.lsn}.`,
@@ -31,7 +31,7 @@ export const HOUSEKEEPING_INVARIANTS: readonly Invariant[] = [
     says: 'A segment discards redo records only when they are backed up and every read quorum has a full segment that holds them. A tail segment also waits until a full segment has applied them to its pages.',
     checks: {
       notes: {
-        collected: ({ segment, floor }, books) => notBackedUp(books, segment, floor),
+        collected: ({ segment, floor }, ledger) => notBackedUp(ledger, segment, floor),
       },
     },
   },
@@ -41,12 +41,12 @@ export const HOUSEKEEPING_INVARIANTS: readonly Invariant[] = [
     says: 'A stored page that fails its checksum is never sent to an instance, a peer, or the backup. The segment fetches a good copy instead.',
     checks: {
       sent: {
-        PAGE: ({ from, message }, books) => imageBreach(books, from, message.page),
-        BLOCK: ({ from, message }, books) => imageBreach(books, from, message.image),
-        STAGE: ({ from, message }, books) =>
-          firstBreach(message.blocks, (page) => imageBreach(books, from, page)),
-        GOSSIP_FILL: ({ from, message }, books) =>
-          firstBreach(message.blocks?.pages ?? [], (page) => imageBreach(books, from, page)),
+        PAGE: ({ from, message }, ledger) => imageBreach(ledger, from, message.page),
+        BLOCK: ({ from, message }, ledger) => imageBreach(ledger, from, message.image),
+        STAGE: ({ from, message }, ledger) =>
+          firstBreach(message.blocks, (page) => imageBreach(ledger, from, page)),
+        GOSSIP_FILL: ({ from, message }, ledger) =>
+          firstBreach(message.blocks?.pages ?? [], (page) => imageBreach(ledger, from, page)),
       },
     },
   },

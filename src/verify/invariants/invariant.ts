@@ -7,7 +7,7 @@ import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Position } from '../../sim/engine/time.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import type { SegmentDisk } from '../ledger/copies.ts';
 import type { Configuration, Issue, Truncation } from '../ledger/entries.ts';
 import type { Incarnation } from '../ledger/incarnation.ts';
@@ -41,29 +41,29 @@ type Found = Breach | null;
 type ByMessage = {
   readonly [T in AuroraMessage['type']]?: (
     flight: Envelope<Extract<AuroraMessage, { readonly type: T }>>,
-    books: Books,
+    ledger: Ledger,
   ) => Found;
 };
 
 /** What an invariant looks at; each function is handed the books as they are after the event. */
 export interface Checks {
   /** Before a record enters the books. */
-  readonly issued?: (issue: Issue, books: Books) => Found;
-  readonly truncated?: (truncation: Truncation, books: Books) => Found;
+  readonly issued?: (issue: Issue, ledger: Ledger) => Found;
+  readonly truncated?: (truncation: Truncation, ledger: Ledger) => Found;
   /** An instance has the volume open for writing, in an epoch of its own. */
-  readonly opened?: (writer: Incarnation, books: Books) => Found;
-  readonly membership?: (configuration: Configuration, books: Books) => Found;
-  readonly notes?: { readonly [T in NoteType]?: (note: NoteOf<T>, books: Books) => Found };
+  readonly opened?: (writer: Incarnation, ledger: Ledger) => Found;
+  readonly membership?: (configuration: Configuration, ledger: Ledger) => Found;
+  readonly notes?: { readonly [T in NoteType]?: (note: NoteOf<T>, ledger: Ledger) => Found };
   /** Messages that their receiver's chart accepted, by type. */
   readonly arrived?: ByMessage;
   /** Messages on their way, by type. */
   readonly sent?: ByMessage;
   /** After every event at one of them. */
-  readonly segment?: (segment: Segment, copy: SegmentDisk, books: Books) => Found;
-  readonly writer?: (writer: Writer, incarnation: Incarnation, books: Books) => Found;
-  readonly replica?: (replica: Replica, books: Books) => Found;
+  readonly segment?: (segment: Segment, copy: SegmentDisk, ledger: Ledger) => Found;
+  readonly writer?: (writer: Writer, incarnation: Incarnation, ledger: Ledger) => Found;
+  readonly replica?: (replica: Replica, ledger: Ledger) => Found;
   /** Costly ones: every few hundred events, and at the end. */
-  readonly seldom?: (books: Books) => Found;
+  readonly seldom?: (ledger: Ledger) => Found;
 }
 
 /** A statement of the protocol that holds at every moment of every run. */

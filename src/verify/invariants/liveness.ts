@@ -14,7 +14,7 @@ import { get } from '../../sim/database/sorted-map.ts';
 import { clientOf } from '../../sim/database/statements/connections.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatCount, formatList } from '../../text/format.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import { isInService, isProgressPossible } from './availability.ts';
 import { type Breach, breach } from './invariant.ts';
 
@@ -24,7 +24,7 @@ export interface Liveness {
   readonly title: string;
   readonly says: string;
   /** What is still open; null when the promise is kept. */
-  readonly open: (books: Books) => Breach | null;
+  readonly open: (ledger: Ledger) => Breach | null;
 }
 
 /** L1 to L5: what has to come true after everything was healed and the load has stopped. */
@@ -33,8 +33,8 @@ export const AFTER_HEALING: readonly Liveness[] = [
     id: 'L1',
     title: 'Every write becomes durable',
     says: 'When every protection group has a write quorum, the VDL reaches the latest consistency point and every waiting commit is acknowledged.',
-    open(books) {
-      const writer = openWriter(books);
+    open(ledger) {
+      const writer = openWriter(ledger);
       if (writer === null) return null;
       const { volume, commits, prevVolumeLsn, id } = writer;
       if (volume.vdl >= prevVolumeLsn && commits.length === 0) return null;
@@ -52,13 +52,13 @@ export const AFTER_HEALING: readonly Liveness[] = [
     id: 'L2',
     title: 'Segments converge',
     says: 'Gossip brings every healthy segment of a protection group to the same SCL.',
-    open(books) {
-      if (openWriter(books) === null) return null;
+    open(ledger) {
+      if (openWriter(ledger) === null) return null;
       // By the metadata: a writer may learn only when it writes again who keeps a group.
-      for (const membership of membershipsIn(controlIn(books.world).context.repair)) {
+      for (const membership of membershipsIn(controlIn(ledger.world).context.repair)) {
         const { group } = membership;
-        const { last } = books.line.chain(group);
-        const behind = membersOf(membership).filter((id) => !books.copy(id).isCompleteTo(last));
+        const { last } = ledger.line.chain(group);
+        const behind = membersOf(membership).filter((id) => !ledger.copy(id).isCompleteTo(last));
         if (behind.length > 0)
           return breach(
             `In protection group ${group}, ${formatList(behind)} never caught up to LSN ${last}.`,
@@ -75,11 +75,11 @@ export const AFTER_HEALING: readonly Liveness[] = [
     id: 'L3',
     title: 'Reads and recovery finish',
     says: 'When every protection group has a read quorum and a full segment, one instance becomes the writer, the others become its read replicas, and every read and forwarded statement completes.',
-    open(books) {
-      const writer = openWriter(books);
+    open(ledger) {
+      const writer = openWriter(ledger);
       if (writer === null) return breach('No instance is open for writing.');
-      for (const id of books.instances) {
-        const found = stuckReader(books, writer, id) ?? stuckForwarding(books, writer, id);
+      for (const id of ledger.instances) {
+        const found = stuckReader(ledger, writer, id) ?? stuckForwarding(ledger, writer, id);
         if (found !== null) return breach(found, { instances: [id] });
       }
       return null;
@@ -89,8 +89,8 @@ export const AFTER_HEALING: readonly Liveness[] = [
     id: 'L4',
     title: 'Membership changes finish',
     says: 'While enough segments are healthy, every membership change either completes or is rolled back.',
-    open(books) {
-      const membership = unfinished(books);
+    open(ledger) {
+      const membership = unfinished(ledger);
       if (membership === undefined) return null;
       const { group, epoch } = membership;
       return breach(
@@ -105,8 +105,8 @@ export const AFTER_HEALING: readonly Liveness[] = [
     id: 'L5',
     title: 'Back-pressure does not last forever',
     says: 'A writer stalled at the LSN allocation limit resumes once every protection group has a write quorum.',
-    open(books) {
-      const writer = openWriter(books);
+    open(ledger) {
+      const writer = openWriter(ledger);
       if (writer === null || writer.stalled.length === 0) return null;
       return breach(
         `${writer.id} still has ${formatCount(writer.stalled.length, 'session')} stalled at the LSN allocation limit.`,
@@ -123,17 +123,17 @@ export const WITHOUT_HEALING: Liveness = {
   id: 'L6',
   title: 'Writes resume despite permanent faults',
   says: 'If every protection group has a read quorum and enough spare storage nodes, and an instance is up or can be created, then a writer recovers the volume, commits resume, and running read replicas catch up.',
-  open(books) {
-    const found = lackOfProgress(books);
-    return found !== null && isProgressPossible(books) ? found : null;
+  open(ledger) {
+    const found = lackOfProgress(ledger);
+    return found !== null && isProgressPossible(ledger) ? found : null;
   },
 };
 
 export const LIVENESS: readonly Liveness[] = [...AFTER_HEALING, WITHOUT_HEALING];
 
-function lackOfProgress(books: Books): Breach | null {
-  const { world } = books;
-  const writer = openWriter(books);
+function lackOfProgress(ledger: Ledger): Breach | null {
+  const { world } = ledger;
+  const writer = openWriter(ledger);
   const alive = instanceIds(world).filter((id) => isInService(world, id));
   if (writer === null || !alive.includes(writer.id)) {
     const states = alive.map((id) => ` ${id} is in state "${nodeIn(world, id).chart}".`).join('');
@@ -148,7 +148,7 @@ function lackOfProgress(books: Books): Breach | null {
       },
     );
   for (const id of alive) {
-    const found = stuckReader(books, writer, id);
+    const found = stuckReader(ledger, writer, id);
     if (found !== null) return breach(found, { instances: [id] });
   }
   const waiting = clientIds(world).find((id) => awaitsWriter(clientIn(world, id).context, writer));
@@ -161,7 +161,7 @@ const awaitsWriter = ({ current }: Client, { db }: Writer): boolean =>
   !db.waiting.some((id) => get(db.sessions, id)?.waiting?.wait.reason === 'row-lock');
 
 /** A group with a place that has two members, or with two quorum models. */
-function unfinished({ world }: Books): Membership | undefined {
+function unfinished({ world }: Ledger): Membership | undefined {
   return membershipsIn(controlIn(world).context.repair).find(
     ({ places, towards }) =>
       towards !== null || places.some(({ replacement }) => replacement !== null),
@@ -169,21 +169,21 @@ function unfinished({ world }: Books): Membership | undefined {
 }
 
 /** The instance that is open for writing in the newest epoch. */
-function openWriter(books: Books): Writer | null {
-  const { instance } = books.incarnation;
-  const writer = books.writerIn(instance);
-  return writer !== null && nodeIn(books.world, instance).state === 'open' ? writer : null;
+function openWriter(ledger: Ledger): Writer | null {
+  const { instance } = ledger.incarnation;
+  const writer = ledger.writerIn(instance);
+  return writer !== null && nodeIn(ledger.world, instance).state === 'open' ? writer : null;
 }
 
-function stuckReader(books: Books, writer: Writer, id: ActorId): string | null {
-  if (books.world.actor(id) === undefined) return null;
-  const { state, chart } = nodeIn(books.world, id);
+function stuckReader(ledger: Ledger, writer: Writer, id: ActorId): string | null {
+  if (ledger.world.actor(id) === undefined) return null;
+  const { state, chart } = nodeIn(ledger.world, id);
   if (state === 'absent') return null;
   if (id === writer.id)
     return writer.reads.length === 0
       ? null
       : `${id} is still waiting for ${formatCount(writer.reads.length, 'page')}.`;
-  const replica = books.replicaIn(id);
+  const replica = ledger.replicaIn(id);
   if (replica === null || state !== 'following') return `${id} is stuck in state "${chart}".`;
   if (replica.reads.length > 0)
     return `${id} is still waiting for ${formatCount(replica.reads.length, 'page')}.`;
@@ -192,13 +192,17 @@ function stuckReader(books: Books, writer: Writer, id: ActorId): string | null {
 }
 
 /** Who forwards through a replica and is not answered, or still has a transaction at the writer. */
-function stuckForwarding(books: Books, { db, forwarded }: Writer, replica: ActorId): string | null {
+function stuckForwarding(
+  ledger: Ledger,
+  { db, forwarded }: Writer,
+  replica: ActorId,
+): string | null {
   const through = forwarded.filter((each) => each.replica === replica);
   const open = through.find(({ id }) => get(db.sessions, id)?.txn);
   if (open)
     return `The transaction that ${replica} forwarded for session ${open.id} is still open.`;
-  const waiting = [...through, ...(books.replicaIn(replica)?.forwarders ?? [])].find(
-    ({ id }) => clientIn(books.world, clientOf(id)).context.current !== null,
+  const waiting = [...through, ...(ledger.replicaIn(replica)?.forwarders ?? [])].find(
+    ({ id }) => clientIn(ledger.world, clientOf(id)).context.current !== null,
   );
   return waiting ? `Session ${waiting.id} got no reply from ${replica}.` : null;
 }

@@ -7,14 +7,14 @@ export const LOG_ORDER_INVARIANTS: readonly Invariant[] = [
     title: 'LSNs are unique and increase',
     says: 'Each LSN is allocated only once. A writer allocates LSNs in increasing order, above those of all earlier epochs.',
     checks: {
-      issued({ record, writer }, books) {
+      issued({ record, writer }, ledger) {
         const { lsn } = record;
         if (lsn <= writer.line.lastLsn)
           return breach(
             `LSN ${lsn} was allocated out of order, after LSN ${writer.line.lastLsn}.`,
             { lsns: [lsn] },
           );
-        const other = books.incarnations.find(
+        const other = ledger.incarnations.find(
           (each) => each.epoch !== writer.epoch && each.line.record(lsn)?.epoch === each.epoch,
         );
         if (other === undefined) return null;

@@ -4,7 +4,7 @@ import { at, type Changes, config, Trial } from '../../sim/aurora/integration/tr
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { Checker } from '../checker.ts';
-import { Books } from '../ledger/books.ts';
+import { Ledger } from '../ledger/books.ts';
 import type { Breach } from './invariant.ts';
 import { MEMBERSHIP_INVARIANTS } from './membership.ts';
 
@@ -66,7 +66,7 @@ describe('members that come and go', () => {
 describe('the map of the volume (I32)', () => {
   const [geometry] = MEMBERSHIP_INVARIANTS.filter(({ id }) => id === 'I32');
   const { checks } = geometry!;
-  const books = (): Books => new Books(new Trial(config()).kernel);
+  const books = (): Ledger => new Ledger(new Trial(config()).kernel);
   const judged = (note: AuroraNote & { type: 'group-founded' | 'geometry' }): Breach | null =>
     note.type === 'geometry'
       ? checks.notes!.geometry!(note, books())
@@ -89,7 +89,7 @@ describe('the map of the volume (I32)', () => {
 
   it('is followed by segments, writers and every page', () => {
     const trial = new Trial(config()).to(30);
-    const known = new Books(trial.kernel);
+    const known = new Ledger(trial.kernel);
     const segment = trial.segment('1/a');
     const { epochs } = segment;
     const ahead = { ...segment, epochs: { ...epochs, geometry: 2 } };

@@ -2,7 +2,7 @@ import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import { partsOf, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import { type Breach, breach, type Invariant } from './invariant.ts';
 
 /** I29, I30 and I32: members are filled before they count and kept until they do not; groups stay. */
@@ -13,10 +13,11 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
     says: 'A new segment counts toward a read quorum only after it catches up to the PGCL as of the time it joined. It replaces the old segment only after it has every record that became durable without it.',
     checks: {
       notes: {
-        hydrated: ({ segment }, books) => unfilled(books, segment, 'counted toward a read quorum'),
-        membership: ({ step, subject }, books) =>
+        hydrated: ({ segment }, ledger) =>
+          unfilled(ledger, segment, 'counted toward a read quorum'),
+        membership: ({ step, subject }, ledger) =>
           step === 'forward' && subject !== null
-            ? unfilled(books, subject, 'replaced the old segment')
+            ? unfilled(ledger, subject, 'replaced the old segment')
             : null,
       },
     },
@@ -75,11 +76,11 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
 ];
 
 /** A member that lacks what was durable before it joined. */
-function unfilled(books: Books, segment: SegmentId, does: string): Breach | null {
-  const durable = books.changes.durableBefore(segment);
+function unfilled(ledger: Ledger, segment: SegmentId, does: string): Breach | null {
+  const durable = ledger.changes.durableBefore(segment);
   if (durable === undefined) return null;
-  const wanted: Lsn = books.line.tail(partsOf(segment).group, durable);
-  const { scl, wasCompleteTo } = books.copy(segment);
+  const wanted: Lsn = ledger.line.tail(partsOf(segment).group, durable);
+  const { scl, wasCompleteTo } = ledger.copy(segment);
   // Its word may be older than the loss of its disk.
   if (Math.max(scl, wasCompleteTo) >= wanted) return null;
   return breach(
@@ -91,7 +92,7 @@ function unfilled(books: Books, segment: SegmentId, does: string): Breach | null
   );
 }
 
-function erasedEarly({ to }: AuroraEnvelope, { changes }: Books): Breach | null {
+function erasedEarly({ to }: AuroraEnvelope, { changes }: Ledger): Breach | null {
   if (!isSegment(to) || changes.isDispensable(to)) return null;
   return breach(`${to} was erased before a write quorum had recorded the new membership.`, {
     segments: [to],

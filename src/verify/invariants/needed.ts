@@ -3,22 +3,22 @@ import { nodeIn } from '../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { oldestReadPoint as oldestOfDatabase } from '../../sim/database/purge.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 
 /** The lowest point that any read under way, or still to come, may use, and whose it is. */
-export function oldestNeeded(books: Books): { readonly instance: ActorId; readonly lsn: Lsn } {
-  const { instance, vdl } = books.incarnation;
+export function oldestNeeded(ledger: Ledger): { readonly instance: ActorId; readonly lsn: Lsn } {
+  const { instance, vdl } = ledger.incarnation;
   let needed = { instance, lsn: vdl };
   const consider = (reader: ActorId, lsn: Lsn | null): void => {
     if (lsn !== null && lsn < needed.lsn) needed = { instance: reader, lsn };
   };
-  const writer = books.writerIn(instance);
+  const writer = ledger.writerIn(instance);
   if (writer === null) return needed;
   consider(instance, oldestOfDatabase(writer.db));
   for (const { readPoint } of writer.reads) consider(instance, readPoint);
   for (const { id, attached } of writer.replicas) {
-    const replica = books.replicaIn(id);
-    if (!attached || replica === null || nodeIn(books.world, id).state !== 'following') continue;
+    const replica = ledger.replicaIn(id);
+    if (!attached || replica === null || nodeIn(ledger.world, id).state !== 'following') continue;
     consider(id, oldestOfReplica(replica));
   }
   return needed;

@@ -4,16 +4,16 @@ import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { WriterGroup } from '../../sim/aurora/writer/writer.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import type { Incarnation } from '../ledger/incarnation.ts';
 import { type Breach, breach } from './invariant.ts';
 import { writeSetOf } from './quorums.ts';
 
 /** An acknowledgement says no more than is true (SIGMOD'18 §2.3: the writer's copies are lower bounds). */
-export function ackIsTrue({ message }: Envelope<Ack>, books: Books): Breach | null {
+export function ackIsTrue({ message }: Envelope<Ack>, ledger: Ledger): Breach | null {
   const { segment, scl } = message;
-  const copy = books.copy(segment);
-  if (copy.line !== books.line || scl <= copy.scl || copy.isCompleteTo(scl)) return null;
+  const copy = ledger.copy(segment);
+  if (copy.line !== ledger.line || scl <= copy.scl || copy.isCompleteTo(scl)) return null;
   if (scl <= copy.wasCompleteTo) return null;
   return breach(
     `${segment} reported an SCL of ${scl}, but is complete only up to LSN ${copy.scl}.`,
@@ -25,19 +25,19 @@ export function ackIsTrue({ message }: Envelope<Ack>, books: Books): Breach | nu
 }
 
 /** PGCL has moved to a point that a write quorum is complete to, by what their disks have. */
-export function pgclIsSound({ to, message }: Envelope<Ack>, books: Books): Breach | null {
-  const incarnation = books.writing(to);
-  const writer = books.writerIn(to);
+export function pgclIsSound({ to, message }: Envelope<Ack>, ledger: Ledger): Breach | null {
+  const incarnation = ledger.writing(to);
+  const writer = ledger.writerIn(to);
   const group = writer?.groups.at(message.group);
   // What a writer that was replaced believes is judged by what it tells its clients.
-  if (writer === null || group === undefined || incarnation?.line !== books.line) return null;
+  if (writer === null || group === undefined || incarnation?.line !== ledger.line) return null;
   const { pgcl } = group.points;
   const known = incarnation.pgcl.get(group.id) ?? 0;
   if (pgcl <= known) return null;
   const lacking =
     writer.settings.pgclRule === 'scl'
-      ? shortOf(group, (segment) => isCompleteTo(books, segment, pgcl)) && pgcl
-      : firstShort(group, incarnation, known, books);
+      ? shortOf(group, (segment) => isCompleteTo(ledger, segment, pgcl)) && pgcl
+      : firstShort(group, incarnation, known, ledger);
   if (lacking === false || lacking === null) return null;
   return breach(
     `The PGCL of protection group ${group.id} is ${pgcl}, but LSN ${lacking} has not reached a write quorum.`,
@@ -53,8 +53,8 @@ type Has = (segment: SegmentId) => boolean;
 
 const shortOf = (group: WriterGroup, has: Has): boolean => !satisfies(writeSetOf(group), has);
 
-function isCompleteTo(books: Books, segment: SegmentId, lsn: Lsn): boolean {
-  const copy = books.copy(segment);
+function isCompleteTo(ledger: Ledger, segment: SegmentId, lsn: Lsn): boolean {
+  const copy = ledger.copy(segment);
   return copy.scl >= lsn || copy.isCompleteTo(lsn) || copy.wasCompleteTo >= lsn;
 }
 
@@ -63,21 +63,21 @@ function firstShort(
   group: WriterGroup,
   { line }: Incarnation,
   known: Lsn,
-  books: Books,
+  ledger: Ledger,
 ): Lsn | null {
   const chain = line.chain(group.id);
   for (let i = chain.indexAbove(known); ; i++) {
     const lsn = chain.at(i)?.lsn;
     if (lsn === undefined || lsn > group.points.pgcl) return null;
     // A member that was erased meanwhile had it when it said so.
-    if (shortOf(group, (segment) => books.copy(segment).hasHeld(lsn))) return lsn;
+    if (shortOf(group, (segment) => ledger.copy(segment).hasHeld(lsn))) return lsn;
   }
 }
 
 /** PGCL never goes back while its writer lives. */
-export function pgclGrows({ to, message }: Envelope<Ack>, books: Books): Breach | null {
-  const group = books.writerIn(to)?.groups.at(message.group);
-  const known = group && (books.writing(to)?.pgcl.get(group.id) ?? 0);
+export function pgclGrows({ to, message }: Envelope<Ack>, ledger: Ledger): Breach | null {
+  const group = ledger.writerIn(to)?.groups.at(message.group);
+  const known = group && (ledger.writing(to)?.pgcl.get(group.id) ?? 0);
   if (group === undefined || known === undefined || group.points.pgcl >= known) return null;
   return breach(
     `The PGCL of protection group ${group.id} decreased from ${known} to ${group.points.pgcl}.`,

@@ -29,7 +29,9 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     title: 'PGCL is backed by a write quorum',
     says: 'The PGCL advances only when a write quorum of the protection group is complete up to it. The writer never overestimates a segment’s SCL.',
     checks: {
-      arrived: { ACK: (flight, books) => ackIsTrue(flight, books) ?? pgclIsSound(flight, books) },
+      arrived: {
+        ACK: (flight, ledger) => ackIsTrue(flight, ledger) ?? pgclIsSound(flight, ledger),
+      },
     },
   },
   {
@@ -65,8 +67,8 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     title: 'Log positions stay in order',
     says: 'Garbage collection point ≤ minimum read point (PGMRPL) ≤ every read point in use ≤ VDL ≤ VCL ≤ latest LSN ≤ VDL plus the allocation limit.',
     checks: {
-      segment({ id, floor, pgmrpl }, { line }, books) {
-        const known = books.writerOf(line)?.pgmrpl ?? pgmrpl;
+      segment({ id, floor, pgmrpl }, { line }, ledger) {
+        const known = ledger.writerOf(line)?.pgmrpl ?? pgmrpl;
         if (floor <= pgmrpl && pgmrpl <= known) return null;
         return breach(
           `${id} garbage collected up to LSN ${floor} with a minimum read point (PGMRPL) of ${pgmrpl}, but the writer’s PGMRPL is ${known}.`,

@@ -4,7 +4,7 @@ import { soundImage } from '../../sim/aurora/storage/rebuild-page.ts';
 import { partsOf } from '../../sim/aurora/volume/topology.ts';
 import { cached, pagesOf } from '../../sim/database/pages/page-cache.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import { isSame } from '../oracle/fold.ts';
 import { expected } from '../oracle/select.ts';
 import { type Breach, breach, type Invariant } from './invariant.ts';
@@ -17,11 +17,11 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     says: 'A page served as of a read point equals its initial content with all of its redo records up to that point applied.',
     checks: {
       notes: {
-        'page-answered'({ segment, instance, readPoint }, books) {
-          const answer = books.event?.sent.find((each) => each.type === 'PAGE');
+        'page-answered'({ segment, instance, readPoint }, ledger) {
+          const answer = ledger.event?.sent.find((each) => each.type === 'PAGE');
           if (answer === undefined) return null;
           const { page } = answer.message;
-          const wrong = books.wrongPage(books.lineOf(instance), page, readPoint);
+          const wrong = ledger.wrongPage(ledger.lineOf(instance), page, readPoint);
           if (wrong === null) return null;
           return breach(`${segment} answered a read as of LSN ${readPoint} with ${wrong}.`, {
             segments: [segment],
@@ -30,7 +30,7 @@ export const READ_INVARIANTS: readonly Invariant[] = [
           });
         },
       },
-      seldom: (books) => storedTruly(books),
+      seldom: (ledger) => storedTruly(ledger),
     },
   },
   {
@@ -40,8 +40,8 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     checks: {
       arrived: { READ_PAGE: answersOld },
       notes: {
-        'page-base'({ segment, readPoint, lsn }, books) {
-          const copy = books.copy(segment);
+        'page-base'({ segment, readPoint, lsn }, ledger) {
+          const copy = ledger.copy(segment);
           const tail = copy.line.tail(partsOf(segment).group, readPoint);
           const { floor } = copy;
           if (copy.scl >= tail && readPoint >= floor && lsn <= readPoint) return null;
@@ -59,8 +59,8 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     says: 'The writer evicts a page from its buffer cache only if the page has no change above the VDL.',
     checks: {
       notes: {
-        evicted({ instance, page, lsn }, books) {
-          const writing = books.writing(instance);
+        evicted({ instance, page, lsn }, ledger) {
+          const writing = ledger.writing(instance);
           if (writing === undefined || lsn <= writing.vdl) return null;
           return breach(
             `${instance} evicted page ${page} at LSN ${lsn} while the VDL was only ${writing.vdl}.`,
@@ -80,14 +80,14 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     says: 'A page cached by the writer has all of its redo records applied. A page cached by a read replica has exactly those at or below the replica’s VDL. A cache that survives a restart has only durable changes.',
     checks: {
       notes: {
-        'page-admitted': ({ instance, page }, books) => admitted(books, instance, page),
-        instance: ({ instance, cachedPages }, books) =>
-          cachedPages ? cacheIsCurrent(books, instance) : null,
+        'page-admitted': ({ instance, page }, ledger) => admitted(ledger, instance, page),
+        instance: ({ instance, cachedPages }, ledger) =>
+          cachedPages ? cacheIsCurrent(ledger, instance) : null,
         // A restarted writer must have refreshed its surviving cache before the first statement.
-        'volume-opened': ({ instance }, books) =>
-          books.writerIn(instance)?.boot === 1 ? null : cacheIsCurrent(books, instance),
+        'volume-opened': ({ instance }, ledger) =>
+          ledger.writerIn(instance)?.boot === 1 ? null : cacheIsCurrent(ledger, instance),
       },
-      seldom: (books) => cachesAreCurrent(books),
+      seldom: (ledger) => cachesAreCurrent(ledger),
     },
   },
   {
@@ -96,13 +96,13 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     says: 'Every read point and read view is a consistency point, so it includes either all or none of each mini-transaction.',
     checks: {
       sent: {
-        READ_PAGE({ from, message }, books) {
+        READ_PAGE({ from, message }, ledger) {
           const { readPoint } = message;
-          return isPoint(books, from, readPoint);
+          return isPoint(ledger, from, readPoint);
         },
       },
-      notes: { 'read-view': ({ replica, to }, books) => isPoint(books, replica, to) },
-      replica: ({ id, vdl }, books) => isPoint(books, id, vdl),
+      notes: { 'read-view': ({ replica, to }, ledger) => isPoint(ledger, replica, to) },
+      replica: ({ id, vdl }, ledger) => isPoint(ledger, id, vdl),
     },
   },
   {
@@ -114,15 +114,15 @@ export const READ_INVARIANTS: readonly Invariant[] = [
 ];
 
 /** What one segment would answer for one of its pages as of the newest VDL it has; others follow by turns. */
-function storedTruly(books: Books): Breach | null {
-  const { copy, turn } = books.nextCopy();
-  const segment = copy && books.segmentIn(copy.id);
+function storedTruly(ledger: Ledger): Breach | null {
+  const { copy, turn } = ledger.nextCopy();
+  const segment = copy && ledger.segmentIn(copy.id);
   if (copy === null || segment === null || segment.pages.length === 0) return null;
-  const readPoint = Math.min(books.incarnation.vdl, copy.scl);
-  if (copy.line !== books.line || readPoint < segment.floor) return null;
+  const readPoint = Math.min(ledger.incarnation.vdl, copy.scl);
+  if (copy.line !== ledger.line || readPoint < segment.floor) return null;
   const page = soundImage(segment, turn % segment.pages.length, readPoint);
   // A damaged version is never answered: whoever needs it mends it first.
-  const wrong = page && books.wrongPage(copy.line, page, readPoint);
+  const wrong = page && ledger.wrongPage(copy.line, page, readPoint);
   if (page === null || wrong === null) return null;
   return breach(`${copy.id} would answer a read as of LSN ${readPoint} with ${wrong}.`, {
     segments: [copy.id],
@@ -132,11 +132,11 @@ function storedTruly(books: Books): Breach | null {
 }
 
 /** A reader that knows less than the segment is told so, and not answered. */
-function answersOld({ to, from, message }: Envelope<ReadPage>, books: Books): Breach | null {
+function answersOld({ to, from, message }: Envelope<ReadPage>, ledger: Ledger): Breach | null {
   const { epochs } = message;
-  const known = isSegment(to) ? books.copy(to).epochs.volume : 0;
+  const known = isSegment(to) ? ledger.copy(to).epochs.volume : 0;
   if (epochs.volume >= known) return null;
-  const isRefused = books.event?.sent.some(({ type }) => type.endsWith('REFUSED'));
+  const isRefused = ledger.event?.sent.some(({ type }) => type.endsWith('REFUSED'));
   if (isRefused) return null;
   return breach(
     `${to} served a read for ${from} in epoch ${epochs.volume}, although it had accepted epoch ${known}.`,
@@ -147,8 +147,8 @@ function answersOld({ to, from, message }: Envelope<ReadPage>, books: Books): Br
   );
 }
 
-function isPoint(books: Books, instance: string, lsn: number): Breach | null {
-  if (books.lineOf(instance).isPoint(lsn)) return null;
+function isPoint(ledger: Ledger, instance: string, lsn: number): Breach | null {
+  if (ledger.lineOf(instance).isPoint(lsn)) return null;
   return breach(`${instance} read as of LSN ${lsn}, in the middle of a mini-transaction.`, {
     instances: [instance],
     lsns: [lsn],
@@ -156,63 +156,63 @@ function isPoint(books: Books, instance: string, lsn: number): Breach | null {
 }
 
 /** A page that has just come from storage is as new as its reader. */
-function admitted(books: Books, instance: string, no: number): Breach | null {
-  const cache = books.cacheOf(instance);
+function admitted(ledger: Ledger, instance: string, no: number): Breach | null {
+  const cache = ledger.cacheOf(instance);
   const page = cache && cached(cache, no);
-  return page === undefined || page === null ? null : wrongIn(books, instance, page);
+  return page === undefined || page === null ? null : wrongIn(ledger, instance, page);
 }
 
 function wrongIn(
-  books: Books,
+  ledger: Ledger,
   instance: string,
-  page: Parameters<Books['wrongPage']>[1],
+  page: Parameters<Ledger['wrongPage']>[1],
 ): Breach | null {
-  const line = books.lineOf(instance);
-  const reads = books.replicaIn(instance) !== null;
+  const line = ledger.lineOf(instance);
+  const reads = ledger.replicaIn(instance) !== null;
   // What one that is not attached remembers is of the time before.
-  if (reads && !books.isFollowing(instance)) return null;
-  const upTo = reads ? replicaCacheLsn(books, instance) : writerCacheLsn(books, instance);
-  const wrong = books.wrongPage(line, page, upTo);
+  if (reads && !ledger.isFollowing(instance)) return null;
+  const upTo = reads ? replicaCacheLsn(ledger, instance) : writerCacheLsn(ledger, instance);
+  const wrong = ledger.wrongPage(line, page, upTo);
   if (wrong === null) return null;
   return breach(`${instance} has cached ${wrong}.`, { instances: [instance], pages: [page.no] });
 }
 
 /** The replica's VDL at the end of the event: one that attaches may apply more redo in the same event. */
-function replicaCacheLsn(books: Books, instance: string): number {
-  const moved = books.event?.notes.findLast((note) => note.type === 'read-view');
-  return moved?.replica === instance ? moved.to : books.replica(instance).vdl;
+function replicaCacheLsn(ledger: Ledger, instance: string): number {
+  const moved = ledger.event?.notes.findLast((note) => note.type === 'read-view');
+  return moved?.replica === instance ? moved.to : ledger.replica(instance).vdl;
 }
 
 /** A running writer caches every record that it issued; a stopped one only those up to its VDL. */
-function writerCacheLsn(books: Books, instance: string): number {
-  const writer = books.writerIn(instance);
-  const isStopped = writer?.recovery === null && !books.isOpen(instance);
-  return isStopped ? writer.volume.vdl : books.lineOf(instance).lastLsn;
+function writerCacheLsn(ledger: Ledger, instance: string): number {
+  const writer = ledger.writerIn(instance);
+  const isStopped = writer?.recovery === null && !ledger.isOpen(instance);
+  return isStopped ? writer.volume.vdl : ledger.lineOf(instance).lastLsn;
 }
 
-function cacheIsCurrent(books: Books, instance: string): Breach | null {
-  const cache = books.cacheOf(instance);
+function cacheIsCurrent(ledger: Ledger, instance: string): Breach | null {
+  const cache = ledger.cacheOf(instance);
   for (const page of cache === null ? [] : pagesOf(cache)) {
-    const wrong = wrongIn(books, instance, page);
+    const wrong = wrongIn(ledger, instance, page);
     if (wrong !== null) return wrong;
   }
   return null;
 }
 
-function cachesAreCurrent(books: Books): Breach | null {
-  for (const instance of books.instances) {
-    const wrong = cacheIsCurrent(books, instance);
+function cachesAreCurrent(ledger: Ledger): Breach | null {
+  for (const instance of ledger.instances) {
+    const wrong = cacheIsCurrent(ledger, instance);
     if (wrong !== null) return wrong;
   }
   return null;
 }
 
 /** The answer to a SELECT is what the transactions committed at its snapshot made. */
-function answersTruly({ from, message }: Envelope<Reply>, books: Books): Breach | null {
+function answersTruly({ from, message }: Envelope<Reply>, ledger: Ledger): Breach | null {
   const { session, result } = message;
-  const asked = session === null ? undefined : books.askedAt(from).get(session);
+  const asked = session === null ? undefined : ledger.askedAt(from).get(session);
   if (asked === undefined || result?.kind !== 'rows') return null;
-  const line = books.lineOf(from);
+  const line = ledger.lineOf(from);
   const wanted = expected(line, asked.statement, asked);
   if (wanted === null || isSame(result, wanted)) return null;
   const difference = differenceOf(result.rows, wanted.kind === 'rows' ? wanted.rows : []);

@@ -1,6 +1,6 @@
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import { pagesOf } from '../../sim/database/pages/page-cache.ts';
-import type { Books } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/books.ts';
 import { type Breach, breach, type Invariant } from './invariant.ts';
 
 /** I22 to I25: replicas follow the log, never ahead of what is durable. */
@@ -11,10 +11,10 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
     says: 'A read replica applies redo records in LSN order, in whole mini-transactions, and its VDL never exceeds the writer’s.',
     checks: {
       notes: {
-        'replica-applied': ({ replica, lsn, page }, books) => inOrder(books, replica, lsn, page),
-        'replica-skipped': ({ replica, lsn, page }, books) => inOrder(books, replica, lsn, page),
-        'read-view'({ replica, from, to }, books) {
-          const { vdl, at } = books.replica(replica);
+        'replica-applied': ({ replica, lsn, page }, ledger) => inOrder(ledger, replica, lsn, page),
+        'replica-skipped': ({ replica, lsn, page }, ledger) => inOrder(ledger, replica, lsn, page),
+        'read-view'({ replica, from, to }, ledger) {
+          const { vdl, at } = ledger.replica(replica);
           if (from === vdl && to === at) return null;
           return breach(
             `${replica} reported advancing from LSN ${from} to ${to}, but it was at LSN ${vdl} and had applied records up to LSN ${at}.`,
@@ -25,8 +25,8 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
           );
         },
       },
-      replica({ id, vdl }, books) {
-        const writer = books.writerOf(books.lineOf(id));
+      replica({ id, vdl }, ledger) {
+        const writer = ledger.writerOf(ledger.lineOf(id));
         if (writer === undefined || vdl <= writer.vdl) return null;
         return breach(
           `${id} has advanced to LSN ${vdl}, but the VDL of ${writer.instance} is only ${writer.vdl}.`,
@@ -43,8 +43,8 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
     title: 'Read replicas cache only durable changes',
     says: 'No page in a read replica’s buffer cache has a change above the replica’s VDL, so crash recovery never truncates a cached change.',
     checks: {
-      replica({ id, cache, vdl }, books) {
-        if (books.event?.notes.length === 0) return null;
+      replica({ id, cache, vdl }, ledger) {
+        if (ledger.event?.notes.length === 0) return null;
         const ahead = pagesOf(cache).find(({ lsn }) => lsn > vdl);
         if (ahead === undefined) return null;
         return breach(
@@ -73,9 +73,9 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
 ];
 
 /** The next record of the line, and no other, is looked at. */
-function inOrder(books: Books, replica: string, lsn: Lsn, page: PageNo): Breach | null {
-  const line = books.lineOf(replica);
-  const { at } = books.replica(replica);
+function inOrder(ledger: Ledger, replica: string, lsn: Lsn, page: PageNo): Breach | null {
+  const line = ledger.lineOf(replica);
+  const { at } = ledger.replica(replica);
   const next = line.log.at(line.log.indexAbove(at));
   if (next?.lsn === lsn && next.page === page) return null;
   return breach(

@@ -13,7 +13,7 @@ import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import { zoneOfHost } from '../../sim/aurora/volume/topology.ts';
 import { lowestReadPoint } from '../../sim/aurora/writer/read-floor.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
-import type { Books } from './books.ts';
+import type { Ledger } from './books.ts';
 import type { SegmentDisk } from './copies.ts';
 import type { Issue, Truncation } from './entries.ts';
 import type { Incarnation } from './incarnation.ts';
@@ -33,12 +33,12 @@ function groupMoved(message: AuroraMessage): number {
 }
 
 /** Writes into the books what each event says. */
-export class Bookkeeper {
-  readonly #books: Books;
+export class LedgerUpdater {
+  readonly #ledger: Ledger;
   readonly #judges: Judges;
 
-  constructor(books: Books, judges: Judges) {
-    this.#books = books;
+  constructor(ledger: Ledger, judges: Judges) {
+    this.#ledger = ledger;
     this.#judges = judges;
   }
 
@@ -57,30 +57,30 @@ export class Bookkeeper {
     this.#advance(envelope.to);
     if (envelope.type === 'QUERY') this.#asked(envelope);
     else if (envelope.type === 'RUN')
-      rememberTurn(this.#books, envelope.to, envelope.message.session);
+      rememberTurn(this.#ledger, envelope.to, envelope.message.session);
   }
 
   #asked(flight: Envelope<Query>): void {
-    const books = this.#books;
-    if (books.replicaIn(flight.to)) books.sessions.asked(flight, books.acknowledged);
-    remember(books, flight.to, flight.message);
+    const ledger = this.#ledger;
+    if (ledger.replicaIn(flight.to)) ledger.sessions.asked(flight, ledger.acknowledged);
+    remember(ledger, flight.to, flight.message);
   }
 
   /** After a note was judged. */
   noted(note: AuroraNote): void {
     if (note.type === 'replica-applied' || note.type === 'replica-skipped')
-      this.#books.replica(note.replica).at = note.lsn;
+      this.#ledger.replica(note.replica).at = note.lsn;
     else if (note.type === 'vdl')
-      this.#books.reachedUs.set(note.to, this.#books.world.position.timeUs);
+      this.#ledger.reachedUs.set(note.to, this.#ledger.world.position.timeUs);
     else if (note.type === 'recovery' && note.phase === 'opening') this.#complete(note.instance);
-    else if (note.type === 'read-view') this.#books.replica(note.replica).vdl = note.to;
-    else if (note.type === 'read-admitted') rememberAdmitted(this.#books, note);
+    else if (note.type === 'read-view') this.#ledger.replica(note.replica).vdl = note.to;
+    else if (note.type === 'read-admitted') rememberAdmitted(this.#ledger, note);
     else if (note.type === 'zone' || note.type === 'node') this.#powerChanged(note);
     else this.#changed(note);
   }
 
   #powerChanged(note: NoteOf<'zone' | 'node'>): void {
-    const { outages, world } = this.#books;
+    const { outages, world } = this.#ledger;
     if (note.type === 'node') {
       if (note.state === 'restarting') outages.delete(zoneOfHost(note.host));
     } else if (note.state === 'restored') outages.delete(note.az);
@@ -89,16 +89,16 @@ export class Bookkeeper {
 
   /** A recovery is complete: the end of what it annulled is durable, without a record. */
   #complete(instance: string): void {
-    const vdl = this.#books.writerIn(instance)?.volume.vdl;
-    if (vdl !== undefined) this.#books.reachedUs.set(vdl, this.#books.world.position.timeUs);
+    const vdl = this.#ledger.writerIn(instance)?.volume.vdl;
+    if (vdl !== undefined) this.#ledger.reachedUs.set(vdl, this.#ledger.world.position.timeUs);
   }
 
   /** Who keeps a group, and how many groups there are. */
   #changed(note: AuroraNote): void {
-    const { changes, world } = this.#books;
+    const { changes, world } = this.#ledger;
     if (note.type === 'membership' || note.type === 'group-founded') {
       const { repair } = controlIn(world).context;
-      changes.decided(membershipIn(repair, note.group), this.#books.durableIn(note.group));
+      changes.decided(membershipIn(repair, note.group), this.#ledger.durableIn(note.group));
     }
     if (note.type === 'membership-adopted') this.#adopted(note);
     else if (note.type === 'group-founded') {
@@ -108,17 +108,17 @@ export class Bookkeeper {
   }
 
   #adopted({ actor, group, epoch }: NoteOf<'membership-adopted'>): void {
-    const { changes, cluster } = this.#books;
+    const { changes, cluster } = this.#ledger;
     if (isSegment(actor)) changes.recorded(actor, epoch);
-    const seats = this.#books.writerIn(actor)?.groups.at(group);
-    const life = this.#books.writing(actor);
+    const seats = this.#ledger.writerIn(actor)?.groups.at(group);
+    const life = this.#ledger.writing(actor);
     if (seats === undefined || life === undefined) return;
     changes.adopted(seats.membership, life.pgcl.get(group) ?? cluster.firstLsn);
   }
 
   /** After the event was judged. */
   after({ envelope, sent }: AuroraEvent): void {
-    const copy = this.#books.copyHere;
+    const copy = this.#ledger.copyHere;
     if (copy !== null) this.#seen(copy);
     else this.#claimed(envelope);
     for (const each of sent) if (each.type === 'REPLY') this.#answered(each);
@@ -127,43 +127,43 @@ export class Bookkeeper {
   /** What was annulled is learnt from whoever knows it first: the metadata service, as a rule. */
   #ranges({ notes }: AuroraEvent): void {
     for (const note of notes) if (note.type === 'range-recorded') this.#range(note);
-    const copy = this.#books.copyHere;
+    const copy = this.#ledger.copyHere;
     if (copy === null) return;
-    const segment = this.#books.segmentIn(copy.id);
+    const segment = this.#ledger.segmentIn(copy.id);
     if (segment === null || segment.ranges.length === copy.ranges.length) return;
     for (const range of segment.ranges) this.#range(range);
     const last = segment.ranges[segment.ranges.length - 1];
-    const line = last && this.#books.lineFrom(last.epoch);
+    const line = last && this.#ledger.lineFrom(last.epoch);
     if (line !== undefined) copy.truncated(line, segment.ranges);
   }
 
   #range(range: TruncationRange): void {
-    const books = this.#books;
-    if (books.lineFrom(range.epoch) !== undefined) return;
+    const ledger = this.#ledger;
+    if (ledger.lineFrom(range.epoch) !== undefined) return;
     const { epoch, above, upTo } = range;
-    const before = books.line;
-    this.#judges.truncated({ epoch, above, upTo, before, after: books.truncated(range) });
+    const before = ledger.line;
+    this.#judges.truncated({ epoch, above, upTo, before, after: ledger.truncated(range) });
   }
 
   /** An instance that has the volume open for the first time in this epoch. */
   #opened(instance: string): void {
-    const books = this.#books;
-    const writer = books.writerIn(instance);
-    if (writer?.recovery) books.sessions.promoted(instance);
-    if (writer === null || books.writing(instance) !== undefined) return;
-    if (!books.isOpen(instance)) return;
-    const life = books.opened(writer);
+    const ledger = this.#ledger;
+    const writer = ledger.writerIn(instance);
+    if (writer?.recovery) ledger.sessions.promoted(instance);
+    if (writer === null || ledger.writing(instance) !== undefined) return;
+    if (!ledger.isOpen(instance)) return;
+    const life = ledger.opened(writer);
     this.#judges.opened(life);
     for (const { id, membership, points } of writer.groups) {
       // It went by these from its first write on: nothing became durable without whom they add.
-      books.changes.adopted(membership, 0);
+      ledger.changes.adopted(membership, 0);
       // What recovery found durable was so by the quorums of then: members may have changed since.
       life.pgcl.set(id, points.pgcl);
     }
   }
 
   #issued(instance: string, { records, mtr }: NoteOf<'mtr-closed'>): void {
-    const writer = this.#books.writing(instance);
+    const writer = this.#ledger.writing(instance);
     if (writer === undefined) return;
     // The event that issues may have moved VDL first.
     this.#advance(instance);
@@ -176,7 +176,7 @@ export class Bookkeeper {
   /** Whatever a disk has finished for a segment that is up is held from then on. */
   #persisted(id: SegmentId, { message }: Envelope<DiskDone>, notes: readonly AuroraNote[]): void {
     const { job } = message;
-    const copy = this.#books.copy(id);
+    const copy = this.#ledger.copy(id);
     // A write that waited for the disk while a newer epoch was promised is refused, and not there.
     const isStored = notes.some(({ type }) => type === 'persisted');
     if (job.kind === 'write' && isStored) copy.keep(job.write.records);
@@ -190,64 +190,64 @@ export class Bookkeeper {
 
   /** A copy that is emptied, or begins to be filled. */
   #filled({ segment, state }: NoteOf<'segment-state'>): void {
-    const copy = this.#books.copy(segment);
+    const copy = this.#ledger.copy(segment);
     if (state === 'absent') copy.wiped();
     else if (state === 'hydrating') copy.gone = false;
     else if (state === 'complete' && copy.gone) copy.founded();
   }
 
   #isTail(id: SegmentId): boolean {
-    return this.#books.segmentIn(id)?.kind === 'tail';
+    return this.#ledger.segmentIn(id)?.kind === 'tail';
   }
 
   /** An attached replica begins at the writer's VDL, and may go on from there in the same event. */
   #attached({ to, message }: Envelope<Attached>): void {
-    const known = this.#books.replica(to);
+    const known = this.#ledger.replica(to);
     const { vdl, epoch } = message;
-    known.line = this.#books.lineFrom(epoch) ?? this.#books.line;
+    known.line = this.#ledger.lineFrom(epoch) ?? this.#ledger.line;
     known.vdl = vdl;
     known.at = vdl;
   }
 
   #advance(instance: string): void {
-    const writer = this.#books.writerIn(instance);
-    if (writer === null || !this.#books.isOpen(instance)) return;
+    const writer = this.#ledger.writerIn(instance);
+    if (writer === null || !this.#ledger.isOpen(instance)) return;
     const { groups } = writer;
-    this.#books.writing(instance)?.advance((group) => groups.at(group)?.points.pgcl ?? 0);
+    this.#ledger.writing(instance)?.advance((group) => groups.at(group)?.points.pgcl ?? 0);
   }
 
   #seen(copy: SegmentDisk): void {
-    const segment = this.#books.segmentIn(copy.id);
+    const segment = this.#ledger.segmentIn(copy.id);
     if (segment === null) return;
     copy.pgmrpl = segment.pgmrpl;
     copy.epochs = segment.epochs;
     if (copy.floor === segment.floor) return;
     copy.collected(segment.floor);
-    const { folded } = this.#books;
+    const { folded } = this.#ledger;
     if (segment.kind === 'full')
       folded.set(segment.group, Math.max(folded.get(segment.group) ?? 0, segment.floor));
   }
 
   /** What a writer claimed with this event it may not take back. */
   #claimed({ to, message }: AuroraEnvelope): void {
-    const writer = this.#books.writerIn(to);
-    const incarnation = this.#books.writing(to);
-    if (writer === null || incarnation === undefined || !this.#books.isOpen(to)) return;
+    const writer = this.#ledger.writerIn(to);
+    const incarnation = this.#ledger.writing(to);
+    if (writer === null || incarnation === undefined || !this.#ledger.isOpen(to)) return;
     incarnation.pgmrpl = lowestReadPoint(writer);
     const group = writer.groups.at(groupMoved(message));
     if (group !== undefined) incarnation.pgcl.set(group.id, group.points.pgcl);
   }
 
   #answered(flight: Envelope<Reply>): void {
-    const books = this.#books;
+    const ledger = this.#ledger;
     const { from, message } = flight;
-    books.sessions.answered(flight);
+    ledger.sessions.answered(flight);
     const { commit, result, session } = message;
-    if (commit !== null) books.acknowledged = Math.max(books.acknowledged, commit.lsn);
+    if (commit !== null) ledger.acknowledged = Math.max(ledger.acknowledged, commit.lsn);
     if (session === null) return;
-    const asked = books.askedAt(from).get(session);
-    books.askedAt(from).delete(session);
+    const asked = ledger.askedAt(from).get(session);
+    ledger.askedAt(from).delete(session);
     if (asked === undefined || result === null) return;
-    books.shown = Math.max(books.shown, books.lineOf(from).pointUpTo(asked.lsn));
+    ledger.shown = Math.max(ledger.shown, ledger.lineOf(from).pointUpTo(asked.lsn));
   }
 }

@@ -24,11 +24,11 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { isSameBody } from '../oracle/fold.ts';
 import { VolumeLine } from '../oracle/line.ts';
-import { MembershipBook } from './changes.ts';
+import { MembershipHistory } from './changes.ts';
 import { SegmentDisk } from './copies.ts';
 import type { Configuration } from './entries.ts';
 import { Incarnation } from './incarnation.ts';
-import { SessionBook } from './sessions.ts';
+import { SessionConsistencyTracker } from './sessions.ts';
 
 /** How far a replica has come, by what it said of each record. */
 interface Following {
@@ -55,7 +55,7 @@ export interface OpenSelect {
  * What a run has been seen to do: records issued, what reached which disk, what was acknowledged and
  * shown. Kept from notes and messages; actors are looked at only to be judged.
  */
-export class Books {
+export class Ledger {
   readonly cluster: Cluster;
   /** Everyone who has been one: new ones may be launched. */
   readonly instances: Set<ActorId>;
@@ -70,10 +70,10 @@ export class Books {
   /** How far a full member of each group has made base pages. */
   readonly folded = new Map<GroupId, Lsn>();
   readonly #memberships = new Map<GroupId, Membership>();
-  readonly changes: MembershipBook;
+  readonly changes: MembershipHistory;
   /** Availability Zones that were taken down, and when. */
   readonly outages = new Map<string, Micros>();
-  readonly sessions = new SessionBook();
+  readonly sessions = new SessionConsistencyTracker();
   readonly #replicas = new Map<ActorId, Following>();
   readonly #asked = new Map<ActorId, Map<SessionId, OpenSelect>>();
   /** Images found to be what the log makes of their page at their LSN. */
@@ -94,7 +94,7 @@ export class Books {
     const { cluster } = world.network;
     const { firstLsn, config } = cluster;
     this.world = world;
-    this.changes = new MembershipBook(config.groups);
+    this.changes = new MembershipHistory(config.groups);
     this.cluster = cluster;
     this.instances = new Set([WRITER, ...cluster.replicas]);
     this.#first = new VolumeLine(cluster, 1, [firstLsn]);

@@ -11,7 +11,7 @@ interface Joining {
 }
 
 /** Who kept each group when, as the control plane decided it, and who has recorded that. */
-export class MembershipBook {
+export class MembershipHistory {
   /** How many groups there are, and the geometry epoch that this makes. */
   groups: number;
   geometry = 1;

@@ -18,7 +18,7 @@ interface Promised {
 }
 
 /** Sessions that have asked a replica for a read consistency. */
-export class SessionBook {
+export class SessionConsistencyTracker {
   readonly #promised = new Map<ActorId, Map<SessionId, Promised>>();
 
   at(replica: ActorId, session: SessionId | null): Promised | undefined {

@@ -5,43 +5,45 @@ import { RESTORED } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Books, OpenSelect } from './books.ts';
+import type { Ledger, OpenSelect } from './books.ts';
 
 /** Remembers at which snapshot a statement reads, as soon as its instance has chosen one. */
 export function remember(
-  books: Books,
+  ledger: Ledger,
   to: ActorId,
   { session, statement }: Pick<Query, 'session' | 'statement'>,
 ): void {
   // What locks rows reads the newest versions, which no snapshot has.
   if (statement.kind !== 'select' || statement.lock) return;
   const snapshot =
-    ofWriter(books, to, session) ?? ofReplica(books, to, session) ?? ofRestored(books, to, session);
-  if (snapshot !== null) books.askedAt(to).set(session, { statement, ...snapshot });
+    ofWriter(ledger, to, session) ??
+    ofReplica(ledger, to, session) ??
+    ofRestored(ledger, to, session);
+  if (snapshot !== null) ledger.askedAt(to).set(session, { statement, ...snapshot });
 }
 
 /** A statement that had to wait for a vCPU gets its snapshot with its turn. */
-export function rememberTurn(books: Books, to: ActorId, session: SessionId): void {
-  const asked = books.askedAt(to).get(session);
-  if (asked?.waits) remember(books, to, { session, statement: asked.statement });
+export function rememberTurn(ledger: Ledger, to: ActorId, session: SessionId): void {
+  const asked = ledger.askedAt(to).get(session);
+  if (asked?.waits) remember(ledger, to, { session, statement: asked.statement });
 }
 
 /** A session that forwards gets its snapshot when its wait is over. */
 export function rememberAdmitted(
-  books: Books,
+  ledger: Ledger,
   { replica, session, vdl, written }: NoteOf<'read-admitted'>,
 ): void {
-  const promised = books.sessions.at(replica, session);
+  const promised = ledger.sessions.at(replica, session);
   if (promised === undefined) return;
-  remember(books, replica, promised.query);
-  const asked = books.askedAt(replica);
+  remember(ledger, replica, promised.query);
+  const asked = ledger.askedAt(replica);
   // Of its open transaction, an eventual read may see any part.
   if (promised.level === 'eventual' && written > vdl && asked.get(session)?.own)
     asked.delete(session);
 }
 
 /** A restored volume shows one point for ever. */
-function ofRestored({ world }: Books, instance: string, id: SessionId): Snapshot | null {
+function ofRestored({ world }: Ledger, instance: string, id: SessionId): Snapshot | null {
   if (instance !== RESTORED) return null;
   const volume = world.actor(instance)?.context as RestoredVolume | undefined;
   if (!volume?.mark) return null;
@@ -52,8 +54,8 @@ function ofRestored({ world }: Books, instance: string, id: SessionId): Snapshot
 type Snapshot = Omit<OpenSelect, 'statement'>;
 
 /** A transaction keeps the view of its first SELECT; a statement alone reads at VDL. */
-function ofWriter(books: Books, instance: string, id: SessionId): Snapshot | null {
-  const writer = books.writerIn(instance);
+function ofWriter(ledger: Ledger, instance: string, id: SessionId): Snapshot | null {
+  const writer = ledger.writerIn(instance);
   const session = writer && get(writer.db.sessions, id);
   if (!writer || !session) return null;
   const { txn, database, work } = session;
@@ -61,8 +63,8 @@ function ofWriter(books: Books, instance: string, id: SessionId): Snapshot | nul
   return { lsn: txn?.view ?? writer.volume.vdl, own: txn?.id ?? null, database, waits };
 }
 
-function ofReplica(books: Books, instance: string, id: SessionId): Snapshot | null {
-  const replica = books.replicaIn(instance);
+function ofReplica(ledger: Ledger, instance: string, id: SessionId): Snapshot | null {
+  const replica = ledger.replicaIn(instance);
   const session = replica?.sessions.find((each) => each.id === id);
   const own = replica?.forwarders.find((each) => each.id === id)?.open?.txn ?? null;
   return session ? { lsn: session.view, own, database: session.database } : null;

@@ -17,7 +17,7 @@ interface Processors {
  * Gives a statement the vCPU that is free first, and says how long it has to wait for it. Its work takes effect when
  * its turn begins (protocol choice): processors limit how much is done, and delay nobody while one is free.
  */
-export function bookVcpu(instance: Processors, { kind }: Statement, atUs: Micros): Micros {
+export function reserveVcpu(instance: Processors, { kind }: Statement, atUs: Micros): Micros {
   const { engine, vcpus } = instance.settings;
   if (!playsBy(engine, 'sessions share vCPUs')) return 0;
   const freeUs = instance.vcpusFreeUs.filter((us) => us > atUs);

@@ -17,7 +17,7 @@ import {
   silentIn,
   smoothed,
 } from '../access/page-fetch.ts';
-import { bookVcpu } from '../access/processors.ts';
+import { reserveVcpu } from '../access/processors.ts';
 import { askIfStale } from '../access/seats.ts';
 import { statusTimer } from '../access/status-query.ts';
 import type { PageAnswer, Query, ReadRefused } from '../messages/messages.ts';
@@ -90,7 +90,7 @@ export function readHere(
   const reader = renewsView ? { ...known, txn: known.txn && { ...known.txn, view: null } } : known;
   const session = { ...withView(reader, statement, replica.vdl), work: started.value };
   const next = withSession(replica, session);
-  const waitUs = bookVcpu(next, statement, atUs);
+  const waitUs = reserveVcpu(next, statement, atUs);
   if (waitUs > 0) return [next, [...effects, runIn(id, waitUs)]];
   return [progress(next, session, atUs, effects), effects];
 }

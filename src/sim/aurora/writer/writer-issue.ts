@@ -13,7 +13,7 @@ import type { GroupId, LogRecord } from '../volume/record.ts';
 import { recordBytes } from '../volume/record-bytes.ts';
 import { lowestReadPoint } from './read-floor.ts';
 import { allocationCeiling, copyOf, copyOfGroup, count, type Writer } from './writer.ts';
-import { bookSender, type Flush } from './writer-sender.ts';
+import { type Flush, scheduleFlush } from './writer-sender.ts';
 import { streamSoon } from './writer-stream.ts';
 import { watchSoon } from './writer-suspects.ts';
 import { pointsLater, resendSoon } from './writer-wake.ts';
@@ -88,7 +88,7 @@ function stamped(writer: Writer, drafts: readonly Draft[]): readonly LogRecord[]
 function board(writer: Mutable<Writer>, record: LogRecord, atUs: Micros, effects: Effect[]): void {
   const group = writer.groups.at(record.group);
   if (group === undefined) return;
-  if (group.boxcar.length === 0) effects.push(bookSender(writer, group.id, atUs));
+  if (group.boxcar.length === 0) effects.push(scheduleFlush(writer, group.id, atUs));
   const next = copyOfGroup(group);
   next.points = issued(group.points, record.lsn, writer.settings.pgclRule);
   next.boxcar = [...group.boxcar, record];
@@ -105,7 +105,7 @@ export function boardAgain(
 ): void {
   const group = writer.groups.at(id);
   if (group === undefined) return;
-  if (group.boxcar.length === 0) effects.push(bookSender(writer, id, atUs));
+  if (group.boxcar.length === 0) effects.push(scheduleFlush(writer, id, atUs));
   const next = copyOfGroup(group);
   next.boxcar = [...records, ...group.boxcar];
   writer.groups = writer.groups.with(id, next);

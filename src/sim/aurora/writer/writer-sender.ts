@@ -21,7 +21,7 @@ export const SEND_US = 415;
  * The first record in a boxcar asks the instance's one sender for its next turn. That is at once when it is free; else
  * the boxcar fills until the batches before it have left (SIGMOD'18 §2.2).
  */
-export function bookSender(writer: Mutable<Writer>, group: GroupId, atUs: Micros): Effect {
+export function scheduleFlush(writer: Mutable<Writer>, group: GroupId, atUs: Micros): Effect {
   const extraUs = Math.max(0, writer.senderFreeUs - atUs);
   if (playsBy(writer.settings.engine, 'one sender')) writer.senderFreeUs = atUs + extraUs + SEND_US;
   const message: Flush = { type: 'FLUSH', group };

@@ -23,7 +23,7 @@ import { arm, type Delivery, type Effect, type Outcome } from '../../engine/effe
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import { bookVcpu } from '../access/processors.ts';
+import { reserveVcpu } from '../access/processors.ts';
 import type { Query, Raw } from '../messages/messages.ts';
 import { answered, refusedAt, unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
@@ -69,7 +69,7 @@ export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): O
   const effects: Effect[] = [note({ type: 'statement', instance: writer.id, session, text })];
   const next = copyOf(writer);
   next.db = submit(db, session, statement);
-  const waitUs = bookVcpu(next, statement, atUs);
+  const waitUs = reserveVcpu(next, statement, atUs);
   if (waitUs > 0) effects.push(runIn(session, waitUs));
   else progress(next, session, atUs, effects);
   return [next, effects];

@@ -1,11 +1,14 @@
 import { useState } from 'react';
-import { type Account, TransactionReader } from '../../../app/accounts/transaction-reader.ts';
+import {
+  type TransactionLookup,
+  TransactionReader,
+} from '../../../app/accounts/transaction-reader.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import { usePage } from './page.ts';
 import { useTimeSlicedTask } from './use-errand.ts';
 
 /** What became of a transaction up to the present moment; null while that is looked for. Always the same one. */
-export function useTransaction(txn: TxnId): Account | null {
+export function useTransaction(txn: TxnId): TransactionLookup | null {
   const { player } = usePage();
   const [reader] = useState(() => new TransactionReader(player, txn));
   return useTimeSlicedTask(reader);

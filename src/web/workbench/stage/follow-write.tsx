@@ -31,8 +31,8 @@ const NOTHING_YET = {
 /** One write on its way: the stages it goes through, each with its own clock. */
 export function FollowWrite({ txn }: { readonly txn: TxnId }) {
   const { store } = usePage();
-  const account = useTransaction(txn);
-  const { stages, present } = account?.kind === 'told' ? account.following : NOTHING_YET;
+  const lookup = useTransaction(txn);
+  const { stages, present } = lookup?.kind === 'told' ? lookup.following : NOTHING_YET;
   const startUs = stages.find(({ doneAt }) => doneAt !== null)?.doneAt?.timeUs ?? null;
   return (
     <section className={styles['strip']} aria-label={`Following transaction ${txn}`}>

@@ -18,8 +18,8 @@ import { StepList, StepListItem, Time, To } from './way.tsx';
 
 /** All that became of a transaction, from its statement to its client's answer. */
 export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
-  const account = useTransaction(txn);
-  switch (account?.kind) {
+  const lookup = useTransaction(txn);
+  switch (lookup?.kind) {
     case undefined:
       return <p aria-busy="true">Finding the start of this transaction…</p>;
     case 'older':
@@ -33,11 +33,11 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
     case 'ahead':
       return (
         <p>
-          This transaction starts at <Time at={account.at} sinceUs={null} />.
+          This transaction starts at <Time at={lookup.at} sinceUs={null} />.
         </p>
       );
     case 'told':
-      return <TimelineStages following={account.following} />;
+      return <TimelineStages following={lookup.following} />;
   }
 }
 

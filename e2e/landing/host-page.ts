@@ -4,7 +4,7 @@ import { createCamera } from '../../src/graphics/render/camera.ts';
 import type { HitTarget, Viewport } from '../../src/graphics/scene/drawing/picture.ts';
 
 const LEFT: HitTarget = {
-  ...{ id: 'left', name: 'Left', stands: { kind: 'node', id: 'A1' } },
+  ...{ id: 'left', name: 'Left', entity: { kind: 'node', id: 'A1' } },
   ...{ x: 50, y: 100, w: 60, h: 40 },
 };
 /** It has no button as long as nobody has turned to the picture. */

@@ -52,7 +52,11 @@ export const operatorOf = (node: Node): string =>
     : '';
 
 /** What has to hold so that one comparison, or whatever stands in its place, is true, or false. */
-export function readCondition(node: Node, scope: TableName, isTrue: boolean): readonly Condition[] {
+export function parsePredicate(
+  node: Node,
+  scope: TableName,
+  isTrue: boolean,
+): readonly Condition[] {
   if (isColumn(node)) return readTruth(readColumn(node, scope), isTrue);
   if (isLiteral(node)) return readConstant(node, isTrue);
   const operator = operatorOf(node);

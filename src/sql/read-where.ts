@@ -2,7 +2,7 @@ import { MAX_CONDITION_DEPTH, MAX_CONDITIONS } from '../scenario/statements/valu
 import type { Condition } from '../sim/database/statements/select.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import { childIn, childrenIn, isNode, type Node, refuseSql } from './ast.ts';
-import { anyOf, operatorOf, readCondition } from './read-condition.ts';
+import { anyOf, operatorOf, parsePredicate } from './read-condition.ts';
 import { functionOf } from './read-value.ts';
 
 /** A WHERE as a list of conditions that must all hold; none when there is no WHERE. */
@@ -30,7 +30,7 @@ function readLogic(node: Node, scope: TableName, isTrue: boolean): readonly Cond
   const read = ({ node: each, isNot }: Operand): readonly Condition[] =>
     isJoined(each) || negatedIn(each) !== null
       ? readLogic(each, scope, isNot !== isTrue)
-      : readCondition(each, scope, isNot !== isTrue);
+      : parsePredicate(each, scope, isNot !== isTrue);
   const alternatives = alternativesIn(node);
   return isTrue
     ? anyOf(alternatives.map((operands) => operands.flatMap(read)))

@@ -8,7 +8,7 @@ import type { Reply } from '../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { viewOf } from '../sim/aurora/view/cluster-view.ts';
 import { get } from '../sim/database/sorted-map.ts';
-import { situationOf } from '../status/cluster/situation.ts';
+import { describeClusterStatus } from '../status/cluster/situation.ts';
 import { checked } from './checked.testkit.ts';
 
 const PATCH: Act = { op: 'patch', target: 'W' };
@@ -26,7 +26,7 @@ function played(cluster: ClusterConfig, ...acts: readonly Intervention[]) {
     view,
     problems: () => replies.flatMap(({ problem }) => problem ?? []),
     states: () => trial.notesOf('writer-patch').map(({ state }) => state),
-    saysAt: (ms: number) => trial.to(ms) && situationOf(view(), FAST)?.headline,
+    saysAt: (ms: number) => trial.to(ms) && describeClusterStatus(view(), FAST)?.headline,
   };
 }
 

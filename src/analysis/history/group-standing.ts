@@ -5,7 +5,7 @@ import { machineAnswers } from '../../status/components/machines.ts';
 import type { WriteLifecycle } from './write-tale.ts';
 
 /** How a protection group stands, as far as a write to it is concerned. */
-export interface GroupStanding {
+export interface GroupQuorumStatus {
   /** Copies that could answer now, and those that count. */
   readonly left: number;
   readonly copies: number;
@@ -27,11 +27,11 @@ const willAnswer = ({ hosts }: ClusterView, { slots }: MeterView): number =>
       : state === 'acked',
   ).length;
 
-export function standingOf(
+export function groupQuorumStatus(
   view: ClusterView,
   group: GroupView,
   write: WriteLifecycle | null,
-): GroupStanding {
+): GroupQuorumStatus {
   const { healthy: left, copies, writesOk, meter } = group;
   const needed = meter?.needed ?? minQuorumSize(group.write);
   const isInFlight = write !== null && write.passed.length > 1 && write.passed.length < 4;

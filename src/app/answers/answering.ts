@@ -14,7 +14,8 @@ const HOPELESS_US = 3_000;
 const LATE = 'The statement is taking longer than usual. Resume playback to keep waiting.';
 
 /** Whether time stands unless something is waited for: an answer has to be played to. */
-export const stands = (player: RunPlayer): boolean => !player.plays() || player.awaits();
+export const isPausedOrAwaiting = (player: RunPlayer): boolean =>
+  !player.plays() || player.awaits();
 
 /**
  * Lets time run until an act is answered, if it asks the database anything and has no answer yet; then time
@@ -38,12 +39,13 @@ export async function askTyped(
   { player, store, sqlRunner }: Asker,
   session: SessionId,
 ): Promise<void> {
-  const stood = stands(player);
+  const stood = isPausedOrAwaiting(player);
   const last = player.run().interventions.at(-1);
   await sqlRunner.run(session);
   const asked = player.run().interventions.at(-1);
   // Whoever began to play meanwhile goes on playing, and what cannot be read asks nothing.
-  if (stood && stands(player) && asked && asked !== last) playToAnswer(player, store, asked.act);
+  if (stood && isPausedOrAwaiting(player) && asked && asked !== last)
+    playToAnswer(player, store, asked.act);
 }
 
 function listen(player: RunPlayer, store: AppStore, act: Act): void {

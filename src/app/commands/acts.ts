@@ -4,12 +4,12 @@ import { AZS, type Az } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { afterAll } from '../../sim/engine/time.ts';
-import { playToAnswer, stands } from '../answers/answering.ts';
+import { isPausedOrAwaiting, playToAnswer } from '../answers/answering.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { AppStore, ThingRef } from '../store/app-store.ts';
+import type { AppStore, EntityRef } from '../store/app-store.ts';
 
 /** The machine that a selection stands for: a segment is its node; a zone or a record is none. */
-export function machineOf(selection: ThingRef | null, view: ClusterView): ActorId | null {
+export function machineOf(selection: EntityRef | null, view: ClusterView): ActorId | null {
   switch (selection?.kind) {
     case 'node':
     case 'instance':
@@ -29,7 +29,7 @@ const instanceIn = (view: ClusterView, id: ActorId | null): InstanceView | undef
   view.instances.find((instance) => instance.id === id);
 
 /** The Availability Zone that a selection is, or lies in. */
-export function zoneOfSelected(selection: ThingRef | null, view: ClusterView): Az | null {
+export function zoneOfSelected(selection: EntityRef | null, view: ClusterView): Az | null {
   if (selection?.kind === 'zone') return AZS.find((az) => az === selection.id) ?? null;
   const machine = machineOf(selection, view);
   return hostIn(view, machine)?.az ?? instanceIn(view, machine)?.az ?? null;
@@ -44,7 +44,7 @@ export function letArrive(player: RunPlayer): void {
 export function perform(player: RunPlayer, store: AppStore, act: Act): void {
   const { toast } = store.getState();
   const [before, run] = [player.branches()[0], player.run()];
-  const stood = stands(player);
+  const stood = isPausedOrAwaiting(player);
   let sentence = '';
   player.together(() => {
     sentence = player.intervene(act);

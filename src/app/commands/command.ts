@@ -1,6 +1,6 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { AppStore, ThingRef } from '../store/app-store.ts';
+import type { AppStore, EntityRef } from '../store/app-store.ts';
 import type { StoryShelf } from '../story/story-shelf.ts';
 
 export type CommandGroup = 'Time' | 'Workload' | 'Fault' | 'Inspect' | 'Story' | 'Copy' | 'Page';
@@ -41,7 +41,7 @@ export interface Shell {
   /** Puts the caret into the Events filter. */
   focusFilter(): void;
   /** What keyboard focus is on, of all that can be selected; null when it is elsewhere. */
-  focused(): ThingRef | null;
+  focused(): EntityRef | null;
   /** Says a sentence through the page's status region at once. */
   announce(sentence: string): void;
   /** Prints the present moment as a page of its own. */

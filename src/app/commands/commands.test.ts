@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { testApp } from '../app.testkit.ts';
-import type { ThingRef } from '../store/app-store.ts';
+import type { EntityRef } from '../store/app-store.ts';
 import { panelNow } from '../store/settings.ts';
 
 async function desk() {
@@ -12,7 +12,7 @@ async function desk() {
   return {
     ...test,
     command,
-    select: (kind: ThingRef['kind'], id: string) => app.store.getState().select({ kind, id }),
+    select: (kind: EntityRef['kind'], id: string) => app.store.getState().select({ kind, id }),
     acts: (): readonly Act[] => app.player.run().interventions.map(({ act }) => act),
     toasts: () => app.store.getState().toasts,
   };

@@ -1,4 +1,4 @@
-import { playToAnswer, stands } from '../answers/answering.ts';
+import { isPausedOrAwaiting, playToAnswer } from '../answers/answering.ts';
 import { killsHere } from '../store/look.ts';
 import { letArrive } from './acts.ts';
 import { always } from './always.ts';
@@ -60,7 +60,7 @@ const historyCommands = ({ player, store }: CommandContext): readonly Command[] 
     keys: ['Ctrl+Shift+Z'],
     enabled: () => player.canRedo() || 'There is nothing to redo.',
     run: () => {
-      const stood = stands(player);
+      const stood = isPausedOrAwaiting(player);
       player.together(() => {
         player.redo();
         const last = player.run().interventions.at(-1);

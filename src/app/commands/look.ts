@@ -1,5 +1,5 @@
 import type { TxnId } from '../../sim/database/ids.ts';
-import type { ThingRef } from '../store/app-store.ts';
+import type { EntityRef } from '../store/app-store.ts';
 import { killsHere } from '../store/look.ts';
 import { VIEWS } from '../store/views.ts';
 import { always } from './always.ts';
@@ -79,7 +79,7 @@ function focusGroupCommand({ player, store }: CommandContext, digit: number): Co
 
 /** Actions for what keyboard focus is on, else for the selection. */
 function menuCommand({ shell, store }: CommandContext): Command {
-  const subject = (): ThingRef | null => shell.focused() ?? store.getState().selection;
+  const subject = (): EntityRef | null => shell.focused() ?? store.getState().selection;
   return {
     id: 'menu',
     group: 'Inspect',

@@ -20,7 +20,7 @@ async function workbench() {
       await player.settled();
     }
   };
-  const situation = () => store.getState().summary.situation;
+  const situation = () => store.getState().summary.status;
   return { player, store, skip, act, press, situation };
 }
 

@@ -48,7 +48,7 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
   keys: ['J'],
   others: ['fast forward', 'jump ahead', 'wait'],
   enabled: () => {
-    const { awaits, awaited, action } = store.getState().summary.situation;
+    const { awaits, awaited, action } = store.getState().summary.status;
     if (awaits || hasControlMessageInFlight(player)) return true;
     if (awaited && action) return `The cluster cannot recover on its own. ${action.label} first.`;
     const comes = workloadOf(player).on || player.view().clients.some(isWaiting);
@@ -60,7 +60,7 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
     // Whoever has typed something waits for its answer, and not for those of others.
     const asks = (): boolean =>
       player.view().clients.some((client) => client.kind === 'console' && isWaiting(client));
-    const awaits = (): boolean => store.getState().summary.situation.awaits || asks();
+    const awaits = (): boolean => store.getState().summary.status.awaits || asks();
     return awaits()
       ? skipTo(player, happensByItself, awaits)
       : skipTo(

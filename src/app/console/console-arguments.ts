@@ -68,9 +68,9 @@ const QUERY = ['from', 'to', 'type', 'actor', 'limit'];
 export function readQuery(given: unknown = {}): Result<CheckedEventQuery> {
   if (!isRecord(given))
     return err(`${quoted(given)} is not a valid filter. Pass {from, to, type, actor}.`);
-  const stranger = Object.keys(given).find((key) => !QUERY.includes(key));
-  if (stranger)
-    return err(`Unknown filter field ${quoted(stranger)}. Use one of: ${QUERY.join(', ')}.`);
+  const unknownField = Object.keys(given).find((key) => !QUERY.includes(key));
+  if (unknownField)
+    return err(`Unknown filter field ${quoted(unknownField)}. Use one of: ${QUERY.join(', ')}.`);
   const { from, to, type = null, actor = null, limit = DEFAULT_EVENT_LIMIT } = given;
   if (!isName(type) || !isName(actor)) return err('The type and actor must be strings.');
   if (!isWhole(limit, 1)) return err('The limit must be a positive integer.');

@@ -3,11 +3,11 @@ import type { Glyph, NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { LsnRange } from '../../sim/aurora/volume/record.ts';
 import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import { unreachable } from '../../sim/engine/assert.ts';
-import type { EventFilter, FilterChip, ThingRef } from '../store/app-store.ts';
+import type { EntityRef, EventFilter, FilterChip } from '../store/app-store.ts';
 
 /** What chips refer to. */
 export interface FilterSubject {
-  readonly selection: ThingRef | null;
+  readonly selection: EntityRef | null;
   readonly followedTxn: number | null;
 }
 
@@ -26,7 +26,7 @@ const READS: readonly Glyph[] = ['page', 'page-request'];
 const holds = (range: LsnRange, lsn: number): boolean => range.first <= lsn && lsn <= range.last;
 
 /** Whether an account is about what is selected. */
-export function isAbout({ refs }: NarrationLine, { kind, id }: ThingRef): boolean {
+export function isAbout({ refs }: NarrationLine, { kind, id }: EntityRef): boolean {
   switch (kind) {
     case 'node':
       return refs.hosts.includes(id);

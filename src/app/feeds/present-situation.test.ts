@@ -5,7 +5,7 @@ async function telling() {
   const { app, frames } = await testApp();
   const { player, store } = app;
   player.intervene({ op: 'write', count: 1 });
-  const situation = () => store.getState().summary.situation;
+  const situation = () => store.getState().summary.status;
   return { player, store, frames, situation };
 }
 

@@ -1,12 +1,12 @@
 import type { Lsn } from '../../sim/database/ids.ts';
 import { describeLatestWrite, type LookedAt } from '../../status/cluster/newest-write.ts';
-import { situationOf } from '../../status/cluster/situation.ts';
+import { describeClusterStatus } from '../../status/cluster/situation.ts';
 import { newestGroup } from '../../status/components/groups.ts';
 import { spellCount } from '../../text/format.ts';
 import { FASTEST_US } from '../browser/focus.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { workloadOf } from '../run/workload.ts';
-import type { PresentSituation, ThingRef } from '../store/app-store.ts';
+import type { EntityRef, StatusSummary } from '../store/app-store.ts';
 
 /** So many events back an answer is looked for. */
 const FARTHEST = 500;
@@ -23,7 +23,7 @@ function placeOf(player: RunPlayer, host: string, lsn: Lsn): LookedAt | null {
   return place === null ? null : { host, place };
 }
 
-function lookedAt(player: RunPlayer, selection: ThingRef | null): LookedAt | null {
+function lookedAt(player: RunPlayer, selection: EntityRef | null): LookedAt | null {
   const { groups, hosts } = player.view();
   const meter = groups[newestGroup(player.view()) ?? -1]?.meter;
   const host = hosts.find(
@@ -39,16 +39,16 @@ const isTooFast = (player: RunPlayer): boolean =>
 
 function computeStatus(
   player: RunPlayer,
-  selection: ThingRef | null,
+  selection: EntityRef | null,
   isFast: boolean,
-): PresentSituation {
+): StatusSummary {
   const view = player.view();
-  const situation = situationOf(view, player.run().scenario.config.detection);
-  if (situation) {
-    const { headline, action, awaits, isHalted } = situation;
+  const status = describeClusterStatus(view, player.run().scenario.config.detection);
+  if (status) {
+    const { headline, action, awaits, isHalted } = status;
     const lacksCopies = view.groups.some(({ healthy, copies }) => healthy < copies);
     // Writes that go on without some copies are worth watching: nobody waits for the others.
-    const why = isHalted || !lacksCopies ? situation.why : '';
+    const why = isHalted || !lacksCopies ? status.why : '';
     return { headline, why, action, awaits, awaited: (isHalted && action?.target) || null };
   }
   const headline = isFast
@@ -61,17 +61,16 @@ function computeStatus(
  * Reads what the workbench says of the present moment: what everybody waits for, else how the newest write fares.
  * The same object until something changes it.
  */
-export function situationReader(
+export function createStatusSelector(
   player: RunPlayer,
-): (selection: ThingRef | null) => PresentSituation {
+): (selection: EntityRef | null) => StatusSummary {
   let known: readonly unknown[] = [];
-  let situation: PresentSituation;
+  let status: StatusSummary;
   return (selection) => {
     const isFast = isTooFast(player);
     const now = [player.view(), selection, isFast];
-    if (now.some((part, i) => part !== known[i]))
-      situation = computeStatus(player, selection, isFast);
+    if (now.some((part, i) => part !== known[i])) status = computeStatus(player, selection, isFast);
     known = now;
-    return situation;
+    return status;
   };
 }

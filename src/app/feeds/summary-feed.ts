@@ -5,7 +5,7 @@ import type { CheckerVerdict } from '../reading/verdict.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EngineFault, Summary } from '../store/app-store.ts';
 import { passing } from './filter-match.ts';
-import { situationReader } from './present-situation.ts';
+import { createStatusSelector } from './present-situation.ts';
 import { EventNarrator, type Narrate, type NarrationWindow } from './telling.ts';
 
 /** React shows the run at most this often while it plays. */
@@ -24,7 +24,7 @@ export interface FeedParts {
 export class SummaryFeed {
   readonly #parts: FeedParts;
   readonly #listeners = new Set<() => void>();
-  readonly #situation: ReturnType<typeof situationReader>;
+  readonly #selectStatus: ReturnType<typeof createStatusSelector>;
   /** Words come after the first picture. */
   #narrate: Narrate = () => [];
   #narrator: EventNarrator;
@@ -36,7 +36,7 @@ export class SummaryFeed {
 
   constructor(parts: FeedParts) {
     this.#parts = parts;
-    this.#situation = situationReader(parts.player);
+    this.#selectStatus = createStatusSelector(parts.player);
     const { scenario } = parts.player.run();
     this.#scenario = scenario;
     this.#narrator = new EventNarrator(this.#narrate, parts.player);
@@ -121,7 +121,7 @@ export class SummaryFeed {
       seed,
       interventions,
       branches: player.branches(),
-      situation: this.#situation(store.getState().selection),
+      status: this.#selectStatus(store.getState().selection),
       fault: faultOf(player),
       ...captions,
       // Only somebody who looks at events has them put into words.

@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { isOff, type Machine, openReplicas } from '../../status/components/machines.ts';
-import { zoneCondition } from '../../status/components/zones.ts';
+import { zoneStatus } from '../../status/components/zones.ts';
 
 export const copiesText = ({ id, healthy, copies }: GroupView): string =>
   `PG ${id} has ${healthy} of ${copies} segments available`;
@@ -23,7 +23,7 @@ export const lagSentence = ({ id, lagUs }: InstanceView): string =>
 /** Everything that is down, zones by name and not by what they hold. */
 export function whatIsDown(view: ClusterView): readonly string[] {
   const zones = view.zones
-    .filter((zone) => zoneCondition(view, zone).name === 'down')
+    .filter((zone) => zoneStatus(view, zone).name === 'down')
     .map(({ az }) => az);
   const isAlone = (machine: Machine): boolean => isOff(machine) && !zones.includes(machine.az);
   return [

@@ -40,7 +40,7 @@ export function createAppStore(storage: SettingsStorage): AppStore {
   }));
 }
 
-export type { ThingKind, ThingRef } from '../../graphics/scene/drawing/picture.ts';
+export type { EntityKind, EntityRef } from '../../graphics/scene/drawing/picture.ts';
 export type { EventFilter, FilterChip, PauseReason } from './event-filter.ts';
 export type { Prospect } from './foreseen.ts';
 export type { DialogName, FleetForm, FleetScale } from './look.ts';
@@ -52,5 +52,5 @@ export type {
   SqlSession,
 } from './sql-sessions.ts';
 export type { Motion, ThemeSetting, Verbosity } from './storage.ts';
-export type { EngineFault, EventListRow, PresentSituation, Summary } from './summary.ts';
+export type { EngineFault, EventListRow, StatusSummary, Summary } from './summary.ts';
 export type { Toast } from './toasts.ts';

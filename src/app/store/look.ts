@@ -1,4 +1,4 @@
-import type { ThingRef } from '../../graphics/scene/drawing/picture.ts';
+import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
 import type { StopName } from '../../lessons/questions/names.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -13,7 +13,7 @@ export interface Zoomable {
   /** All of it, or as much as it shows by itself. */
   fit(): void;
   /** Brings a thing close; again, shows all. False where the picture does not have it. */
-  show?(selection: ThingRef): boolean;
+  show?(selection: EntityRef): boolean;
 }
 
 /** What can be done next in a view. */
@@ -75,10 +75,10 @@ export interface LookSlice {
   readonly question: StopName;
   /** Where its sliders stand; -1, or nothing, as it began. */
   readonly chosen: readonly number[];
-  readonly selection: ThingRef | null;
-  readonly hover: ThingRef | null;
+  readonly selection: EntityRef | null;
+  readonly hover: EntityRef | null;
   /** What is selected in order to see its statechart, until that is shown. */
-  readonly chartAsked: ThingRef | null;
+  readonly chartAsked: EntityRef | null;
   readonly focusGroup: GroupId | 'all';
   /** A person chose the group in focus; otherwise it is that of the newest write. */
   readonly focusPinned: boolean;
@@ -99,23 +99,23 @@ export interface LookSlice {
   /** Where the view in sight puts its figures and tools; null while Inspect shows something else. */
   readonly viewPanel: HTMLElement | null;
   /** What was selected when somebody turned to the laboratory, which is about other runs. */
-  readonly leftBehind: ThingRef | null;
+  readonly leftBehind: EntityRef | null;
   readonly killMode: boolean;
   readonly dialog: DialogName | null;
   /** What the dialog that shares opens with. */
   readonly shareTab: ShareTab;
   /** The open action menu's subject. */
-  readonly menu: ThingRef | null;
+  readonly menu: EntityRef | null;
   readonly linkProblem: LinkProblem | null;
   /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
   readonly described: Scenario | null;
   setSimple(on: boolean): void;
   ask(question: StopName, chosen?: readonly number[]): void;
   choose(slider: number, step: number): void;
-  select(selection: ThingRef | null): void;
+  select(selection: EntityRef | null): void;
   /** Selects something and asks for its statechart; null once it is shown. */
-  askChart(subject: ThingRef | null): void;
-  setHover(hover: ThingRef | null): void;
+  askChart(subject: EntityRef | null): void;
+  setHover(hover: EntityRef | null): void;
   /** Keeps a group in focus; null lets the focus go with the newest write again. */
   setFocusGroup(group: GroupId | 'all' | null): void;
   /** Moves the focus, unless a person has chosen one. */
@@ -133,7 +133,7 @@ export interface LookSlice {
   setKillMode(on: boolean): void;
   openDialog(dialog: DialogName | null): void;
   share(tab: ShareTab): void;
-  openMenu(subject: ThingRef | null): void;
+  openMenu(subject: EntityRef | null): void;
   setLinkProblem(problem: LinkProblem | null): void;
   setDescribed(scenario: Scenario | null): void;
 }
@@ -146,7 +146,7 @@ export const drawsCluster = ({ tab, asTable }: Pick<LookSlice, 'tab' | 'asTable'
 export const killsHere = (state: Pick<LookSlice, 'tab' | 'asTable' | 'killMode'>): boolean =>
   state.killMode && drawsCluster(state);
 
-const sameSelection = (a: ThingRef | null, b: ThingRef | null): boolean =>
+const sameSelection = (a: EntityRef | null, b: EntityRef | null): boolean =>
   a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
 
 export const lookSlice: Slice<LookSlice> = (set, get) => ({

@@ -1,15 +1,15 @@
-import type { ThingKind, ThingRef } from './app-store.ts';
+import type { EntityKind, EntityRef } from './app-store.ts';
 
-const KINDS: readonly ThingKind[] = [
+const KINDS: readonly EntityKind[] = [
   ...(['node', 'instance', 'segment', 'group', 'record'] as const),
   ...(['transaction', 'zone', 'client', 'page', 'service'] as const),
 ];
 
 /** A selection as links and stories write it: `node:B2`. */
-export const printSelection = ({ kind, id }: ThingRef): string => `${kind}:${id}`;
+export const printSelection = ({ kind, id }: EntityRef): string => `${kind}:${id}`;
 
 /** What such a text says; null for anything else. */
-export function readSelection(text: unknown): ThingRef | null {
+export function readSelection(text: unknown): EntityRef | null {
   if (typeof text !== 'string') return null;
   const [name, id = ''] = text.split(':', 2);
   const kind = KINDS.find((each) => each === name);

@@ -26,7 +26,7 @@ export interface EngineFault {
 }
 
 /** What the cluster does and waits for, as the workbench says it. */
-export interface PresentSituation {
+export interface StatusSummary {
   readonly headline: string;
   /** One line more; empty where what happens is worth more. */
   readonly why: string;
@@ -37,7 +37,7 @@ export interface PresentSituation {
   readonly awaited: string | null;
 }
 
-const NO_SITUATION: PresentSituation = {
+const EMPTY_STATUS: StatusSummary = {
   headline: '',
   why: '',
   action: null,
@@ -68,7 +68,7 @@ export interface Summary {
   readonly interventions: readonly Intervention[];
   readonly branches: readonly Branch[];
   /** What the cluster does and waits for, and what ends the wait. */
-  readonly situation: PresentSituation;
+  readonly status: StatusSummary;
   /** What just happened, in a sentence: the last beat at or before the position. */
   readonly sentence: string;
   /** What the last step back undid, in a sentence; empty after anything else. */
@@ -105,7 +105,7 @@ const NO_SUMMARY: Summary = {
   seed: 0,
   interventions: [],
   branches: [],
-  situation: NO_SITUATION,
+  status: EMPTY_STATUS,
   sentence: '',
   undid: '',
   fault: null,

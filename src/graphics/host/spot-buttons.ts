@@ -1,5 +1,5 @@
 import { isMove, neighbour } from '../scene/drawing/neighbour.ts';
-import type { HitTarget, ThingRef } from '../scene/drawing/picture.ts';
+import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
 import { button, element } from './dom.ts';
 import styles from './picture.module.css';
 
@@ -7,7 +7,7 @@ export interface HitTargetHandlers<S extends HitTarget> {
   /** Does what pressing it does; what cannot be done now does not come here. */
   press(hitTarget: S): void;
   /** Opens everything that can be done to a thing. */
-  openMenu(subject: ThingRef): void;
+  openMenu(subject: EntityRef): void;
 }
 
 /** The buttons over a picture: for fingers, keyboards, voices and screen readers alike. */
@@ -31,7 +31,7 @@ export class HitTargetButtons<S extends HitTarget> {
     this.#refusal.role = 'status';
     root.append(this.#refusal);
     root.addEventListener('contextmenu', (event) => {
-      const stands = this.#targetOf(event.target)?.stands;
+      const stands = this.#targetOf(event.target)?.entity;
       if (!stands) return;
       event.preventDefault();
       acts.openMenu(stands);
@@ -96,7 +96,7 @@ export class HitTargetButtons<S extends HitTarget> {
     }
   }
 
-  #buttonOf({ id, stands }: S): HTMLButtonElement {
+  #buttonOf({ id, entity }: S): HTMLButtonElement {
     const known = this.#buttons.get(id);
     if (known) return known;
     const press = (): void => {
@@ -104,7 +104,7 @@ export class HitTargetButtons<S extends HitTarget> {
       if (hitTarget) this.press(hitTarget);
     };
     const made = button(styles['spot'], press, element('span', undefined));
-    if (stands) Object.assign(made.dataset, { target: stands.id, kind: stands.kind });
+    if (entity) Object.assign(made.dataset, { target: entity.id, kind: entity.kind });
     this.#buttons.set(id, made);
     this.root.append(made);
     return made;

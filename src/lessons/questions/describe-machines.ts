@@ -1,4 +1,4 @@
-import { conditionOf, type Machine, machineAnswers } from '../../status/components/machines.ts';
+import { type Machine, machineAnswers, nodeStatus } from '../../status/components/machines.ts';
 import { capitalize, formatList } from '../../text/format.ts';
 
 export const machineName = (id: string): string => (id === 'W' ? 'the writer' : id);
@@ -13,6 +13,6 @@ export function describeMachines(machines: readonly Machine[]): string {
   const up = machines.filter(machineAnswers).map(nameOf);
   const others = machines
     .filter((machine) => !machineAnswers(machine))
-    .map((machine) => `${capitalize(nameOf(machine))}: ${conditionOf(machine).expert}.`);
+    .map((machine) => `${capitalize(nameOf(machine))}: ${nodeStatus(machine).label}.`);
   return [...others, ...(up.length > 0 ? [`Running: ${formatList(up)}.`] : [])].join(' ');
 }

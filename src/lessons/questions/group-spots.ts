@@ -8,8 +8,8 @@ export const groupHitTargets = (places: Readonly<Record<string, Rect>>): readonl
   Object.entries(places).flatMap(([name, rect]) => {
     if (!name.startsWith(PLACE)) return [];
     const id = name.slice(PLACE.length);
-    const stands = { kind: 'group', id } as const;
+    const entity = { kind: 'group', id } as const;
     return [
-      { id: name, name: `Zoom in on protection group ${id}`, stands, comesLater: true, ...rect },
+      { id: name, name: `Zoom in on protection group ${id}`, entity, comesLater: true, ...rect },
     ];
   });

@@ -1,5 +1,5 @@
 import type { Rect } from '../../graphics/scene/drawing/display.ts';
-import type { HitTarget, ThingKind } from '../../graphics/scene/drawing/picture.ts';
+import type { EntityKind, HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import { press } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { hostIn, instanceIn, writerOf } from '../../status/components/machines.ts';
@@ -18,13 +18,13 @@ const large = ({ x, y, w, h }: Rect): Rect => {
 };
 
 /** What has power; null for all else that has a place. */
-function kindOf(view: ClusterView, id: string): ThingKind | null {
+function kindOf(view: ClusterView, id: string): EntityKind | null {
   if (zoneIn(view, id)) return 'zone';
   if (instanceIn(view, id)) return 'instance';
   return hostIn(view, id) ? 'node' : null;
 }
 
-function nameOf(view: ClusterView, kind: ThingKind, id: string): string {
+function nameOf(view: ClusterView, kind: EntityKind, id: string): string {
   if (kind === 'zone') return `Availability Zone ${id}`;
   return id === 'W' && writerOf(view)?.id !== id ? 'the old writer' : machineName(id);
 }
@@ -39,5 +39,5 @@ export const powerHitTargets = (
     if (kind === null) return [];
     const action = press(view, id);
     const name = `${action.on ? 'Restart' : 'Kill'} ${nameOf(view, kind, id)}`;
-    return [{ id, name, stands: { kind, id }, action, comesLater: true, ...large(rect) }];
+    return [{ id, name, entity: { kind, id }, action, comesLater: true, ...large(rect) }];
   });

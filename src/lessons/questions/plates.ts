@@ -1,4 +1,4 @@
-import { standingOf } from '../../analysis/history/group-standing.ts';
+import { groupQuorumStatus } from '../../analysis/history/group-standing.ts';
 import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../graphics/scene/drawing/pen.ts';
 import { described } from '../../graphics/scene/landing/described.ts';
@@ -30,7 +30,7 @@ const HIDDEN = 0.2;
 
 /** A moment as six plates show it. */
 export function platesMoment({ view, group, write }: Moment): SimpleMoment {
-  const { needed, waits } = standingOf(view, group, write);
+  const { needed, waits } = groupQuorumStatus(view, group, write);
   return { view, group, write, page: null, needed, waits, asked: null };
 }
 

@@ -1,11 +1,11 @@
-import { situationOf } from '../../status/cluster/situation.ts';
+import { describeClusterStatus } from '../../status/cluster/situation.ts';
 import type { Moment, QuestionCaption } from './question.ts';
 
 /** What everybody waits for, whatever the question; null while nothing is amiss. */
 export function clusterStatusCaption({ view, group, run }: Moment): QuestionCaption | null {
-  const situation = situationOf(view, run.scenario.config.detection, group);
-  if (!situation) return null;
-  const { headline, why, action, awaits } = situation;
+  const status = describeClusterStatus(view, run.scenario.config.detection, group);
+  if (!status) return null;
+  const { headline, why, action, awaits } = status;
   return {
     headline,
     why,

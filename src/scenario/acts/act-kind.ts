@@ -1,7 +1,7 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { conditionOf, type Machine } from '../../status/components/machines.ts';
+import { type Machine, nodeStatus } from '../../status/components/machines.ts';
 import { isControlUp } from '../../status/components/services.ts';
 import { nameNow } from './name-now.ts';
 
@@ -80,7 +80,7 @@ export type ActKinds = { readonly [O in Act['op']]: ActKind<Extract<Act, { reado
 
 /** Why nothing can be done to a machine that does not run. */
 export const notUp = (view: ClusterView, machine: Machine): string =>
-  `${nameNow(view, machine.id)} is ${conditionOf(machine).expert}.`;
+  `${nameNow(view, machine.id)} is ${nodeStatus(machine).label}.`;
 
 export const can = (title: string, act: Act, on = false): Deed => ({
   title,

@@ -1,11 +1,11 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import {
-  conditionOf,
   hostIn,
   isOff,
   isUp,
   machineIn,
+  nodeStatus,
   openReplicas,
 } from '../../status/components/machines.ts';
 import { isControlUp } from '../../status/components/services.ts';
@@ -31,7 +31,7 @@ export function power(view: ClusterView, target: ActorId | null): Deed {
   if (!machine) return cannot('Kill', NOTHING_SELECTED);
   const name = nameNow(view, machine.id);
   const pressed = pressPower(view, machine);
-  const isEmpty = conditionOf(machine).name === 'lost';
+  const isEmpty = nodeStatus(machine).name === 'lost';
   const short = pressed.on ? 'Restart' : 'Kill';
   return { title: `${short} ${name}${isEmpty ? ' with an empty disk' : ''}`, short, ...pressed };
 }

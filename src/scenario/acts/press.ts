@@ -1,13 +1,13 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, ZoneView } from '../../sim/aurora/view/view.ts';
 import {
-  conditionOf,
   isOff,
   isStarting,
   type Machine,
   machineIn,
+  nodeStatus,
 } from '../../status/components/machines.ts';
-import { outageOf, zoneCondition, zoneIn } from '../../status/components/zones.ts';
+import { outageOf, zoneIn, zoneStatus } from '../../status/components/zones.ts';
 import type { Deed } from './act-kind.ts';
 import { nameNow } from './name-now.ts';
 
@@ -41,7 +41,7 @@ export function pressPower(view: ClusterView, machine: Machine): Press {
 /** Take a zone down, or bring all of it back. */
 export function pressZonePower(view: ClusterView, zone: ZoneView): Press {
   const { az } = zone;
-  const { name } = zoneCondition(view, zone);
+  const { name } = zoneStatus(view, zone);
   if (name === 'restarting') return waits(`Availability Zone ${az}`);
   return name === 'down'
     ? repairAction({ op: 'restore-zone', az })
@@ -55,12 +55,12 @@ export function pressZonePower(view: ClusterView, zone: ZoneView): Press {
 export function press(view: ClusterView, id: string): Press {
   const zone = zoneIn(view, id);
   if (zone)
-    return zoneCondition(view, zone).name === 'isolated'
+    return zoneStatus(view, zone).name === 'isolated'
       ? repairAction({ op: 'isolate-zone', az: zone.az, on: false })
       : pressZonePower(view, zone);
   const machine = machineIn(view, id);
   if (!machine) return { act: null, reason: `${id} is not part of this cluster.`, on: false };
-  return conditionOf(machine).name === 'isolated'
+  return nodeStatus(machine).name === 'isolated'
     ? repairAction({ op: 'isolate', target: machine.id, on: false })
     : pressPower(view, machine);
 }

@@ -1,6 +1,6 @@
 import { clockText } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { conditionOf } from '../../status/components/machines.ts';
+import { nodeStatus } from '../../status/components/machines.ts';
 import { type ActKinds, can, cannot, controlAway, type Deed, unless } from './act-kind.ts';
 import { growsAlready, unpatchable } from './already.ts';
 
@@ -118,7 +118,7 @@ function loss({ hosts }: ClusterView, id: string): Deed | null {
   if (!host) return null;
   return {
     ...unless(
-      conditionOf(host).name === 'lost' ? `${id} is already destroyed.` : null,
+      nodeStatus(host).name === 'lost' ? `${id} is already destroyed.` : null,
       can(`Destroy ${id}`, { op: 'lose', target: host.id }),
     ),
     short: 'Destroy',

@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import { assert, describe, expect, it } from 'vitest';
 import {
   availabilityOf,
-  firstStanding,
-  standingAfter,
+  initialVolumeStatus,
+  volumeStatusAfterEvent,
 } from '../../analysis/history/track/standing.ts';
 import { waitsForSomebody } from '../../app/reading/standstill.ts';
 import { counterpartOf } from '../../scenario/comparison/counterpart.ts';
@@ -13,7 +13,7 @@ import { config } from '../../sim/aurora/integration/trial.testkit.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { afterAll, millis } from '../../sim/engine/time.ts';
-import { situationOf } from '../../status/cluster/situation.ts';
+import { describeClusterStatus } from '../../status/cluster/situation.ts';
 import { parseSql } from '../parse-sql.ts';
 import { typedInto } from './cluster.testkit.ts';
 
@@ -189,12 +189,12 @@ describe('ALTER SYSTEM SIMULATE', () => {
     );
     expect(replyTimesMs[1]).toBeLessThan(50);
     expect(failing.map(({ scl }) => scl < view.volume.vdl)).toEqual([true, true]);
-    expect(situationOf(view, config().detection)).toMatchObject({
+    expect(describeClusterStatus(view, config().detection)).toMatchObject({
       headline: 'Writes continue. A query injected a disk failure.',
       why: '4 of 6 segments are available. The fault ends within 1 s.',
     });
     const after = viewAt(trial, 4_000);
-    expect(situationOf(after, config().detection)).toBeNull();
+    expect(describeClusterStatus(after, config().detection)).toBeNull();
     expect(new Set(after.groups[0]?.segments.map(({ scl }) => scl)).size).toBe(1);
   });
 
@@ -203,11 +203,11 @@ describe('ALTER SYSTEM SIMULATE', () => {
     const { trial, replyTimesMs } = await typedInto([
       [1, `${simulate(all, 2)}; ${simulate(all)}; ${ADD}`],
     ]);
-    let standing = firstStanding(config());
+    let standing = initialVolumeStatus(config());
     trial.watch((event) => {
-      standing = standingAfter(standing, event, config());
+      standing = volumeStatusAfterEvent(standing, event, config());
     });
-    expect(situationOf(viewAt(trial, 1_500), config().detection)?.headline).toMatch(
+    expect(describeClusterStatus(viewAt(trial, 1_500), config().detection)?.headline).toMatch(
       /^Writes are blocked/,
     );
     expect(waitsForSomebody(viewAt(trial, 1_500))).toBe(false);
@@ -269,13 +269,15 @@ describe('ALTER SYSTEM SIMULATE', () => {
       );
       const commitsAt = (ms: number) => viewAt(trial, ms).counters.commits;
       expect(commitsAt(1_000)).toBe(commitsAt(1_500));
-      expect(situationOf(viewAt(trial, 1_500), config().detection)).toMatchObject({
+      expect(describeClusterStatus(viewAt(trial, 1_500), config().detection)).toMatchObject({
         headline: 'Writes are waiting for undo space.',
         why: expect.stringContaining('R1 is not responding'),
         isHalted: true,
       });
       expect(commitsAt(3_500)).toBeLessThan(commitsAt(4_000));
-      expect(situationOf(viewAt(trial, 4_000), config().detection)?.isHalted).not.toBe(true);
+      expect(describeClusterStatus(viewAt(trial, 4_000), config().detection)?.isHalted).not.toBe(
+        true,
+      );
     },
   );
 

@@ -1,5 +1,5 @@
 /**
- * Classifies the state of the writer and of storage. The workbench's status line (`situationOf`) and the landing
+ * Classifies the state of the writer and of storage. The workbench's status line (`describeClusterStatus`) and the landing
  * page's captions both start from these states, and each adds its own detail and wording. This file is part of the
  * first script, so it contains no text.
  */

@@ -3,7 +3,7 @@ import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view
 import type { Help } from './help.ts';
 
 /** What a cluster does and waits for, in one sentence, and what ends the wait. */
-export interface Situation {
+export interface ClusterStatus {
   readonly headline: string;
   /** One line more, for whoever has the room. */
   readonly why: string;
@@ -16,7 +16,7 @@ export interface Situation {
 }
 
 /** What a situation is made of. */
-export interface Standing {
+export interface StatusContext {
   readonly view: ClusterView;
   readonly detection: DetectionConfig;
   /** Who needs the copies: the writer, or whoever opens the volume. */

@@ -2,7 +2,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { Az } from '../../sim/aurora/volume/topology.ts';
 import { isStarting } from '../components/machines.ts';
-import { hostsOfZone, zoneCondition } from '../components/zones.ts';
+import { hostsOfZone, zoneStatus } from '../components/zones.ts';
 import { awayIn, cutFrom, lackIn } from './reach.ts';
 
 /** What a reader can do to end a wait: what it is called, the act, and where its sign of power is. */
@@ -43,7 +43,7 @@ export const restoreZone = (az: Az): Help => ({
 function zoneRestoreOptions(view: ClusterView): readonly RestoreOption[] {
   return view.zones.flatMap((zone): readonly RestoreOption[] => {
     const { az } = zone;
-    const { name } = zoneCondition(view, zone);
+    const { name } = zoneStatus(view, zone);
     const back = hostsOfZone(view, az).map(({ id }) => id);
     if (name === 'down') return [{ help: restoreZone(az), back }];
     if (name !== 'isolated') return [];

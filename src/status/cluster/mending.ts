@@ -1,7 +1,7 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { isStarting, isWriting, writerOf } from '../components/machines.ts';
 import { isControlUp } from '../components/services.ts';
-import type { Situation, Standing } from './contract.ts';
+import type { ClusterStatus, StatusContext } from './contract.ts';
 import { CONTROL_BACK, copyToBringBack } from './help.ts';
 import { filledPercent, replace, replaceable, restoreBackup } from './repair.ts';
 
@@ -24,10 +24,10 @@ function isChanging(view: ClusterView): boolean {
   );
 }
 
-type Remedy = Pick<Situation, 'action' | 'awaits'>;
+type Remedy = Pick<ClusterStatus, 'action' | 'awaits'>;
 
 /** What brings a group the copies that are away, and whether they come by themselves. */
-export function findRemedy({ view, group, asker, detection }: Standing): Remedy {
+export function findRemedy({ view, group, asker, detection }: StatusContext): Remedy {
   const [action, awaits] = [copyToBringBack(view, asker), isChanging(view)];
   // Too few know what was promised: nobody else can be told.
   if (action || awaits || !group.readsOk) return { action, awaits };
@@ -38,7 +38,7 @@ export function findRemedy({ view, group, asker, detection }: Standing): Remedy 
 }
 
 /** The same where nobody is answered before that: what is lost for good is left in the backup. */
-export function rescue(standing: Standing): Remedy {
-  const { action, awaits } = findRemedy(standing);
-  return { action: action ?? (awaits ? null : restoreBackup(standing.view)), awaits };
+export function rescue(context: StatusContext): Remedy {
+  const { action, awaits } = findRemedy(context);
+  return { action: action ?? (awaits ? null : restoreBackup(context.view)), awaits };
 }

@@ -19,28 +19,28 @@ describe('what a cluster waits for', () => {
     const config = { ...SIX_COPIES.config, replicas: 2 };
     const six = new Walk(config, 114);
     six.pass(millis(10));
-    expect(six.situation()).toBeNull();
+    expect(six.status()).toBeNull();
     six.act([{ op: 'crash-zone', az: 'C' }]);
-    expect(six.situation()).toMatchObject({
+    expect(six.status()).toMatchObject({
       headline: 'Writes continue with four segments.',
       isHalted: false,
       action: { label: 'Restart AZ C' },
     });
     six.act([{ op: 'crash', target: 'B1' }]);
-    expect(six.situation()).toMatchObject({
+    expect(six.status()).toMatchObject({
       headline: 'Writes are blocked: the write quorum needs one more segment.',
       isHalted: true,
       awaits: false,
       action: { label: 'Restart B1', target: 'B1' },
     });
     six.act([{ op: 'crash', target: 'W' }]);
-    expect(six.situation()).toMatchObject({
+    expect(six.status()).toMatchObject({
       headline: 'No writer: R1 will be promoted.',
       awaits: true,
       action: { label: 'Restart B1' },
     });
     six.pass(millis(9_000));
-    expect(six.situation()).toMatchObject({
+    expect(six.status()).toMatchObject({
       headline: 'R1 cannot recover yet: it needs a fourth segment.',
       isHalted: true,
       awaits: false,
@@ -48,7 +48,7 @@ describe('what a cluster waits for', () => {
     });
     six.act([{ op: 'restore', target: 'B1' }]);
     six.pass(millis(2_000));
-    expect(six.situation()).toMatchObject({ headline: 'Writes continue with four segments.' });
+    expect(six.status()).toMatchObject({ headline: 'Writes continue with four segments.' });
     expect(six.answers()).toBe(true);
   });
 
@@ -64,13 +64,13 @@ describe('what a cluster waits for', () => {
     six.pass(millis(10));
     six.act([{ op: 'restore-zone', az: 'B' }]);
     six.pass(millis(60));
-    expect(six.situation()).toMatchObject({
+    expect(six.status()).toMatchObject({
       headline: expect.stringMatching(/^Writes are blocked: .* catching up\.$/),
       isHalted: true,
       awaits: true,
     });
     six.pass(millis(600));
-    expect(six.situation()).toMatchObject({ headline: 'Writes continue with four segments.' });
+    expect(six.status()).toMatchObject({ headline: 'Writes continue with four segments.' });
   });
 
   it.each(ONCE_WRONG)('is freed by doing what is said, in trouble %i', (seed) => {

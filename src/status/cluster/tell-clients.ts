@@ -1,9 +1,9 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { isWriting, writerOf } from '../components/machines.ts';
-import type { Situation } from './contract.ts';
+import type { ClusterStatus } from './contract.ts';
 
 /** A new writer is there, and nobody who writes has found it yet; null otherwise. */
-export function describeClientReconnect(view: ClusterView): Situation | null {
+export function describeClientReconnect(view: ClusterView): ClusterStatus | null {
   const { clients, control } = view;
   const writer = writerOf(view);
   if (!control.failover || !writer || !isWriting(writer)) return null;

@@ -2,7 +2,7 @@ import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../text/format.ts';
 import { nodesAre } from '../components/node-names.ts';
 import { classifyStorage, startingIn } from './classify.ts';
-import type { Situation, Standing } from './contract.ts';
+import type { ClusterStatus, StatusContext } from './contract.ts';
 import { findRemedy, rescue } from './mending.ts';
 import { lateIn } from './reach.ts';
 import { filledPercent, notBackedUp } from './repair.ts';
@@ -22,7 +22,7 @@ export const inGroup = ({ groups }: ClusterView, { id, healthy }: GroupView): st
 export const describeRestartingNodes = (names: readonly string[]): string =>
   `${nodesAre(names)} restarting`;
 
-function describeStorageRestart(names: readonly string[], isHalted: boolean): Situation {
+function describeStorageRestart(names: readonly string[], isHalted: boolean): ClusterStatus {
   return {
     headline: `${capitalize(describeRestartingNodes(names))}.`,
     why: 'Gossip will then fill in any missed redo records.',
@@ -36,10 +36,10 @@ export const repairProgress = (percent: number): string =>
   `Repair is rebuilding a segment: ${percent}% copied.`;
 
 /** Too few copies answer for a write. */
-function describeLostWriteQuorum(standing: Standing): Situation {
-  const { view, group, lack } = standing;
+function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
+  const { view, group, lack } = context;
   const { healthy } = group;
-  const remedy = rescue(standing);
+  const remedy = rescue(context);
   const which = inGroup(view, group);
   const so = { isHalted: true, ...remedy };
   const only = notBackedUp(group);
@@ -70,8 +70,8 @@ function describeLostWriteQuorum(standing: Standing): Situation {
 }
 
 /** Enough copies answer, but some of them lack what others have, and confirm no write before. */
-function describeLaggingSegments(standing: Standing): Situation | null {
-  const { view, asker } = standing;
+function describeLaggingSegments(context: StatusContext): ClusterStatus | null {
+  const { view, asker } = context;
   const waits = asker?.waitingCommits.some(({ sinceUs }) => view.timeUs - sinceUs > USUAL_US);
   if (!waits) return null;
   const late = [...new Set(view.groups.flatMap((group) => lateIn(view, group, asker)))];
@@ -79,19 +79,19 @@ function describeLaggingSegments(standing: Standing): Situation | null {
   return {
     headline: `Writes are blocked: ${nodesAre(late)} catching up.`,
     why: 'A segment counts toward the write quorum only after it has filled its gaps.',
-    action: findRemedy(standing).action,
+    action: findRemedy(context).action,
     isHalted: true,
     awaits: true,
   };
 }
 
 /** Copies are away or on their way back; null while all of them answer. */
-export function describeStorageStatus(standing: Standing): Situation | null {
-  const { view, group, lack, asker } = standing;
+export function describeStorageStatus(context: StatusContext): ClusterStatus | null {
+  const { view, group, lack, asker } = context;
   const state = classifyStorage(view, group, lack === 0);
   if (state === 'restarting') return describeStorageRestart(startingIn(view), lack > 0);
-  if (state === 'no-quorum') return describeLostWriteQuorum(standing);
-  const late = describeLaggingSegments(standing);
+  if (state === 'no-quorum') return describeLostWriteQuorum(context);
+  const late = describeLaggingSegments(context);
   if (late) return late;
   if (state === 'healthy') return null;
   const rest = 'needs only a write quorum, not every segment.';
@@ -99,6 +99,6 @@ export function describeStorageStatus(standing: Standing): Situation | null {
     headline: `Writes continue with ${spellCount(group.healthy, 'segment')}${inGroup(view, group)}.`,
     why: asker?.id === 'W' ? `The writer ${rest}` : `${asker?.id}, the new writer, ${rest}`,
     isHalted: false,
-    ...findRemedy(standing),
+    ...findRemedy(context),
   };
 }

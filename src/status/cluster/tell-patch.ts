@@ -1,10 +1,10 @@
 import type { InstanceView } from '../../sim/aurora/view/view.ts';
 import { capitalize, spellCount } from '../../text/format.ts';
-import type { Situation } from './contract.ts';
+import type { ClusterStatus } from './contract.ts';
 import { called } from './help.ts';
 
 /** How a writer's patch stands; null without one. */
-export function describePatchStatus(writer: InstanceView | undefined): Situation | null {
+export function describePatchStatus(writer: InstanceView | undefined): ClusterStatus | null {
   if (!writer?.patch) return null;
   const { id, patch } = writer;
   const { phase, sessions, held } = patch;

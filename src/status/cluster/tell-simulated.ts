@@ -1,4 +1,4 @@
-import type { Situation, Standing } from './contract.ts';
+import type { ClusterStatus, StatusContext } from './contract.ts';
 import { copyToBringBack } from './help.ts';
 import { reachable } from './tell-copies.ts';
 
@@ -9,7 +9,12 @@ const CALLED = {
 } as const;
 
 /** A fault that a query has asked for, and that ends by itself; null where there is none, or writes wait for another. */
-export function describeInjectedFault({ view, asker, group, lack }: Standing): Situation | null {
+export function describeInjectedFault({
+  view,
+  asker,
+  group,
+  lack,
+}: StatusContext): ClusterStatus | null {
   const all = view.simulated ?? [];
   const fault = all.find(({ is }) => is === 'disk-failure') ?? (lack === 0 ? all[0] : undefined);
   if (!fault) return null;

@@ -1,11 +1,11 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { conditionOf, isOff, isStarting, openReplicas } from '../components/machines.ts';
+import { isOff, isStarting, nodeStatus, openReplicas } from '../components/machines.ts';
 import { isControlUp } from '../components/services.ts';
-import type { Situation } from './contract.ts';
+import type { ClusterStatus } from './contract.ts';
 import { bringBack, CONTROL_BACK } from './help.ts';
 
 /** Writer and copies are well, but whoever would step in for them is not; null while all are. */
-export function describeFailoverReadiness(view: ClusterView): Situation | null {
+export function describeFailoverReadiness(view: ClusterView): ClusterStatus | null {
   const { instances } = view;
   const flows = { isHalted: false, awaits: false } as const;
   if (!isControlUp(view)) {
@@ -22,7 +22,7 @@ export function describeFailoverReadiness(view: ClusterView): Situation | null {
     const why = 'Next it asks the control plane for its role: writer or replica.';
     return {
       ...flows,
-      headline: `Writes continue. ${starts.id} is ${conditionOf(starts).expert}.`,
+      headline: `Writes continue. ${starts.id} is ${nodeStatus(starts).label}.`,
       why,
       action: null,
       awaits: true,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
-import { situationOf } from './situation.ts';
+import { describeClusterStatus } from './situation.ts';
 
 function situationWith(entries: number, isAtLimit: boolean) {
   const { kernel, config } = new Trial(quiet()).to(10);
@@ -10,7 +10,7 @@ function situationWith(entries: number, isAtLimit: boolean) {
   const instances = view.instances.map((each) =>
     each.role === 'writer' ? { ...each, undoOverflow } : each,
   );
-  return situationOf({ ...view, instances }, config.detection);
+  return describeClusterStatus({ ...view, instances }, config.detection);
 }
 
 it('reports undo that has grown only once it is at its limit', () => {

@@ -1,7 +1,7 @@
 import { machineAnswers } from '../components/machines.ts';
-import type { Situation, Standing } from './contract.ts';
+import type { ClusterStatus, StatusContext } from './contract.ts';
 
-const AT_LIMIT: Situation = {
+const AT_LIMIT: ClusterStatus = {
   headline: 'Writes fail: undo has reached its size limit.',
   why: 'An open transaction holds back purge. End it with COMMIT or ROLLBACK.',
   action: null,
@@ -10,7 +10,7 @@ const AT_LIMIT: Situation = {
 };
 
 /** Undo is at its limit or, before engine 7, full while purge waits for a silent replica; null otherwise. */
-export function describeUndoStall({ view, asker, lack }: Standing): Situation | null {
+export function describeUndoStall({ view, asker, lack }: StatusContext): ClusterStatus | null {
   if (lack === 0 && asker?.undoOverflow?.isAtLimit) return AT_LIMIT;
   const silent = asker?.undoHeldBy?.find((id) =>
     view.instances.some((each) => each.id === id && (!machineAnswers(each) || each.simulated)),

@@ -1,11 +1,11 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { capitalize, formatCount } from '../../text/format.ts';
-import { conditionOf, instanceIn, isOff, isStarting } from '../components/machines.ts';
+import { instanceIn, isOff, isStarting, nodeStatus } from '../components/machines.ts';
 import { isControlUp } from '../components/services.ts';
 import { nth } from '../components/words.ts';
 import { outageOf, zoneIn } from '../components/zones.ts';
 import { classifyWriter, startingIn } from './classify.ts';
-import type { Situation, Standing } from './contract.ts';
+import type { ClusterStatus, StatusContext } from './contract.ts';
 import { findFailoverTarget } from './heir.ts';
 import {
   bringBack,
@@ -27,7 +27,7 @@ const halted = (
   why: string,
   awaits: boolean,
   action: Help | null = null,
-): Situation => ({ headline, why, awaits, action, isHalted: true });
+): ClusterStatus => ({ headline, why, awaits, action, isHalted: true });
 
 const FAIL_OVER: Help = {
   label: 'Fail over',
@@ -38,7 +38,7 @@ const FAIL_OVER: Help = {
 const nameOf = (id: string): string => capitalize(called(id));
 
 /** Whether somebody has yet to answer who can, or the next step needs no more than have. */
-function goesOn({ view }: Standing, opens: InstanceView): boolean {
+function goesOn({ view }: StatusContext, opens: InstanceView): boolean {
   const { recovery } = opens;
   if (!recovery || recovery.phase === 'claiming') return true;
   if (recovery.phase === 'polling' && view.groups.every((group) => canRead(view, group, opens)))
@@ -50,8 +50,8 @@ function goesOn({ view }: Standing, opens: InstanceView): boolean {
 }
 
 /** Somebody opens the volume. */
-function describeRecovery(standing: Standing, opens: InstanceView): Situation {
-  const { view, group, lack, detection } = standing;
+function describeRecovery(context: StatusContext, opens: InstanceView): ClusterStatus {
+  const { view, group, lack, detection } = context;
   const who = nameOf(opens.id);
   if (opens.isolated)
     return halted(
@@ -81,8 +81,8 @@ function describeRecovery(standing: Standing, opens: InstanceView): Situation {
       true,
     );
   const which = inGroup(view, group);
-  const { action, awaits } = rescue(standing);
-  const comes = awaits || goesOn(standing, opens);
+  const { action, awaits } = rescue(context);
+  const comes = awaits || goesOn(context, opens);
   if (!canRead(view, group, opens)) {
     const says = `${who} cannot recover yet: it needs ${more(lack)}${which}.`;
     return halted(
@@ -115,7 +115,7 @@ function revival(view: ClusterView, next: InstanceView | undefined): Help | null
 }
 
 /** No instance is alive, and the control plane cannot create one, because the zone for that is unavailable. */
-function blockedFailover(view: ClusterView, next: InstanceView | undefined): Situation | null {
+function blockedFailover(view: ClusterView, next: InstanceView | undefined): ClusterStatus | null {
   const home = zoneIn(view, instanceIn(view, 'W')?.az ?? null);
   if (!home?.unavailable || findFailoverTarget(view)) return null;
   const az = view.zones.find((zone) => !zone.unavailable && !zone.isFull)?.az;
@@ -133,16 +133,16 @@ function blockedFailover(view: ClusterView, next: InstanceView | undefined): Sit
 }
 
 /** Nobody writes, and nobody opens the volume yet. */
-function describeMissingWriter(standing: Standing): Situation {
-  const { view, detection, lack } = standing;
+function describeMissingWriter(context: StatusContext): ClusterStatus {
+  const { view, detection, lack } = context;
   const { control, endpoint } = view;
   const next = instanceIn(view, control.failover?.target ?? endpoint.writer);
-  const missing = lack > 0 ? rescue(standing).action : null;
+  const missing = lack > 0 ? rescue(context).action : null;
   if (next && isStarting(next)) {
     const why = next.isNew
       ? 'Creating an instance takes much longer than promoting a replica.'
       : 'Next it asks a read quorum of segments where the redo log ends.';
-    return halted(`${nameOf(next.id)} is ${conditionOf(next).expert}.`, why, true, missing);
+    return halted(`${nameOf(next.id)} is ${nodeStatus(next).label}.`, why, true, missing);
   }
   const blocked = blockedFailover(view, next);
   if (blocked) return blocked;
@@ -161,12 +161,12 @@ function describeMissingWriter(standing: Standing): Situation {
 }
 
 /** Whether an instance that restarts has all it needs to open the volume again. */
-const isUnhindered = ({ view, lack }: Standing, { isolated }: InstanceView): boolean =>
+const isUnhindered = ({ view, lack }: StatusContext, { isolated }: InstanceView): boolean =>
   lack === 0 && !isolated && !view.control.failover;
 
 /** Somebody opens the volume, or will; null while there is a writer. */
-export function describeWriterStatus(standing: Standing): Situation | null {
-  const { view } = standing;
+export function describeWriterStatus(context: StatusContext): ClusterStatus | null {
+  const { view } = context;
   const { control, endpoint } = view;
   const { state, instance: asker } = classifyWriter(view);
   const isThere = state === 'writing';
@@ -177,8 +177,6 @@ export function describeWriterStatus(standing: Standing): Situation | null {
     const why = 'The control plane chooses the writer and points the cluster endpoint at it.';
     return halted(`${who}: the control plane is down.`, why, false, CONTROL_BACK);
   }
-  if (asker?.patching && isUnhindered(standing, asker)) return describePatchStatus(asker);
-  return state === 'recovering'
-    ? describeRecovery(standing, asker)
-    : describeMissingWriter(standing);
+  if (asker?.patching && isUnhindered(context, asker)) return describePatchStatus(asker);
+  return state === 'recovering' ? describeRecovery(context, asker) : describeMissingWriter(context);
 }

@@ -4,7 +4,7 @@ import { at, quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts'
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { situationOf } from './situation.ts';
+import { describeClusterStatus } from './situation.ts';
 
 const KILL = ['Kill', 'killed'] as const;
 const RESTART = ['Restart', 'restarted'] as const;
@@ -45,7 +45,7 @@ const viewAfter = (...acts: readonly Act[]): ClusterView =>
 /** Every action that the menus or the caption offer, with its labels. */
 function offeredIn(view: ClusterView): readonly { act: Act; labels: readonly string[] }[] {
   const actions = OFFERS.flatMap((offer) => ['A1', 'W', 'A'].map((id) => offer.action(view, id)));
-  const help = situationOf(view, CONFIG.detection)?.action;
+  const help = describeClusterStatus(view, CONFIG.detection)?.action;
   return [
     ...actions.flatMap((action) =>
       action?.act

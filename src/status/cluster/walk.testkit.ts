@@ -9,8 +9,8 @@ import { type Micros, millis } from '../../sim/engine/time.ts';
 import { smallCluster } from '../../verify/fuzz/cluster.ts';
 import { SeededRng } from '../../verify/fuzz/dice.ts';
 import * as f from '../../verify/fuzz/faults.ts';
-import type { Situation } from './contract.ts';
-import { situationOf } from './situation.ts';
+import type { ClusterStatus } from './contract.ts';
+import { describeClusterStatus } from './situation.ts';
 
 const driver = compiled();
 
@@ -35,13 +35,13 @@ const runTo = (world: World, untilUs: Micros): void => {
 
 const commitsIn = (world: World): number => viewOf(world).counters.commits;
 
-const spoken = (situation: Situation | null): string =>
-  situation
-    ? `${situation.headline} [${situation.action?.label ?? '-'}]${situation.awaits ? ' …' : ''}${situation.isHalted ? ' !' : ''}`
+const spoken = (status: ClusterStatus | null): string =>
+  status
+    ? `${status.headline} [${status.action?.label ?? '-'}]${status.awaits ? ' …' : ''}${status.isHalted ? ' !' : ''}`
     : 'all is well';
 
 /** How a cluster stands, as far as somebody sees it who waits. */
-const standing = ({ hosts, instances, groups, clients }: ClusterView): string =>
+const clusterFingerprint = ({ hosts, instances, groups, clients }: ClusterView): string =>
   JSON.stringify([
     clients.map(({ endpoint }) => endpoint),
     hosts.map(({ state }) => state),
@@ -69,8 +69,8 @@ export class Walk {
     return this.#world;
   }
 
-  situation(world = this.#world): Situation | null {
-    return situationOf(viewOf(world), this.config.detection);
+  status(world = this.#world): ClusterStatus | null {
+    return describeClusterStatus(viewOf(world), this.config.detection);
   }
 
   pass(us: Micros): void {
@@ -95,19 +95,19 @@ export class Walk {
     const before = commitsIn(fork);
     while (fork.position.timeUs < at.timeUs + PROGRESS_TIMEOUT_US) {
       runTo(fork, fork.position.timeUs + LOOK_US);
-      if (commitsIn(fork) > before || this.situation(fork)?.isHalted) return true;
+      if (commitsIn(fork) > before || this.status(fork)?.isHalted) return true;
     }
     return false;
   }
 
   /** Whether time alone changes how the cluster stands. */
   changes(): boolean {
-    const before = standing(viewOf(this.#world));
+    const before = clusterFingerprint(viewOf(this.#world));
     const fork = this.#world.fork([]) as World;
     const untilUs = fork.position.timeUs + PROGRESS_TIMEOUT_US;
     while (fork.position.timeUs < untilUs) {
       runTo(fork, fork.position.timeUs + LOOK_US);
-      if (standing(viewOf(fork)) !== before) return true;
+      if (clusterFingerprint(viewOf(fork)) !== before) return true;
     }
     return false;
   }
@@ -129,23 +129,23 @@ export function troubled(seed: number): Walk {
 }
 
 /** What is wrong with what is said now; null when it is right. */
-function wrongNow(walk: Walk, situation: Situation | null): string | null {
-  if (situation?.awaits && !walk.changes()) return 'time does not help';
-  if (!situation?.isHalted) return walk.answers() ? null : 'writes do not go on';
+function wrongNow(walk: Walk, status: ClusterStatus | null): string | null {
+  if (status?.awaits && !walk.changes()) return 'time does not help';
+  if (!status?.isHalted) return walk.answers() ? null : 'writes do not go on';
   const isRescued = viewOf(walk.world).restored?.state === 'open';
-  return situation.awaits || situation.action || isRescued ? null : 'nothing is proposed';
+  return status.awaits || status.action || isRescued ? null : 'nothing is proposed';
 }
 
 /** Does what the sentence says until writes go on again; what was wrong with it, or null. */
 export function misled(walk: Walk): string | null {
   for (let turns = 0; turns <= MAX_ROUNDS; turns++) {
-    const situation = walk.situation();
-    walk.log(spoken(situation));
-    const why = wrongNow(walk, situation);
+    const status = walk.status();
+    walk.log(spoken(status));
+    const why = wrongNow(walk, status);
     if (why !== null) return why;
-    if (!situation?.isHalted || (!situation.action && !situation.awaits)) return null;
-    if (situation.action) walk.act([situation.action.act]);
-    walk.pass(situation.action ? LOOK_US : 4 * LOOK_US);
+    if (!status?.isHalted || (!status.action && !status.awaits)) return null;
+    if (status.action) walk.act([status.action.act]);
+    walk.pass(status.action ? LOOK_US : 4 * LOOK_US);
   }
   return 'it never ends';
 }

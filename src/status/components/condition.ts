@@ -12,23 +12,23 @@ type Sign =
   | 'warning';
 
 /** How a thing stands: of all that is true of it, what counts most. */
-export interface ThingCondition<Name extends string = string> {
+export interface ComponentStatus<Name extends string = string> {
   readonly name: Name;
   /** null for what is as it should be. */
   readonly sign: Sign | null;
   readonly tone: 'well' | 'warn' | 'fail';
   /** The status label, which is the same on every screen. */
-  readonly expert: string;
+  readonly label: string;
 }
 
-type StatusDefinition = readonly [sign: Sign | null, tone: ThingCondition['tone'], expert: string];
+type StatusDefinition = readonly [sign: Sign | null, tone: ComponentStatus['tone'], expert: string];
 
 /** Builds a table of conditions, keyed by name. */
-export function thingConditions<Name extends string>(
+export function defineStatusTable<Name extends string>(
   definitions: Readonly<Record<Name, StatusDefinition>>,
-): { readonly [N in Name]: ThingCondition<N> } {
+): { readonly [N in Name]: ComponentStatus<N> } {
   const entries = Object.entries<StatusDefinition>(definitions).map(
-    ([name, [sign, tone, expert]]) => [name, { name, sign, tone, expert }],
+    ([name, [sign, tone, label]]) => [name, { name, sign, tone, label }],
   );
   return Object.fromEntries(entries);
 }

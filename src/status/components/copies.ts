@@ -1,10 +1,10 @@
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { behindIn } from './behind.ts';
-import { type ThingCondition, thingConditions } from './condition.ts';
-import { conditionOf, hostIn, type Machine, type MachineCondition } from './machines.ts';
+import { type ComponentStatus, defineStatusTable } from './condition.ts';
+import { hostIn, type Machine, type NodeStatus, nodeStatus } from './machines.ts';
 
 /** The first that is true of a copy is how it stands. */
-export const COPY_CONDITIONS = thingConditions({
+export const COPY_CONDITIONS = defineStatusTable({
   replaced: ['ban', 'well', 'replaced'],
   down: ['cross', 'fail', 'down'],
   isolated: ['unlink', 'fail', 'partitioned'],
@@ -16,12 +16,12 @@ export const COPY_CONDITIONS = thingConditions({
   well: [null, 'well', 'up to date'],
 });
 
-export type CopyCondition = (typeof COPY_CONDITIONS)[keyof typeof COPY_CONDITIONS];
+export type SegmentStatus = (typeof COPY_CONDITIONS)[keyof typeof COPY_CONDITIONS];
 
-export function copyCondition(
+export function segmentStatus(
   view: ClusterView,
   { state, host, damage, simulated }: SegmentView,
-): CopyCondition {
+): SegmentStatus {
   if (state === 'retired') return COPY_CONDITIONS.replaced;
   if (state === 'down') return COPY_CONDITIONS.down;
   if (hostIn(view, host)?.isolated || simulated === 'disk-failure') return COPY_CONDITIONS.isolated;
@@ -33,11 +33,12 @@ export function copyCondition(
 }
 
 /** Whether a copy is out of reach because its machine is. */
-export const isAway = ({ name }: ThingCondition): boolean => name === 'down' || name === 'isolated';
+export const isAway = ({ name }: ComponentStatus): boolean =>
+  name === 'down' || name === 'isolated';
 
 /** How a machine stands, with the copies on it. */
-export const machineCondition = (view: ClusterView, machine: Machine): MachineCondition =>
-  conditionOf(
+export const nodeStatusWithSegments = (view: ClusterView, machine: Machine): NodeStatus =>
+  nodeStatus(
     machine,
     view.groups.some((group) => behindIn(group).some(({ host }) => host === machine.id)),
   );

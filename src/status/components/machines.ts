@@ -5,12 +5,12 @@ import type {
   InstanceView,
   SegmentView,
 } from '../../sim/aurora/view/view.ts';
-import { thingConditions } from './condition.ts';
+import { defineStatusTable } from './condition.ts';
 
 /** A storage node or an instance. */
 export type Machine = HostView | InstanceView;
 
-const MACHINE = thingConditions({
+const MACHINE = defineStatusTable({
   lost: ['ban', 'fail', 'destroyed'],
   patching: ['wrench', 'warn', 'patching'],
   down: ['cross', 'fail', 'down'],
@@ -29,7 +29,7 @@ const MACHINE = thingConditions({
   well: [null, 'well', 'healthy'],
 });
 
-export type MachineCondition = (typeof MACHINE)[keyof typeof MACHINE];
+export type NodeStatus = (typeof MACHINE)[keyof typeof MACHINE];
 
 export const hostIn = ({ hosts }: ClusterView, id: string | null): HostView | undefined =>
   hosts.find((host) => host.id === id);
@@ -47,7 +47,7 @@ type Known = Pick<Machine, 'state' | 'isolated' | 'cutFrom' | 'simulated'> &
 
 /** The first that is true of a machine is how it stands. */
 const INSTEAD_OF_WELL: readonly (readonly [
-  condition: MachineCondition,
+  condition: NodeStatus,
   isTrue: (machine: Known, isBehind: boolean) => boolean,
 ])[] = [
   [MACHINE.lost, ({ state }) => state === 'lost'],
@@ -57,7 +57,7 @@ const INSTEAD_OF_WELL: readonly (readonly [
   [MACHINE.restarting, ({ state }) => state === 'restarting'],
   [MACHINE.fenced, ({ state }) => state === 'fenced'],
   // Replaced, but storage has not rejected it yet.
-  [{ ...MACHINE.fenced, expert: 'zombie' }, ({ role }) => role === 'zombie'],
+  [{ ...MACHINE.fenced, label: 'zombie' }, ({ role }) => role === 'zombie'],
   [MACHINE.isolated, ({ isolated }) => isolated],
   [MACHINE.failing, ({ simulated }) => simulated?.endsWith('failure') ?? false],
   [MACHINE.recovering, ({ state }) => state === 'recovering'],
@@ -70,7 +70,7 @@ const INSTEAD_OF_WELL: readonly (readonly [
 ];
 
 /** How a machine stands; `isBehind`: a copy on it lacks records. */
-export const conditionOf = (machine: Machine, isBehind = false): MachineCondition =>
+export const nodeStatus = (machine: Machine, isBehind = false): NodeStatus =>
   INSTEAD_OF_WELL.find(([, isTrue]) => isTrue(machine, isBehind))?.[0] ?? MACHINE.well;
 
 /** What is seen of a machine or of a copy on it, or noted of a machine or a zone. */

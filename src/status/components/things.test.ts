@@ -5,7 +5,7 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { HostView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { groupStatus } from './groups.ts';
-import { conditionOf, isOff, machineAnswers } from './machines.ts';
+import { isOff, machineAnswers, nodeStatus } from './machines.ts';
 
 const HOST = { id: 'A1', az: 'A', state: 'up', isolated: false, cutFrom: [], segments: [] };
 const host = (more: object) => ({ ...HOST, ...more }) as unknown as HostView;
@@ -31,7 +31,7 @@ it('of all that is true of a machine, the gravest is how it stands', () => {
     instance({ role: 'zombie', isolated: true }),
     instance({ state: 'recovering' }),
     instance({}),
-  ].map((machine) => conditionOf(machine).name);
+  ].map((machine) => nodeStatus(machine).name);
   expect(told).toEqual([
     'lost',
     'patching',
@@ -43,22 +43,18 @@ it('of all that is true of a machine, the gravest is how it stands', () => {
     'recovering',
     'well',
   ]);
-  expect(conditionOf(host({}), true).name).toBe('catching up');
+  expect(nodeStatus(host({}), true).name).toBe('catching up');
 });
 
 it('labels use the standard terms', () => {
   const hosts = [host({ state: 'down' }), host({ state: 'lost' }), host({ isolated: true })];
-  expect(hosts.map((each) => conditionOf(each).expert)).toEqual([
-    'down',
-    'destroyed',
-    'partitioned',
-  ]);
+  expect(hosts.map((each) => nodeStatus(each).label)).toEqual(['down', 'destroyed', 'partitioned']);
 });
 
 it('a new instance is starting, and one that was killed is restarting', () => {
   const labelsAt = (ms: number, acts: readonly Intervention[]) =>
     viewOf(new Trial(quiet({ replicas: 0 }), acts).to(ms).kernel).instances.map(
-      (each) => `${each.id} ${conditionOf(each).expert}`,
+      (each) => `${each.id} ${nodeStatus(each).label}`,
     );
   const add = at(1, { op: 'add-instance', az: 'B' });
   const kill = (target: string) => at(10, { op: 'crash', target });

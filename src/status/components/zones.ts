@@ -1,9 +1,9 @@
 import type { ClusterView, HostView, ZoneView } from '../../sim/aurora/view/view.ts';
-import { thingConditions } from './condition.ts';
+import { defineStatusTable } from './condition.ts';
 import { isOff } from './machines.ts';
 
 /** The first that is true of a zone is how it stands. */
-const ZONE = thingConditions({
+const ZONE = defineStatusTable({
   down: ['cross', 'fail', 'down'],
   restarting: ['catching', 'warn', 'restarting'],
   isolated: ['unlink', 'fail', 'partitioned'],
@@ -11,7 +11,7 @@ const ZONE = thingConditions({
   well: [null, 'well', 'up'],
 });
 
-export type ZoneCondition = (typeof ZONE)[keyof typeof ZONE];
+export type ZoneStatus = (typeof ZONE)[keyof typeof ZONE];
 
 export const zoneIn = ({ zones }: ClusterView, az: string | null): ZoneView | undefined =>
   zones.find((zone) => zone.az === az);
@@ -20,7 +20,7 @@ export const hostsOfZone = ({ hosts }: ClusterView, az: string): readonly HostVi
   hosts.filter((host) => host.az === az);
 
 /** How a zone stands: as all of its storage nodes do. */
-export function zoneCondition(view: ClusterView, { az, state }: ZoneView): ZoneCondition {
+export function zoneStatus(view: ClusterView, { az, state }: ZoneView): ZoneStatus {
   const here = hostsOfZone(view, az);
   if (state === 'down') return here.some(isOff) ? ZONE.down : ZONE.restarting;
   if (here.length > 0 && here.every(({ isolated }) => isolated)) return ZONE.isolated;

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { press } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import type { ThingCondition } from '../../status/components/condition.ts';
-import { copyCondition, machineCondition } from '../../status/components/copies.ts';
+import type { ComponentStatus } from '../../status/components/condition.ts';
+import { nodeStatusWithSegments, segmentStatus } from '../../status/components/copies.ts';
 import { groupStatus } from '../../status/components/groups.ts';
 import { machineAnswers, machineIn } from '../../status/components/machines.ts';
-import { serviceCondition } from '../../status/components/services.ts';
-import { zoneCondition, zoneIn } from '../../status/components/zones.ts';
+import { serviceStatus } from '../../status/components/services.ts';
+import { zoneIn, zoneStatus } from '../../status/components/zones.ts';
 import { FACES, type Face, type Subject } from './faces.testkit.ts';
 import { meantBy } from './meaning.testkit.ts';
 import { CASES } from './moments.testkit.ts';
@@ -19,17 +19,17 @@ function truthOf({
   kind,
   id,
   view,
-}: Subject): Pick<ThingCondition, 'name'> & Partial<ThingCondition> {
+}: Subject): Pick<ComponentStatus, 'name'> & Partial<ComponentStatus> {
   const machine = machineIn(view, id);
-  if (machine) return machineCondition(view, machine);
+  if (machine) return nodeStatusWithSegments(view, machine);
   const zone = zoneIn(view, id);
-  if (zone) return zoneCondition(view, zone);
+  if (zone) return zoneStatus(view, zone);
   const copy = copiesIn(view).find((each) => each.id === id);
-  if (copy) return copyCondition(view, copy);
+  if (copy) return segmentStatus(view, copy);
   const group = kind === 'group' ? view.groups[Number(id)] : undefined;
   const truth = group
-    ? { name: group.health, expert: groupStatus(view, group) }
-    : serviceCondition(view, id);
+    ? { name: group.health, label: groupStatus(view, group) }
+    : serviceStatus(view, id);
   if (truth) return truth;
   throw new Error(`Nobody knows how ${id} stands.`);
 }
@@ -44,11 +44,11 @@ function works({ id, view }: Subject, name: string): boolean {
 }
 
 function isTrue(says: string, { omits, usesLabel }: Face, subject: Subject): boolean {
-  const { name, sign, expert } = truthOf(subject);
+  const { name, sign, label } = truthOf(subject);
   const meant = meantBy(says);
   if (omits === 'the living') return meant.length > 0 === ['down', 'lost'].includes(name);
   if (meant.length === 0) return omits !== 'trifles' || works(subject, name);
-  const isInVoice = !usesLabel || name === 'well' || says.includes(expert ?? name);
+  const isInVoice = !usesLabel || name === 'well' || says.includes(label ?? name);
   // A narrow badge shows only the sign, or only the phase of a recovery.
   const isAbridged = says === `(${sign})` || says === 'raising the epoch';
   return meant.includes(name) && (isInVoice || isAbridged);

@@ -1,7 +1,7 @@
 import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
 import { statusNow } from '../../app/feeds/announcer.ts';
 import { whatIsDown } from '../../app/reading/cluster-words.ts';
-import type { ThingKind, ThingRef } from '../../app/store/app-store.ts';
+import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
 import { DEFAULT_LOOK } from '../../graphics/scene/drawing/look.ts';
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-words.ts';
@@ -23,14 +23,14 @@ import { clusterRows } from '../workbench/views/cluster-rows.ts';
 import { describeLossTarget, hostTarget, zoneTarget } from '../workbench/views/fleet/targets.ts';
 
 /** A thing at a moment. */
-export interface Subject extends ThingRef {
+export interface Subject extends EntityRef {
   readonly view: ClusterView;
 }
 
 /** A place on the page that says how a thing stands. */
 export interface Face {
   readonly name: string;
-  readonly of: readonly ThingKind[];
+  readonly of: readonly EntityKind[];
   /** What it leaves unsaid: what does not keep a thing from its work, whatever it likes, or all but the dead. */
   readonly omits: 'trifles' | 'anything' | 'the living';
   /** True if it shows the condition's own label rather than a paraphrase. */
@@ -157,7 +157,7 @@ export const FACES: readonly Face[] = [
     usesLabel: true,
     textFor: ({ kind, id, view }) => {
       const facts = factsOf(view, { kind, id });
-      return facts?.stands?.expert ?? facts?.description ?? '';
+      return facts?.status?.label ?? facts?.description ?? '';
     },
   },
   {

@@ -1,4 +1,4 @@
-import type { ThingKind } from '../../app/store/app-store.ts';
+import type { EntityKind } from '../../app/store/app-store.ts';
 import { at, type Changes, quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
@@ -6,7 +6,7 @@ import type { ClusterView, GroupView, HostView, InstanceView } from '../../sim/a
 
 /** A thing in one of its states, and the run that brings it there. */
 interface Case {
-  readonly kind: ThingKind;
+  readonly kind: EntityKind;
   readonly id: string;
   readonly is: string;
   reach(): ClusterView;
@@ -245,7 +245,7 @@ function reached({ is, done, when = () => true, changes }: StatusSetup): Cluster
   throw new Error(`A run never comes to what is ${is}.`);
 }
 
-const casesOf = (kind: ThingKind, id: string, setups: readonly StatusSetup[]): readonly Case[] =>
+const casesOf = (kind: EntityKind, id: string, setups: readonly StatusSetup[]): readonly Case[] =>
   setups.map((setup) => ({ kind, id, is: setup.is, reach: () => reached(setup) }));
 
 /** Each kind of thing in each state that it can have. */

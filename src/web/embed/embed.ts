@@ -1,7 +1,7 @@
 import { browserFrames } from '../../app/browser/browser.ts';
 import { ALONE, beginPlaying, type Playing } from '../../app/player/begin-playing.ts';
 import { waitsForSomebody } from '../../app/reading/standstill.ts';
-import type { ThingRef } from '../../app/store/app-store.ts';
+import type { EntityRef } from '../../app/store/app-store.ts';
 import { browserAddress } from '../../app/url/browser-address.ts';
 import { element } from '../../graphics/host/dom.ts';
 import { actDone } from '../../scenario/acts/acts.ts';
@@ -74,7 +74,7 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
     return `${browserAddress.base()}${encodeLink(here)}&simple=1`;
   };
   let selected = '';
-  const select = ({ kind, id }: ThingRef): void => {
+  const select = ({ kind, id }: EntityRef): void => {
     if (selected === `${kind} ${id}`) return;
     selected = `${kind} ${id}`;
     emitEmbedEvent('select', { kind, id });
@@ -94,7 +94,7 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
   for (const turn of ['focusin', 'click'])
     stage.root.addEventListener(turn, ({ target }) => {
       const { kind, target: id } = (target as HTMLElement).dataset;
-      if (kind && id) select({ kind: kind as ThingRef['kind'], id });
+      if (kind && id) select({ kind: kind as EntityRef['kind'], id });
     });
   stage.root.classList.add(styles['embedded'] ?? '');
   stage.root.dataset['show'] = embedding.show;

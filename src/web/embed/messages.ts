@@ -1,4 +1,4 @@
-import type { ThingRef } from '../../app/store/app-store.ts';
+import type { EntityRef } from '../../app/store/app-store.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 
 /**
@@ -35,7 +35,7 @@ export interface EmbedNews {
   readonly at: At;
   readonly step: Step;
   readonly act: Done;
-  readonly select: ThingRef;
+  readonly select: EntityRef;
   /** A key that turns pages, and that the run has no use for. */
   readonly key: Pick<KeyboardEvent, 'key' | 'code' | 'keyCode' | 'shiftKey'>;
 }

@@ -1,4 +1,4 @@
-import type { ThingRef } from '../../app/store/app-store.ts';
+import type { EntityRef } from '../../app/store/app-store.ts';
 import { button, element, iconSvg, svg } from '../../graphics/host/dom.ts';
 import { hexagonMark } from '../../graphics/scene/drawing/hexagon.ts';
 import styles from './simple.module.css';
@@ -11,7 +11,7 @@ export interface RestOfPage {
   openTools(): void;
   /** Opens the list of the twelve questions. */
   openQuestions(): void;
-  openMenu(subject: ThingRef): void;
+  openMenu(subject: EntityRef): void;
 }
 
 /** The way to the workbench. */

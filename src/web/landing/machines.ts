@@ -1,5 +1,5 @@
 import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
-import type { HitTarget, ThingKind } from '../../graphics/scene/drawing/picture.ts';
+import type { EntityKind, HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import { zoneLabelWidth } from '../../graphics/scene/landing/ground.ts';
 import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
 import { otherHosts } from '../../graphics/scene/landing/others.ts';
@@ -11,7 +11,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 /** What can be pressed, and where. */
 interface Place {
   readonly id: string;
-  readonly kind: ThingKind;
+  readonly kind: EntityKind;
   readonly name: string;
   readonly rect: Rect;
 }
@@ -73,7 +73,7 @@ export function machines(
     return {
       id,
       name: `${verbOf(action)} ${name}`,
-      stands: { kind, id },
+      entity: { kind, id },
       action,
       comesLater: kind === 'zone',
       ...rect,

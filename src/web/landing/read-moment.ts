@@ -1,4 +1,7 @@
-import { type GroupStanding, standingOf } from '../../analysis/history/group-standing.ts';
+import {
+  type GroupQuorumStatus,
+  groupQuorumStatus,
+} from '../../analysis/history/group-standing.ts';
 import type { LatestLifecycles } from '../../app/reading/tales.ts';
 import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
@@ -10,7 +13,7 @@ export interface Read {
   readonly view: ClusterView;
   readonly group: GroupView;
   readonly lifecycles: LatestLifecycles;
-  readonly standing: GroupStanding;
+  readonly quorumStatus: GroupQuorumStatus;
   readonly moment: SimpleMoment;
 }
 
@@ -24,8 +27,8 @@ export function readMoment(
   const group = view.groups[asked ?? newestGroup(view) ?? 0] ?? view.groups[0];
   if (!group) throw new Error('every volume has a group');
   const { write } = lifecycles;
-  const standing = standingOf(view, group, write);
-  const { needed, waits } = standing;
+  const quorumStatus = groupQuorumStatus(view, group, write);
+  const { needed, waits } = quorumStatus;
   const moment = { view, group, write, needed, waits, ...details };
-  return { view, group, lifecycles, standing, moment };
+  return { view, group, lifecycles, quorumStatus, moment };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lostCommit } from '../../analysis/history/commits/lost-commit.ts';
-import { standingOf } from '../../analysis/history/group-standing.ts';
+import { groupQuorumStatus } from '../../analysis/history/group-standing.ts';
 import { afterEvent, type WriteLifecycle } from '../../analysis/history/write-tale.ts';
 import { firstRun } from '../../scenario/first-run.ts';
 import { openWorld } from '../../scenario/open.ts';
@@ -59,10 +59,10 @@ function opened(acts: readonly Done[], rule: Rule = {}) {
       const view = viewOf(world);
       const [group] = view.groups;
       if (!group) throw new Error('there is no group');
-      const standing = standingOf(view, group, write);
+      const quorumStatus = groupQuorumStatus(view, group, write);
       const done = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
       const lost = lostCommit(events.toReversed());
-      return sentenceOf({ view, group, standing, done, lost }).headline;
+      return sentenceOf({ view, group, quorumStatus, done, lost }).headline;
     },
   };
 }

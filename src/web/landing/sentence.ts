@@ -1,4 +1,4 @@
-import type { GroupStanding } from '../../analysis/history/group-standing.ts';
+import type { GroupQuorumStatus } from '../../analysis/history/group-standing.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -6,14 +6,14 @@ import { classifyStorage, classifyWriter, startingIn } from '../../status/cluste
 import { findFailoverTarget } from '../../status/cluster/heir.ts';
 import { behindIn } from '../../status/components/behind.ts';
 import {
-  conditionOf,
   isStarting,
   isUp,
   machineAnswers,
+  nodeStatus,
   writerOf,
 } from '../../status/components/machines.ts';
 import { nodesAre } from '../../status/components/node-names.ts';
-import { outageOf, zoneCondition, zonesDown } from '../../status/components/zones.ts';
+import { outageOf, zoneStatus, zonesDown } from '../../status/components/zones.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
 import { silences } from './marks.ts';
 
@@ -57,7 +57,7 @@ interface StageSentence extends Caption {
 export interface SentenceFacts {
   readonly view: ClusterView;
   readonly group: GroupView;
-  readonly standing: GroupStanding;
+  readonly quorumStatus: GroupQuorumStatus;
   /** What was done up to this moment. */
   readonly done: readonly Intervention[];
   /** A change that was committed and is gone. */
@@ -82,16 +82,17 @@ const click = ({ touch }: SentenceFacts): string => (touch ? 'Tap' : 'Click');
 const restartPrompt = (facts: SentenceFacts): string =>
   `${click(facts)} a failed node to restart it.`;
 const nodesLeft = (count: number): string => `${spellCount(count, 'node')} left`;
-const writes = ({ writesOk }: GroupStanding): string => `writes ${writesOk ? 'continue' : 'stop'}`;
-const quorumRule = ({ needed, copies }: GroupStanding): string =>
+const writes = ({ writesOk }: GroupQuorumStatus): string =>
+  `writes ${writesOk ? 'continue' : 'stop'}`;
+const quorumRule = ({ needed, copies }: GroupQuorumStatus): string =>
   `The write quorum is ${needed} of ${copies}.`;
 
 /** Two sets of so few may have no machine in common: what one has, the other never hears of. */
-const isRisky = ({ copies, needed }: GroupStanding): boolean => 2 * needed <= copies;
+const isRisky = ({ copies, needed }: GroupQuorumStatus): boolean => 2 * needed <= copies;
 
 /** Nothing has been broken yet: the rule, and what to try it with. */
 function aboutRule(facts: SentenceFacts): StageSentence {
-  const { copies, needed } = facts.standing;
+  const { copies, needed } = facts.quorumStatus;
   const sends = `sends each redo record to ${spellCount(copies, 'storage node')}`;
   const acks = spellCount(needed, 'ack');
   const kill = `${click(facts)} a node to kill it.`;
@@ -101,7 +102,7 @@ function aboutRule(facts: SentenceFacts): StageSentence {
     'other-quorum',
     `What if the write quorum were ${needed} of ${copies}?`,
     `The writer ${sends} and waits for ${acks}.`,
-    isRisky(facts.standing) ? `Kill any ${spellCount(needed, 'node')}.` : kill,
+    isRisky(facts.quorumStatus) ? `Kill any ${spellCount(needed, 'node')}.` : kill,
   );
 }
 
@@ -128,14 +129,14 @@ function aboutSilence(
 
 /** The database itself is gone, or on its way back; null while somebody writes. */
 function aboutWriter(facts: SentenceFacts): StageSentence | null {
-  const { view, standing } = facts;
+  const { view, quorumStatus } = facts;
   const writer = writerOf(view);
   // While the old writer still answers, the caption describes storage, even if another instance is recovering.
   if (!writer || machineAnswers(writer)) return null;
   const { state, instance } = classifyWriter(view);
   const failoverTarget = findFailoverTarget(view);
-  if ((state === 'recovering' || failoverTarget) && !standing.writesOk) {
-    const { left, toOpen, needed, copies } = standing;
+  if ((state === 'recovering' || failoverTarget) && !quorumStatus.writesOk) {
+    const { left, toOpen, needed, copies } = quorumStatus;
     return sentence(
       'recovery-blocked',
       `${nodesLeft(left)}: a new writer cannot start.`,
@@ -171,11 +172,12 @@ function failoverCaption({ view }: SentenceFacts): StageSentence | null {
 
 /** A machine that was switched on again answers once it has started and caught up. */
 function aboutReturn(
-  { view, group, standing }: SentenceFacts,
+  { view, group, quorumStatus }: SentenceFacts,
   isRestarting: boolean,
 ): StageSentence | null {
   const behind = behindIn(group).map(({ host }) => host);
-  const meanwhile = standing.writesOk && !standing.waits ? 'continue' : 'wait for a write quorum';
+  const meanwhile =
+    quorumStatus.writesOk && !quorumStatus.waits ? 'continue' : 'wait for a write quorum';
   const detail = `Writes ${meanwhile}. Playback speeds up in the meantime.`;
   if (isRestarting)
     return sentence('restarting', `${nodesAre(startingIn(view))} restarting.`, detail);
@@ -185,10 +187,10 @@ function aboutReturn(
 
 /** Copies that live and cannot be reached. */
 function aboutCut(facts: SentenceFacts): StageSentence | null {
-  const { view, group, standing } = facts;
+  const { view, group, quorumStatus } = facts;
   const cut = view.hosts.filter(
     (machine) =>
-      conditionOf(machine).name === 'isolated' &&
+      nodeStatus(machine).name === 'isolated' &&
       group.segments.some(({ host }) => host === machine.id),
   );
   const [first] = cut;
@@ -197,15 +199,15 @@ function aboutCut(facts: SentenceFacts): StageSentence | null {
   const subject = isZone ? `Availability Zone ${first.az} is` : nodesAre(cut.map(({ id }) => id));
   return sentence(
     'partitioned',
-    `${subject} partitioned: ${writes(standing)}.`,
-    `The writer can reach ${spellCount(standing.left, 'node')}. ${quorumRule(standing)}`,
+    `${subject} partitioned: ${writes(quorumStatus)}.`,
+    `The writer can reach ${spellCount(quorumStatus.left, 'node')}. ${quorumRule(quorumStatus)}`,
     `${click(facts)} ${cut.length > 1 ? 'a partitioned node' : first.id} to reconnect it.`,
   );
 }
 
 /** A whole zone and nothing else is gone: the case that six copies were made for. */
 function zoneGone(view: ClusterView): string | null {
-  const hurt = view.zones.filter((zone) => zoneCondition(view, zone).name !== 'well');
+  const hurt = view.zones.filter((zone) => zoneStatus(view, zone).name !== 'well');
   const [only] = zonesDown(view);
   return hurt.length === 1 && only ? only : null;
 }
@@ -220,16 +222,16 @@ function lastBack({ done, group }: SentenceFacts): string | null {
 
 /** Copies are dead, and enough are left. */
 function aboutSurvival(facts: SentenceFacts): StageSentence {
-  const { view, standing } = facts;
-  const { left, needed } = standing;
-  const rule = quorumRule(standing);
+  const { view, quorumStatus } = facts;
+  const { left, needed } = quorumStatus;
+  const rule = quorumRule(quorumStatus);
   const back = lastBack(facts);
   if (back !== null) {
     const says = `${back} is back: writes continue.`;
     return sentence('node-back', says, `${nodesAreUp(left)} ${rule}`, restartPrompt(facts));
   }
   const continues = `${nodesLeft(left)}: writes continue.`;
-  if (left === needed && isRisky(standing)) {
+  if (left === needed && isRisky(quorumStatus)) {
     const prompt = 'Kill these, restart the others, then kill the writer.';
     return sentence('unsafe-quorum', continues, 'The other nodes miss these writes.', prompt);
   }
@@ -252,7 +254,7 @@ const nodesAreUp = (count: number): string =>
 
 /** Too few copies are left for a write. */
 function aboutStandstill(facts: SentenceFacts): StageSentence {
-  const { left, copies, toOpen, readsOk } = facts.standing;
+  const { left, copies, toOpen, readsOk } = facts.quorumStatus;
   const prompt = restartPrompt(facts);
   const cachedOnly = 'Only pages already in a buffer cache can be read.';
   if (left === 0)
@@ -274,7 +276,7 @@ function aboutStandstill(facts: SentenceFacts): StageSentence {
 
 /** What is true of a moment, in words for somebody who sees it for the first time. */
 export function sentenceOf(facts: SentenceFacts): StageSentence {
-  const { view, standing, done, group } = facts;
+  const { view, quorumStatus, done, group } = facts;
   const storage = classifyStorage(view, group);
   const special =
     aboutWriter(facts) ?? aboutReturn(facts, storage === 'restarting') ?? aboutCut(facts);
@@ -292,7 +294,7 @@ export function sentenceOf(facts: SentenceFacts): StageSentence {
   if (!broke) return aboutRule(facts);
   return sentence(
     'all-back',
-    `All ${spellNumber(standing.copies)} nodes are up again.`,
+    `All ${spellNumber(quorumStatus.copies)} nodes are up again.`,
     'They fetch any redo records they missed from their peers, by gossip.',
   );
 }

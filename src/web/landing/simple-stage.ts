@@ -1,7 +1,7 @@
 import type { Playing } from '../../app/player/begin-playing.ts';
 import { faultSentence } from '../../app/player/fault-sentence.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
-import type { ThingRef } from '../../app/store/app-store.ts';
+import type { EntityRef } from '../../app/store/app-store.ts';
 import { element } from '../../graphics/host/dom.ts';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
@@ -30,7 +30,7 @@ export interface Surrounding {
   /** Null on pages that do not have the questions. */
   readonly openQuestions: (() => void) | null;
   /** Everything that can be done to a thing. */
-  openMenu(subject: ThingRef): void;
+  openMenu(subject: EntityRef): void;
 }
 
 /** What the rest of the page has to say about this stage's look. */
@@ -203,7 +203,7 @@ export class SimpleStage {
 
   #renderCaption(read: Read): void {
     const { player } = this.#playing;
-    const { standing } = read;
+    const { quorumStatus } = read;
     const step = this.#stepping()?.stepCaption(read);
     if (this.#fault) {
       const detail = faultSentence(this.#fault);
@@ -219,7 +219,7 @@ export class SimpleStage {
     } else {
       const now = player.position();
       const done = interventionsUpTo(player.run(), now);
-      const canUndo = standing.left < standing.copies && player.canUndo();
+      const canUndo = quorumStatus.left < quorumStatus.copies && player.canUndo();
       const undo: CaptionLink | null = canUndo ? ['Undo', () => this.#undo()] : null;
       const lost = this.#reader.lost();
       this.#captionBox.show(sentenceOf({ ...read, done, lost, touch: TOUCH.matches }), undo);
@@ -242,7 +242,7 @@ export class SimpleStage {
       reducedMotion: this.#playing.reducedMotion(),
     };
     this.#host.show(({ theme }) => this.#picture(read.moment, layout, { ...time, theme }, steps));
-    this.#isAnswered ||= !read.standing.writesOk;
+    this.#isAnswered ||= !read.quorumStatus.writesOk;
     this.#bar.show();
   }
 

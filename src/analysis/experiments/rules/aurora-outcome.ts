@@ -6,7 +6,11 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { availabilityOf, firstStanding, standingAfter } from '../../history/track/standing.ts';
+import {
+  availabilityOf,
+  initialVolumeStatus,
+  volumeStatusAfterEvent,
+} from '../../history/track/standing.ts';
 import { type CommitWait, commitDeadlineUs, type RuleOutcome, Stopwatch } from './outcome.ts';
 
 /** Plays a run on Aurora's storage and counts what its clients had of it in the stretch from 0. */
@@ -16,16 +20,16 @@ export function auroraOutcome(run: Run, untilUs: Micros): RuleOutcome {
   const clients = new Clients(untilUs);
   const writable = new Stopwatch(untilUs);
   const readable = new Stopwatch(untilUs);
-  let standing = firstStanding(config);
+  let status = initialVolumeStatus(config);
   for (let nextUs = world.nextUs(); nextUs !== null; nextUs = world.nextUs()) {
     if (nextUs > untilUs && (clients.isContent || nextUs > commitDeadlineUs(untilUs))) break;
     const event = world.step();
     if (event === null) break;
     clients.read(event);
-    const after = standingAfter(standing, event, config);
-    if (after === standing) continue;
-    standing = after;
-    const { writes } = availabilityOf(standing, config);
+    const after = volumeStatusAfterEvent(status, event, config);
+    if (after === status) continue;
+    status = after;
+    const { writes } = availabilityOf(status, config);
     writable.set(writes === 'yes', event.timeUs);
     readable.set(writes !== 'lost', event.timeUs);
   }

@@ -4,10 +4,10 @@ import { satisfies } from '../../../sim/aurora/volume/quorum.ts';
 import { kindOf, readOf, slotsOf, writeOf } from '../../../sim/aurora/volume/quorum-model.ts';
 import { AZS, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
 import {
-  conditionOf,
   isStarting,
   isUp,
   machineAnswers,
+  nodeStatus,
 } from '../../../status/components/machines.ts';
 import { zonesDown } from '../../../status/components/zones.ts';
 import { spellCount } from '../../../text/format.ts';
@@ -19,8 +19,8 @@ import {
   fleetOf,
   PLACE_CONDITIONS,
   PLACES,
-  type PlaceCondition,
   placeNumber,
+  type SlotStatus,
 } from './fleet.ts';
 import type { Fate, Recoveries } from './recoveries.ts';
 
@@ -65,7 +65,7 @@ export function fleetAtScale(
   const loads = new Uint16Array(perZone);
   for (const host of pairs) loads[host] = (loads[host] ?? 0) + 1;
   const hosts = hostsAt(view, perZone, loads);
-  const states = Uint8Array.from(hosts, ({ condition }) => placeNumber(condition));
+  const states = Uint8Array.from(hosts, ({ status }) => placeNumber(status));
   const quorums = quorumsOf(view);
   const blank = blankFleet(groups);
   const isOut = (k: number): boolean => ((quorums.counted >> k) & 1) === 0;
@@ -128,16 +128,16 @@ function successor(
 const { well: WELL, isolated: ISOLATED, down: DOWN } = PLACE_CONDITIONS;
 const OUT = placeNumber(PLACE_CONDITIONS['not counted']);
 
-type HostAt = FleetHost & { readonly condition: PlaceCondition };
+type HostAt = FleetHost & { readonly status: SlotStatus };
 
 /** As the run's own host of that name stands, or else its zone. */
-function standsAt(
+function extrapolateHostStatus(
   host: HostView | undefined,
   isZoneGone: boolean,
-): Pick<HostAt, 'away' | 'condition'> {
-  if (host ? machineAnswers(host) : !isZoneGone) return { away: null, condition: WELL };
-  if (host === undefined) return { away: DOWN.expert, condition: DOWN };
-  return { away: conditionOf(host).expert, condition: isUp(host) ? ISOLATED : DOWN };
+): Pick<HostAt, 'away' | 'status'> {
+  if (host ? machineAnswers(host) : !isZoneGone) return { away: null, status: WELL };
+  if (host === undefined) return { away: DOWN.label, status: DOWN };
+  return { away: nodeStatus(host).label, status: isUp(host) ? ISOLATED : DOWN };
 }
 
 function hostsAt(view: ClusterView, perZone: number, loads: Uint16Array): readonly HostAt[] {
@@ -153,7 +153,7 @@ function hostsAt(view: ClusterView, perZone: number, loads: Uint16Array): readon
         az,
         segments: loads[i] ?? 0,
         isRestarting,
-        ...standsAt(host, gone.includes(az)),
+        ...extrapolateHostStatus(host, gone.includes(az)),
       };
     }),
   );

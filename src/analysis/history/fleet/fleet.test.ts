@@ -27,9 +27,7 @@ function counted(fleet: Fleet, gone: (host: FleetHost) => boolean): readonly num
   const tally = [0, 0, 0, 0, 0, 0, 0];
   for (let group = 0; group < fleet.size; group++) {
     const copies = Array.from({ length: PLACES }, (_, k) => fleet.copy(group, k));
-    const left = copies.filter(
-      (copy) => copy?.condition.name === 'well' && !gone(copy.host),
-    ).length;
+    const left = copies.filter((copy) => copy?.status.name === 'well' && !gone(copy.host)).length;
     tally[left]!++;
   }
   return tally;
@@ -46,7 +44,7 @@ describe('the fleet of a run', () => {
       for (let k = 0; k < PLACES; k++) {
         const copy = fleet.copy(group.id, k);
         expect(copy?.host.id).toBe(group.segments[k]?.host);
-        expect(copy?.condition.name).toBe('well');
+        expect(copy?.status.name).toBe('well');
       }
     expect(tallyOf(fleet)).toEqual([0, 0, 0, 0, 0, 0, view.groups.length]);
   });
@@ -65,13 +63,13 @@ describe('the fleet of a run', () => {
       [0, 1, 2, 3, 4, 5].map((k) => cut.copy(g, k)).filter((copy) => copy?.host.id === 'B2'),
     );
     expect(states.length).toBeGreaterThan(0);
-    for (const copy of states) expect(copy?.condition.name).toBe('isolated');
+    for (const copy of states) expect(copy?.status.name).toBe('isolated');
     const repaired = runWith([{ op: 'lose', target: 'B2' }], seconds(4));
     const filling = liveFleet(repaired);
     const coming = [...Array(filling.size).keys()].flatMap((g) =>
       [0, 1, 2, 3, 4, 5]
         .map((k) => filling.copy(g, k))
-        .filter((copy) => copy?.condition.name === 'filling'),
+        .filter((copy) => copy?.status.name === 'filling'),
     );
     expect(coming.length).toBeGreaterThan(0);
     for (const copy of coming) expect(copy?.host.id).not.toBe('B2');
@@ -136,7 +134,7 @@ describe('the fleet at scale', () => {
     expect(view.groups[0]?.copies).toBe(4);
     const fleet = fleetAtScale(view, 64);
     expect(tallyOf(fleet)).toEqual([0, 0, 0, 0, 64, 0, 0]);
-    expect(fleet.copy(0, 4)?.condition.name).toBe('not counted');
+    expect(fleet.copy(0, 4)?.status.name).toBe('not counted');
   });
 });
 
@@ -156,7 +154,7 @@ describe('healing at scale', () => {
   const copiesOf = (fleet: Fleet, condition: string) =>
     Array.from({ length: fleet.size * PLACES }, (_, at) =>
       fleet.copy(Math.floor(at / PLACES), at % PLACES),
-    ).filter((copy) => copy?.condition.name === condition);
+    ).filter((copy) => copy?.status.name === condition);
 
   it('goes through a zone that is back as it does in the run, the first groups first', () => {
     const acts = [

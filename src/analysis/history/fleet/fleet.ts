@@ -2,21 +2,21 @@ import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { Az, HostId, Slot } from '../../../sim/aurora/volume/topology.ts';
 import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
 import type { PlaceView } from '../../../sim/aurora/volume/view-change.ts';
-import { thingConditions } from '../../../status/components/condition.ts';
-import { COPY_CONDITIONS, copyCondition, isAway } from '../../../status/components/copies.ts';
-import { conditionOf, isStarting, machineAnswers } from '../../../status/components/machines.ts';
+import { defineStatusTable } from '../../../status/components/condition.ts';
+import { COPY_CONDITIONS, isAway, segmentStatus } from '../../../status/components/copies.ts';
+import { isStarting, machineAnswers, nodeStatus } from '../../../status/components/machines.ts';
 import type { GroupPages } from './page-owners.ts';
 
 /** How a place of a group stands: as the copy in it does, unless the place itself counts for nothing. */
 export const PLACE_CONDITIONS = {
-  ...thingConditions({
+  ...defineStatusTable({
     none: [null, 'well', 'no segment'],
     'not counted': ['ban', 'well', 'excluded from the quorum'],
   }),
   ...COPY_CONDITIONS,
 };
-export type PlaceCondition = (typeof PLACE_CONDITIONS)[keyof typeof PLACE_CONDITIONS];
-const NUMBERED: readonly PlaceCondition[] = Object.values(PLACE_CONDITIONS);
+export type SlotStatus = (typeof PLACE_CONDITIONS)[keyof typeof PLACE_CONDITIONS];
+const NUMBERED: readonly SlotStatus[] = Object.values(PLACE_CONDITIONS);
 
 export interface FleetHost {
   readonly id: HostId;
@@ -31,7 +31,7 @@ export interface FleetHost {
 export interface FleetCopy {
   readonly slot: Slot;
   readonly host: FleetHost;
-  readonly condition: PlaceCondition;
+  readonly status: SlotStatus;
 }
 
 /**
@@ -82,12 +82,7 @@ export function fleetOf(filled: Filled): Fleet {
   return { ...filled, health, answering, healing, copy: (group, k) => copyAt(filled, group, k) };
 }
 
-const ANSWERING: readonly PlaceCondition['name'][] = [
-  'well',
-  'catching up',
-  'suspected',
-  'damaged',
-];
+const ANSWERING: readonly SlotStatus['name'][] = ['well', 'catching up', 'suspected', 'damaged'];
 /** By the numbers in `states`: 1 where a copy counts for its place now. */
 const ANSWERS = NUMBERED.map(({ name }) => (ANSWERING.includes(name) ? 1 : 0));
 const HEALS = NUMBERED.map(({ name }) => (name === 'catching up' || name === 'filling' ? 1 : 0));
@@ -112,16 +107,16 @@ function healthOf({ held, writesOk, readsOk, states }: Filled, group: number): H
   return missing === 1 ? 'one short' : 'short';
 }
 
-const UNCOUNTED: readonly PlaceCondition['name'][] = ['none', 'not counted', 'replaced'];
+const UNCOUNTED: readonly SlotStatus['name'][] = ['none', 'not counted', 'replaced'];
 const COUNTED = NUMBERED.map(({ name }) => (UNCOUNTED.includes(name) ? 0 : 1));
 
 function copyAt(fleet: Filled, group: number, k: number): FleetCopy | null {
   const at = group * PLACES + k;
-  const condition = NUMBERED[fleet.states[at] ?? 0] ?? PLACE_CONDITIONS.none;
+  const status = NUMBERED[fleet.states[at] ?? 0] ?? PLACE_CONDITIONS.none;
   const host = fleet.hosts[fleet.seats[at] ?? 0];
   const slot = SLOTS[k];
-  if (host === undefined || slot === undefined || condition.name === 'none') return null;
-  return { slot, host, condition };
+  if (host === undefined || slot === undefined || status.name === 'none') return null;
+  return { slot, host, status };
 }
 
 /** An empty fleet of so many groups, to be filled in. */
@@ -136,7 +131,7 @@ export function blankFleet(size: number) {
   };
 }
 
-export const placeNumber = (condition: PlaceCondition): number => NUMBERED.indexOf(condition);
+export const placeNumber = (status: SlotStatus): number => NUMBERED.indexOf(status);
 
 /** The run's own volume; with whose its pages are, where that is known. */
 export function liveFleet(
@@ -151,9 +146,9 @@ export function liveFleet(
     blank.readsOk[g] = group.readsOk ? 1 : 0;
     for (const place of group.places) {
       const at = g * PLACES + SLOTS.indexOf(place.slot);
-      const { host, condition } = copyOf(view, group, place);
+      const { host, status } = copyOf(view, group, place);
       blank.seats[at] = numbers.get(host) ?? 0;
-      blank.states[at] = placeNumber(condition);
+      blank.states[at] = placeNumber(status);
     }
   });
   const hosts = view.hosts.map(
@@ -161,7 +156,7 @@ export function liveFleet(
       id: host.id,
       az: host.az,
       isRestarting: isStarting(host),
-      away: machineAnswers(host) ? null : conditionOf(host).expert,
+      away: machineAnswers(host) ? null : nodeStatus(host).label,
       segments: host.segments.length,
     }),
   );
@@ -174,10 +169,10 @@ function copyOf(view: ClusterView, group: GroupView, { segment, struck, replacem
   const member = group.segments.find(({ id }) => id === segment);
   const host = member?.host ?? '';
   const { 'not counted': notCounted, down, filling, well } = PLACE_CONDITIONS;
-  if (struck) return { host, condition: notCounted };
-  const condition = member ? copyCondition(view, member) : down;
-  if (replacement === null || !isAway(condition)) return { host, condition };
-  return { host: replacement.host, condition: replacement.hydrated ? well : filling };
+  if (struck) return { host, status: notCounted };
+  const status = member ? segmentStatus(view, member) : down;
+  if (replacement === null || !isAway(status)) return { host, status };
+  return { host: replacement.host, status: replacement.hydrated ? well : filling };
 }
 
 /** How many groups have how many copies left: index 0 to 6. */

@@ -1,7 +1,7 @@
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, HostView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { AZS, type Az, type HostId, hostOfSegment } from '../../../sim/aurora/volume/topology.ts';
-import { copyCondition } from '../../../status/components/copies.ts';
+import { segmentStatus } from '../../../status/components/copies.ts';
 import { machineAnswers } from '../../../status/components/machines.ts';
 
 /** What has become of a copy, the furthest first. `moved`: a complete one on another node stands for it. */
@@ -17,7 +17,7 @@ export interface Recoveries {
 
 function fateOf(view: ClusterView, host: HostView, copy: SegmentView): Fate {
   if (machineAnswers(host))
-    return copyCondition(view, copy).name === 'catching up' ? 'catching up' : 'well';
+    return segmentStatus(view, copy).name === 'catching up' ? 'catching up' : 'well';
   const place = view.groups[copy.group]?.places.find(({ segment }) => segment === copy.id);
   if (place === undefined || place.replacement?.hydrated) return 'moved';
   return place.replacement ? 'filling' : 'away';

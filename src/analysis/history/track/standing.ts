@@ -42,7 +42,7 @@ export type Shape = Pick<
 >;
 
 /** Who could answer at a moment, as far as events tell. Never changed: another moment is another one. */
-export interface VolumeStanding {
+export interface VolumeStatus {
   readonly memberships: ReadonlyMap<GroupId, Membership>;
   /** Copies that are down, absent or no longer members. */
   readonly gone: ReadonlySet<SegmentId>;
@@ -60,7 +60,7 @@ export interface VolumeStanding {
 }
 
 /** A cluster as every run begins. */
-export function firstStanding(shape: Shape): VolumeStanding {
+export function initialVolumeStatus(shape: Shape): VolumeStatus {
   const groups = Array.from({ length: shape.groups }, (_, group) => group);
   const replicas = Array.from({ length: shape.replicas }, (_, index) => replicaId(index));
   return {
@@ -76,7 +76,7 @@ export function firstStanding(shape: Shape): VolumeStanding {
 }
 
 /** A cluster as it is seen to stand; which model groups are on their way to cannot be seen. */
-export function standingIn(view: ClusterView, shape: Shape): VolumeStanding {
+export function volumeStatusFromView(view: ClusterView, shape: Shape): VolumeStatus {
   const { groups, hosts, instances, control } = view;
   const segments = groups.flatMap((group) => group.segments);
   const open = instances.filter(isUp);
@@ -117,8 +117,8 @@ function membershipIn({ id, membershipEpoch, places }: GroupView, shape: Shape):
 }
 
 /** The standing after an event; the same object when the event changes nothing of it. */
-export function standingAfter(
-  before: VolumeStanding,
+export function volumeStatusAfterEvent(
+  before: VolumeStatus,
   { envelope, notes }: AuroraEvent,
   shape: Shape,
 ) {
@@ -128,7 +128,7 @@ export function standingAfter(
   return after;
 }
 
-function afterNote(before: VolumeStanding, note: AuroraNote, shape: Shape): VolumeStanding {
+function afterNote(before: VolumeStatus, note: AuroraNote, shape: Shape): VolumeStatus {
   switch (note.type) {
     case 'segment-state':
       return withSet(before, 'gone', note.segment, isGone(note.state));
@@ -154,12 +154,12 @@ function afterNote(before: VolumeStanding, note: AuroraNote, shape: Shape): Volu
 const isGone = (state: string): boolean =>
   state === 'down' || state === 'absent' || state === 'retired';
 
-function afterNode(before: VolumeStanding, { host, state }: NoteOf<'node'>): VolumeStanding {
+function afterNode(before: VolumeStatus, { host, state }: NoteOf<'node'>): VolumeStatus {
   if (state !== 'isolated' && state !== 'connected') return before;
   return withSet(before, 'isolated', host, state === 'isolated');
 }
 
-function afterInstance(before: VolumeStanding, note: AuroraNote): VolumeStanding {
+function afterInstance(before: VolumeStatus, note: AuroraNote): VolumeStatus {
   switch (note.type) {
     case 'instance':
       return isUp(note)
@@ -182,20 +182,20 @@ function afterInstance(before: VolumeStanding, note: AuroraNote): VolumeStanding
   }
 }
 
-function withoutInstance(before: VolumeStanding, instance: ActorId): VolumeStanding {
+function withoutInstance(before: VolumeStatus, instance: ActorId): VolumeStatus {
   const after = withSet(before, 'serving', instance, false);
   return after.writer === instance ? { ...after, writer: null } : after;
 }
 
 type SetName = 'gone' | 'isolated' | 'stuck' | 'serving';
-type MemberOf<N extends SetName> = VolumeStanding[N] extends ReadonlySet<infer M> ? M : never;
+type MemberOf<N extends SetName> = VolumeStatus[N] extends ReadonlySet<infer M> ? M : never;
 
 function withSet<N extends SetName>(
-  before: VolumeStanding,
+  before: VolumeStatus,
   name: N,
   member: MemberOf<N>,
   on: boolean,
-): VolumeStanding {
+): VolumeStatus {
   const set = before[name] as ReadonlySet<MemberOf<N>>;
   if (set.has(member) === on) return before;
   const next = new Set(set);
@@ -205,10 +205,10 @@ function withSet<N extends SetName>(
 }
 
 function withMembership(
-  before: VolumeStanding,
+  before: VolumeStatus,
   group: GroupId,
   step: (now: Membership | undefined) => Membership | undefined,
-): VolumeStanding {
+): VolumeStatus {
   const next = step(before.memberships.get(group));
   if (next === undefined) return before;
   return { ...before, memberships: new Map(before.memberships).set(group, next) };
@@ -278,25 +278,25 @@ const RANK: Readonly<Record<Ability, number>> = { yes: 0, waits: 1, lost: 2 };
 const worse = (a: Ability, b: Ability): Ability => (RANK[a] >= RANK[b] ? a : b);
 
 /** What could be written and read at a moment. */
-export function availabilityOf(standing: VolumeStanding, { hostsPerZone }: Shape): Availability {
+export function availabilityOf(status: VolumeStatus, { hostsPerZone }: Shape): Availability {
   const answers = (id: SegmentId): boolean =>
-    !standing.gone.has(id) &&
-    !standing.failing.has(id) &&
-    !standing.isolated.has(hostOfSegment(hostsPerZone, id));
-  let writes: Ability = standing.writer === null || standing.stuck.size > 0 ? 'waits' : 'yes';
-  let reads: Ability = standing.serving.size === 0 ? 'waits' : 'yes';
+    !status.gone.has(id) &&
+    !status.failing.has(id) &&
+    !status.isolated.has(hostOfSegment(hostsPerZone, id));
+  let writes: Ability = status.writer === null || status.stuck.size > 0 ? 'waits' : 'yes';
+  let reads: Ability = status.serving.size === 0 ? 'waits' : 'yes';
   let worst: Availability['worst'] = null;
-  for (const membership of standing.memberships.values()) {
+  for (const membership of status.memberships.values()) {
     const group = groupLevels(membership, answers);
     writes = worse(writes, group.writes);
     reads = worse(reads, group.reads);
     if (group.healthy < group.copies && (worst === null || group.healthy < worst.healthy))
       worst = { group: membership.group, healthy: group.healthy, copies: group.copies };
   }
-  return { writes, reads, worst, why: reasonOf(standing) };
+  return { writes, reads, worst, why: reasonOf(status) };
 }
 
-function reasonOf({ writer, stuck }: VolumeStanding): Availability['why'] {
+function reasonOf({ writer, stuck }: VolumeStatus): Availability['why'] {
   if (writer === null) return 'no writer';
   return stuck.size > 0 ? 'not heard' : null;
 }

@@ -8,7 +8,12 @@ import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { availabilityOf, firstStanding, standingAfter, standingIn } from './standing.ts';
+import {
+  availabilityOf,
+  initialVolumeStatus,
+  volumeStatusAfterEvent,
+  volumeStatusFromView,
+} from './standing.ts';
 import { ThinnedTimes } from './thinned-times.ts';
 import { TrackHistory } from './track-history.ts';
 
@@ -55,11 +60,11 @@ const ZONE_AND_ONE = script(
 
 describe('availability', () => {
   it('is what the view says of the quorums after each event', () => {
-    let standing = firstStanding(CONFIG);
+    let standing = initialVolumeStatus(CONFIG);
     let looks = 0;
     for (const [event, view] of run(ZONE_AND_ONE, 3_000)) {
       const before = standing;
-      standing = standingAfter(standing, event, CONFIG);
+      standing = volumeStatusAfterEvent(standing, event, CONFIG);
       if (standing === before) continue;
       looks++;
       const { worst, writes } = availabilityOf({ ...standing, stuck: new Set() }, CONFIG);
@@ -90,13 +95,13 @@ describe('availability', () => {
 
   it('can be taken up from a look at the cluster, also after a repair', () => {
     const lost = script([20, { op: 'lose', target: 'B2' }]);
-    let standing = firstStanding(CONFIG);
+    let standing = initialVolumeStatus(CONFIG);
     let end: ClusterView | null = null;
     for (const [event, view] of run(lost, 4_000)) {
-      standing = standingAfter(standing, event, CONFIG);
+      standing = volumeStatusAfterEvent(standing, event, CONFIG);
       if (event.timeUs > millis(3_990)) end ??= view();
     }
-    const seen = availabilityOf(standingIn(end!, CONFIG), CONFIG);
+    const seen = availabilityOf(volumeStatusFromView(end!, CONFIG), CONFIG);
     expect(seen.writes).toBe('yes');
     expect(availabilityOf(standing, CONFIG)).toEqual(seen);
     const moved = [...standing.memberships.values()].filter(({ epoch }) => epoch > 1);

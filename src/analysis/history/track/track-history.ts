@@ -9,11 +9,11 @@ import { type Span, Spans } from './spans.ts';
 import {
   type Availability,
   availabilityOf,
-  firstStanding,
+  initialVolumeStatus,
   type Shape,
-  standingAfter,
-  standingIn,
-  type VolumeStanding,
+  type VolumeStatus,
+  volumeStatusAfterEvent,
+  volumeStatusFromView,
 } from './standing.ts';
 import { ThinnedTimes } from './thinned-times.ts';
 
@@ -55,7 +55,7 @@ export interface Track {
 const MAX_ENTRIES = 2_000;
 
 interface Change extends AvailabilityChange {
-  readonly standing: VolumeStanding;
+  readonly status: VolumeStatus;
 }
 
 /**
@@ -73,8 +73,8 @@ export class TrackHistory implements Track {
 
   constructor(shape: Shape) {
     this.#shape = shape;
-    const standing = firstStanding(shape);
-    this.#changes = [{ fromUs: 0, standing, ...availabilityOf(standing, shape) }];
+    const status = initialVolumeStatus(shape);
+    this.#changes = [{ fromUs: 0, status, ...availabilityOf(status, shape) }];
   }
 
   get stretches(): readonly Stretch[] {
@@ -100,9 +100,9 @@ export class TrackHistory implements Track {
   /** Events of a stretch are gone: what they did is not guessed, and what they led to is looked at. */
   skip(gap: Unread, after: ClusterView): void {
     this.#unread = [...this.#unread, gap];
-    const standing = standingIn(after, this.#shape);
+    const status = volumeStatusFromView(after, this.#shape);
     const { toUs: fromUs } = gap;
-    this.#changes.push({ fromUs, standing, ...availabilityOf(standing, this.#shape) });
+    this.#changes.push({ fromUs, status, ...availabilityOf(status, this.#shape) });
     for (const machine of [...after.hosts, ...after.instances])
       this.#machine(machine.id, machine, fromUs);
     for (const { az } of after.zones) this.#zone(az, isZoneDown(after, az), fromUs);
@@ -122,10 +122,10 @@ export class TrackHistory implements Track {
   #stand(event: AuroraEvent): void {
     const last = this.#changes.at(-1);
     if (last === undefined) return;
-    const standing = standingAfter(last.standing, event, this.#shape);
-    if (standing === last.standing) return;
+    const status = volumeStatusAfterEvent(last.status, event, this.#shape);
+    if (status === last.status) return;
     const fromUs = event.timeUs;
-    const change = { fromUs, standing, ...availabilityOf(standing, this.#shape) };
+    const change = { fromUs, status, ...availabilityOf(status, this.#shape) };
     // What comes about within one microsecond is one change.
     if (last.fromUs === fromUs && this.#changes.length > 1) this.#changes.pop();
     this.#changes.push(change);

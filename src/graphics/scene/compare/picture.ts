@@ -69,7 +69,7 @@ export function comparisonOf(
 const arcHitTarget = ({ bars, x, y, w, h }: Arc, txn = 0): HitTarget => ({
   id: bars[0]?.id ?? '',
   name: `${bars.map(({ description }) => description).join('. ')} (simulated).`,
-  stands: { kind: 'transaction', id: String(txn) },
+  entity: { kind: 'transaction', id: String(txn) },
   ...rect(x, y, w, h),
 });
 

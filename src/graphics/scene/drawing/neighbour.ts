@@ -36,12 +36,12 @@ export function neighbour<T>(
   all: readonly T[],
   from: Rect,
   key: string,
-  rectOf: (thing: T) => Rect,
+  rectOf: (item: T) => Rect,
 ): T | undefined {
   let [best, bestPx]: [T | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
-  for (const thing of all) {
-    const px = directionalDistance(from, rectOf(thing), key);
-    if (px < bestPx) [best, bestPx] = [thing, px];
+  for (const item of all) {
+    const px = directionalDistance(from, rectOf(item), key);
+    if (px < bestPx) [best, bestPx] = [item, px];
   }
   return best;
 }

@@ -2,7 +2,7 @@ import type { Deed } from '../../../scenario/acts/act-kind.ts';
 import type { Theme } from '../theme/palettes.ts';
 import type { Dirty, Measure, Rect, Scene } from './display.ts';
 
-export type ThingKind =
+export type EntityKind =
   | 'node'
   | 'instance'
   | 'segment'
@@ -16,8 +16,8 @@ export type ThingKind =
   | 'service';
 
 /** What a person points at. Ids are text: `B2`, `W`, `0/c`, group `0`, record `1042`, zone `C`. */
-export interface ThingRef {
-  readonly kind: ThingKind;
+export interface EntityRef {
+  readonly kind: EntityKind;
   readonly id: string;
 }
 
@@ -28,7 +28,7 @@ export interface HitTarget extends Rect {
   /** What it is, in words; where it can be pressed as a button, what that does. */
   readonly name: string;
   /** What is selected by it; null when it only tells something. */
-  readonly stands: ThingRef | null;
+  readonly entity: EntityRef | null;
   /** What pressing it does to the run, or why that cannot be done now; without it, it selects or tells. */
   readonly action?: Pick<Deed, 'act' | 'reason' | 'on'>;
   /** Its button comes once somebody turns to the picture. */

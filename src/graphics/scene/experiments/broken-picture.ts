@@ -212,7 +212,7 @@ function stepHitTarget(
   return {
     id,
     name: line.says,
-    stands: null,
+    entity: null,
     line,
     run,
     ...rect(x - half, y - half, 2 * half, 2 * half),

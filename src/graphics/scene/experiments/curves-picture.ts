@@ -131,7 +131,7 @@ function drawCurve(chart: Chart, { name, points }: Curve, index: number): readon
       w: HIT_TARGET_PX,
       h: HIT_TARGET_PX,
     };
-    return { id, name: pointText(report, name, point), stands: null, ...box };
+    return { id, name: pointText(report, name, point), entity: null, ...box };
   });
 }
 

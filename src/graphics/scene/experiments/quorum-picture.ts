@@ -66,7 +66,7 @@ export function quorumPicture(
     if (cursor === id)
       pen.circle('cursor', 'frame', at.x, at.y, r + 4, { stroke: pen.ink.focus, width: 2 });
     const step = rect(0, at.y - stepPx / 2, widthPx, stepPx);
-    return { id, name: riskText(name, loss, risks[loss]), stands: null, ...step };
+    return { id, name: riskText(name, loss, risks[loss]), entity: null, ...step };
   });
   return { scene, hitTargets };
 }

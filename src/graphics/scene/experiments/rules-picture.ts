@@ -72,7 +72,7 @@ export function rulesPicture(
       return {
         id,
         name: icicle.description,
-        stands: null,
+        entity: null,
         rule: row.id,
         example: icicle.example,
         ...box,

@@ -173,8 +173,8 @@ describe('what a hexagon tells', () => {
     expect(spot?.name).toMatch(
       /^PG 0, segment a on A1: down\. 3 of 6 segments are available, so writes are blocked\./,
     );
-    expect(spot?.stands).toEqual({ kind: 'segment', id: '0/a' });
-    expect(sketch.at?.(x, y)?.stands).toEqual({ kind: 'group', id: '0' });
+    expect(spot?.entity).toEqual({ kind: 'segment', id: '0/a' });
+    expect(sketch.at?.(x, y)?.entity).toEqual({ kind: 'group', id: '0' });
   });
 });
 

@@ -80,7 +80,7 @@ function cursorHitTarget(plan: FleetPlan, at: FleetCursor, px: number, py: numbe
   return {
     id: `${at.group}/${at.place ?? ''}`,
     name: copy ? describeSegment(fleet, at.group, copy) : describeGroup(fleet, at.group),
-    stands: standsFor(fleet, at),
+    entity: entityAtCursor(fleet, at),
     x: px,
     y: py,
     w: 1,
@@ -95,7 +95,7 @@ export function cursorOf(id: string): FleetCursor {
 }
 
 /** What the run knows by that name; null for what is laid out by rule. */
-export function standsFor(fleet: Fleet, { group, place }: FleetCursor): HitTarget['stands'] {
+export function entityAtCursor(fleet: Fleet, { group, place }: FleetCursor): HitTarget['entity'] {
   const live = fleet.detail(group);
   if (live === null) return null;
   const slot = place === null ? null : (fleet.copy(group, place)?.slot ?? null);

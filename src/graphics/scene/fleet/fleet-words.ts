@@ -46,7 +46,7 @@ function describeGroupProgress(fleet: Fleet, group: number): string {
 
 function countedIn(fleet: Fleet, group: number): number {
   const copies = [0, 1, 2, 3, 4, 5].map((k) => fleet.copy(group, k));
-  return copies.filter((copy) => copy !== null && copy.condition.name !== 'not counted').length;
+  return copies.filter((copy) => copy !== null && copy.status.name !== 'not counted').length;
 }
 
 /** One copy of a group in a sentence. */
@@ -58,14 +58,14 @@ export function describeSegment(fleet: Fleet, group: number, copy: FleetCopy): s
 export function describeSegmentState(
   fleet: Fleet,
   group: number,
-  { slot, condition, host }: FleetCopy,
+  { slot, status, host }: FleetCopy,
 ): string {
   const place = fleet.detail(group)?.places.find((each) => each.slot === slot);
   const coming = place?.replacement;
-  if (!coming) return condition.expert;
+  if (!coming) return status.label;
   const filled = coming.hydrated ? 'fully copied' : `${coming.percent}% copied`;
   if (coming.host === host.id) return `${filled}, replacing segment ${place?.member}`;
-  return `${condition.expert}; its replacement on ${coming.host} is ${filled}`;
+  return `${status.label}; its replacement on ${coming.host} is ${filled}`;
 }
 
 interface Left {

@@ -1,4 +1,4 @@
-import type { FleetCopy, PlaceCondition } from '../../../analysis/history/fleet/fleet.ts';
+import type { FleetCopy, SlotStatus } from '../../../analysis/history/fleet/fleet.ts';
 import { isAway } from '../../../status/components/copies.ts';
 import type { Ink } from '../drawing/display.ts';
 import { type HexagonShape, sectorCentre, sectorPath } from '../drawing/hexagon.ts';
@@ -90,17 +90,17 @@ function drawNamed(pen: Pen, plan: FleetPlan, cell: Cell): void {
 }
 
 function drawMember(pen: Pen, plan: FleetPlan, cell: Cell, copy: FleetCopy): void {
-  const { slot, condition } = copy;
+  const { slot, status } = copy;
   const scale = plan.comb.r / UNIT;
   const at = [cell.x, cell.y, scale] as const;
   const percent = percentOf(plan, cell.at, slot);
-  if (condition.name === 'filling')
+  if (status.name === 'filling')
     pen.path(`filled ${slot}`, 'state', filledPath(slot, NAMED, percent ?? 0), at, {
       fill: blueOf(pen.ink),
     });
-  const how = sectorInk(pen.ink, plan.tones, condition, plan.fleet.health[cell.at] ?? 0, scale);
+  const how = sectorInk(pen.ink, plan.tones, status, plan.fleet.health[cell.at] ?? 0, scale);
   pen.path(`sector ${slot}`, 'sector', sectorPath(slot, NAMED), at, how);
-  if (isAway(condition))
+  if (isAway(status))
     pen.path(`hatch ${slot}`, 'state', hatchPath(slot, NAMED, Math.round(7 / scale)), at, {
       stroke: pen.ink.failStroke,
       width: 1,
@@ -109,9 +109,9 @@ function drawMember(pen: Pen, plan: FleetPlan, cell: Cell, copy: FleetCopy): voi
 }
 
 /** What stands under a host's name in its sector; empty for a copy at rest. */
-function badgeOf({ name, sign, expert }: PlaceCondition, percent: number | null): string {
+function badgeOf({ name, sign, label }: SlotStatus, percent: number | null): string {
   if (sign === null) return '';
-  return name === 'filling' && percent !== null ? `${percent}%` : expert;
+  return name === 'filling' && percent !== null ? `${percent}%` : label;
 }
 
 /** The host of a sector, and under it what the copy is doing when that is not nothing. */
@@ -122,13 +122,13 @@ function drawName(
   copy: FleetCopy,
   percent: number | null,
 ): void {
-  const { slot, condition, host } = copy;
+  const { slot, status, host } = copy;
   const middle = middleOf(slot, NAMED, comb.r / UNIT);
-  const label = comb.r >= FIGURES_R ? badgeOf(condition, percent) : '';
+  const label = comb.r >= FIGURES_R ? badgeOf(status, percent) : '';
   const badge = pen.measure(label, faces.micro.font) <= 0.6 * comb.r ? label : '';
   const [x, y] = [cell.x + middle.x, cell.y + middle.y + (badge ? -1 : 4.5)];
-  const gone = isAway(condition);
-  const ground = sectorInk(pen.ink, tones, condition, fleet.health[cell.at] ?? 0, 1).fill;
+  const gone = isAway(status);
+  const ground = sectorInk(pen.ink, tones, status, fleet.health[cell.at] ?? 0, 1).fill;
   const fill = gone ? pen.ink.failText : ground === pen.ink.text ? pen.ink.stage : pen.ink.text;
   const how = { fill, align: 'center' } as const;
   const maxWidth = NARROWEST * comb.r;
@@ -167,7 +167,7 @@ const blueOf = ({ page, stage }: Shades): string => mixed(page, stage, 0.6);
 export function sectorInk(
   ink: Shades,
   tones: Tones,
-  { name }: PlaceCondition,
+  { name }: SlotStatus,
   health: number,
   scale: number,
 ): Ink {

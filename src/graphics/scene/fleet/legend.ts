@@ -1,4 +1,4 @@
-import { COPY_CONDITIONS, type CopyCondition, isAway } from '../../../status/components/copies.ts';
+import { COPY_CONDITIONS, isAway, type SegmentStatus } from '../../../status/components/copies.ts';
 import { sectorPath } from '../drawing/hexagon.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
@@ -16,12 +16,12 @@ const HEALTHY = 4;
 const WHOLE = 0.1;
 
 const sector =
-  (condition: CopyCondition): LegendEntry['draw'] =>
+  (status: SegmentStatus): LegendEntry['draw'] =>
   (pen, { x, y }) => {
     const at = [x + 16, y, SCALE] as const;
-    const ink = sectorInk(pen.ink, tonesOf(pen.ink), condition, HEALTHY, SCALE);
+    const ink = sectorInk(pen.ink, tonesOf(pen.ink), status, HEALTHY, SCALE);
     pen.path('sector', 'sector', sectorPath(SLOT, NAMED), at, ink);
-    if (isAway(condition))
+    if (isAway(status))
       pen.path('hatch', 'state', hatchPath(SLOT, NAMED, Math.round(5 / SCALE)), at, {
         stroke: pen.ink.failStroke,
         width: 1,

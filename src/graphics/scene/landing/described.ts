@@ -1,4 +1,4 @@
-import { conditionOf, hostIn } from '../../../status/components/machines.ts';
+import { hostIn, nodeStatus } from '../../../status/components/machines.ts';
 import type { SimpleMoment } from './simple-moment.ts';
 import { tallyOf } from './tally.ts';
 
@@ -7,7 +7,7 @@ export function described(moment: SimpleMoment, hosts: readonly string[]): strin
   const { view, page } = moment;
   const nodes = hosts.flatMap((id) => {
     const host = hostIn(view, id);
-    return host ? `${id} ${conditionOf(host).expert}` : [];
+    return host ? `${id} ${nodeStatus(host).label}` : [];
   });
   const { acked, needed, durable, countsNodes } = tallyOf(moment);
   const write = durable || countsNodes ? 'is durable' : `has ${acked} of ${needed} acks`;

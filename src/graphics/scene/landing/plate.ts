@@ -1,5 +1,5 @@
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import type { MachineCondition } from '../../../status/components/machines.ts';
+import type { NodeStatus } from '../../../status/components/machines.ts';
 import type { Rect } from '../drawing/display.ts';
 import { bottom, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
@@ -12,7 +12,7 @@ import type { SimpleLayout } from './layout.ts';
 export interface PlateCopy {
   readonly name: string;
   /** How its host stands; null for one that answers. Others hold their log, and answer nobody. */
-  readonly away: MachineCondition | null;
+  readonly away: NodeStatus | null;
   /** It has no power. */
   readonly off: boolean;
   readonly segment: SegmentView;
@@ -59,13 +59,13 @@ function drawState(pen: Pen, { away }: PlateCopy, box: Rect, pad: number): void 
   const x = right(box) - pad - (small ? 6 : 8);
   const icon = away?.sign ?? 'power';
   // The name needs the rest of the line.
-  const fits = away && pen.measure(away.expert, faces.name.font) <= box.w - 2 * pad - 46;
+  const fits = away && pen.measure(away.label, faces.name.font) <= box.w - 2 * pad - 46;
   if (!fits || small) {
     const sizePx = small ? 14 : 18;
     drawIcon(pen, icon, x, y, sizePx, away ? ink.failText : ink.faint);
   } else {
     const how = { face: 'name', fill: ink.failText, align: 'right' } as const;
-    const w = pen.text('state', away.expert, right(box) - pad, y + 4, how);
+    const w = pen.text('state', away.label, right(box) - pad, y + 4, how);
     drawIcon(pen, icon, right(box) - pad - w - 10, y, 12, ink.failText);
   }
 }

@@ -1,5 +1,5 @@
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import { conditionOf, hostIn, isOff, machineAnswers } from '../../../status/components/machines.ts';
+import { hostIn, isOff, machineAnswers, nodeStatus } from '../../../status/components/machines.ts';
 import type { DisplayItem, Measure, Rect, Scene } from '../drawing/display.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
@@ -73,7 +73,7 @@ function copiesOf(moment: SimpleMoment, { slots }: Tally): readonly PlateCopy[] 
   return segments.map((segment) => {
     const host = hostIn(view, segment.host);
     const seat = slots.find(({ host }) => host === segment.host);
-    const away = host && !machineAnswers(host) ? conditionOf(host) : null;
+    const away = host && !machineAnswers(host) ? nodeStatus(host) : null;
     const off = host !== undefined && isOff(host);
     const acked = seat?.state === 'acked';
     const label = labels.get(segment.host);

@@ -1,7 +1,7 @@
 import {
-  conditionOf,
   instanceIn,
   machineAnswers,
+  nodeStatus,
   recoveringIn,
   writerOf,
 } from '../../../status/components/machines.ts';
@@ -45,7 +45,7 @@ export function leadOf(
   const isWriter = lead.role !== 'replica';
   const name = !isWriter ? id : id === 'W' ? 'Writer' : `Writer ${id}`;
   const vdl = stepping && write && write.passed.length > 3 ? `VDL ${view.volume.vdl}` : '';
-  const detail = away ? conditionOf(lead).expert : isWriter ? vdl : 'read replica';
+  const detail = away ? nodeStatus(lead).label : isWriter ? vdl : 'read replica';
   const [nameW, detailW] = [measure(name, nameFace(box).font), measure(detail, DETAIL.font)];
   const textW = box.h < TWO_LINES_PX ? nameW + detailW + 6 : Math.max(nameW, detailW);
   const contentPx = textW + ICON_PX + box.w / 10;

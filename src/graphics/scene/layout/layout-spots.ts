@@ -1,6 +1,6 @@
 import type { Rect } from '../drawing/display.ts';
 import { centre, rect, right } from '../drawing/geometry.ts';
-import type { ThingKind } from '../drawing/picture.ts';
+import type { EntityKind } from '../drawing/picture.ts';
 import { takesTurns } from './layout-groups.ts';
 import { FINGER_PX, type LayoutMetrics, MOUSE_PX } from './layout-metrics.ts';
 import type { ClusterLayout, GridHitTarget, LayoutOptions } from './layout-types.ts';
@@ -18,11 +18,15 @@ export function expandToMinSize(box: Rect, minSizePx: number): Rect {
   return rect(Math.round(x - w / 2), Math.round(y - h / 2), Math.round(w), Math.round(h));
 }
 
-const thing = (kind: ThingKind, id: string, box: Rect) => ({ id, stands: { kind, id }, ...box });
+const entityTarget = (kind: EntityKind, id: string, box: Rect) => ({
+  id,
+  entity: { kind, id },
+  ...box,
+});
 
 function zoneTargets({ zones }: Placed): readonly GridHitTarget[] {
   return zones.map(({ az, header }, col) => ({
-    ...thing('zone', az, header),
+    ...entityTarget('zone', az, header),
     power: rect(right(header) - FINGER_PX, header.y, FINGER_PX, header.h),
     row: 0,
     col,
@@ -34,7 +38,7 @@ function instanceTargets(
   minSizePx: number,
 ): readonly GridHitTarget[] {
   return [...instances.values()].map(({ id, az, rect: box, power }) => ({
-    ...thing('instance', id, expandToMinSize(box, minSizePx)),
+    ...entityTarget('instance', id, expandToMinSize(box, minSizePx)),
     power: power && expandToMinSize(power, minSizePx),
     row: 1,
     col: zones.findIndex((zone) => zone.az === az),
@@ -48,7 +52,7 @@ function groupTargets(
   options: LayoutOptions,
 ): readonly GridHitTarget[] {
   const groupTarget = (id: number, box: Rect, col: number): GridHitTarget => ({
-    ...thing('group', String(id), box),
+    ...entityTarget('group', String(id), box),
     power: null,
     row: 2,
     col,
@@ -78,9 +82,9 @@ function hostTargets({ zones, hosts }: Placed, m: LayoutMetrics, minSizePx: numb
     const logs = copies.length < 2 ? [] : copies.filter((copy) => copy.rect.h >= minSizePx);
     const held = segments.filter((copy) => !logs.some((log) => log.id === copy));
     return [
-      { ...thing('node', id, box), power, copies: held, ...place },
+      { ...entityTarget('node', id, box), power, copies: held, ...place },
       ...logs.map((copy): GridHitTarget => {
-        return { ...thing('segment', copy.id, copy.rect), power: null, ...place };
+        return { ...entityTarget('segment', copy.id, copy.rect), power: null, ...place };
       }),
     ];
   });
@@ -96,7 +100,7 @@ export function buildClusterHitTargets(
 ): readonly GridHitTarget[] {
   const minSizePx = minTargetSizePx(m, options);
   const services = placed.services.map(({ id, rect: box }, k): GridHitTarget => {
-    return { ...thing('service', id, box), power: null, row: -1, col: 1 + k };
+    return { ...entityTarget('service', id, box), power: null, row: -1, col: 1 + k };
   });
   const inOrder = [
     ...zoneTargets(placed),
@@ -105,7 +109,7 @@ export function buildClusterHitTargets(
     ...hostTargets(placed, m, minSizePx),
   ].sort((a, b) => a.row - b.row || a.col - b.col);
   return [
-    { ...thing('client', 'clients', client), power: null, row: -1, col: 0 },
+    { ...entityTarget('client', 'clients', client), power: null, row: -1, col: 0 },
     ...services,
     ...inOrder,
   ];

@@ -2,7 +2,7 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Az, HostId, SegmentId, Slot } from '../../../sim/aurora/volume/topology.ts';
 import { recoveringIn, writerOf } from '../../../status/components/machines.ts';
 import type { Point, Rect } from '../drawing/display.ts';
-import type { HitTarget, ThingRef } from '../drawing/picture.ts';
+import type { EntityRef, HitTarget } from '../drawing/picture.ts';
 import { servicesWithNews } from './service-news.ts';
 
 /** What has to be placed. Taken from a view, and equal for two views of the same cluster. */
@@ -103,7 +103,7 @@ export interface GroupPlace extends HexagonPlace {
 
 /** A spot with its place in the grid of buttons. Its name tells how it stands, and so comes with the moment. */
 export interface GridHitTarget extends Omit<HitTarget, 'name'> {
-  readonly stands: ThingRef;
+  readonly entity: EntityRef;
   readonly power: Rect | null;
   /** Copies that it stands for: those without a spot of their own. */
   readonly copies?: readonly SegmentId[];

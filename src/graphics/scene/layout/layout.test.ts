@@ -59,7 +59,7 @@ describe('what stands beside the cluster', () => {
     const topology = { ...topologyOf(restingView()), services };
     const options = { coarse: widthPx < 560, focusGroup: 0, selected };
     const layout = layoutCluster(topology, { widthPx, heightPx: 640 }, options);
-    return layout.hitTargets.filter(({ stands }) => stands.kind === 'service').map(({ id }) => id);
+    return layout.hitTargets.filter(({ entity }) => entity.kind === 'service').map(({ id }) => id);
   };
 
   it.each([390, 724, 1088])(
@@ -135,7 +135,7 @@ describe('a layout', () => {
 describe('what can be pressed', () => {
   it('comes in grid order: client, zones, instances, groups, then nodes row by row', () => {
     const ids = layoutOf([1088, 692], 4, 2).hitTargets.filter(
-      ({ stands }) => stands.kind !== 'segment',
+      ({ entity }) => entity.kind !== 'segment',
     );
     expect(ids.map(({ id }) => id).join(' ')).toBe(
       'clients A B C W R1 R2 0 1 2 3 A1 A2 B1 B2 C1 C2 A3 A4 B3 B4 C3 C4',
@@ -151,7 +151,7 @@ describe('what can be pressed', () => {
   });
   it('takes a finger from group to group on the large hexagon', () => {
     const { hitTargets } = layoutOf([390, 508], 2, 2);
-    expect(hitTargets.filter(({ stands }) => stands.kind === 'group').map(({ id }) => id)).toEqual([
+    expect(hitTargets.filter(({ entity }) => entity.kind === 'group').map(({ id }) => id)).toEqual([
       '1',
     ]);
   });

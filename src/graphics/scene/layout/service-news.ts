@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { FailoverPhase } from '../../../sim/aurora/volume/view-change.ts';
-import { isControlUp, serviceCondition } from '../../../status/components/services.ts';
+import { isControlUp, serviceStatus } from '../../../status/components/services.ts';
 import { durationText } from '../drawing/amount-words.ts';
 
 /** What a service has to tell: longest first, the first that fits is written. */
@@ -56,7 +56,7 @@ function storeNews({ store, timeUs }: ClusterView): ServiceNews | null {
 function restoredNews(view: ClusterView): ServiceNews | null {
   const { restored } = view;
   if (restored === null) return null;
-  if (serviceCondition(view, 'restored')?.name === 'well')
+  if (serviceStatus(view, 'restored')?.name === 'well')
     return {
       variants: [`restored as of ${durationText(restored.asOfUs)}`, 'restored'],
       tone: 'busy',

@@ -1,6 +1,6 @@
 import type { LogEntry } from '../../../analysis/history/log-history.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import { copyCondition, isAway } from '../../../status/components/copies.ts';
+import { isAway, segmentStatus } from '../../../status/components/copies.ts';
 import { isOff } from '../../../status/components/machines.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import { clamp } from '../drawing/geometry.ts';
@@ -49,7 +49,7 @@ export function drawLogRuler(
   const { left, right, narrow, rowPx, view } = plan;
   const y = lineY(plan, row);
   const { gaps, endX } = drawRecords(pen, plan, ruler, y, everywhere);
-  const isGone = ruler.segment !== null && isAway(copyCondition(view, ruler.segment));
+  const isGone = ruler.segment !== null && isAway(segmentStatus(view, ruler.segment));
   const ends = [left, ...gaps.flatMap(({ fromX, toX }) => [fromX, toX]), isGone ? endX : right];
   pen.lines(
     'line',
@@ -69,7 +69,7 @@ export function drawLogRuler(
   const labelY = y - Math.min(16, rowPx * 0.25);
   for (const gap of gaps) drawMissing(pen, gap, y, labelY);
   if (!ruler.segment) return;
-  drawCondition(pen, plan, ruler.segment, { x: endX + 12, y: labelY });
+  drawSegmentStatus(pen, plan, ruler.segment, { x: endX + 12, y: labelY });
   if (isOff(ruler.segment)) drawPower(pen, powerAt(plan, row), 18, true);
 }
 
@@ -86,16 +86,16 @@ function drawMissing(pen: Pen, gap: Gap, y: number, labelY: number): void {
 }
 
 /** How a copy stands that is not well, behind its last record. */
-function drawCondition(pen: Pen, plan: LogPlan, segment: SegmentView, { x, y }: Point): void {
-  const condition = copyCondition(plan.view, segment);
+function drawSegmentStatus(pen: Pen, plan: LogPlan, segment: SegmentView, { x, y }: Point): void {
+  const status = segmentStatus(plan.view, segment);
   const face = plan.narrow ? 'name' : 'clientName';
-  const w = pen.measure(condition.expert, faces[face].font);
+  const w = pen.measure(status.label, faces[face].font);
   // The label steps past the VDL line rather than lying across it.
   const vdlX = plan.safe && edgeOf(plan, plan.safe.lsn);
   const left = vdlX !== null && vdlX > x && vdlX < x + w + 6 ? vdlX + 12 : x;
-  if (condition.sign === null || left + w > plan.right - 28) return;
-  const fill = isAway(condition) ? pen.ink.failText : pen.ink.muted;
-  pen.text('condition', condition.expert, left, y, { face, fill });
+  if (status.sign === null || left + w > plan.right - 28) return;
+  const fill = isAway(status) ? pen.ink.failText : pen.ink.muted;
+  pen.text('condition', status.label, left, y, { face, fill });
 }
 
 /** Draws what a ruler has; tells what it lacks, and where its last record ends. */

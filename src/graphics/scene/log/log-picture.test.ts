@@ -63,8 +63,8 @@ describe('the log as rulers', () => {
       const picture = logAt(untilMs);
       const [line] = named(picture, /^safe$/);
       const x = line?.kind === 'lines' ? line.points[0]! : Number.NaN;
-      for (const spot of picture.hitTargets.filter(({ stands }) => stands?.kind === 'record'))
-        expect(spot.x < x).toBe(Number(spot.stands?.id) <= picture.plan.view.volume.vdl);
+      for (const spot of picture.hitTargets.filter(({ entity }) => entity?.kind === 'record'))
+        expect(spot.x < x).toBe(Number(spot.entity?.id) <= picture.plan.view.volume.vdl);
     }
   });
 

@@ -128,7 +128,7 @@ function recordTargets(plan: LogPlan): readonly HitTarget[] {
       get name() {
         return describeRecord(column.entry, plan);
       },
-      stands: { kind: 'record', id } as const,
+      entity: { kind: 'record', id } as const,
       ...rect(xOf(from + i), top, columnPx, heightPx - top),
     };
   });
@@ -143,14 +143,14 @@ const trackTargets = (plan: LogPlan): readonly HitTarget[] =>
     const { id, host, member, scl } = segment;
     const name = `Segment ${member} on ${host} is complete up to LSN ${scl} (its SCL).`;
     const box = rect(0, plan.yOf(row), plan.left, plan.rowPx);
-    const ruler: HitTarget = { id, name, stands: { kind: 'segment', id }, ...box };
+    const ruler: HitTarget = { id, name, entity: { kind: 'segment', id }, ...box };
     if (!isOff(segment)) return [ruler];
     const { x, y } = powerAt(plan, row);
     const h = Math.min(FINGER_PX, plan.rowPx);
     const power: HitTarget = {
       id: `power ${id}`,
       name: `Restart ${host}`,
-      stands: { kind: 'node', id: host },
+      entity: { kind: 'node', id: host },
       action: { act: { op: 'restore', target: host }, reason: null, on: true },
       ...rect(x - FINGER_PX / 2, y - h / 2, FINGER_PX, h),
     };

@@ -86,5 +86,5 @@ export const instanceMarkerTargets = (
     const name = writes
       ? `The writer’s latest LSN is ${Math.max(view.volume.allocated, view.volume.vdl)}.`
       : `${formatList(ids)} ${plural(ids.length, 'serves', 'serve')} reads as of LSN ${point}.`;
-    return { id: `reader ${id}`, name, stands: { kind: 'instance', id }, x, y, w, h };
+    return { id: `reader ${id}`, name, entity: { kind: 'instance', id }, x, y, w, h };
   });

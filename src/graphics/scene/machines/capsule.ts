@@ -1,6 +1,6 @@
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { RecoveryPhase } from '../../../sim/aurora/volume/view-change.ts';
-import { conditionOf, isOff, isUp } from '../../../status/components/machines.ts';
+import { isOff, isUp, nodeStatus } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
 import { durationText } from '../drawing/amount-words.ts';
 import { centre, clamp, rect, right } from '../drawing/geometry.ts';
@@ -53,16 +53,16 @@ function atRest(instance: InstanceView, narrow: boolean): Line | null {
 /** What is wrong with an instance or going on with it, the gravest first, else how far it is behind. */
 function lineOf(instance: InstanceView, narrow: boolean): Line | null {
   const { refusedBy, epoch, recovery, stalled, undoLeft } = instance;
-  const condition = conditionOf(instance);
+  const status = nodeStatus(instance);
   // Without power is what it looks like.
-  if (condition.name === 'down') return null;
-  if (condition.sign) {
-    const { sign: icon, expert, tone } = condition;
+  if (status.name === 'down') return null;
+  if (status.sign) {
+    const { sign: icon, label, tone } = status;
     const more = [
-      ...(refusedBy === null ? [] : [`${expert}: epoch ${epoch} is stale`]),
-      ...(recovery ? [`${expert}: ${RECOVERY[recovery.phase]}`, RECOVERY[recovery.phase]] : []),
+      ...(refusedBy === null ? [] : [`${label}: epoch ${epoch} is stale`]),
+      ...(recovery ? [`${label}: ${RECOVERY[recovery.phase]}`, RECOVERY[recovery.phase]] : []),
     ];
-    return { icon, variants: [...more, expert], tone: tone === 'fail' ? 'fail' : 'warn' };
+    return { icon, variants: [...more, label], tone: tone === 'fail' ? 'fail' : 'warn' };
   }
   if (stalled !== null) return { icon: 'hourglass', variants: ['stalled'], tone: 'warn' };
   if (undoLeft > 0)

@@ -1,5 +1,5 @@
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { copyCondition, isAway } from '../../../status/components/copies.ts';
+import { isAway, segmentStatus } from '../../../status/components/copies.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { faces } from '../theme/fonts.ts';
@@ -26,14 +26,14 @@ export function drawNote(
   availablePx: number,
 ): number {
   const { ink } = pen;
-  const condition = copyCondition(view, segment);
-  const { sign, tone } = condition;
+  const status = segmentStatus(view, segment);
+  const { sign, tone } = status;
   let x = end;
   if (view.volume.model === 'full-tail') {
     const kind = segment.kind === 'full' ? 'F' : 'T';
     x -= pen.text('kind', kind, x, y, { face: 'dense', fill: ink.pageText, align: 'right' }) + 5;
   }
-  if (sign === null || isAway(condition) || condition.name === 'catching up') return end - x;
+  if (sign === null || isAway(status) || status.name === 'catching up') return end - x;
   const fill = { warn: ink.warnText, fail: ink.failText, well: ink.muted }[tone];
   const text = badgeText(segment);
   if (text && pen.measure(text, faces.dense.font) + ICON_PX + 4 <= availablePx / 2)

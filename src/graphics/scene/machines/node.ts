@@ -6,10 +6,10 @@ import type {
 } from '../../../sim/aurora/view/view.ts';
 import { isBehind } from '../../../status/components/behind.ts';
 import {
-  conditionOf,
   isOff,
   isUp,
-  type MachineCondition,
+  type NodeStatus,
+  nodeStatus,
   writerOf,
 } from '../../../status/components/machines.ts';
 import { bottom, centre, right } from '../drawing/geometry.ts';
@@ -78,16 +78,16 @@ const inFocus = (focus: Look['focusGroup'], group: number): boolean =>
 /** How a node stands, where that needs more than its look: in words, or by its sign where they find no room. */
 function drawState(
   pen: Pen,
-  { name, sign, tone, expert }: MachineCondition,
+  { name, sign, tone, label }: NodeStatus,
   { x, y, maxWidth }: { readonly x: number; readonly y: number; readonly maxWidth: number },
 ): void {
   if (sign === null || name === 'down') return;
   const fill = tone === 'fail' ? pen.ink.failText : pen.ink.warnText;
-  const w = pen.measure(expert, faces.dense.font);
+  const w = pen.measure(label, faces.dense.font);
   if (w + SIGN_PX + 3 <= maxWidth) {
     drawIcon(pen, sign, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
-    pen.text('badge', expert, x + SIGN_PX + 3, y, { face: 'dense', fill });
-  } else if (w <= maxWidth) pen.text('badge', expert, x, y, { face: 'dense', fill });
+    pen.text('badge', label, x + SIGN_PX + 3, y, { face: 'dense', fill });
+  } else if (w <= maxWidth) pen.text('badge', label, x, y, { face: 'dense', fill });
   else drawIcon(pen, sign, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
 }
 
@@ -106,31 +106,31 @@ function drawCopy(pen: Pen, place: CopyPlace, pad: number, scene: NodeScene, gon
 }
 
 /** What is true of a node now, found once for its parts. */
-interface Standing {
-  readonly condition: MachineCondition;
+interface NodeDisplayState {
+  readonly status: NodeStatus;
   readonly off: boolean;
   /** It has a copy of the group at hand. */
   readonly isNear: boolean;
 }
 
-const nameInk = ({ off, isNear }: Standing, { failText, text, muted }: Shades): string =>
+const nameInk = ({ off, isNear }: NodeDisplayState, { failText, text, muted }: Shades): string =>
   off ? failText : isNear ? text : muted;
 
 /** Its name, and how it stands: below where a single ruler leaves the room, else beside. */
-function drawName(pen: Pen, place: HostPlace, standing: Standing): void {
+function drawName(pen: Pen, place: HostPlace, displayState: NodeDisplayState): void {
   const { id, rect: box, power, copies, segments } = place;
   const more = segments.length - copies.length;
   const isSmall = box.w < SMALL_PX;
   const pad = padOf(place);
-  const fill = nameInk(standing, pen.ink);
+  const fill = nameInk(displayState, pen.ink);
   const y = box.y + Math.min(isSmall ? 21 : 28, box.h * 0.5 + 6);
   const face = isSmall || box.h < 60 ? 'countSmall' : 'plate';
   const took = pen.text('name', id, box.x + pad, y, { face, fill });
   const isBelow = !isSmall && copies.length < 2 && box.h >= 80;
   const x = box.x + pad + (isBelow ? 0 : took + 7);
   const end = power && !isBelow && !isSmall ? power.x + 10 : right(box) - 4;
-  drawState(pen, standing.condition, { x, y: isBelow ? y + 18 : y - 1, maxWidth: end - x });
-  if (more === 0 || standing.condition.sign !== null) return;
+  drawState(pen, displayState.status, { x, y: isBelow ? y + 18 : y - 1, maxWidth: end - x });
+  if (more === 0 || displayState.status.sign !== null) return;
   const textStyle = {
     face: 'dense',
     fill: pen.ink.faint,
@@ -146,15 +146,15 @@ const padOf = ({ rect: box }: HostPlace): number => (box.w < SMALL_PX ? 7 : 14);
 export function drawNode(pen: Pen, place: HostPlace, host: HostView, scene: NodeScene): void {
   const { power, copies } = place;
   const mine = host.segments.flatMap((id) => scene.segments.get(id) ?? []);
-  const standing = {
-    condition: conditionOf(host, mine.some(isBehind)),
+  const displayState = {
+    status: nodeStatus(host, mine.some(isBehind)),
     off: isOff(host),
     isNear: mine.some(({ group }) => inFocus(scene.look.focusGroup, group)),
   };
-  const { off, isNear } = standing;
+  const { off, isNear } = displayState;
   pen.for(host.id, 1, () => {
     drawBody(pen, place.rect, !off && !host.isolated, off ? 0.4 : 0, isNear || off ? 1 : QUIET);
-    drawName(pen, place, standing);
+    drawName(pen, place, displayState);
     if (!power) return;
     const sizePx = place.rect.w < SMALL_PX ? 16 : 18;
     drawPower(pen, centre(power), sizePx, off);

@@ -141,7 +141,7 @@ function chartHitTarget({ plot, x, y, w, h }: Chart, reading: ChartReading | nul
   return {
     id: `${plot.id} ${reading?.timeUs}`,
     name: reading ? describeReadout(reading) : `${plot.finding}.`,
-    stands: txn === null ? null : { kind: 'transaction', id: String(txn) },
+    entity: txn === null ? null : { kind: 'transaction', id: String(txn) },
     ...{ plot: plot.id, reading, x, y, w, h },
   };
 }

@@ -65,7 +65,7 @@ export function describeCursorStop(
 }
 
 /** What is selected by it. */
-export function stopStands({ message, event }: CursorStop): HitTarget['stands'] {
+export function cursorStopEntity({ message, event }: CursorStop): HitTarget['entity'] {
   if (message) return messageSubject(message);
   return event ? eventSubject(event) : null;
 }

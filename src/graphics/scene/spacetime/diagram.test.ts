@@ -145,8 +145,8 @@ describe('the space-time diagram', () => {
     const { x0, y0, x1, y1 } = lineOf(plan, seen!);
     const spot = hitTargetAt(diagram, x1 - (x1 - x0) * 0.02, y1 - (y1 - y0) * 0.02);
     expect(spot?.name).toMatch(/^Redo batch \(LSN \d+/);
-    expect(spot?.stands?.kind).toBe('record');
-    expect(hitTargetAt(diagram, 20, plan.lanes.of('W')!.y)?.stands).toEqual({
+    expect(spot?.entity?.kind).toBe('record');
+    expect(hitTargetAt(diagram, 20, plan.lanes.of('W')!.y)?.entity).toEqual({
       kind: 'instance',
       id: 'W',
     });

@@ -4,7 +4,7 @@ import type { Picture, Viewport } from '../drawing/picture.ts';
 import { sheetsFor } from '../drawing/sheets.ts';
 import { drawLaneCursor } from './cursor.ts';
 import { drawLaneFrame, drawLaneNames, drawTimes } from './frame.ts';
-import { laneHitTargets, thingAt } from './hit.ts';
+import { hitTestDiagram, laneHitTargets } from './hit.ts';
 import { drawMarkLabels } from './labels.ts';
 import { drawMessages } from './lines.ts';
 import { drawLaneMarks, type Pill } from './marks.ts';
@@ -45,7 +45,8 @@ export function diagramOf(
   drawLaneCursor(actors, plan);
   drawLaneNames(front, plan);
   const scrolls = rect(plan.leftPx - 1, 0, viewport.widthPx, viewport.heightPx + 1);
-  const at = (px: number, py: number) => pillAt(plan, pills, px, py) ?? thingAt(plan, px, py);
+  const at = (px: number, py: number) =>
+    pillAt(plan, pills, px, py) ?? hitTestDiagram(plan, px, py);
   return {
     scene: { ...scene, scrolls },
     plan,

@@ -4,7 +4,7 @@ import type {
   SentMessage,
 } from '../../../analysis/history/messages/message.ts';
 import type { FlightKind } from '../../../sim/aurora/view/view.ts';
-import type { ThingRef } from '../drawing/picture.ts';
+import type { EntityRef } from '../drawing/picture.ts';
 import type { SeenMessage, SpacetimePlan } from './seen.ts';
 
 /** What could not have affected what the picture is about. */
@@ -52,24 +52,24 @@ export function markNamed(
 /** The last in the picture that a thing has done or had, else that has come to it or carried it. */
 export function lastAbout(
   { messages, events }: Seen,
-  thing: ThingRef | null,
+  entity: EntityRef | null,
 ): LocalEvent | SentMessage | null {
-  if (thing === null) return null;
-  const { kind, id } = thing;
-  const isThing = (actors: readonly string[]): boolean =>
+  if (entity === null) return null;
+  const { kind, id } = entity;
+  const includesEntity = (actors: readonly string[]): boolean =>
     ['node', 'instance', 'segment'].includes(kind) && actors.includes(id);
   const lastEvent = events.findLast(({ event: { lsn, page }, lane }) =>
     kind === 'record' || kind === 'page'
       ? String(kind === 'page' ? page : lsn) === id
-      : isThing(lane.actors),
+      : includesEntity(lane.actors),
   );
   const message = messages.findLast(
-    (seen) => isThing(seen.to.actors) || carries(seen.message, thing),
+    (seen) => includesEntity(seen.to.actors) || carries(seen.message, entity),
   );
   return lastEvent?.event ?? message?.message ?? null;
 }
 
-function carries({ first, last, page, txns }: SentMessage, { kind, id }: ThingRef): boolean {
+function carries({ first, last, page, txns }: SentMessage, { kind, id }: EntityRef): boolean {
   switch (kind) {
     case 'record':
       return first !== null && last !== null && Number(id) >= first && Number(id) <= last;

@@ -6,25 +6,25 @@ import { MIN_PILL_EVENTS, runsOf } from './marks.ts';
 import { actorDisplayName, describeEventStreak, describeMessage } from './message-words.ts';
 import type { SpacetimePlan } from './seen.ts';
 
-type Stands = HitTarget['stands'];
+type TargetEntity = HitTarget['entity'];
 
 /** What a message is about: the page it is after, its newest record, or whom it comes from. */
-export function messageSubject({ page, last, kind, from }: SentMessage): Stands {
+export function messageSubject({ page, last, kind, from }: SentMessage): TargetEntity {
   if (page !== null) return { kind: 'page', id: String(page) };
   const refersToRecords = kind !== 'recovery' && kind !== 'gossip';
   return last !== null && refersToRecords
     ? { kind: 'record', id: String(last) }
-    : actorStands(from);
+    : entityOfActor(from);
 }
 
-export function eventSubject({ page, lsn, actor, action }: LocalEvent): Stands {
+export function eventSubject({ page, lsn, actor, action }: LocalEvent): TargetEntity {
   if (page !== null) return { kind: 'page', id: String(page) };
   return lsn !== null && action !== 'gap'
     ? { kind: 'record', id: String(lsn) }
-    : actorStands(actor);
+    : entityOfActor(actor);
 }
 
-function actorStands(actor: string): Stands {
+function entityOfActor(actor: string): TargetEntity {
   if (actor.includes('/')) return { kind: 'segment', id: actor };
   if (/^[WR]\d*$/.test(actor)) return { kind: 'instance', id: actor };
   return /^[ABC]\d+$/.test(actor) ? { kind: 'node', id: actor } : null;
@@ -34,20 +34,20 @@ function actorStands(actor: string): Stands {
 export const laneHitTargets = ({ lanes, view, leftPx }: SpacetimePlan): readonly HitTarget[] =>
   lanes.all
     .filter(({ kind }) => kind !== 'clients')
-    .map(({ id, more, kind, y, stands }) => ({
+    .map(({ id, more, kind, y, entity }) => ({
       id: `lane ${id}`,
       name:
         kind === 'others'
           ? `Lane for everything else${more}`
           : `Lane for ${kind === 'instance' ? id : actorDisplayName(view, id)}${more}`,
-      stands,
+      entity,
       ...rect(0, y - lanes.stepPx / 2, leftPx, lanes.stepPx),
     }));
 
 const NEAR_PX = 6;
 
 /** What lies at a place: a mark on a lane, else the nearest line. */
-export const thingAt = (plan: SpacetimePlan, px: number, py: number): HitTarget | null =>
+export const hitTestDiagram = (plan: SpacetimePlan, px: number, py: number): HitTarget | null =>
   px < plan.leftPx ? null : (markAt(plan, px, py) ?? lineAt(plan, px, py));
 
 function markAt(plan: SpacetimePlan, px: number, py: number): HitTarget | null {
@@ -63,7 +63,7 @@ function markAt(plan: SpacetimePlan, px: number, py: number): HitTarget | null {
       plan.view,
       run.events.length >= MIN_PILL_EVENTS ? run.events : [event],
     ),
-    stands: eventSubject(event),
+    entity: eventSubject(event),
     ...rect(px, py, 1, 1),
   };
 }
@@ -89,7 +89,7 @@ function messageHitTarget(
   return {
     id: `m${message.order}`,
     name: describeMessage(view, message, look.nowUs, history.isSlow(message)),
-    stands: messageSubject(message),
+    entity: messageSubject(message),
     ...rect(px, py, 1, 1),
   };
 }

@@ -11,7 +11,7 @@ export interface Lane {
   readonly kind: 'clients' | 'instance' | 'member' | 'others';
   /** The zone whose band it lies in; null outside the bands. */
   readonly zone: string | null;
-  readonly stands: HitTarget['stands'];
+  readonly entity: HitTarget['entity'];
   readonly actors: readonly string[];
   readonly y: number;
 }
@@ -100,7 +100,7 @@ export function lanesOf(view: ClusterView, group: number | 'all', heightPx: numb
   };
 }
 
-const NOBODY = { more: '', zone: null, stands: null, actors: [] } as const;
+const NOBODY = { more: '', zone: null, entity: null, actors: [] } as const;
 
 function finder(lanes: readonly Lane[], clients: Lane, others: Lane): Lanes['of'] {
   const byActor = new Map(lanes.flatMap((lane) => lane.actors.map((actor) => [actor, lane])));
@@ -125,7 +125,7 @@ const instanceLane = ({ id, role, az }: InstanceView, writes: boolean): Draft =>
   more: `, ${role}`,
   kind: 'instance',
   zone: az,
-  stands: { kind: 'instance', id },
+  entity: { kind: 'instance', id },
   actors: [id],
 });
 
@@ -136,7 +136,7 @@ const memberLanes = ({ groups }: ClusterView, group: number | 'all'): readonly D
     more: '',
     kind: 'member',
     zone: az,
-    stands: { kind: 'segment', id },
+    entity: { kind: 'segment', id },
     actors: [id, host],
   }));
 
@@ -147,6 +147,6 @@ const hostLanes = ({ hosts }: ClusterView): readonly Draft[] =>
     more: '',
     kind: 'member',
     zone: az,
-    stands: { kind: 'node', id },
+    entity: { kind: 'node', id },
     actors: [id, ...segments],
   }));

@@ -26,7 +26,7 @@ export function pillAt(
   if (pill === undefined || px < plan.leftPx) return null;
   const how = plan.look.opened === nameOfRun(pill) ? 'Click to collapse.' : 'Click to expand.';
   const name = `${describeEventStreak(plan.view, pill.run.events)} ${how}`;
-  return { id: `${PREFIX}${nameOfRun(pill)}`, name, stands: null, ...pill.box };
+  return { id: `${PREFIX}${nameOfRun(pill)}`, name, entity: null, ...pill.box };
 }
 
 const MAX_ROWS = 8;

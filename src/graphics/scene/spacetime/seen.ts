@@ -4,7 +4,7 @@ import type { LocalEvent, SentMessage } from '../../../analysis/history/messages
 import type { MessageHistory } from '../../../analysis/history/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { LabelDensity } from '../drawing/labels.ts';
-import type { PictureSize, ThingRef } from '../drawing/picture.ts';
+import type { EntityRef, PictureSize } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { Axis } from './axis.ts';
 import type { Lane, Lanes } from './lanes.ts';
@@ -20,7 +20,7 @@ export interface SpacetimeLook {
   readonly labels: LabelDensity;
   readonly group: number | 'all';
   /** What is pointed at elsewhere on the page, else what is selected. */
-  readonly selected: ThingRef | null;
+  readonly selected: EntityRef | null;
   /** The mark under the pointer: `m` and the order of a message, or `e` and the name of an event. */
   readonly pointed: string | null;
   readonly cursor: { readonly lane: string; readonly mark: string } | null;

@@ -1,7 +1,7 @@
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import type { DisplayItem, Point, Scene } from '../drawing/display.ts';
 import { centre, rect } from '../drawing/geometry.ts';
-import type { HitTarget, ThingRef } from '../drawing/picture.ts';
+import type { EntityRef, HitTarget } from '../drawing/picture.ts';
 
 /** How far from its middle a message can still be pointed at. */
 const REACH_PX = 14;
@@ -23,7 +23,7 @@ function placeOf(item: DisplayItem): Point | null {
 }
 
 /** What a message is about: the page it is after, or its newest record. */
-function subjectOf({ page, last }: FlightView): ThingRef | null {
+function subjectOf({ page, last }: FlightView): EntityRef | null {
   if (page !== null) return { kind: 'page', id: String(page) };
   return last === null ? null : { kind: 'record', id: String(last) };
 }
@@ -44,7 +44,7 @@ export function messageAt(
     if (!at || !flight || awayPx >= nearestPx) continue;
     nearestPx = awayPx;
     const { id, kind } = flight;
-    nearest = { id: String(id), name: kind, stands: subjectOf(flight), ...rect(at.x, at.y, 1, 1) };
+    nearest = { id: String(id), name: kind, entity: subjectOf(flight), ...rect(at.x, at.y, 1, 1) };
   }
   return nearest;
 }

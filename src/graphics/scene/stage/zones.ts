@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { isZoneDown, type ZoneCondition, zoneCondition } from '../../../status/components/zones.ts';
+import { isZoneDown, type ZoneStatus, zoneStatus } from '../../../status/components/zones.ts';
 import { bottom, centre, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Look } from '../drawing/look.ts';
@@ -26,13 +26,13 @@ function drawBand(pen: Pen, { band, header }: ZonePlace, down: boolean): void {
 function drawName(
   pen: Pen,
   place: ZonePlace,
-  condition: ZoneCondition,
+  status: ZoneStatus,
   look: Look,
   narrow: boolean,
 ): void {
   const { ink } = pen;
   const { az, band, header } = place;
-  const isDown = condition.name === 'down';
+  const isDown = status.name === 'down';
   const [prefixFont, letter] = narrow
     ? (['dense', 'name'] as const)
     : (['client', 'clientName'] as const);
@@ -46,15 +46,15 @@ function drawName(
   drawPower(pen, power, narrow ? 15 : 17, isDown);
   if (look.awaited === az) drawAwaited(pen, power, 17);
   // Its nodes say which of them are.
-  if (!isDown && condition.name !== 'partly down')
-    drawState(pen, place, condition, narrow ? end + 9 : right(header), y);
+  if (!isDown && status.name !== 'partly down')
+    drawState(pen, place, status, narrow ? end + 9 : right(header), y);
 }
 
 /** A phone has room for the sign alone, between name and power. */
 function drawState(
   pen: Pen,
   { band, header }: ZonePlace,
-  { sign, tone, expert }: ZoneCondition,
+  { sign, tone, label }: ZoneStatus,
   x: number,
   y: number,
 ): void {
@@ -62,7 +62,7 @@ function drawState(
   const fill = tone === 'fail' ? pen.ink.failText : pen.ink.warnText;
   drawIcon(pen, sign, x, y - 5, SIGN_PX, fill);
   if (x < right(header)) return;
-  pen.text('state', expert, x + 10, y, { face: 'dense', fill, maxWidth: right(band) - x - 18 });
+  pen.text('state', label, x + 10, y, { face: 'dense', fill, maxWidth: right(band) - x - 18 });
 }
 
 /** Steps of one shade each, so that none is seen. */
@@ -94,8 +94,8 @@ export function drawZoneGround(
   for (const zone of view.zones) {
     const place = layout.zones.find(({ az }) => az === zone.az);
     if (!place) continue;
-    const condition = zoneCondition(view, zone);
-    pen.for(zone.az, 1, () => drawName(pen, place, condition, look, layout.narrow));
+    const status = zoneStatus(view, zone);
+    pen.for(zone.az, 1, () => drawName(pen, place, status, look, layout.narrow));
   }
   drawWires(pen, view, layout, look);
 }

@@ -90,7 +90,7 @@ function wishOf(bundles: readonly Bundle[], look: Look, ink: Shades): LabelWish 
 const fixed = new WeakMap<ClusterLayout, readonly Rect[]>();
 
 /** What a label may never cover, whatever flies. */
-function standing(layout: ClusterLayout): readonly Rect[] {
+function staticObstacles(layout: ClusterLayout): readonly Rect[] {
   const known = fixed.get(layout);
   if (known) return known;
   const { hexagon, groups } = layout;
@@ -139,7 +139,7 @@ export function drawFlightLabels(
   });
   const { widthPx, heightPx } = layout.viewport;
   const glyphBoxes = bundles.map(({ at }) => rect(at.x - 7, at.y - 7, 14, 14));
-  const obstacles = [...standing(layout), ...also, ...glyphBoxes, ...bundles.map(behind)];
+  const obstacles = [...staticObstacles(layout), ...also, ...glyphBoxes, ...bundles.map(behind)];
   const area = rect(2, 2, widthPx - 4, heightPx - 4);
   const placed = placeLabels(wishes, area, obstacles, pen.measure, { minPriority });
   for (const { wish, x, y, box } of placed) {

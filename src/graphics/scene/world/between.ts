@@ -103,7 +103,7 @@ export function hasMoved(before: DiagramFrame['places'], now: DiagramFrame['plac
 }
 
 /** The smallest thing at a place that other pictures show as well; null where there is none. */
-export function thingAt(frame: DiagramFrame | null, at: Point): string | null {
+export function entityIdAt(frame: DiagramFrame | null, at: Point): string | null {
   const there = Object.entries(frame?.places ?? {}).filter(([, place]) => contains(place, at));
   const [smallest] = there.sort(([, a], [, b]) => a.w * a.h - b.w * b.h);
   return smallest?.[0] ?? null;

@@ -1,4 +1,4 @@
-import { standingOf } from '../../../analysis/history/group-standing.ts';
+import { groupQuorumStatus } from '../../../analysis/history/group-standing.ts';
 import type { WRITE_STAGES, WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { millis } from '../../../sim/engine/time.ts';
@@ -56,7 +56,7 @@ const isSent = (write: WriteLifecycle | null): Until => ({
 
 /** Nothing has been written yet. */
 function before({ run, view, group }: Moment, writer: string): QuestionCaption {
-  const { left, copies, needed } = standingOf(view, group, null);
+  const { left, copies, needed } = groupQuorumStatus(view, group, null);
   const action = {
     label: 'Update a row',
     ...writeAt(writer, run),
@@ -87,7 +87,7 @@ const nextStep = (
 
 /** Where the reader's write is. */
 function writeStageCaption(write: WriteLifecycle, moment: Moment): QuestionCaption {
-  const { needed, copies } = standingOf(moment.view, moment.group, write);
+  const { needed, copies } = groupQuorumStatus(moment.view, moment.group, write);
   switch (write.passed.length) {
     case 1:
       return {
@@ -126,7 +126,7 @@ function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const writer = writerOf(view);
   const write = ownWrite(moment);
-  const { waits, writesOk } = standingOf(view, group, write);
+  const { waits, writesOk } = groupQuorumStatus(view, group, write);
   if (!writer || !machineAnswers(writer) || waits || !writesOk) return null;
   if (write) return writeStageCaption(write, moment);
   const isAsked = view.clients.some(

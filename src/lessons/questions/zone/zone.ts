@@ -1,4 +1,7 @@
-import { type GroupStanding, standingOf } from '../../../analysis/history/group-standing.ts';
+import {
+  type GroupQuorumStatus,
+  groupQuorumStatus,
+} from '../../../analysis/history/group-standing.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
@@ -100,7 +103,11 @@ function bringBack({ view, write }: Moment): Pick<QuestionCaption, 'action'> {
 }
 
 /** Too few are left to write, by one. */
-function lacking(moment: Moment, { left, needed }: GroupStanding, writer: string): QuestionCaption {
+function lacking(
+  moment: Moment,
+  { left, needed }: GroupQuorumStatus,
+  writer: string,
+): QuestionCaption {
   const brokeUs = doneIn(moment).findLast(({ act }) => breaks(act))?.at.timeUs ?? 0;
   const { page } = moment;
   const [askedAt] = page?.passed ?? [];
@@ -141,7 +148,11 @@ function returned({ write, lost }: Moment, host: string, sinceUs: Micros): Quest
 }
 
 /** Enough are left, and a whole zone is gone. */
-function surviving(moment: Moment, { left, needed }: GroupStanding, zone: string): QuestionCaption {
+function surviving(
+  moment: Moment,
+  { left, needed }: GroupQuorumStatus,
+  zone: string,
+): QuestionCaption {
   const last = doneIn(moment).at(-1);
   if (last?.act.op === 'restore') return returned(moment, last.act.target, last.at.timeUs);
   const { view, group } = moment;
@@ -169,13 +180,13 @@ function caption(moment: Moment): QuestionCaption | null {
   const { view, group, write } = moment;
   const writer = writerOf(view);
   if (!writer || !machineAnswers(writer)) return null;
-  const standing = standingOf(view, group, write);
-  const { left, copies, needed, waits } = standing;
+  const status = groupQuorumStatus(view, group, write);
+  const { left, copies, needed, waits } = status;
   if (view.hosts.some(isStarting) || (waits && behindIn(group).length > 0)) return null;
-  if (left === needed - 1) return lacking(moment, standing, writer.id);
+  if (left === needed - 1) return lacking(moment, status, writer.id);
   if (left < needed) return null;
   const [zone] = zonesDown(view);
-  if (zone) return surviving(moment, standing, zone);
+  if (zone) return surviving(moment, status, zone);
   return {
     headline:
       left === copies

@@ -142,7 +142,7 @@ export function beatOf({ envelope, notes }: AuroraEvent): BeatKind | null {
 }
 
 /** Beats that say how the cluster stands, not what it does with its log: few of them, however long a run is. */
-const STANDING: readonly (BeatKind | null)[] = [
+const CLUSTER_STATUS_KINDS: readonly (BeatKind | null)[] = [
   'node',
   'instance',
   'zone',
@@ -156,7 +156,7 @@ const STANDING: readonly (BeatKind | null)[] = [
 ];
 
 export const changesCluster = ({ notes }: AuroraEvent): boolean =>
-  notes.some(({ type }) => STANDING.includes(beatOfNote(type)));
+  notes.some(({ type }) => CLUSTER_STATUS_KINDS.includes(beatOfNote(type)));
 
 /** Whether a client had a commit answered in this event: what the step grain "commit" stops at. */
 export const isCommit = ({ notes }: AuroraEvent): boolean =>

@@ -9,13 +9,13 @@ export function compared(a: Value, b: Value): number {
 
 /** The first of each kind. */
 export function distinctBy<T>(
-  things: readonly T[],
-  kindOf: (thing: T) => Value | readonly Value[],
+  items: readonly T[],
+  kindOf: (item: T) => Value | readonly Value[],
 ): readonly T[] {
   const seen = new Map<string, T>();
-  for (const thing of things) {
-    const kind = JSON.stringify(kindOf(thing));
-    if (!seen.has(kind)) seen.set(kind, thing);
+  for (const item of items) {
+    const kind = JSON.stringify(kindOf(item));
+    if (!seen.has(kind)) seen.set(kind, item);
   }
   return [...seen.values()];
 }

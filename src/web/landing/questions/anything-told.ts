@@ -1,4 +1,4 @@
-import { standingOf } from '../../../analysis/history/group-standing.ts';
+import { groupQuorumStatus } from '../../../analysis/history/group-standing.ts';
 import type { Moment, QuestionCaption } from '../../../lessons/questions/question.ts';
 import { clusterStatusCaption } from '../../../lessons/questions/told.ts';
 import { sentenceOf } from '../sentence.ts';
@@ -6,10 +6,10 @@ import { sentenceOf } from '../sentence.ts';
 /** What is true of any cluster: said where a question has nothing of its own to say. */
 export function fallbackCaption(moment: Moment): QuestionCaption {
   const { view, group, write, run, lost } = moment;
-  const situation = lost === null ? clusterStatusCaption(moment) : null;
-  if (situation) return situation;
-  const standing = standingOf(view, group, write);
+  const statusCaption = lost === null ? clusterStatusCaption(moment) : null;
+  if (statusCaption) return statusCaption;
+  const quorumStatus = groupQuorumStatus(view, group, write);
   const done = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-  const { headline, detail } = sentenceOf({ view, group, standing, done, lost });
+  const { headline, detail } = sentenceOf({ view, group, quorumStatus, done, lost });
   return { headline, why: detail };
 }

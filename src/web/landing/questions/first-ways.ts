@@ -3,7 +3,7 @@ import type { Asking } from '../../../app/questions/asking.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import { openStoryList } from '../../../app/story/story-list.ts';
-import { thingAt } from '../../../graphics/scene/world/between.ts';
+import { entityIdAt } from '../../../graphics/scene/world/between.ts';
 import { landingDiagramFrame } from '../../../graphics/scene/world/first-sight.ts';
 import { machineAnswers } from '../../../status/components/machines.ts';
 import { type SimpleStage, STORY_ID } from '../simple-stage.ts';
@@ -18,7 +18,7 @@ export function letZoom(first: Pick<SimpleStage, 'root' | 'displayList'>, asking
   listenForZoom(stage, (by, at) => {
     // There the story is read.
     if (stage.querySelector(`#${STORY_ID}:not([hidden])`)) return;
-    const name = at && thingAt(landingDiagramFrame(first.displayList()), at);
+    const name = at && entityIdAt(landingDiagramFrame(first.displayList()), at);
     void asking.zoom(by, name);
   });
 }

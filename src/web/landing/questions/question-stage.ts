@@ -9,7 +9,7 @@ import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
 import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { type DiagramFrame, hasMoved, thingAt } from '../../../graphics/scene/world/between.ts';
+import { type DiagramFrame, entityIdAt, hasMoved } from '../../../graphics/scene/world/between.ts';
 import { landingDiagramFrame } from '../../../graphics/scene/world/first-sight.ts';
 import {
   clientY,
@@ -133,7 +133,7 @@ export class QuestionStage {
     );
     playing.player.subscribe(() => this.paint());
     asking.subscribe(() => this.paint());
-    listenForZoom(stage, (by, at) => void asking.zoom(by, at && thingAt(this.#lastFrame, at)));
+    listenForZoom(stage, (by, at) => void asking.zoom(by, at && entityIdAt(this.#lastFrame, at)));
     listenForClicker({
       isOn: () => this.#isShown && this.#isInHall,
       onward: () => this.#onward(),

@@ -24,7 +24,7 @@ function rows({ page, ...moment }: SimpleMoment, layout: SimpleLayout): readonly
     const [rect, lsn] = [places[k], page.wroteBy.get(key)];
     if (!rect || lsn === undefined) return [];
     const name = `Show which redo record wrote row ${key}`;
-    return { id: `row-${key}`, name, stands: null, ...rect, lsn, holder: null };
+    return { id: `row-${key}`, name, entity: null, ...rect, lsn, holder: null };
   });
 }
 
@@ -43,7 +43,7 @@ function logs(moment: SimpleMoment, layout: SimpleLayout): readonly Origin[] {
     if (!plate || lsn === undefined) return [];
     const { host } = holder;
     const name = `Show where ${host} got its latest redo record`;
-    return { id: `log-${host}`, name, stands: null, ...logRect(plate), lsn, holder };
+    return { id: `log-${host}`, name, entity: null, ...logRect(plate), lsn, holder };
   });
 }
 

@@ -12,9 +12,9 @@ function statementName({ text }: WriteLifecycle): string {
   return `${/^[IU]/.test(verb) ? 'an' : 'a'} ${verb}`;
 }
 
-function quorumCaption({ view, moment, standing }: Read): Caption {
+function quorumCaption({ view, moment, quorumStatus }: Read): Caption {
   const { acked } = tallyOf(moment);
-  const pending = standing.left - acked;
+  const pending = quorumStatus.left - acked;
   const last = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
   const later = pending > 0 ? ` The last ${last} later.` : '';
   return {

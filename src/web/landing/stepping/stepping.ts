@@ -21,7 +21,7 @@ export interface StepState {
 const PAGE_STEPS = ['Request', 'Old version', 'Redo applied', 'Page returned'];
 
 function statusOf(read: Read): StepState['status'] {
-  if (!read.moment.page && isStuck(read.standing, read.view)) return 'stuck';
+  if (!read.moment.page && isStuck(read.quorumStatus, read.view)) return 'stuck';
   return stepCaption(read)?.isLast ? 'done' : 'ready';
 }
 
@@ -40,11 +40,11 @@ export function createStepping(
     stepCaption,
     forward(read: Read): void {
       if (statusOf(read) === 'stuck') walk.inspect();
-      else walk.forward(read.standing.waits);
+      else walk.forward(read.quorumStatus.waits);
     },
     stepState(read: Read, narrow: boolean): StepState {
       const { page, write } = read.moment;
-      const { needed, copies } = read.standing;
+      const { needed, copies } = read.quorumStatus;
       const quorum = narrow ? 'Quorum' : `Quorum (${needed} of ${copies})`;
       return {
         names: page ? PAGE_STEPS : ['Query', 'Redo sent', 'Persisted', quorum, 'Commit'],

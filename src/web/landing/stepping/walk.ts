@@ -1,4 +1,4 @@
-import type { GroupStanding } from '../../../analysis/history/group-standing.ts';
+import type { GroupQuorumStatus } from '../../../analysis/history/group-standing.ts';
 import { nextOfPage, nextOfWrite } from '../../../analysis/history/next-station.ts';
 import { lackedRow } from '../../../app/reading/lacked-row.ts';
 import type { LifecycleTracker } from '../../../app/reading/tales.ts';
@@ -13,8 +13,8 @@ import { isOver, previousStagePosition } from '../steps.ts';
 type Mode = 'play' | 'write' | 'page';
 
 /** A write that waits can be stepped on only when a copy is on its way back. */
-export const isStuck = (standing: GroupStanding, { hosts }: ClusterView): boolean =>
-  standing.waits && !standing.writesOk && !hosts.some(isStarting);
+export const isStuck = (quorumStatus: GroupQuorumStatus, { hosts }: ClusterView): boolean =>
+  quorumStatus.waits && !quorumStatus.writesOk && !hosts.some(isStarting);
 
 /** A replica learns that a commit may be read. */
 const hearsOf =

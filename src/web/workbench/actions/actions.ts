@@ -1,5 +1,5 @@
 import type { Milestone } from '../../../app/reading/moment-of.ts';
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { Kind } from '../../../scenario/acts/act-kind.ts';
 import { OFFERS } from '../../../scenario/acts/acts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -7,7 +7,7 @@ import { hostIn } from '../../../status/components/machines.ts';
 import { type Action, actionOf, powerAction } from './power-action.ts';
 import { segmentOf, segmentsOf } from './segments.ts';
 
-const selects = (kind: ThingRef['kind'], id: string | number, name: string): Action => ({
+const selects = (kind: EntityRef['kind'], id: string | number, name: string): Action => ({
   id: `select ${kind}`,
   group: 'Inspect',
   label: `Select ${name}`,
@@ -30,7 +30,7 @@ const acts = (view: ClusterView, id: string, ...kinds: readonly Kind[]): readonl
   });
 
 /** What goes before all else, by the names of acts; everything else is offered in the order of its kind. */
-const FIRST: Readonly<Partial<Record<ThingRef['kind'], readonly string[]>>> = {
+const FIRST: Readonly<Partial<Record<EntityRef['kind'], readonly string[]>>> = {
   node: ['crash', 'slow', 'isolate'],
   instance: ['crash', 'fail-over', 'promote', 'isolate'],
   segment: ['crash', 'replace', 'corrupt'],
@@ -40,15 +40,15 @@ const FIRST: Readonly<Partial<Record<ThingRef['kind'], readonly string[]>>> = {
 export const AT_HAND = 3;
 
 /** What can be done to a thing, the most wanted first. */
-export function actionsFor(view: ClusterView, thing: ThingRef): readonly Action[] {
-  const all = actionsOf(view, thing);
-  const first = (FIRST[thing.kind] ?? []).flatMap(
+export function actionsFor(view: ClusterView, entity: EntityRef): readonly Action[] {
+  const all = actionsOf(view, entity);
+  const first = (FIRST[entity.kind] ?? []).flatMap(
     (name) => all.find(({ id }) => id === name) ?? [],
   );
   return [...first, ...all.filter((action) => !first.includes(action))];
 }
 
-function actionsOf(view: ClusterView, { kind, id }: ThingRef): readonly Action[] {
+function actionsOf(view: ClusterView, { kind, id }: EntityRef): readonly Action[] {
   switch (kind) {
     case 'node': {
       const host = hostIn(view, id);

@@ -1,5 +1,5 @@
 import type { Milestone } from '../../../app/reading/moment-of.ts';
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { Deed, Offer } from '../../../scenario/acts/act-kind.ts';
 import { OFFERS } from '../../../scenario/acts/acts.ts';
 import { isolation, zoneIsolation } from '../../../scenario/acts/network.ts';
@@ -25,7 +25,7 @@ export interface Action {
   readonly blocked?: string | undefined;
   readonly does:
     | { readonly act: Act | null }
-    | { readonly select: ThingRef }
+    | { readonly select: EntityRef }
     | { readonly focusGroup: number }
     | { readonly follow: number }
     | { readonly goTo: Milestone };

@@ -1,11 +1,11 @@
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import { copyCondition } from '../../../status/components/copies.ts';
+import { segmentStatus } from '../../../status/components/copies.ts';
 
 /** How a copy stands, and how much of it there is while it is being filled. */
 export function segmentStatusText(view: ClusterView, segment: SegmentView): string {
-  const { expert } = copyCondition(view, segment);
-  return segment.percent === null ? expert : `${expert}, ${segment.percent}%`;
+  const { label } = segmentStatus(view, segment);
+  return segment.percent === null ? label : `${label}, ${segment.percent}%`;
 }
 
 export function segmentOf(view: ClusterView, id: string): SegmentView | undefined {

@@ -4,7 +4,7 @@ import { useIntervene } from './use-perform.ts';
 
 /** The deed that ends what the cluster waits for; null while nothing is amiss, or nothing helps. */
 export function useHelp(): ViewAction | null {
-  const action = useSummary((summary) => summary.situation.action);
+  const action = useSummary((summary) => summary.status.action);
   const intervene = useIntervene();
   if (!action) return null;
   const run = (): void => {

@@ -1,4 +1,4 @@
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { AT_HAND, actionsFor } from '../actions/actions.ts';
 import { useApp, usePage } from '../hooks/page.ts';
@@ -11,7 +11,7 @@ const ROW_LETTERS = 26;
 
 interface ActsProps {
   readonly view: ClusterView;
-  readonly selection: ThingRef;
+  readonly selection: EntityRef;
 }
 
 /** What is done most to what is selected. */

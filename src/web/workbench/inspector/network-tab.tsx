@@ -1,4 +1,4 @@
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -8,7 +8,7 @@ import styles from './network-tab.module.css';
 /** Beyond this many rows a table no longer helps; the caption says how many there are. */
 const MAX_ROWS = 40;
 
-function concerns(flight: FlightView, { kind, id }: ThingRef, view: ClusterView): boolean {
+function concerns(flight: FlightView, { kind, id }: EntityRef, view: ClusterView): boolean {
   switch (kind) {
     case 'node':
     case 'instance':
@@ -81,7 +81,7 @@ function contents({ first, last, page }: FlightView): string {
 }
 
 /** Messages on their way to and from the selection: the moving marks of the stage, as a table. */
-export function NetworkTab(props: { readonly view: ClusterView; readonly selection: ThingRef }) {
+export function NetworkTab(props: { readonly view: ClusterView; readonly selection: EntityRef }) {
   const flights = props.view.flights.filter((f) => concerns(f, props.selection, props.view));
   return (
     <table className={styles['network']}>

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { type PropsWithChildren, useEffect, useRef, useState } from 'react';
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { hostIn } from '../../../status/components/machines.ts';
@@ -8,7 +8,7 @@ import { segmentOf, segmentsOf } from '../actions/segments.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { usePageOwners } from '../hooks/use-page-owners.ts';
 import { IconButton } from '../kit/button.tsx';
-import { Standing } from '../kit/glyphs/standing.tsx';
+import { StatusBadge } from '../kit/glyphs/standing.tsx';
 import { TermText } from '../kit/term-text.tsx';
 import { RedoRecordOrigin } from '../way/record-way.tsx';
 import { TransactionTimeline } from '../way/transaction-way.tsx';
@@ -28,7 +28,7 @@ import { TheVolume } from './the-volume.tsx';
 
 interface SelectionProps {
   readonly view: ClusterView;
-  readonly selection: ThingRef;
+  readonly selection: EntityRef;
 }
 
 /** What is selected, or the volume where that is not there at this moment. */
@@ -56,7 +56,7 @@ export function Selected({ view, selection, children }: PropsWithChildren<Select
 }
 
 /** Somebody asked for the statechart of what is selected. */
-function useChartAsked({ kind, id }: ThingRef, show: () => void): void {
+function useChartAsked({ kind, id }: EntityRef, show: () => void): void {
   const { store } = usePage();
   const isAsked = useApp(({ chartAsked }) => chartAsked?.kind === kind && chartAsked.id === id);
   useEffect(() => {
@@ -81,8 +81,8 @@ function Head({ facts }: { readonly facts: Facts }) {
       />
       <p className={styles['kind']}>
         {facts.kind ? <TermText text={facts.kind} /> : null}
-        {facts.kind && facts.stands ? ', ' : null}
-        {facts.stands ? <Standing of={facts.stands} /> : null}
+        {facts.kind && facts.status ? ', ' : null}
+        {facts.status ? <StatusBadge of={facts.status} /> : null}
       </p>
     </header>
   );
@@ -137,7 +137,7 @@ const copiesOn = (view: ClusterView, host: string): readonly SegmentView[] =>
 /** The copy whose log is shown: of a node with several, that of the group in focus. */
 function copyOf(
   view: ClusterView,
-  { kind, id }: ThingRef,
+  { kind, id }: EntityRef,
   focus: number | 'all',
 ): SegmentView | undefined {
   if (kind === 'segment') return segmentOf(view, id);

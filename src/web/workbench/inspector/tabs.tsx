@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { loadedLater } from '../kit/later.tsx';
 import { Tab, TabList } from '../kit/tabs.tsx';
@@ -13,7 +13,7 @@ const TABS = ['Details', 'Statechart', 'Log', 'Network'] as const;
 export type TabName = (typeof TABS)[number];
 
 /** What has a machine of its own. */
-const ACTORS: ReadonlySet<ThingRef['kind']> = new Set([
+const ACTORS: ReadonlySet<EntityRef['kind']> = new Set([
   ...(['node', 'instance', 'segment', 'client', 'service'] as const),
 ]);
 
@@ -21,7 +21,7 @@ const ChartTab = loadedLater(async () => (await import('./chart/chart-tab.tsx'))
 
 interface TabsProps {
   readonly view: ClusterView;
-  readonly selection: ThingRef;
+  readonly selection: EntityRef;
   readonly facts: Facts;
   readonly tab: TabName | null;
   show(tab: TabName | null): void;

@@ -1,4 +1,4 @@
-import type { ThingKind, ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityKind, EntityRef } from '../../../app/store/app-store.ts';
 
 /** Regions of the page in the order in which F6 visits them; not all are there at every size. */
 const REGIONS = ['header', 'stage', 'telling', 'panel', 'playback'];
@@ -42,12 +42,12 @@ export function keepFocusInRegion(): void {
   setTimeout(() => going.disconnect(), FOCUS_TIMEOUT_MS);
 }
 
-const KINDS: readonly ThingKind[] = [
+const KINDS: readonly EntityKind[] = [
   ...(['node', 'instance', 'zone', 'segment', 'client', 'service', 'group'] as const),
 ];
 
 /** What of the cluster keyboard focus is on: the buttons over the drawing say what they stand for. */
-export function focused(): ThingRef | null {
+export function focused(): EntityRef | null {
   const { activeElement } = document;
   if (!(activeElement instanceof HTMLElement)) return null;
   const { target, kind } = activeElement.dataset;

@@ -18,7 +18,7 @@ const Speeds = openedLater(async () => (await import('./speeds.tsx')).Speeds);
 /** The run in time: play it, skip to what happens next, go anywhere on its line, and the tools of clock and speed. */
 export function Playback() {
   // Time alone helps: the way there stands out.
-  const awaits = useSummary(({ situation }) => situation.awaits);
+  const awaits = useSummary(({ status }) => status.awaits);
   return (
     <div
       className={styles['playback']}

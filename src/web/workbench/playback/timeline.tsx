@@ -23,7 +23,7 @@ export function TimelineTrack() {
   const edgeUs = useSummary((summary) => summary.edge.timeUs);
   const loop = useSummary((summary) => summary.loop);
   const acts = useSummary((summary) => summary.interventions);
-  const isStuck = useSummary(({ situation }) => situation.awaited !== null && !situation.awaits);
+  const isStuck = useSummary(({ status }) => status.awaited !== null && !status.awaits);
   const ghosts = useGhosts();
   const known = feed.track();
   const scale = useScale(known, edgeUs, ghosts);

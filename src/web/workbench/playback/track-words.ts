@@ -38,7 +38,7 @@ const NAMES: { readonly [K in Stretch['kind']]: (id: string) => string } = {
 const stretchName = ({ kind, id }: Pick<Stretch, 'kind' | 'id'>): string => NAMES[kind](id);
 
 /** Whether a machine stands in a zone. */
-const standsIn = (machine: string, az: string): boolean =>
+const isHostInZone = (machine: string, az: string): boolean =>
   (isInstance(machine) ? zoneOfInstance(machine) : zoneOfHost(machine)) === az;
 
 const covers = (us: number, { fromUs, toUs }: Stretch): boolean =>
@@ -52,7 +52,7 @@ export function describeIncidentsAt(track: Track, us: number): string {
   const there = track.stretches.filter((stretch) => covers(us, stretch));
   const zones = there.filter(({ kind }) => kind === 'zone').map(({ id }) => id);
   const machines = there.filter(
-    ({ kind, id }) => kind === 'machine' && !zones.some((az) => standsIn(id, az)),
+    ({ kind, id }) => kind === 'machine' && !zones.some((az) => isHostInZone(id, az)),
   );
   const others = there.filter(({ kind }) => kind !== 'machine').map(stretchName);
   const named =
@@ -88,7 +88,9 @@ export function momentsOf(track: Track): readonly TrackMoment[] {
 }
 
 const isInZone = ({ stretches }: Track, { id, fromUs }: Stretch): boolean =>
-  stretches.some((zone) => zone.kind === 'zone' && standsIn(id, zone.id) && covers(fromUs, zone));
+  stretches.some(
+    (zone) => zone.kind === 'zone' && isHostInZone(id, zone.id) && covers(fromUs, zone),
+  );
 
 /** Moments at which writes or reads begin to wait, are lost, or go on. */
 function levelChanges({ availability }: Track): readonly TrackMoment[] {

@@ -3,7 +3,7 @@ import { type FormEvent, type KeyboardEvent, useRef } from 'react';
 import { askTyped } from '../../../app/answers/answering.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
-import { conditionOf } from '../../../status/components/machines.ts';
+import { nodeStatus } from '../../../status/components/machines.ts';
 import { usePage, useView } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './sql-console.module.css';
@@ -70,8 +70,8 @@ const nameOf = ({ id, role }: InstanceView): string => {
 };
 
 function instanceText(instance: InstanceView): string {
-  const { tone, expert } = conditionOf(instance);
-  return `${nameOf(instance)}${tone === 'well' ? '' : ` (${expert})`}`;
+  const { tone, label } = nodeStatus(instance);
+  return `${nameOf(instance)}${tone === 'well' ? '' : ` (${label})`}`;
 }
 
 function Endpoint({ session }: { readonly session: SqlSession }) {

@@ -1,6 +1,6 @@
 import { DropdownMenu } from 'radix-ui';
 import { Fragment, useState } from 'react';
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import { AT_HAND, actionsFor } from '../actions/actions.ts';
 import type { Action, ActionGroup } from '../actions/power-action.ts';
 import { foreseeable } from '../foresight/foreseeable.ts';
@@ -17,12 +17,12 @@ import styles from '../kit/menu.module.css';
 const GROUPS: readonly (readonly ActionGroup[])[] = [['Workload'], ['Fault', 'Heal'], ['Change']];
 
 /** The button that asked for the menu, else the one over the drawing; without either, the middle of the page. */
-const anchorOf = ({ id }: ThingRef): HTMLElement | null =>
+const anchorOf = ({ id }: EntityRef): HTMLElement | null =>
   document.querySelector<HTMLElement>('[data-opens-menu]:focus') ??
   document.querySelector<HTMLElement>(`[data-target="${CSS.escape(id)}"]`);
 
 /** Everything that can be done to one thing, beside that thing. */
-export function OpenActionMenu({ subject }: { readonly subject: ThingRef }) {
+export function OpenActionMenu({ subject }: { readonly subject: EntityRef }) {
   const { store } = usePage();
   const view = useView();
   const perform = usePerform();
@@ -105,7 +105,7 @@ export function OpenActionMenu({ subject }: { readonly subject: ThingRef }) {
 }
 
 /** Ways to look at it, and to let others look. */
-function Looks({ subject }: { readonly subject: ThingRef }) {
+function Looks({ subject }: { readonly subject: EntityRef }) {
   const { store } = usePage();
   const view = useView();
   const copyLink = useCommand('copy-link');
@@ -114,7 +114,7 @@ function Looks({ subject }: { readonly subject: ThingRef }) {
     ({ selection }) => selection?.kind === subject.kind && selection.id === subject.id,
   );
   const { select, askChart, openPanel } = store.getState();
-  const inspect = (show: (subject: ThingRef) => void): void => {
+  const inspect = (show: (subject: EntityRef) => void): void => {
     show(subject);
     openPanel('inspect');
   };

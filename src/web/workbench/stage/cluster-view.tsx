@@ -155,7 +155,7 @@ function useLook(picture: ClusterPicture | null): void {
   const hover = useApp((state) => state.hover);
   const focusGroup = useApp((state) => state.focusGroup);
   const followedTxn = useApp((state) => state.followedTxn);
-  const awaited = useSummary(({ situation }) => situation.awaited);
+  const awaited = useSummary(({ status }) => status.awaited);
   useLayoutEffect(() => {
     const meant = { selection, hover, focusGroup, followedTxn, awaited };
     picture?.look({ ...meant, reducedMotion, moreContrast, labels });

@@ -11,7 +11,7 @@ export function nextHitTargetForKey(
   key: string,
   ctrl: boolean,
 ): GridHitTarget | undefined {
-  const isAlike = ({ stands }: GridHitTarget): boolean => stands.kind === from.stands.kind;
+  const isAlike = ({ entity }: GridHitTarget): boolean => entity.kind === from.entity.kind;
   if (isMove(key)) {
     const isSideways = key === 'ArrowLeft' || key === 'ArrowRight';
     const among = isSideways ? targets.filter(isAlike) : targets;

@@ -1,5 +1,5 @@
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { Transform } from '../../../graphics/render/camera.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { ClusterLayout, GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
@@ -73,7 +73,7 @@ export function OverlayGrid({ hitTargets, hexagon, transform: { k, x, y } }: Ove
             <Cell
               key={hitTarget.id}
               hitTarget={hitTarget}
-              name={entityAccessibleName(slowView, hitTarget.stands)}
+              name={entityAccessibleName(slowView, hitTarget.entity)}
               tabStop={hitTarget.id === tabStop}
               place={place}
             />
@@ -141,7 +141,7 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
     state.pointed.some((at) => names.some((name) => isMeant(at, name))),
   );
   const killMode = useApp((state) => state.killMode);
-  const subject = hitTarget.stands;
+  const subject = hitTarget.entity;
   const { select, openMenu, setHover } = store.getState();
   const isGroup = subject.kind === 'group';
   const isAtHand = useApp(
@@ -196,7 +196,7 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
 });
 
 /** In kill mode a segment stands for the node it is on. */
-function machineId(view: ClusterView, { kind, id }: ThingRef): string {
+function machineId(view: ClusterView, { kind, id }: EntityRef): string {
   if (kind !== 'segment') return id;
   const segments = view.groups.flatMap((group) => group.segments);
   return segments.find((segment) => segment.id === id)?.host ?? id;

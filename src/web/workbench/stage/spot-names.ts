@@ -1,4 +1,4 @@
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
 import type {
   ClusterView,
@@ -7,17 +7,17 @@ import type {
   SegmentView,
 } from '../../../sim/aurora/view/view.ts';
 import { WRITER } from '../../../sim/aurora/volume/topology.ts';
-import { copyCondition, machineCondition } from '../../../status/components/copies.ts';
+import { nodeStatusWithSegments, segmentStatus } from '../../../status/components/copies.ts';
 import { groupStatus } from '../../../status/components/groups.ts';
-import { conditionOf, hostIn, instanceIn } from '../../../status/components/machines.ts';
-import { serviceCondition } from '../../../status/components/services.ts';
-import { zoneCondition, zoneIn } from '../../../status/components/zones.ts';
+import { hostIn, instanceIn, nodeStatus } from '../../../status/components/machines.ts';
+import { serviceStatus } from '../../../status/components/services.ts';
+import { zoneIn, zoneStatus } from '../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import { segmentOf, segmentsOf } from '../actions/segments.ts';
 
 /** What a spot is called where things are pointed out: by itself, and by the copies that it stands for. */
 export const namesOf = ({
-  stands: { kind, id },
+  entity: { kind, id },
   copies = [],
 }: GridHitTarget): readonly string[] => [
   `${kind}:${id}`,
@@ -25,7 +25,7 @@ export const namesOf = ({
 ];
 
 /** What a spot is called, with its state in words. */
-export function entityAccessibleName(view: ClusterView, { kind, id }: ThingRef): string {
+export function entityAccessibleName(view: ClusterView, { kind, id }: EntityRef): string {
   switch (kind) {
     case 'group': {
       const group = view.groups[Number(id)];
@@ -35,7 +35,7 @@ export function entityAccessibleName(view: ClusterView, { kind, id }: ThingRef):
       return `Clients: ${formatCount(view.clients.length, 'connection')}, ${formatCount(view.counters.commits, 'commit')} completed`;
     case 'zone': {
       const zone = zoneIn(view, id);
-      return `Availability Zone ${id}, ${zone ? zoneCondition(view, zone).expert : 'unknown'}`;
+      return `Availability Zone ${id}, ${zone ? zoneStatus(view, zone).label : 'unknown'}`;
     }
     case 'service':
       return serviceName(view, id);
@@ -51,10 +51,10 @@ export function entityAccessibleName(view: ClusterView, { kind, id }: ThingRef):
 }
 
 function serviceName(view: ClusterView, id: string): string {
-  const stands = serviceCondition(view, id)?.expert ?? 'not created yet';
+  const status = serviceStatus(view, id)?.label ?? 'not created yet';
   if (id === 'S3')
-    return `Object store, ${stands}, backed up to LSN ${view.store?.backedUpTo ?? 0}`;
-  return `${id === 'control' ? 'Control plane' : 'Restored volume'}, ${stands}`;
+    return `Object store, ${status}, backed up to LSN ${view.store?.backedUpTo ?? 0}`;
+  return `${id === 'control' ? 'Control plane' : 'Restored volume'}, ${status}`;
 }
 
 const PARTS: Readonly<Record<InstanceView['role'], string>> = {
@@ -68,15 +68,15 @@ function instanceName(instance: InstanceView | undefined): string {
   const { id, role, readPoint } = instance;
   const own = role === 'writer' && id === WRITER ? '' : ` ${id}`;
   const point = role === 'replica' ? 'read point' : 'VDL';
-  return `${PARTS[role]}${own}, ${conditionOf(instance).expert}, ${point} ${readPoint}`;
+  return `${PARTS[role]}${own}, ${nodeStatus(instance).label}, ${point} ${readPoint}`;
 }
 
 function copyName(view: ClusterView, segment: SegmentView | undefined): string {
   if (!segment) return '';
   const { group, slot, host, scl, ahead } = segment;
   const gap = ahead.length > 0 ? ', records missing' : '';
-  const stands = copyCondition(view, segment).expert;
-  return `Segment PG ${group} slot ${slot} on ${host}, ${stands}, SCL ${scl}${gap}`;
+  const status = segmentStatus(view, segment).label;
+  return `Segment PG ${group} slot ${slot} on ${host}, ${status}, SCL ${scl}${gap}`;
 }
 
 function hostName(view: ClusterView, host: HostView): string {
@@ -84,7 +84,7 @@ function hostName(view: ClusterView, host: HostView): string {
   const holds = formatList(segments.map(({ group, slot }) => `PG ${group} slot ${slot}`));
   return [
     `Storage node ${host.id}`,
-    machineCondition(view, host).expert,
+    nodeStatusWithSegments(view, host).label,
     ...(holds ? [`holds ${holds}`] : []),
     ...segments.filter(({ ahead }) => ahead.length > 0).map(describeMissingRecords),
   ].join(', ');

@@ -21,10 +21,10 @@ export function useMessagePick(
       const { left, top } = element.getBoundingClientRect();
       const { k = 1, x = 0, y = 0 } = camera.current?.transform ?? {};
       const target = picture.at((event.clientX - left - x) / k, (event.clientY - top - y) / k);
-      if (!target?.stands) return;
+      if (!target?.entity) return;
       event.preventDefault();
       event.stopPropagation();
-      store.getState().select(target.stands);
+      store.getState().select(target.entity);
     };
     element.addEventListener('click', pick, true);
     return () => element.removeEventListener('click', pick, true);

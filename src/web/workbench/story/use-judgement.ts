@@ -5,7 +5,7 @@ import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
 import { usePage, useSummary } from '../hooks/page.ts';
 
 /** A judge carries the run out a second time: whoever steps through it is not kept waiting at each step. */
-const STANDS_MS = 300;
+const CHECK_DEBOUNCE_MS = 300;
 
 interface Judged {
   /** Null before there is anything to judge. */
@@ -37,7 +37,7 @@ export function useJudgement(puzzle: Puzzle): Judged {
     if (solvedBy.current === interventions) return;
     // While it plays nothing new is to be said of what was judged already.
     if (stoodAt === null && judged.current === interventions) return;
-    return frames.after(STANDS_MS, check);
+    return frames.after(CHECK_DEBOUNCE_MS, check);
   }, [check, frames, interventions, stoodAt]);
   return { judgement, check };
 }

@@ -18,7 +18,7 @@ export function CaptionBar() {
   const answer = foreseen && answerPlace(foreseen.asker) === 'stage' ? foreseen.answer : null;
   return (
     <div className={styles['telling']}>
-      {answer ? <Foreseen answer={answer} /> : <Situation />}
+      {answer ? <Foreseen answer={answer} /> : <StatusCaption />}
       <Rules />
     </div>
   );
@@ -43,7 +43,7 @@ const PHONE_MAX_LENGTH = 52;
 function useCaption() {
   const tab = useApp((state) => state.tab);
   const own = useApp((state) => state.viewCaption);
-  const { headline, action, awaits } = useSummary((summary) => summary.situation);
+  const { headline, action, awaits } = useSummary((summary) => summary.status);
   const help = useHelp();
   // The laboratory is about other runs.
   const isAmiss = tab !== 'lab' && (action !== null || awaits);
@@ -55,7 +55,7 @@ function useCaption() {
 }
 
 /** The sentence and its deed; beneath it what was just done, else one line more. */
-function Situation() {
+function StatusCaption() {
   const { text, action, isSmall, more } = useCaption();
   const killMode = useKillMode();
   const done = useDoneBelow();
@@ -121,12 +121,12 @@ function Undo({ done }: { readonly done: Toast }) {
 
 /** Whether time has gone on while it stands, and what is so is still so: then what happened is what is new. */
 function useHasStepped(): boolean {
-  const stands = useSummary(({ state }) => state === 'paused');
-  const says = useSummary(({ situation }) => situation.headline);
+  const isPaused = useSummary(({ state }) => state === 'paused');
+  const says = useSummary(({ status }) => status.headline);
   const count = useSummary((summary) => summary.count);
-  const [since, setSince] = useState({ stands, says, count });
-  if (since.stands !== stands || since.says !== says) setSince({ stands, says, count });
-  return stands && since.says === says && since.count !== count;
+  const [since, setSince] = useState({ isPaused, says, count });
+  if (since.isPaused !== isPaused || since.says !== says) setSince({ isPaused, says, count });
+  return isPaused && since.says === says && since.count !== count;
 }
 
 /** How long a step back says what it undid, before what happened last is said again. */
@@ -135,7 +135,7 @@ const UNDID_MS = 2_500;
 /** Why that is so, else what happened last. Read aloud by the status region, not from here. */
 function Last({ headline }: { readonly headline: string }) {
   const tab = useApp((state) => state.tab);
-  const why = useSummary((summary) => summary.situation.why);
+  const why = useSummary((summary) => summary.status.why);
   const last = useSummary((summary) => summary.sentence);
   const undid = useSummary((summary) => summary.undid);
   const count = useSummary((summary) => summary.count);

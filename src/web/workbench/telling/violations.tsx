@@ -1,5 +1,5 @@
 import { Link, X } from 'lucide-react';
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import { MUTATIONS } from '../../../sim/aurora/settings/mutation-list.ts';
@@ -66,16 +66,16 @@ function Broken({ violation, first }: BrokenProps) {
 function Shown({ evidence }: { readonly evidence: Evidence }) {
   const { store } = usePage();
   const { lsns = [], pages = [], segments = [], instances = [] } = evidence;
-  const things: readonly (readonly [ThingRef['kind'], string, string])[] = [
+  const entities: readonly (readonly [EntityRef['kind'], string, string])[] = [
     ...lsns.map((lsn) => ['record', `${lsn}`, `LSN ${lsn}`] as const),
     ...pages.map((page) => ['page', `${page}`, `page ${page}`] as const),
     ...segments.map((id) => ['segment', id, `segment ${id}`] as const),
     ...instances.map((id) => ['instance', id, id] as const),
   ];
-  if (things.length === 0) return null;
+  if (entities.length === 0) return null;
   return (
     <ul className={styles['evidence']} aria-label="Evidence">
-      {things.slice(0, MAX_EVIDENCE_ITEMS).map(([kind, id, label]) => (
+      {entities.slice(0, MAX_EVIDENCE_ITEMS).map(([kind, id, label]) => (
         <li key={`${kind} ${id}`}>
           <button type="button" onClick={() => store.getState().select({ kind, id })}>
             {label}

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { machineCondition } from '../../../status/components/copies.ts';
+import { nodeStatusWithSegments } from '../../../status/components/copies.ts';
 
 /** A row for each storage node: its name, its zone, how it stands, what it holds, and what waits for its disk. */
 export function clusterRows(view: ClusterView): readonly (readonly (string | number)[])[] {
@@ -10,7 +10,7 @@ export function clusterRows(view: ClusterView): readonly (readonly (string | num
   return hosts.map((host) => [
     host.id,
     host.az,
-    machineCondition(view, host).expert,
+    nodeStatusWithSegments(view, host).label,
     host.segments
       .map((id) => {
         const segment = segments.get(id);

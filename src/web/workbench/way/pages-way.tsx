@@ -4,7 +4,7 @@ import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/
 import type { Value } from '../../../sim/database/ids.ts';
 import { parseExplainRows, type VisitedPage } from '../../../sim/database/reads/explain.ts';
 import { versionOf } from '../../../sim/database/statements/schema.ts';
-import { machineCondition } from '../../../status/components/copies.ts';
+import { nodeStatusWithSegments } from '../../../status/components/copies.ts';
 import { hostIn } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
 import { useView } from '../hooks/page.ts';
@@ -97,7 +97,7 @@ function OnePage({ leaf, branches, view }: OnePageProps) {
           <p className={styles['things']}>
             {hostsOf(view, group).map((host) => (
               <To key={host.id} kind="node" id={host.id} mark>
-                {host.id} <Trouble of={machineCondition(view, host)} />
+                {host.id} <Trouble of={nodeStatusWithSegments(view, host)} />
               </To>
             ))}
           </p>

@@ -1,5 +1,5 @@
 import type { MouseEvent, ReactNode } from 'react';
-import type { ThingRef } from '../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../app/store/app-store.ts';
 import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Position } from '../../../sim/engine/time.ts';
@@ -61,7 +61,7 @@ export function Time({ at, sinceUs }: TimeProps) {
 }
 
 interface ToProps {
-  readonly kind: ThingRef['kind'];
+  readonly kind: EntityRef['kind'];
   readonly id: string | number;
   /** It is a machine: it looks as such. */
   readonly mark?: boolean;
@@ -71,13 +71,13 @@ interface ToProps {
 /** Leads to a thing; pointing at it lights it up on the stage. */
 export function To({ kind, id, mark = false, children }: ToProps) {
   const { store } = usePage();
-  const thing: ThingRef = { kind, id: String(id) };
-  const point = (): void => store.getState().setHover(thing);
+  const entity: EntityRef = { kind, id: String(id) };
+  const point = (): void => store.getState().setHover(entity);
   const leave = (): void => store.getState().setHover(null);
   const go = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
     const region = currentTarget.closest('aside');
     leave();
-    store.getState().select(thing);
+    store.getState().select(entity);
     // What is shown of the thing may have taken this button's place.
     requestAnimationFrame(() => {
       if (document.activeElement === document.body) region?.focus();

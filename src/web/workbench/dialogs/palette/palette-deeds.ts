@@ -1,8 +1,8 @@
 import type { Command } from '../../../../app/commands/command.ts';
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { conditionOf } from '../../../../status/components/machines.ts';
-import { zoneCondition } from '../../../../status/components/zones.ts';
+import { nodeStatus } from '../../../../status/components/machines.ts';
+import { zoneStatus } from '../../../../status/components/zones.ts';
 import { actionsFor } from '../../actions/actions.ts';
 import type { Action } from '../../actions/power-action.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
@@ -25,7 +25,7 @@ export function usePaletteActions(text: string): readonly PaletteAction[] {
 }
 
 interface Present {
-  readonly selection: ThingRef | null;
+  readonly selection: EntityRef | null;
   readonly commands: readonly Command[];
 }
 
@@ -51,11 +51,11 @@ export function findPaletteActions(
 }
 
 /** Who types what to do and not to whom means any: one of each kind that has not been touched, if there is one. */
-function examplesIn(view: ClusterView, text: string): readonly ThingRef[] {
+function examplesIn(view: ClusterView, text: string): readonly EntityRef[] {
   if (text.trim() === '') return [];
   const { hosts, instances, zones } = view;
-  const zone = zones.findLast((each) => zoneCondition(view, each).tone === 'well') ?? zones[0];
-  const host = hosts.findLast((each) => conditionOf(each).tone === 'well');
+  const zone = zones.findLast((each) => zoneStatus(view, each).tone === 'well') ?? zones[0];
+  const host = hosts.findLast((each) => nodeStatus(each).tone === 'well');
   const writer = instances.find(({ role }) => role === 'writer');
   const replica = instances.find(({ role }) => role === 'replica');
   return [
@@ -70,7 +70,7 @@ function examplesIn(view: ClusterView, text: string): readonly ThingRef[] {
 }
 
 /** The machine that one of the words typed is the name of. */
-export function subjectIn({ hosts, instances }: ClusterView, text: string): ThingRef | null {
+export function subjectIn({ hosts, instances }: ClusterView, text: string): EntityRef | null {
   const words = text.toUpperCase().split(/\s+/);
   const isNamed = ({ id }: { readonly id: string }): boolean => words.includes(id);
   const host = hosts.find(isNamed);

@@ -1,7 +1,7 @@
 import { openScenario } from '../../../../app/browser/open-scenario.ts';
 import { lsnIn, numberedIn, typedMomentUs } from '../../../../app/clock/destination.ts';
 import type { CheckerVerdict } from '../../../../app/reading/verdict.ts';
-import type { EventListRow, Summary, ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef, EventListRow, Summary } from '../../../../app/store/app-store.ts';
 import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -37,7 +37,7 @@ function useDestinations(text: string): readonly PaletteLine[] {
       choose: () => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
     });
   }
-  const look = (selection: ThingRef): PaletteLine => ({
+  const look = (selection: EntityRef): PaletteLine => ({
     item: `${selection.kind} ${selection.id}`,
     name: `Inspect ${selection.kind} ${selection.id}`,
     is: selection.kind,
@@ -92,7 +92,7 @@ export function offerOf(
     ...orders.filter(({ name }, i) => orders.findIndex((line) => line.name === name) === i),
     ...rulesLines(page, checker),
     ...(view && view.groups.length > 1 ? groupsLines(page) : []),
-    ...(view ? thingsIn(view) : []).map(({ selection, ...thing }) => ({
+    ...(view ? entityEntries(view) : []).map(({ selection, ...thing }) => ({
       ...thing,
       item: `see ${selection.kind} ${selection.id}`,
       inTools: true,
@@ -126,12 +126,12 @@ export function offerOf(
   ];
 }
 
-interface Thing extends Pick<PaletteLine, 'name' | 'is' | 'others'> {
-  readonly selection: ThingRef;
+interface EntityEntry extends Pick<PaletteLine, 'name' | 'is' | 'others'> {
+  readonly selection: EntityRef;
 }
 
-function thingsIn(view: ClusterView): readonly Thing[] {
-  const of = (kind: ThingRef['kind'], id: string, is: string): Thing => ({
+function entityEntries(view: ClusterView): readonly EntityEntry[] {
+  const of = (kind: EntityRef['kind'], id: string, is: string): EntityEntry => ({
     name: id,
     is,
     others: [is, `${id}, ${is}`],

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { type Sender, sendersOf } from '../../../../sim/aurora/view/chart-senders.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { type ChartView, statesOf } from '../../../../sim/aurora/view/view-chart.ts';
@@ -13,7 +13,7 @@ import { SENDERS } from './state-words.ts';
 
 interface AcceptsProps {
   readonly view: ClusterView;
-  readonly selection: ThingRef;
+  readonly selection: EntityRef;
   readonly chart: ChartView;
   /** The event that came last. */
   readonly lastEvent: string | null;
@@ -62,17 +62,17 @@ export function Accepts({ view, selection, chart, lastEvent }: AcceptsProps) {
 /** Trying them takes a while: done again only when something else can be done, or from elsewhere in the chart. */
 function useSendableEvents(
   view: ClusterView,
-  selection: ThingRef,
+  selection: EntityRef,
   chart: ChartView,
 ): readonly SendableEvent[] {
   const { player } = usePage();
   const actions = actionsFor(view, selection);
-  const stands = chart.active.join(' ');
+  const stateKey = chart.active.join(' ');
   const can = JSON.stringify(actions.map(({ does, blocked }) => [does, blocked]));
   // biome-ignore lint/correctness/useExhaustiveDependencies: what can be done is the same when it says the same.
   return useMemo(
     () => findSendableEvents(player, selection.id, actions),
-    [player, selection.id, stands, can],
+    [player, selection.id, stateKey, can],
   );
 }
 

@@ -1,6 +1,6 @@
 import { Maximize2 } from 'lucide-react';
 import { useRef } from 'react';
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../hooks/page.ts';
 import { useElementSize } from '../../hooks/use-element-size.ts';
@@ -13,7 +13,7 @@ import { useChart } from './use-chart.ts';
 
 interface ChartTabProps {
   readonly view: ClusterView;
-  readonly selection: ThingRef;
+  readonly selection: EntityRef;
   readonly name: string;
 }
 

@@ -89,11 +89,11 @@ function useLayout(
   taken: TakenTransition | null,
 ): ChartLayout {
   const [from, to] = [taken?.from, taken?.to];
-  const stands = chart.active.join(' ');
+  const stateKey = chart.active.join(' ');
   // biome-ignore lint/correctness/useExhaustiveDependencies: the same chart in the same states is the same.
   return useMemo(
     () => layoutChart(chart, detail, minWidthPx, taken),
-    [chart.chart, stands, detail, minWidthPx, from, to],
+    [chart.chart, stateKey, detail, minWidthPx, from, to],
   );
 }
 

@@ -1,4 +1,4 @@
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { machineStateOf } from '../../../../sim/aurora/view/view-actors.ts';
 import { type ChartView, chartView } from '../../../../sim/aurora/view/view-chart.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -10,7 +10,7 @@ interface ChartNow {
 }
 
 /** The chart of what is selected, where it stands at the present moment, and what came to it last. */
-export function useChart({ id }: ThingRef): ChartNow {
+export function useChart({ id }: EntityRef): ChartNow {
   const { player } = usePage();
   const chart = chartView(player.see((world) => machineStateOf(world, id)));
   return { chart, last: lastOf(player, id, chart) };

@@ -1,6 +1,6 @@
 import { Minus, Plus, Scan } from 'lucide-react';
 import { type PointerEvent, useRef, useState } from 'react';
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { useApp, useView } from '../../hooks/page.ts';
 import { IconButton } from '../../kit/button.tsx';
@@ -22,7 +22,7 @@ export function WholeChart() {
   return <Whole view={view} selection={selection} />;
 }
 
-function Whole({ view, selection }: { readonly view: ClusterView; readonly selection: ThingRef }) {
+function Whole({ view, selection }: { readonly view: ClusterView; readonly selection: EntityRef }) {
   const { chart, last } = useChart(selection);
   const [zoom, setZoom] = useState(1);
   const pane = useRef<HTMLDivElement>(null);

@@ -1,4 +1,4 @@
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
 import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
@@ -13,7 +13,7 @@ import { newestChange, safeUpTo } from './facts-of-volume.ts';
 type Glance = readonly Fact[];
 
 /** The few facts that are wanted first; all others are one press further. */
-export function atAGlance(view: ClusterView, { kind, id }: ThingRef): Glance {
+export function atAGlance(view: ClusterView, { kind, id }: EntityRef): Glance {
   switch (kind) {
     case 'node':
       return ofNode(view, id);

@@ -1,5 +1,5 @@
 import type { TermKey } from '../../../../lessons/glossary/glossary.ts';
-import type { ThingCondition } from '../../../../status/components/condition.ts';
+import type { ComponentStatus } from '../../../../status/components/condition.ts';
 
 /** One line of an inspector: what is measured, and its value. */
 export interface Fact {
@@ -24,7 +24,7 @@ export interface Facts {
   /** Where it is, in small beside its name; empty for what is nowhere in particular. */
   readonly where: string;
   /** How it stands, for what has a condition. */
-  readonly stands?: ThingCondition;
+  readonly status?: ComponentStatus;
   /** A sentence or two that explain it; empty where what follows tells it all. */
   readonly description: string;
   /** Where its statechart stands; null for what has none. */

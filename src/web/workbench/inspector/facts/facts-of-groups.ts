@@ -2,13 +2,13 @@ import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.
 import type { ClusterView, GroupView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { PlaceView } from '../../../../sim/aurora/volume/view-change.ts';
 import {
-  type CopyCondition,
-  copyCondition,
-  machineCondition,
+  nodeStatusWithSegments,
+  type SegmentStatus,
+  segmentStatus,
 } from '../../../../status/components/copies.ts';
 import { groupStatus } from '../../../../status/components/groups.ts';
 import { hostIn, isOff } from '../../../../status/components/machines.ts';
-import { hostsOfZone, zoneCondition, zoneIn } from '../../../../status/components/zones.ts';
+import { hostsOfZone, zoneIn, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { segmentOf, segmentStatusText, segmentsOf } from '../../actions/segments.ts';
 import { lsnText } from '../../kit/format.ts';
@@ -132,7 +132,7 @@ export function segmentFacts(view: ClusterView, id: string): Facts | null {
     kind: 'Segment',
     name: `PG ${segment.group} on ${segment.host}`,
     where: `AZ ${segment.az}`,
-    stands: copyCondition(view, segment),
+    status: segmentStatus(view, segment),
     description: segmentSentence(view, segment),
     chart: segment.chart,
     facts: [
@@ -192,7 +192,7 @@ export function segmentFacts(view: ClusterView, id: string): Facts | null {
 }
 
 function segmentSentence(view: ClusterView, segment: SegmentView): string {
-  switch (copyCondition(view, segment).name) {
+  switch (segmentStatus(view, segment).name) {
     case 'down':
       return hostIn(view, segment.host)?.segments.includes(segment.id)
         ? 'Its data is still on the storage node’s disk.'
@@ -218,7 +218,7 @@ function gapsText({ ahead, scl }: SegmentView): string {
 }
 
 /** Copies that have nothing to show: they are away, or not whole yet. */
-const SHOWS_NOTHING: readonly CopyCondition['name'][] = ['replaced', 'down', 'to come', 'filling'];
+const SHOWS_NOTHING: readonly SegmentStatus['name'][] = ['replaced', 'down', 'to come', 'filling'];
 
 /** How much of the data a zone alone could show: it has a part only of what has a whole copy there. */
 function completenessText(view: ClusterView, az: string): string {
@@ -226,7 +226,7 @@ function completenessText(view: ClusterView, az: string): string {
     ({ segments }) =>
       segments.filter(
         (segment) =>
-          segment.az === az && !SHOWS_NOTHING.includes(copyCondition(view, segment).name),
+          segment.az === az && !SHOWS_NOTHING.includes(segmentStatus(view, segment).name),
       ).length,
   );
   const some = held.filter((copies) => copies > 0).length;
@@ -247,7 +247,7 @@ export function zoneFacts(view: ClusterView, az: string): Facts | null {
     kind: 'Availability Zone',
     name: `AZ ${az}`,
     where: '',
-    stands: zoneCondition(view, zone),
+    status: zoneStatus(view, zone),
     description: '',
     chart: null,
     facts: [
@@ -262,7 +262,7 @@ export function zoneFacts(view: ClusterView, az: string): Facts | null {
         columns: ['Node', 'State', 'Segments'],
         rows: hosts.map((host) => [
           host.id,
-          machineCondition(view, host).expert,
+          nodeStatusWithSegments(view, host).label,
           formatNumber(host.segments.length),
         ]),
       },

@@ -2,8 +2,8 @@ import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { WRITER } from '../../../../sim/aurora/volume/topology.ts';
 import type { RecoveryPhase } from '../../../../sim/aurora/volume/view-change.ts';
-import { machineCondition } from '../../../../status/components/copies.ts';
-import { conditionOf, hostIn, instanceIn, isUp } from '../../../../status/components/machines.ts';
+import { nodeStatusWithSegments } from '../../../../status/components/copies.ts';
+import { hostIn, instanceIn, isUp, nodeStatus } from '../../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { segmentStatusText, segmentsOf } from '../../actions/segments.ts';
 import { lsnText } from '../../kit/format.ts';
@@ -17,7 +17,7 @@ export function hostFacts(view: ClusterView, id: string): Facts | null {
     kind: 'Storage node',
     name: host.id,
     where: `AZ ${host.az}, ${groupsText(segments)}`,
-    stands: machineCondition(view, host),
+    status: nodeStatusWithSegments(view, host),
     description: '',
     chart: host.chart,
     facts: [
@@ -69,7 +69,7 @@ export function instanceFacts(view: ClusterView, id: string): Facts | null {
     kind: isFirstWriter ? null : ROLE_LABELS[role],
     name: isFirstWriter ? 'Writer' : id,
     where: `AZ ${instance.az}`,
-    stands: conditionOf(instance),
+    status: nodeStatus(instance),
     description: instanceSentence(instance),
     chart: instance.chart,
     facts: [
@@ -87,7 +87,7 @@ export function instanceFacts(view: ClusterView, id: string): Facts | null {
 }
 
 function instanceSentence(instance: InstanceView): string {
-  const { name } = conditionOf(instance);
+  const { name } = nodeStatus(instance);
   const { refusedBy, recovery, stalled } = instance;
   if (instance.role === 'zombie')
     return 'This writer has been replaced but is still running. Storage nodes that have the new epoch reject its writes.';

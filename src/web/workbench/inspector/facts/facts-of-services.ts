@@ -1,16 +1,16 @@
 import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { isControlUp, serviceCondition } from '../../../../status/components/services.ts';
+import { isControlUp, serviceStatus } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { lsnText } from '../../kit/format.ts';
 import type { Fact, Facts, FactTable } from './fact.ts';
 
 /** What stands beside the cluster: control plane, object store, a restored volume. */
 export function serviceFacts(view: ClusterView, id: string): Facts | null {
-  const stands = serviceCondition(view, id);
+  const status = serviceStatus(view, id);
   const facts =
     id === 'control' ? controlFacts(view) : id === 'S3' ? storeFacts(view) : restoredFacts(view);
-  return stands && facts && { ...facts, stands };
+  return status && facts && { ...facts, status };
 }
 
 function controlFacts(view: ClusterView): Facts {

@@ -1,5 +1,5 @@
 import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import type { Facts } from './fact.ts';
 import { clientFacts, pageFacts, recordFacts, transactionFacts } from './facts-of-data.ts';
@@ -13,7 +13,7 @@ import { serviceFacts } from './facts-of-services.ts';
  */
 export function factsOf(
   view: ClusterView,
-  selection: ThingRef,
+  selection: EntityRef,
   pages: (group: number) => GroupPages | null = () => null,
 ): Facts | null {
   const { kind, id } = selection;

@@ -72,7 +72,7 @@ describe.each(CASES)('the log of a copy that is %s', (_, moment, copy, says) => 
 it('a change that only its disk has is told from one that the writer knows of', () => {
   const copy = { ...whole, ackedScl: 1_040 };
   const { ticks } = copyLog(durableTo(1_039), copy);
-  expect(ticks.slice(-4).map(({ stands }) => stands)).toEqual([
+  expect(ticks.slice(-4).map(({ status }) => status)).toEqual([
     ...['safe', 'answered', 'stored', 'stored'],
   ]);
 });

@@ -5,7 +5,7 @@ import type { Lsn } from '../../../../sim/database/ids.ts';
 /** A record, and how the copy and the writer stand to it. `ahead`: held behind a gap. */
 interface LogTick {
   readonly lsn: Lsn;
-  readonly stands: 'safe' | 'answered' | 'stored' | 'ahead' | 'missing';
+  readonly status: 'safe' | 'answered' | 'stored' | 'ahead' | 'missing';
 }
 
 /** Between two ticks: numbers that were annulled, or records that there is no room for. */
@@ -42,7 +42,7 @@ function recordsOf({ groups, volume }: ClusterView, copy: SegmentView): readonly
     .toSorted((a, b) => a - b);
 }
 
-function standingOf({ volume }: ClusterView, copy: SegmentView, lsn: Lsn): LogTick['stands'] {
+function recordStatus({ volume }: ClusterView, copy: SegmentView, lsn: Lsn): LogTick['status'] {
   if (copy.ahead.some(({ first, last }) => first <= lsn && lsn <= last)) return 'ahead';
   if (copy.scl < lsn) return 'missing';
   if (lsn <= volume.vdl) return 'safe';
@@ -61,7 +61,7 @@ export function copyLog(view: ClusterView, copy: SegmentView): CopyLog {
   });
   const leftOut = isFar ? [{ after: last(copy.scl), annuls: null }] : [];
   return {
-    ticks: shown.map((lsn) => ({ lsn, stands: standingOf(view, copy, lsn) })),
+    ticks: shown.map((lsn) => ({ lsn, status: recordStatus(view, copy, lsn) })),
     breaks: [
       ...annulled,
       ...leftOut.filter(({ after }) => annulled.every((each) => each.after !== after)),

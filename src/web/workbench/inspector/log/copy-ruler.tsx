@@ -26,8 +26,8 @@ export function CopyRuler({ view, copy, isOneOfMany }: CopyRulerProps) {
       role="img"
       aria-label={`Redo log of PG ${copy.group} on ${copy.host}: ${logSentence(log)}`}
     >
-      {log.ticks.map(({ lsn, stands }, index) => (
-        <Tick key={lsn} stands={stands} at={marks.ticks[index] ?? 0} />
+      {log.ticks.map(({ lsn, status }, index) => (
+        <Tick key={lsn} status={status} at={marks.ticks[index] ?? 0} />
       ))}
       {log.breaks.map(({ after, annuls }, index) => (
         <text
@@ -56,16 +56,16 @@ export function CopyRuler({ view, copy, isOneOfMany }: CopyRulerProps) {
 }
 
 interface TickProps {
-  readonly stands: ReturnType<typeof copyLog>['ticks'][number]['stands'];
+  readonly status: ReturnType<typeof copyLog>['ticks'][number]['status'];
   readonly at: number;
 }
 
 /** Changes that are not safe yet stand tall, the others are ticks. */
-function Tick({ stands, at }: TickProps) {
+function Tick({ status, at }: TickProps) {
   const x = `${at}%`;
-  if (stands === 'safe' || stands === 'missing') {
-    const height = stands === 'safe' ? 17 : 8;
-    return <line data-stands={stands} x1={x} x2={x} y1={GROUND_Y - height} y2={GROUND_Y} />;
+  if (status === 'safe' || status === 'missing') {
+    const height = status === 'safe' ? 17 : 8;
+    return <line data-stands={status} x1={x} x2={x} y1={GROUND_Y - height} y2={GROUND_Y} />;
   }
-  return <rect data-stands={stands} x={x} y={GROUND_Y - TALL_PX} height={TALL_PX} />;
+  return <rect data-stands={status} x={x} y={GROUND_Y - TALL_PX} height={TALL_PX} />;
 }

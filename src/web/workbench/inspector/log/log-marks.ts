@@ -76,8 +76,8 @@ export function logMarks({ ticks, breaks, complete, safe }: CopyLog, title = '')
 
 /** The same for whoever cannot see it. */
 export function logSentence({ ticks, breaks, complete, safe }: CopyLog): string {
-  const ahead = ticks.filter(({ stands }) => stands === 'ahead').length;
-  const isLate = ticks.some(({ stands }) => stands === 'missing');
+  const ahead = ticks.filter(({ status }) => status === 'ahead').length;
+  const isLate = ticks.some(({ status }) => status === 'missing');
   return [
     complete < 0 ? 'no records yet' : `SCL ${ticks[complete]?.lsn}`,
     safe < 0 ? '' : `durable to ${ticks[safe]?.lsn}`,

@@ -1,4 +1,4 @@
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { isOff } from '../../../../status/components/machines.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -7,7 +7,7 @@ import { lsnText } from '../../kit/format.ts';
 import styles from './log-tab.module.css';
 
 /** The segments that a selection speaks of. */
-function segmentsFor(view: ClusterView, { kind, id }: ThingRef): readonly SegmentView[] {
+function segmentsFor(view: ClusterView, { kind, id }: EntityRef): readonly SegmentView[] {
   switch (kind) {
     case 'node':
       return segmentsOf(view, view.hosts.find((host) => host.id === id)?.segments ?? []);
@@ -26,7 +26,7 @@ function segmentsFor(view: ClusterView, { kind, id }: ThingRef): readonly Segmen
 
 interface LogTabProps {
   readonly view: ClusterView;
-  readonly selection: ThingRef;
+  readonly selection: EntityRef;
 }
 
 /** Each segment's newest records as a ruler: solid up to "complete up to", apart beyond a gap. */

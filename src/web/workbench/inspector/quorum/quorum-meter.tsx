@@ -51,7 +51,7 @@ export function QuorumMeter({
           ))}
         </>
       ) : null}
-      <Standing group={group} status={groupStatus(view, group)} />
+      <QuorumAvailability group={group} status={groupStatus(view, group)} />
     </div>
   );
 }
@@ -84,7 +84,13 @@ function Row({ row, isAlone, meter, group }: RowProps) {
 }
 
 /** How many copies are up; while one is missing, whether recovery could still find every durable record, and open for writes. */
-function Standing({ group, status }: { readonly group: GroupView; readonly status: string }) {
+function QuorumAvailability({
+  group,
+  status,
+}: {
+  readonly group: GroupView;
+  readonly status: string;
+}) {
   const up = `${group.healthy} of ${group.copies} segments up: ${status}.`;
   if (group.healthy === group.copies) return <p>{up}</p>;
   // Whoever opens the volume has the end of its log confirmed like any write.

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import {
   type ComparedMoment,
   type Shown,
@@ -16,7 +16,7 @@ import { usePage } from '../../hooks/page.ts';
 import type { ComparedRuns } from './use-comparison.ts';
 
 /** The transaction that is selected; null when something else is, or nothing. */
-export const txnOf = (selection: ThingRef | null): number | null =>
+export const txnOf = (selection: EntityRef | null): number | null =>
   selection?.kind === 'transaction' ? Number(selection.id) : null;
 
 /** One transaction's wait on both systems. */

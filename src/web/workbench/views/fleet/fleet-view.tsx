@@ -1,14 +1,14 @@
 import { type KeyboardEvent, type RefObject, useRef, useState } from 'react';
 import type { Fleet } from '../../../../analysis/history/fleet/fleet.ts';
 import { unscalable } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
-import type { FleetForm, FleetScale, ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef, FleetForm, FleetScale } from '../../../../app/store/app-store.ts';
 import type { Camera } from '../../../../graphics/render/camera.ts';
 import { cellOf } from '../../../../graphics/scene/fleet/comb.ts';
 import {
   cursorOf,
+  entityAtCursor,
   type FleetSketch,
   fleetSketch,
-  standsFor,
 } from '../../../../graphics/scene/fleet/fleet-sketch.ts';
 import { describeGroup, describeSegment } from '../../../../graphics/scene/fleet/fleet-words.ts';
 import { MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
@@ -83,8 +83,8 @@ export function FleetView() {
       target.choose(null);
     }
     const enters = event.key === 'Enter' && cursor !== null;
-    const stands = enters ? standsFor(plan.fleet, cursor) : null;
-    if (stands) store.getState().select(stands);
+    const entity = enters ? entityAtCursor(plan.fleet, cursor) : null;
+    if (entity) store.getState().select(entity);
     return moved !== null || enters;
   };
   return (
@@ -144,13 +144,13 @@ function useCloser(
 }
 
 /** The group that a selection is or belongs to. */
-function groupOf(kind: ThingRef['kind'], id: string): number | null {
+function groupOf(kind: EntityRef['kind'], id: string): number | null {
   if (kind === 'group') return Number(id);
   return kind === 'segment' ? partsOf(id as SegmentId).group : null;
 }
 
 /** The group that is selected, or a copy of which is, if it is among so many. */
-function cursorAt(selected: ThingRef | null, groups: number): FleetCursor | null {
+function cursorAt(selected: EntityRef | null, groups: number): FleetCursor | null {
   const group = selected && groupOf(selected.kind, selected.id);
   return group === null || group >= groups ? null : { group, place: null };
 }

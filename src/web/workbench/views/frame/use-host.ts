@@ -67,8 +67,8 @@ export function useHost<P extends Picture>(
       openMenu: (subject) => store.getState().openMenu(subject),
       press: (hitTarget) => {
         if (hitTarget.action?.act) intervene(hitTarget.action.act);
-        else if (!latest.current.onPress?.(hitTarget) && hitTarget.stands)
-          store.getState().select(hitTarget.stands);
+        else if (!latest.current.onPress?.(hitTarget) && hitTarget.entity)
+          store.getState().select(hitTarget.entity);
       },
     });
     hosted.host = host;

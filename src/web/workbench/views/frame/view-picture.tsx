@@ -55,7 +55,7 @@ export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
   const point = (hitTarget: HitTarget | null): void => {
     setPointed((old) => (old?.id === hitTarget?.id ? old : hitTarget));
     if (hitTarget?.id !== pointed?.id) props.onPoint?.(hitTarget);
-    store.getState().setHover(hitTarget?.stands ?? null);
+    store.getState().setHover(hitTarget?.entity ?? null);
   };
   useLeaving(frame, pointed && (() => point(null)));
   const at = ({ currentTarget, clientX, clientY }: PointerEvent<HTMLElement>): HitTarget | null => {

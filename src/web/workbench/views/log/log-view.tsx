@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
-import type { ThingRef } from '../../../../app/store/app-store.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import { type LogPicture, logPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import { describeLogCursor } from '../../../../graphics/scene/log/log-words.ts';
@@ -21,7 +21,7 @@ const HINT = 'Arrow keys move between records, Enter selects one, and + and − 
 
 type Cursor = NonNullable<LogLook['cursor']>;
 
-const lsnOf = (selection: ThingRef | null): number | null =>
+const lsnOf = (selection: EntityRef | null): number | null =>
   selection?.kind === 'record' ? Number(selection.id) : null;
 
 /** The log on the rulers of its copies. Follows the newest record until somebody reads further back. */

@@ -35,7 +35,7 @@ interface MetricsPanelProps extends Charted {
 export function MetricsPanel(props: MetricsPanelProps) {
   const { caption, plots, range, known, keptFromUs, open, setOpen } = props;
   const help = useHelp();
-  const isHalted = useSummary(({ situation }) => situation.awaited !== null);
+  const isHalted = useSummary(({ status }) => status.awaited !== null);
   const seeds = useSeedRunsAction(range);
   const isBillOpen = useApp((state) => state.bill);
   const setBill = useApp((state) => state.setBill);

@@ -32,7 +32,7 @@ export function MetricsView() {
   const [open, setOpen] = useState<MetricsLook['open']>('answers');
   const isBillOpen = useApp((state) => state.bill);
   const selected = useApp(({ hover, selection }) => {
-    const meant = [hover, selection].find((thing) => thing?.kind === 'transaction');
+    const meant = [hover, selection].find((entity) => entity?.kind === 'transaction');
     return meant ? Number(meant.id) : null;
   });
   const { isEmpty, keptFromUs, ...charted } = useCharted(span);

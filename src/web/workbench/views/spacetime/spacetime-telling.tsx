@@ -27,7 +27,7 @@ export function SpacetimePanel({
 }: SpacetimePanelProps) {
   const [motif, setMotif] = useState<Motif>('Quorum write');
   const help = useHelp();
-  const isHalted = useSummary(({ situation }) => situation.awaited !== null);
+  const isHalted = useSummary(({ status }) => status.awaited !== null);
   const { write, look } = plan;
   const next = (each: Motif): void => {
     setMotif(each);

@@ -3,8 +3,8 @@ import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import type { HitTarget } from '../../../../graphics/scene/drawing/picture.ts';
 import {
   type CursorStop,
+  cursorStopEntity,
   describeCursorStop,
-  stopStands,
 } from '../../../../graphics/scene/spacetime/cursor.ts';
 import { type Diagram, diagramOf } from '../../../../graphics/scene/spacetime/diagram.ts';
 import { runAt } from '../../../../graphics/scene/spacetime/opened.ts';
@@ -94,8 +94,8 @@ function useCursor() {
   };
   const enter = ({ plan }: Diagram): void => {
     const here = at?.cursor && stopOf(plan, at.cursor);
-    const stands = here && stopStands(here);
-    if (stands) store.getState().select(stands);
+    const entity = here && cursorStopEntity(here);
+    if (entity) store.getState().select(entity);
   };
   const onKey = ({ key }: KeyboardEvent, diagram: Diagram): boolean => {
     const stop = cursorAfter(key, at?.cursor ?? null, diagram);

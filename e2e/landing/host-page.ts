@@ -29,5 +29,5 @@ const host = new PictureHost(container, {
   openMenu: ({ kind, id }) => reportInTitle(`menu of ${kind} ${id}`),
 });
 host.show(picture);
-const camera = createCamera(container, (through) => host.look(through));
+const camera = createCamera(container, (through) => host.setCamera(through));
 addEventListener('dblclick', () => camera.zoomIn());

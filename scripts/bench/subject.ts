@@ -75,11 +75,11 @@ function noteTimes(): void {
   new PerformanceObserver((list) => {
     for (const { duration } of list.getEntries()) times.blockedMs += Math.max(0, duration - 50);
   }).observe({ type: 'longtask', buffered: true });
-  const look = (): void => {
-    if (window.redoscope === undefined) setTimeout(look, 1);
+  const poll = (): void => {
+    if (window.redoscope === undefined) setTimeout(poll, 1);
     else void window.redoscope.ready.then(() => (times.liveMs = performance.now()));
   };
-  look();
+  poll();
 }
 
 export async function metric(cdp: CDPSession, name: string): Promise<number> {

@@ -17,7 +17,7 @@ async function begin(subject: Subject, source: string): Promise<void> {
   await page.evaluate((what) => window.redoscope?.open(what), source);
 }
 
-async function lookAt(page: Page, at: number): Promise<void> {
+async function switchToView(page: Page, at: number): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press(String(at + 1));
   // What a view is made of comes when it is first shown.
@@ -31,7 +31,7 @@ async function playing(served: Served): Promise<readonly Row[]> {
   await subject.page.evaluate(() => window.redoscope?.play());
   const rows: Row[] = [];
   for (const [at, { title }] of VIEWS.entries()) {
-    await lookAt(subject.page, at);
+    await switchToView(subject.page, at);
     const seen = await watch(subject, WATCH_MS);
     const script = seen.scriptMs / seen.frames;
     rows.push({
@@ -50,7 +50,7 @@ async function wholeFleet(served: Served): Promise<readonly Row[]> {
   const subject = await open(served);
   const { page } = subject;
   await begin(subject, 'first-write');
-  await lookAt(
+  await switchToView(
     page,
     VIEWS.findIndex(({ id }) => id === 'fleet'),
   );

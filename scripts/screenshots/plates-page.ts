@@ -3,14 +3,14 @@ import { createSurface } from '../../src/graphics/render/surface.ts';
 import type { Scene } from '../../src/graphics/scene/drawing/display.ts';
 import { flight, restingView } from '../../src/graphics/scene/fixtures.testkit.ts';
 import { layoutCluster, topologyOf } from '../../src/graphics/scene/layout/layout.ts';
-import { plates } from '../../src/graphics/scene/plates.testkit.ts';
+import { referenceFrames } from '../../src/graphics/scene/plates.testkit.ts';
 import { clusterScene, createSceneBuilder } from '../../src/graphics/scene/stage/cluster-scene.ts';
 import type { Theme } from '../../src/graphics/scene/theme/palettes.ts';
 
 const ALL = { ground: true, actors: true, front: true };
 
 interface Order {
-  readonly plate: string;
+  readonly frameName: string;
   readonly theme: Theme;
   readonly widthPx: number;
   readonly heightPx: number;
@@ -37,9 +37,9 @@ function stage(widthPx: number, heightPx: number) {
   return surface;
 }
 
-window.draw = async ({ plate, theme, widthPx, heightPx }) => {
-  const found = plates().find(({ name }) => name === plate);
-  if (!found) throw new Error(`There is no plate ${plate}.`);
+window.draw = async ({ frameName, theme, widthPx, heightPx }) => {
+  const found = referenceFrames().find(({ name }) => name === frameName);
+  if (!found) throw new Error(`There is no plate ${frameName}.`);
   const weights = ['400', '500', '650', '700'].map((w) => `${w} 14px "Inter Variable"`);
   await Promise.all(
     [...weights, '500 12px "JetBrains Mono Variable"'].map((f) => document.fonts.load(f, 'A→×…–')),
@@ -86,7 +86,10 @@ window.time = async (flights, events) => {
     { widthPx: 792, heightPx: 640 },
     { coarse: false, focusGroup: 0 },
   );
-  const look = { ...plates()[0]!.look, lod: flights > 60 ? (1 as const) : (0 as const) };
+  const options = {
+    ...referenceFrames()[0]!.look,
+    lod: flights > 60 ? (1 as const) : (0 as const),
+  };
   const builder = createSceneBuilder(surface.measure);
   const built: number[] = [];
   const painted: number[] = [];
@@ -94,7 +97,7 @@ window.time = async (flights, events) => {
     await new Promise(requestAnimationFrame);
     const start = performance.now();
     const shown = events ? { ...view } : view;
-    const { scene, dirty } = builder.frame(shown, 12_850 + k, layout, look);
+    const { scene, dirty } = builder.frame(shown, 12_850 + k, layout, options);
     const middle = performance.now();
     surface.paint(scene, dirty);
     painted.push(performance.now() - middle);

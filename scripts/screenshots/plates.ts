@@ -21,7 +21,7 @@ const EXTREMES = [
   [1200, 860],
   [320, 360],
 ] as const;
-const PLATES = [
+const FRAME_NAMES = [
   '1-first-write',
   '2-zone-down',
   '3-page-rebuild',
@@ -79,17 +79,17 @@ function serve(script: string) {
 }
 
 function* orders(every: boolean) {
-  for (const plate of PLATES) {
+  for (const frameName of FRAME_NAMES) {
     for (const [widthPx, heightPx] of every ? [...SIZES, ...EXTREMES] : SIZES) {
-      for (const theme of THEMES) yield { plate, theme, widthPx, heightPx };
+      for (const theme of THEMES) yield { frameName, theme, widthPx, heightPx };
     }
   }
 }
 
 async function shoot(page: Page, wanted: string, every: boolean): Promise<void> {
   for (const order of orders(every)) {
-    const { plate, theme, widthPx, heightPx } = order;
-    const name = `${plate}-${widthPx}-${theme}`;
+    const { frameName, theme, widthPx, heightPx } = order;
+    const name = `${frameName}-${widthPx}-${theme}`;
     if (!name.includes(wanted)) continue;
     const scene = await page.evaluate((what) => window.draw(what), order);
     await page.setViewportSize({ width: widthPx, height: heightPx });

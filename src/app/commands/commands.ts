@@ -4,7 +4,7 @@ import { appearanceCommands } from './appearance.ts';
 import type { Command, CommandContext } from './command.ts';
 import { courseCommands } from './course.ts';
 import { faultCommands } from './fault.ts';
-import { lookCommands } from './look.ts';
+import { inspectCommands } from './look.ts';
 import { pageFromLogCommand } from './page-from-log.ts';
 import { simpleCommand } from './simple.ts';
 import { storyCommands } from './story.ts';
@@ -19,7 +19,7 @@ export function createCommands(context: CommandContext): readonly Command[] {
     ...workloadCommands(context),
     pageFromLogCommand(context),
     ...faultCommands(context),
-    ...lookCommands(context),
+    ...inspectCommands(context),
     ...storyCommands(context),
     ...aboutCommands(context),
     simpleCommand(context),

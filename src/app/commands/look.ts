@@ -10,7 +10,7 @@ import { zoomCommands } from './zoom.ts';
 const GROUP_KEYS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 
 /** What is looked at: selection, groups, panels. */
-export function lookCommands(context: CommandContext): readonly Command[] {
+export function inspectCommands(context: CommandContext): readonly Command[] {
   const { store } = context;
   return [
     ...VIEWS.map(

@@ -78,7 +78,7 @@ export class DryRun {
   constructor(fork: Fork) {
     this.#fork = fork;
     this.#fromUs = fork.position.timeUs;
-    this.look();
+    this.takeSample();
   }
 
   get afterUs(): Micros {
@@ -101,7 +101,7 @@ export class DryRun {
     const event = this.#fork.step();
     if (event === null) return;
     this.events++;
-    if (this.#hears(event)) this.look();
+    if (this.#hears(event)) this.takeSample();
   }
 
   #hears({ notes }: AuroraEvent): boolean {
@@ -114,7 +114,7 @@ export class DryRun {
     return statusChanged;
   }
 
-  look(): void {
+  takeSample(): void {
     this.readings.push(readingOf(this.#fork.view(), this.afterUs));
   }
 }

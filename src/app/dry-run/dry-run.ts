@@ -50,7 +50,7 @@ export function* dryRun(
   const outlook = outlookOf(player.run());
   // What an act does at once, it does within its own microsecond.
   yield* playUntil(done, late, () => done.nextAfterUs() !== 0);
-  done.look();
+  done.takeSample();
   onPreview(buildPreview(false));
   const before = without.last;
   yield* playUntil(without, late, () => isCompared(without));
@@ -62,9 +62,9 @@ export function* dryRun(
     seen = done.readings.length;
     return isOver(done, before, outlook, comparedUs);
   });
-  done.look();
+  done.takeSample();
   if (!isAtRest(before)) yield* playUntil(without, late, () => isBeyond(without, done.afterUs));
-  without.look();
+  without.takeSample();
   onPreview(buildPreview(true));
 }
 

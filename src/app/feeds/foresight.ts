@@ -59,7 +59,7 @@ export class Foresight {
   constructor(parts: Parts) {
     this.#parts = parts;
     this.#slice = new TimeSlice(() => parts.frames.now());
-    parts.player.subscribe(() => this.#look());
+    parts.player.subscribe(() => this.#onPlayerChange());
   }
 
   ask(question: Question): void {
@@ -91,7 +91,7 @@ export class Foresight {
   }
 
   /** After every change of the run: whether what was asked would now be another question. */
-  #look(): void {
+  #onPlayerChange(): void {
     if (this.#question === null || this.#asked === null) return;
     if (this.#isStill(this.#asked)) return;
     // While time runs every frame is a change, and would put the answer off again.

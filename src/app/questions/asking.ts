@@ -75,7 +75,7 @@ export class Asking {
   /** Another number whenever a link has brought its own run. */
   adopted = 0;
   /** Where somebody looks from who has left the question's own picture, and the question that waits. */
-  #look: { readonly height: Height; readonly waits: Question | null } | null = null;
+  #zoomState: { readonly height: Height; readonly waits: Question | null } | null = null;
   /** The question that is asked now; null while the first or none is, or while another one comes. */
   question: Question | null = null;
 
@@ -155,7 +155,7 @@ export class Asking {
   }
 
   #ask(name: StopName, question: Question | null, chosen?: readonly number[]): void {
-    this.#look = null;
+    this.#zoomState = null;
     this.question = question;
     this.#moment = null;
     this.#parts.store.getState().ask(name, chosen);
@@ -275,23 +275,27 @@ export class Asking {
 
   /** Looks closer at a thing of this name, or from farther away; the question waits meanwhile. */
   async zoom(by: 1 | -1, name: string | null): Promise<void> {
-    const { closer, farther, heightOf, lookFrom } = await import(
+    const { closer, farther, heightOf, questionForZoomLevel } = await import(
       '../../lessons/questions/heights/looks.ts'
     );
     const moment = this.moment();
-    const height = this.#look?.height ?? heightOf(this.#parts.store.getState().question, moment);
+    const height =
+      this.#zoomState?.height ?? heightOf(this.#parts.store.getState().question, moment);
     const next = by === 1 ? closer(height, moment, name) : farther(height, moment);
     if (!next) return;
-    this.#look = { height: next, waits: this.#look ? this.#look.waits : this.question };
-    this.question = lookFrom(next);
+    this.#zoomState = {
+      height: next,
+      waits: this.#zoomState ? this.#zoomState.waits : this.question,
+    };
+    this.question = questionForZoomLevel(next);
     this.#notify();
   }
 
   /** Back to the picture of the question. */
   #return(): void {
-    if (!this.#look) return;
-    this.question = this.#look.waits;
-    this.#look = null;
+    if (!this.#zoomState) return;
+    this.question = this.#zoomState.waits;
+    this.#zoomState = null;
     this.#notify();
   }
 

@@ -32,13 +32,13 @@ export class Checking {
   constructor(parts: Parts) {
     this.#parts = parts;
     parts.player.subscribe(() => this.#disturbed());
-    parts.frames.onVisibility(() => this.#look());
+    parts.frames.onVisibility(() => this.#schedule());
   }
 
   /** The checker comes after the first picture. */
   use(checker: CheckerClass): void {
     this.#Checker = checker;
-    this.#look();
+    this.#schedule();
   }
 
   get verdict(): CheckerVerdict {
@@ -48,15 +48,15 @@ export class Checking {
   /** While it plays, in the frame that plays; otherwise never in the way of what somebody just did. */
   #disturbed(): void {
     if (this.#parts.player.state() === 'playing') {
-      this.#look();
+      this.#schedule();
       return;
     }
     this.#later?.();
     this.#later = null;
-    this.#look(AWAY_MS);
+    this.#schedule(AWAY_MS);
   }
 
-  #look(waitMs = PAUSE_MS): void {
+  #schedule(waitMs = PAUSE_MS): void {
     const { player, frames } = this.#parts;
     if (this.#Checker === null || !frames.visible()) return;
     if (player.state() === 'playing') this.#follow();
@@ -74,7 +74,7 @@ export class Checking {
     this.#checker ??= new this.#Checker(run);
     const isThere = this.#checker.follow(run, player.edge(), () => frames.now() >= until);
     // While it plays, the next frame brings it here again.
-    if (!isThere && !playing) this.#look();
+    if (!isThere && !playing) this.#schedule();
     const before = this.#verdict;
     this.#verdict = this.#checker.verdict;
     const { rules, violations, olderEngineNotice } = this.#verdict;

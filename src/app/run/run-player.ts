@@ -112,7 +112,7 @@ export interface RunPlayer extends Player {
    */
   landmarks(): readonly AuroraEvent[];
   /** Reads of the present moment what its view does not tell. */
-  see<Seen>(look: (world: World) => Seen): Seen;
+  see<Seen>(read: (world: World) => Seen): Seen;
   /**
    * The present moment once more, with an act done or with nothing done, and nothing that was planned for
    * later: it can be played on without anybody's run, past or address changing.

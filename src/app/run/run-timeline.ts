@@ -21,7 +21,7 @@ export interface RunTimeline extends Omit<Timeline<Aurora>, 'world'> {
   mark(): () => void;
   view(): ClusterView;
   /** Reads of the present moment what its view does not tell. */
-  see<Seen>(look: (world: World) => Seen): Seen;
+  see<Seen>(read: (world: World) => Seen): Seen;
   /** The same moment with another future. Nothing it does is felt here. */
   fork(later: readonly Intervention[]): Fork;
 }
@@ -40,7 +40,7 @@ export function overTimeline(
       return () => world.restore(moment);
     },
     view: () => view(world),
-    see: <Seen>(look: (world: World) => Seen): Seen => look(world),
+    see: <Seen>(read: (world: World) => Seen): Seen => read(world),
     fork: (later: readonly Intervention[]) => {
       const other = world.fork(later);
       return {

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type ConnectionSlice, connectionSlice } from './connection.ts';
 import { type EventsSlice, eventsSlice } from './event-filter.ts';
 import { type ForeseenSlice, foreseenSlice } from './foreseen.ts';
-import { type LookSlice, lookSlice } from './look.ts';
+import { type UiSlice, uiSlice } from './look.ts';
 import { type SettingsSlice, settingsSlice } from './settings.ts';
 import { type SqlSlice, sqlSlice } from './sql-sessions.ts';
 import type { SettingsStorage } from './storage.ts';
@@ -14,7 +14,7 @@ import { type ToastSlice, toastSlice } from './toasts.ts';
  * Everything the page shows that is not the run itself, and the summary React reads of the run.
  * Data and the actions that change it live side by side; nothing here touches the player.
  */
-export type AppState = LookSlice &
+export type AppState = UiSlice &
   SettingsSlice &
   ToastSlice &
   SqlSlice &
@@ -28,7 +28,7 @@ export type AppStore = StoreApi<AppState>;
 
 export function createAppStore(storage: SettingsStorage): AppStore {
   return createStore<AppState>()((set, get) => ({
-    ...lookSlice(set, get),
+    ...uiSlice(set, get),
     ...settingsSlice(storage)(set, get),
     ...toastSlice(set, get),
     ...sqlSlice(set, get),

@@ -68,7 +68,7 @@ export interface FleetViewSettings {
 export const DEFAULT_FLEET_VIEW_SETTINGS: FleetViewSettings = { scale: 'live', form: 'comb' };
 
 /** What is looked at and how; never part of a run. */
-export interface LookSlice {
+export interface UiSlice {
   /** The simple stage is shown in place of all tools. */
   readonly simple: boolean;
   /** Which question it asks. */
@@ -139,17 +139,17 @@ export interface LookSlice {
 }
 
 /** The cluster is drawn: there are machines to press. */
-export const drawsCluster = ({ tab, asTable }: Pick<LookSlice, 'tab' | 'asTable'>): boolean =>
+export const drawsCluster = ({ tab, asTable }: Pick<UiSlice, 'tab' | 'asTable'>): boolean =>
   tab === 'cluster' && !asTable;
 
 /** A click kills: kill mode is on, and there is something to kill in sight. */
-export const killsHere = (state: Pick<LookSlice, 'tab' | 'asTable' | 'killMode'>): boolean =>
+export const killsHere = (state: Pick<UiSlice, 'tab' | 'asTable' | 'killMode'>): boolean =>
   state.killMode && drawsCluster(state);
 
 const sameSelection = (a: EntityRef | null, b: EntityRef | null): boolean =>
   a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
 
-export const lookSlice: Slice<LookSlice> = (set, get) => ({
+export const uiSlice: Slice<UiSlice> = (set, get) => ({
   simple: false,
   question: 'copies',
   chosen: [],

@@ -90,7 +90,7 @@ export class Storyteller {
     const at = found && attemptAt(found.chapter, found.number, null);
     if (!at) return false;
     this.#stand(at);
-    this.#look();
+    this.#evaluateStep();
     this.#turnPage();
     return true;
   }
@@ -199,13 +199,13 @@ export class Storyteller {
   refresh(): void {
     const { player } = this.#parts;
     const waited = this.#state() === 'waiting';
-    this.#look();
+    this.#evaluateStep();
     if (!waited || this.#state() !== 'done') return;
     if (player.state() !== 'paused') player.pause();
     this.#announceOutcome();
   }
 
-  #look(): void {
+  #evaluateStep(): void {
     const at = this.#at;
     if (!at) return;
     const { player } = this.#parts;

@@ -4,10 +4,10 @@ import type { AppStore } from '../store/app-store.ts';
 
 /** An unhurried reader takes so long for a word, and so long to look up from one text to the stage. */
 const WORD_MS = 300;
-const LOOK_MS = 2_000;
+const BASE_READING_MS = 2_000;
 
 /** How long a text stays, in milliseconds, before the story goes on by itself. */
-export const readingMs = (text: string): number => LOOK_MS + WORD_MS * wordCount(text);
+export const readingMs = (text: string): number => BASE_READING_MS + WORD_MS * wordCount(text);
 
 interface WatchingParts {
   readonly store: AppStore;

@@ -3,7 +3,7 @@ import type { Frames } from '../clock/frames.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { ViewTab } from '../store/views.ts';
-import { lookOf } from './link-look.ts';
+import { linkUiFromState } from './link-look.ts';
 
 /** The page's address and clipboard. */
 export interface Address {
@@ -151,7 +151,7 @@ export class AddressBar {
       moment,
       player.rateUs(),
       page.simple,
-      ...Object.entries(lookOf(page)),
+      ...Object.entries(linkUiFromState(page)),
     ].join('|');
   }
 

@@ -9,7 +9,7 @@ import { PANELS } from '../store/storage.ts';
 import { isViewTab, type ViewTab } from '../store/views.ts';
 
 /** How the run is looked at, as a link tells it: only what is not as usual. */
-export function lookOf(state: AppState): LinkUi {
+export function linkUiFromState(state: AppState): LinkUi {
   const { selection, focusGroup, focusPinned, tab, fleet, lab, story, simple } = state;
   const { question, chosen } = state;
   return {
@@ -39,7 +39,7 @@ export const linkedSliders = ({ set }: LinkUi): readonly number[] =>
 export const linkedView = ({ view }: LinkUi): ViewTab => (isViewTab(view) ? view : 'cluster');
 
 /** Has the page look at a run as its link says. */
-export function wearLook(
+export function applyLinkUi(
   { sel, view, lab, pg, rate, theme, panel }: LinkUi,
   { scenario, interventions }: Run,
   { player, store }: { readonly player: RunPlayer; readonly store: AppStore },

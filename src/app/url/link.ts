@@ -20,7 +20,7 @@ import type { ViewTab } from '../store/views.ts';
 import { stepOfAddress } from '../story/story-link.ts';
 import type { StoryShelf } from '../story/story-shelf.ts';
 import { type Address, AddressBar } from './address-bar.ts';
-import { linkedSliders, linkedView, lookOf, wearLook } from './link-look.ts';
+import { applyLinkUi, linkedSliders, linkedView, linkUiFromState } from './link-look.ts';
 
 /** What reads and writes links: a page that was not opened by one can do without for its first picture. */
 export interface LinkCodec {
@@ -174,7 +174,7 @@ export class LinkSync {
     state.setLinkProblem(null);
     this.#bar.setOpenedRun(run, whole !== null);
     player.open(run, link.at ?? START);
-    this.#look(link.ui, run);
+    this.#applyUi(link.ui, run);
     describeOpened(store, run.scenario, link.at, link.ui);
     // Last: a look that only the workbench has would lead there.
     state.setSimple(opensSimply(fragment));
@@ -188,13 +188,13 @@ export class LinkSync {
   }
 
   /** Has the page look at a run as a link says. */
-  #look(ui: LinkUi, run: Run): void {
+  #applyUi(ui: LinkUi, run: Run): void {
     const place = readPlace(ui['ch']);
     if (place) void this.#adopt(place);
     else this.#parts.story.close();
     void this.#parts.asking.adopt(stopNamed(ui['q']) ?? 'copies', linkedSliders(ui));
     this.#show(linkedView(ui));
-    wearLook(ui, run, this.#parts);
+    applyLinkUi(ui, run, this.#parts);
   }
 
   /** An address may name a question and nothing else: it is asked from its beginning. */
@@ -274,7 +274,7 @@ export class LinkSync {
   #fragment(at: Position | null, { title, play, include }: FragmentOptions): string {
     const { player } = this.#parts;
     const ui: LinkUi = {
-      ...(include.look ? lookOf(this.#parts.store.getState()) : {}),
+      ...(include.look ? linkUiFromState(this.#parts.store.getState()) : {}),
       ...(include.rate ? { rate: player.rateUs() } : {}),
       ...(include.theme ? { theme: this.#parts.store.getState().settings.theme } : {}),
     };

@@ -110,7 +110,7 @@ export class PictureHost<S extends HitTarget> {
   #canvas(): Surface {
     if (!this.#surface) {
       this.#surface = createSurface(this.drawing);
-      this.#surface.look(this.#camera);
+      this.#surface.setCamera(this.#camera);
     }
     return this.#surface;
   }
@@ -162,9 +162,9 @@ export class PictureHost<S extends HitTarget> {
   }
 
   /** Looks at drawing and buttons through a camera from now on. */
-  look(through: Transform): void {
+  setCamera(through: Transform): void {
     this.#camera = through;
-    this.#surface?.look(through);
+    this.#surface?.setCamera(through);
     this.#buttons.root.style.transform = `translate(${through.x}px,${through.y}px) scale(${through.k})`;
   }
 

@@ -3,8 +3,8 @@ import type {
   DisplayItem,
   GlowItem,
   HatchItem,
-  Ink,
   LinesItem,
+  PaintStyle,
   PathItem,
   PolyItem,
   RectItem,
@@ -33,7 +33,7 @@ function parsed(d: string): Path2D {
 }
 
 /** Sets a stroke and says whether there is one. */
-function stroked(context: Brush, { stroke, width, dash }: Ink): boolean {
+function stroked(context: Brush, { stroke, width, dash }: PaintStyle): boolean {
   if (!stroke) return false;
   context.strokeStyle = stroke;
   context.lineWidth = width ?? 1;
@@ -41,7 +41,7 @@ function stroked(context: Brush, { stroke, width, dash }: Ink): boolean {
   return true;
 }
 
-function ink(context: Brush, item: Ink): void {
+function fillAndStroke(context: Brush, item: PaintStyle): void {
   if (item.fill) {
     context.fillStyle = item.fill;
     context.fill();
@@ -57,13 +57,13 @@ function paintRect(context: Brush, item: RectItem): void {
   }
   context.beginPath();
   context.roundRect(item.x, item.y, item.w, item.h, item.r ?? 0);
-  ink(context, item);
+  fillAndStroke(context, item);
 }
 
 function paintCircle(context: Brush, item: CircleItem): void {
   context.beginPath();
   context.arc(item.x, item.y, item.r, 0, 2 * Math.PI);
-  ink(context, item);
+  fillAndStroke(context, item);
 }
 
 function paintPath(context: Brush, item: Omit<PathItem, 'kind' | 'id' | 'role'>): void {
@@ -112,7 +112,7 @@ function paintPoly(context: Brush, item: PolyItem): void {
     fade.addColorStop(1, item.fade);
     context.fillStyle = fade;
     context.fill();
-  } else ink(context, item);
+  } else fillAndStroke(context, item);
   if (item.dashOffset !== undefined) context.lineDashOffset = 0;
 }
 

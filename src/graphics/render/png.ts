@@ -1,10 +1,10 @@
-import type { Plate } from '../scene/drawing/plate.ts';
+import type { ExportFigure } from '../scene/drawing/plate.ts';
 import { paintItems } from './canvas-painter.ts';
 import { createSprites } from './sprites.ts';
 
 /** Display lists, each at its place, as a PNG of so many pixels to one, with words in it about itself. */
 export async function paintPng(
-  { width, height, background, parts }: Plate,
+  { width, height, background, parts }: ExportFigure,
   scale: number,
   about: Readonly<Record<string, string>>,
 ): Promise<Blob> {

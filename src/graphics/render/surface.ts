@@ -1,6 +1,6 @@
 import type { Dirty, Scene } from '../scene/drawing/display.ts';
 import type { Transform } from './camera.ts';
-import { createSheet, Layers, resizeSheet, type Sheet } from './layers.ts';
+import { type CanvasBuffer, createCanvasBuffer, Layers, resizeCanvasBuffer } from './layers.ts';
 import { createRuler } from './measure.ts';
 
 export interface Surface {
@@ -14,7 +14,7 @@ export interface Surface {
    */
   resize(widthPx: number, heightPx: number, magnified?: number): void;
   /** Looks at the scene through a camera from now on, and repaints. */
-  look(through: Transform): void;
+  setCamera(through: Transform): void;
   /** Paints what is shown on another canvas, too. */
   print(canvas: HTMLCanvasElement): void;
   /** Width of a text, for `clusterScene`. */
@@ -28,8 +28,8 @@ const ALL: Dirty = { ground: true, actors: true, front: true };
 /** More pixels than this a side cost more than they show. */
 const MAX_PIXEL_RATIO = 3;
 
-function createScreen(container: HTMLElement): Sheet<HTMLCanvasElement> {
-  const screen = createSheet(document.createElement('canvas'));
+function createScreen(container: HTMLElement): CanvasBuffer<HTMLCanvasElement> {
+  const screen = createCanvasBuffer(document.createElement('canvas'));
   const { canvas } = screen;
   canvas.dataset['surface'] = '';
   canvas.setAttribute('aria-hidden', 'true');
@@ -76,9 +76,9 @@ export function createSurface(container: HTMLElement): Surface {
       density = Math.min(MAX_PIXEL_RATIO, (window.devicePixelRatio || 1) * magnified);
       const width = Math.max(1, Math.round(widthPx * density));
       const height = Math.max(1, Math.round(heightPx * density));
-      if (resizeSheet(screen, width, height) || density !== before) repaint();
+      if (resizeCanvasBuffer(screen, width, height) || density !== before) repaint();
     },
-    look(through) {
+    setCamera(through) {
       camera = through;
       repaint();
     },

@@ -2,8 +2,8 @@ import type {
   CircleItem,
   DisplayItem,
   HatchItem,
-  Ink,
   LinesItem,
+  PaintStyle,
   PathItem,
   PolyItem,
   RectItem,
@@ -12,7 +12,7 @@ import type {
   TextItem,
   WeaveItem,
 } from '../scene/drawing/display.ts';
-import type { Plate } from '../scene/drawing/plate.ts';
+import type { ExportFigure } from '../scene/drawing/plate.ts';
 import { escaped } from './escaped.ts';
 import { TAPERS, taper } from './taper.ts';
 
@@ -32,7 +32,7 @@ function element(name: string, attributes: Attributes, content = ''): string {
   return content ? `<${name}${written}>${content}</${name}>` : `<${name}${written}/>`;
 }
 
-const ink = ({ fill, stroke, width, dash }: Ink): Attributes => ({
+const paintAttributes = ({ fill, stroke, width, dash }: PaintStyle): Attributes => ({
   fill: fill ?? 'none',
   stroke,
   'stroke-width': stroke ? (width ?? 1) : undefined,
@@ -43,11 +43,25 @@ const faded = ({ alpha }: DisplayItem): Attributes => ({ opacity: alpha });
 
 function rectSvg(item: RectItem): string {
   const { x, y, w, h, r } = item;
-  return element('rect', { x, y, width: w, height: h, rx: r, ...ink(item), ...faded(item) });
+  return element('rect', {
+    x,
+    y,
+    width: w,
+    height: h,
+    rx: r,
+    ...paintAttributes(item),
+    ...faded(item),
+  });
 }
 
 function circleSvg(item: CircleItem): string {
-  return element('circle', { cx: item.x, cy: item.y, r: item.r, ...ink(item), ...faded(item) });
+  return element('circle', {
+    cx: item.x,
+    cy: item.y,
+    r: item.r,
+    ...paintAttributes(item),
+    ...faded(item),
+  });
 }
 
 function pathSvg(item: PathItem): string {
@@ -56,7 +70,7 @@ function pathSvg(item: PathItem): string {
   const path = element('path', {
     d: item.d,
     transform,
-    ...ink({ ...item, ...width }),
+    ...paintAttributes({ ...item, ...width }),
     ...faded(item),
   });
   if (!item.clip) return path;
@@ -72,7 +86,7 @@ function linesSvg(item: LinesItem): string {
     const [x1, y1, x2, y2] = [0, 1, 2, 3].map((step) => short(num(points, k + step)));
     d += `M${x1} ${y1}L${x2} ${y2}`;
   }
-  return element('path', { d, ...ink(item), ...faded(item) });
+  return element('path', { d, ...paintAttributes(item), ...faded(item) });
 }
 
 function polySvg(item: PolyItem, definitions: Definitions): string {
@@ -80,7 +94,7 @@ function polySvg(item: PolyItem, definitions: Definitions): string {
   return element(item.closed ? 'polygon' : 'polyline', {
     points: item.points.map(short).join(' '),
     'stroke-dashoffset': item.dashOffset,
-    ...ink(fill && fade ? { fill: `url(#${definitions.fade(fill, fade)})` } : item),
+    ...paintAttributes(fill && fade ? { fill: `url(#${definitions.fade(fill, fade)})` } : item),
     ...faded(item),
   });
 }
@@ -105,7 +119,9 @@ function hatchSvg(item: HatchItem, definitions: Definitions): string {
 
 function weaveSvg(item: WeaveItem, definitions: Definitions): string {
   const { x, y, w, h, at, tileW, tileH, parts } = item;
-  const drawn = parts.map(({ d, ...how }) => element('path', { d, ...ink(how) })).join('');
+  const drawn = parts
+    .map(({ d, ...how }) => element('path', { d, ...paintAttributes(how) }))
+    .join('');
   const tile = { x: at.x, y: at.y, width: tileW, height: tileH };
   const fill = `url(#${definitions.pattern(tile, drawn)})`;
   return element('rect', { x, y, width: w, height: h, fill, ...faded(item) });
@@ -237,13 +253,13 @@ export interface Shared {
 }
 
 /** Display lists, each at its place, as one standalone SVG picture. */
-export function paintPlate(
-  plate: Plate,
+export function renderFigureSvg(
+  figure: ExportFigure,
   { title, description, source, prefix = '', shared }: About = {},
 ): string {
-  const { width, height, background } = plate;
+  const { width, height, background } = figure;
   const definitions = shared?.definitions ?? new Definitions(prefix);
-  const parts = plate.parts.map(({ x, y, w, h, items }) => {
+  const parts = figure.parts.map(({ x, y, w, h, items }) => {
     const body = shared
       ? inParts(items, shared)
       : items.map((item) => itemSvg(item, definitions)).join('');
@@ -253,7 +269,7 @@ export function paintPlate(
   const called = title ? element('title', {}, escaped(title)) : '';
   const descTag = description ? element('desc', {}, escaped(description)) : '';
   const from = source ? element('metadata', {}, sourceXml(source)) : '';
-  const ground = background ? element('rect', { width, height, fill: background }) : '';
+  const backgroundRect = background ? element('rect', { width, height, fill: background }) : '';
   return element(
     'svg',
     {
@@ -264,7 +280,7 @@ export function paintPlate(
       'stroke-linecap': 'round',
       'stroke-linejoin': 'round',
     },
-    called + descTag + from + (shared ? '' : String(definitions)) + ground + parts.join(''),
+    called + descTag + from + (shared ? '' : String(definitions)) + backgroundRect + parts.join(''),
   );
 }
 
@@ -292,7 +308,7 @@ export function paintSvg(
   about: Pick<About, 'title' | 'prefix' | 'shared'> = {},
 ): string {
   const items = [...scene.ground, ...scene.actors, ...scene.front];
-  return paintPlate(
+  return renderFigureSvg(
     { width, height, background, parts: [{ x: 0, y: 0, w: width, h: height, items }] },
     about,
   );

@@ -4,7 +4,7 @@ import { encloses, inset, overlaps, rect } from './drawing/geometry.ts';
 import { restingView } from './fixtures.testkit.ts';
 import { layoutCluster, topologyOf } from './layout/layout.ts';
 import { measure } from './measure.testkit.ts';
-import { type Plate, plates, still } from './plates.testkit.ts';
+import { type ReferenceFrame, referenceFrames, still } from './plates.testkit.ts';
 import { clusterScene, createSceneBuilder } from './stage/cluster-scene.ts';
 import { shapeOf } from './world/copies.ts';
 import { changes, unlike, written } from './written.testkit.ts';
@@ -17,10 +17,10 @@ const SIZES = [
   [1440, 692],
 ] as const;
 
-const layoutOf = ({ view }: Plate, [widthPx, heightPx]: readonly [number, number]) =>
+const layoutOf = ({ view }: ReferenceFrame, [widthPx, heightPx]: readonly [number, number]) =>
   layoutCluster(topologyOf(view), { widthPx, heightPx }, { coarse: widthPx < 560, focusGroup: 0 });
 
-const sceneOf = (plate: Plate, size: readonly [number, number]): Scene =>
+const sceneOf = (plate: ReferenceFrame, size: readonly [number, number]): Scene =>
   clusterScene(plate.view, plate.shownUs, layoutOf(plate, size), plate.look, measure);
 
 const all = ({ ground, actors, front }: Scene): readonly DisplayItem[] => [
@@ -37,7 +37,7 @@ function boxOf({ x, y, w, size, align }: TextItem): Rect {
   return rect(left, y - size * 0.72, w, size * 0.72);
 }
 
-const every = plates().flatMap((plate) =>
+const every = referenceFrames().flatMap((plate) =>
   SIZES.map((size) => ({ plate, size, name: `${plate.name} at ${size.join('×')}` })),
 );
 
@@ -106,7 +106,7 @@ describe.each(every)('$name', ({ plate, size }) => {
 });
 
 describe('the display list of', () => {
-  const kept = plates()
+  const kept = referenceFrames()
     .slice(0, 3)
     .flatMap((plate) => SIZES.slice(1, 4).map((size) => ({ plate, size })));
   it.each(kept)('$plate.name at $size', ({ plate, size }) => {
@@ -115,7 +115,7 @@ describe('the display list of', () => {
   });
 
   const rest = sceneOf(still('rest', restingView()), [1088, 692]);
-  const states = plates().filter(({ name }) =>
+  const states = referenceFrames().filter(({ name }) =>
     /states|recovering|promoting|zombie|membership|troubles/.test(name),
   );
   it.each(states)('$name, as far as it is not at rest', (plate) => {
@@ -123,7 +123,7 @@ describe('the display list of', () => {
   });
 
   it('every plate is the same on a light ground, but for these items', () => {
-    const others = plates().map((plate) => {
+    const others = referenceFrames().map((plate) => {
       const light = { ...plate, look: { ...plate.look, theme: 'light' } } as const;
       const ids = unlike(sceneOf(plate, [1088, 692]), sceneOf(light, [1088, 692]));
       return `${plate.name}: ${ids.join(', ')}`;
@@ -133,7 +133,7 @@ describe('the display list of', () => {
 });
 
 describe('a builder', () => {
-  const [plate] = plates();
+  const [plate] = referenceFrames();
   const first = plate!;
   const layout = layoutOf(first, [1088, 692]);
 
@@ -169,7 +169,7 @@ describe('a builder', () => {
 
   it('takes nothing over that has changed, whatever follows upon what', () => {
     const builder = createSceneBuilder(measure);
-    const views = plates()
+    const views = referenceFrames()
       .slice(0, 4)
       .map((each) => each.view);
     for (const view of [...views, ...views.toReversed()]) {
@@ -205,7 +205,7 @@ describe('a builder', () => {
 });
 
 describe('following', () => {
-  const first = plates()[0]!;
+  const first = referenceFrames()[0]!;
   const look = { ...first.look, followedTxn: 17 };
   const scene = sceneOf({ ...first, look }, [1088, 692]);
   const strength = (id: string) => scene.actors.find((item) => item.id === id)?.alpha ?? 1;

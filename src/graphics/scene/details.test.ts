@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { durationText, rangeText } from './drawing/amount-words.ts';
 import { changedBy } from './drawing/changed.ts';
-import { DEFAULT_LOOK } from './drawing/look.ts';
+import { DEFAULT_DISPLAY_OPTIONS } from './drawing/look.ts';
 import { restingView } from './fixtures.testkit.ts';
 import { layoutCluster, topologyOf } from './layout/layout.ts';
 import { groupWindow, heldBy, rulerTicks } from './machines/ruler.ts';
@@ -80,7 +80,7 @@ describe('a ruler', () => {
 
 describe('pointing', () => {
   const states = everyState();
-  const scene = clusterScene(states, states.timeUs, layout, DEFAULT_LOOK, measure);
+  const scene = clusterScene(states, states.timeUs, layout, DEFAULT_DISPLAY_OPTIONS, measure);
   it('finds the message that is near, and none where there is none', () => {
     const glyph = scene.front.find(({ id }) => id === '600.glyph');
     if (glyph?.kind !== 'rect') throw new Error('redo is a square');
@@ -96,12 +96,12 @@ describe('in a crowd of messages', () => {
     count: 2,
   }));
   it('those on top of each other are drawn as one', () => {
-    const look = { ...DEFAULT_LOOK, lod: 1 as const };
+    const look = { ...DEFAULT_DISPLAY_OPTIONS, lod: 1 as const };
     const bundles = bundlesOf(many, layout, view.timeUs, look);
     expect(bundles.map(({ count }) => count)).toEqual([30]);
   });
   it('but never one that is followed', () => {
-    const look = { ...DEFAULT_LOOK, lod: 1 as const, followedTxn: 17 };
+    const look = { ...DEFAULT_DISPLAY_OPTIONS, lod: 1 as const, followedTxn: 17 };
     expect(bundlesOf(many, layout, view.timeUs, look)).toHaveLength(30);
   });
   it('a ribbon counts what flows along its edge', () => {
@@ -109,7 +109,13 @@ describe('in a crowd of messages', () => {
   });
   it.each([2, 3] as const)('level %i shows no single message', (lod) => {
     const crowd = { ...firstWrite(), rebuilds: [] };
-    const { front } = clusterScene(crowd, crowd.timeUs, layout, { ...DEFAULT_LOOK, lod }, measure);
+    const { front } = clusterScene(
+      crowd,
+      crowd.timeUs,
+      layout,
+      { ...DEFAULT_DISPLAY_OPTIONS, lod },
+      measure,
+    );
     expect(front.filter(({ role }) => role === 'tail')).toEqual([]);
     expect(front.filter(({ role }) => role === 'flight').length).toBe(
       edgesOf(crowd.flights).length,
@@ -135,9 +141,9 @@ describe('a rebuild', () => {
   it('is shown for the read that is followed, else the newest', () => {
     const other = { ...rebuild, page: 9 };
     const both = { ...view, rebuilds: [rebuild, other] };
-    expect(featured(both, DEFAULT_LOOK)?.page).toBe(9);
+    expect(featured(both, DEFAULT_DISPLAY_OPTIONS)?.page).toBe(9);
     const followedRead = { instance: 'R1', page: 7 };
-    expect(featured(both, { ...DEFAULT_LOOK, followedRead })?.page).toBe(7);
+    expect(featured(both, { ...DEFAULT_DISPLAY_OPTIONS, followedRead })?.page).toBe(7);
   });
 });
 

@@ -4,7 +4,7 @@ import type { FlightKind, HostView, MeterView } from '../../sim/aurora/view/view
 import type { DisplayItem } from './drawing/display.ts';
 import { glyphs } from './drawing/glyphs.ts';
 import { hexagonMark } from './drawing/hexagon.ts';
-import { DEFAULT_LOOK } from './drawing/look.ts';
+import { DEFAULT_DISPLAY_OPTIONS } from './drawing/look.ts';
 import { flight, restingView } from './fixtures.testkit.ts';
 import { layoutCluster, topologyOf } from './layout/layout.ts';
 import { measure } from './measure.testkit.ts';
@@ -52,7 +52,7 @@ describe('without colour one can tell', () => {
         { ...base, hosts },
         base.timeUs,
         layout,
-        DEFAULT_LOOK,
+        DEFAULT_DISPLAY_OPTIONS,
         measure,
       );
       return [name, forms(actors.filter(({ of }) => of === 'A1'))] as const;
@@ -80,7 +80,7 @@ describe('without colour one can tell', () => {
         { ...base, groups },
         base.timeUs,
         layout,
-        DEFAULT_LOOK,
+        DEFAULT_DISPLAY_OPTIONS,
         measure,
       );
       return [
@@ -93,7 +93,13 @@ describe('without colour one can tell', () => {
 
   it('a zone that is gone and an instance that is down', () => {
     const shown = (patch: Partial<typeof base>) => {
-      const scene = clusterScene({ ...base, ...patch }, base.timeUs, layout, DEFAULT_LOOK, measure);
+      const scene = clusterScene(
+        { ...base, ...patch },
+        base.timeUs,
+        layout,
+        DEFAULT_DISPLAY_OPTIONS,
+        measure,
+      );
       return forms([...scene.ground, ...scene.actors]);
     };
     const zones = base.zones.map((zone) => ({
@@ -136,7 +142,7 @@ describe('without colour one can tell', () => {
       { ...base, flights: [lost] },
       lost.dueUs,
       layout,
-      DEFAULT_LOOK,
+      DEFAULT_DISPLAY_OPTIONS,
       measure,
     );
     const cross = scene.front.find(({ id }) => id === '9.cross');

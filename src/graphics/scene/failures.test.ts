@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { FailoverPhase, RecoveryPhase } from '../../sim/aurora/volume/view-change.ts';
 import type { DisplayItem } from './drawing/display.ts';
-import { DEFAULT_LOOK, type Look } from './drawing/look.ts';
+import { DEFAULT_DISPLAY_OPTIONS, type DisplayOptions } from './drawing/look.ts';
 import {
   membershipChange,
   promoting,
@@ -21,7 +21,7 @@ import { routeOf } from './travel/routes.ts';
 
 const base = restingView();
 
-function draw(view: ClusterView, look: Look = DEFAULT_LOOK) {
+function draw(view: ClusterView, look: DisplayOptions = DEFAULT_DISPLAY_OPTIONS) {
   const layout = layoutCluster(
     topologyOf(view),
     { widthPx: 1088, heightPx: 692 },
@@ -157,7 +157,10 @@ describe('an instance that opens the volume', () => {
   it('closes the group at the read quorum', () => {
     expect(wordsOf(at('polling').actors, 'W')).toEqual(expect.arrayContaining(['2', 'of 3']));
     const outline = (focusGroup: number) => {
-      const item = find(draw(recovering(), { ...DEFAULT_LOOK, focusGroup }).actors, 'W.outline');
+      const item = find(
+        draw(recovering(), { ...DEFAULT_DISPLAY_OPTIONS, focusGroup }).actors,
+        'W.outline',
+      );
       return item?.kind === 'path' ? item.width : 0;
     };
     expect(outline(0)).toBe(1.25);
@@ -276,7 +279,7 @@ describe('a change of members', () => {
     expect(find(actors, 'W.abcdeg.letter-g')).toBeDefined();
   });
   it('shows four sets when a second member fails meanwhile', () => {
-    const look = { ...DEFAULT_LOOK, focusGroup: 1 };
+    const look = { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 1 };
     const seals = draw(membershipChange(), look).actors.filter(({ id }) =>
       /^W\.\w+\.outline$/.test(id),
     );
@@ -316,7 +319,7 @@ describe('what stands beside the cluster', () => {
 
 describe('three of four', () => {
   it('leaves the two places that count no more empty', () => {
-    const { actors } = draw(troubles(), { ...DEFAULT_LOOK, focusGroup: 1 });
+    const { actors } = draw(troubles(), { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 1 });
     const dotted = (slot: string) => {
       const sector = find(actors, `1/${slot}.sector`);
       return sector?.kind === 'path' && sector.dash !== undefined;
@@ -335,21 +338,21 @@ describe('background traffic', () => {
     flights: messages,
     store: { backedUpTo: 1035, restorableToUs: 0, behind: 7 },
   };
-  const drawn = (look: Look, told = view) =>
+  const drawn = (look: DisplayOptions, told = view) =>
     new Set(
       draw(told, look)
         .front.filter(({ role }) => role === 'flight')
         .map(({ of }) => of),
     );
   it('stays folded unless one looks at where it goes', () => {
-    expect(drawn(DEFAULT_LOOK)).toEqual(new Set());
+    expect(drawn(DEFAULT_DISPLAY_OPTIONS)).toEqual(new Set());
     const selection = { kind: 'service', id: 'S3' };
-    expect(drawn({ ...DEFAULT_LOOK, selection })).toEqual(new Set(['1']));
+    expect(drawn({ ...DEFAULT_DISPLAY_OPTIONS, selection })).toEqual(new Set(['1']));
   });
   it('is shown to a control plane that has something to tell', () => {
     const told: ClusterView = { ...view, control: { ...view.control, withoutZone: 'C' } };
-    expect(drawn(DEFAULT_LOOK, told)).toEqual(new Set(['2']));
-    expect(drawn({ ...DEFAULT_LOOK, lod: 1 }, told)).toEqual(new Set());
+    expect(drawn(DEFAULT_DISPLAY_OPTIONS, told)).toEqual(new Set(['2']));
+    expect(drawn({ ...DEFAULT_DISPLAY_OPTIONS, lod: 1 }, told)).toEqual(new Set());
   });
   it('ends below the words that it is told to', () => {
     const told = promoting();
@@ -368,7 +371,7 @@ describe('background traffic', () => {
 
 describe('what everybody waits for', () => {
   it.each(['B1', 'R1', 'C'])('has a ring around its sign of power: %s', (awaited) => {
-    const { ground, actors } = draw(base, { ...DEFAULT_LOOK, awaited });
+    const { ground, actors } = draw(base, { ...DEFAULT_DISPLAY_OPTIONS, awaited });
     const rings = [...ground, ...actors].filter(({ id }) => id.endsWith('.awaited'));
     expect(rings.map(({ of }) => of)).toEqual([awaited]);
   });

@@ -13,7 +13,7 @@ import {
   type Slot,
   segmentId,
 } from '../../sim/aurora/volume/topology.ts';
-import { DEFAULT_LOOK, type Look } from './drawing/look.ts';
+import { DEFAULT_DISPLAY_OPTIONS, type DisplayOptions } from './drawing/look.ts';
 import { membershipChange, promoting, recovering, troubles, zombie } from './failures.testkit.ts';
 import { flight, hostOf, NEWEST, restingView, SHAPE, segment } from './fixtures.testkit.ts';
 import { crowd, everyState } from './states.testkit.ts';
@@ -273,22 +273,22 @@ export function pageRebuild(): ClusterView {
   };
 }
 
-export interface Plate {
+export interface ReferenceFrame {
   readonly name: string;
   readonly view: ClusterView;
   readonly shownUs: number;
-  readonly look: Look;
+  readonly look: DisplayOptions;
 }
 
-export const still = (name: string, view: ClusterView): Plate => ({
+export const still = (name: string, view: ClusterView): ReferenceFrame => ({
   name,
   view,
   shownUs: view.timeUs,
-  look: DEFAULT_LOOK,
+  look: DEFAULT_DISPLAY_OPTIONS,
 });
 
 /** All plates by name; the first three are the ones to get right. */
-export function plates(): readonly Plate[] {
+export function referenceFrames(): readonly ReferenceFrame[] {
   const first = firstWrite();
   const gone = zoneDown();
   const page = pageRebuild();
@@ -297,19 +297,19 @@ export function plates(): readonly Plate[] {
       name: '1-first-write',
       view: first,
       shownUs: first.timeUs,
-      look: { ...DEFAULT_LOOK, changed: new Set(['acked:0/c']) },
+      look: { ...DEFAULT_DISPLAY_OPTIONS, changed: new Set(['acked:0/c']) },
     },
     {
       name: '2-zone-down',
       view: gone,
       shownUs: gone.timeUs,
-      look: { ...DEFAULT_LOOK, changed: new Set(['acked:0/d', 'commits']) },
+      look: { ...DEFAULT_DISPLAY_OPTIONS, changed: new Set(['acked:0/d', 'commits']) },
     },
     {
       name: '3-page-rebuild',
       view: page,
       shownUs: page.timeUs + 6,
-      look: { ...DEFAULT_LOOK, followedRead: { instance: 'R1', page: 7 } },
+      look: { ...DEFAULT_DISPLAY_OPTIONS, followedRead: { instance: 'R1', page: 7 } },
     },
     still('4-states', everyState()),
     still('5-crowd', crowd()),
@@ -318,6 +318,9 @@ export function plates(): readonly Plate[] {
     still('8-zombie', zombie()),
     still('9-membership', membershipChange()),
     still('10-troubles', troubles()),
-    { ...still('11-all-groups', troubles()), look: { ...DEFAULT_LOOK, focusGroup: 'all' } },
+    {
+      ...still('11-all-groups', troubles()),
+      look: { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 'all' },
+    },
   ];
 }

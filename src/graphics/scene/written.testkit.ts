@@ -16,9 +16,9 @@ const themeOf = ({ background }: Scene): Theme =>
   shades('dark').stage === background ? 'dark' : 'light';
 
 /** Colours by the names that they have in a theme: `fill/stroke`. */
-function inksOf(item: DisplayItem, ink: Shades): string {
+function formatColors(item: DisplayItem, colors: Shades): string {
   const named = (colour: string): string =>
-    Object.entries(ink).find(([, value]) => value === colour)?.[0] ?? colour;
+    Object.entries(colors).find(([, value]) => value === colour)?.[0] ?? colour;
   const fill = 'fill' in item && item.fill !== undefined ? named(item.fill) : '';
   const stroke = 'stroke' in item && item.stroke !== undefined ? `/${named(item.stroke)}` : '';
   const dashed = 'dash' in item && item.dash && item.dash.length > 0 ? '--' : '';
@@ -31,7 +31,7 @@ function shapeOf(item: DisplayItem): string {
 }
 
 /** One line an item: enough to see any change, little enough to read. */
-function lineOf(item: DisplayItem, ink: Shades): string {
+function lineOf(item: DisplayItem, colors: Shades): string {
   const { kind, id, role } = item;
   const place = 'points' in item ? item.points.slice(0, 4) : [item.x, item.y];
   const extent =
@@ -39,7 +39,7 @@ function lineOf(item: DisplayItem, ink: Shades): string {
   const at = [...place, ...extent].map((n) => Math.round(n)).join(' ');
   const text = kind === 'text' ? ` "${item.text}"` : '';
   const faded = item.alpha === undefined ? '' : ` ~${item.alpha.toFixed(2)}`;
-  return `${role} ${kind} ${id} ${at}${shapeOf(item)}${text}${inksOf(item, ink)}${faded}`;
+  return `${role} ${kind} ${id} ${at}${shapeOf(item)}${text}${formatColors(item, colors)}${faded}`;
 }
 
 const LAYERS = ['ground', 'actors', 'front'] as const;

@@ -29,7 +29,7 @@ type Judging<T> = Generator<void, T, void>;
 const ALONE: Around = { looked: [], violated: [] };
 
 /** What happens is met event by event; the moment is looked at so often, because a look takes longer. */
-const LOOK_EVERY_US = 5_000;
+const CHECK_INTERVAL_US = 5_000;
 
 /** Events between two yields. */
 const CHUNK = 32;
@@ -54,13 +54,13 @@ function* outcome(puzzle: Puzzle, run: Run, upTo: Position): Judging<Judgement |
   const nevers = rules.flatMap((rule) => ('never' in rule ? [rule] : []));
   let watch = watchFor(allPatterns([solved, ...nevers.map(({ never }) => never)]));
   const world = openWorld(run);
-  const look = (): Judgement | null => {
+  const checkVerdict = (): Judgement | null => {
     const view = viewOf(world);
     const rule = nevers.find(({ never }) => holds(never, watch, view, ALONE));
     if (rule) return { solved: null, broken: breach(rule, world.position) };
     return holds(solved, watch, view, ALONE) ? { solved: world.position, broken: null } : null;
   };
-  let nextLookUs = opening.at.timeUs;
+  let nextCheckUs = opening.at.timeUs;
   for (let events = 1; !hasReached(world, opening.at) || !hasReached(world, upTo); events++) {
     if (events % CHUNK === 0) yield;
     const isBefore = !hasReached(world, opening.at);
@@ -68,12 +68,12 @@ function* outcome(puzzle: Puzzle, run: Run, upTo: Position): Judging<Judgement |
     if (event === null) break;
     if (isBefore) continue;
     watch = watched(watch, event);
-    if (event.timeUs < nextLookUs) continue;
-    nextLookUs = event.timeUs + LOOK_EVERY_US;
-    const found = look();
+    if (event.timeUs < nextCheckUs) continue;
+    nextCheckUs = event.timeUs + CHECK_INTERVAL_US;
+    const found = checkVerdict();
     if (found) return found;
   }
-  return look();
+  return checkVerdict();
 }
 
 const breach = ({ id, message }: PuzzleRule, at: Position): Broken => ({ rule: id, message, at });

@@ -2,8 +2,8 @@ import { outlinePath, sectorPath } from '../../graphics/scene/drawing/hexagon.ts
 import type { QuestionName } from './names.ts';
 
 /** What a part of a small picture is: the colours and strokes that the large ones have. */
-export type Ink = 'line' | 'full' | 'dead' | 'empty' | 'change' | 'trips' | 'page';
-type Part = readonly [ink: Ink, path: string, transform?: string];
+export type GlyphStyle = 'line' | 'full' | 'dead' | 'empty' | 'change' | 'trips' | 'page';
+type Part = readonly [style: GlyphStyle, path: string, transform?: string];
 
 interface Glyph {
   /** Where it begins: it is drawn around (0, 0), from -40 to 40. */
@@ -26,7 +26,7 @@ const SENT = [
   [-13.5, 23.5],
   [-27, 0],
 ] as const;
-const COMB: readonly (readonly [Ink, at: string])[] = [
+const HEX_GRID_CELLS: readonly (readonly [GlyphStyle, at: string])[] = [
   ['full', '0 0'],
   ['full', '10.2 -17.8'],
   ['change', '20.5 0'],
@@ -91,7 +91,7 @@ export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
   },
   growth: {
     left: -30,
-    parts: COMB.map(([ink, at]) => [ink, outlinePath(10.4), `translate(${at})`]),
+    parts: HEX_GRID_CELLS.map(([style, at]) => [style, outlinePath(10.4), `translate(${at})`]),
   },
   row: {
     left: -27,

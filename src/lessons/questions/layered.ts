@@ -1,7 +1,7 @@
 import type { DisplayItem, Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import { Pen } from '../../graphics/scene/drawing/pen.ts';
 import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
-import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
+import type { LandingDisplayOptions } from '../../graphics/scene/landing/simple-moment.ts';
 import { shades } from '../../graphics/scene/theme/shades.ts';
 import type { QuestionViewport } from '../../graphics/scene/world/question-room.ts';
 import type { DrawMoment, Moment, WorldPicture } from './question.ts';
@@ -15,7 +15,7 @@ interface Parts<Layout> {
   /** What an event may change. */
   actors(pen: Pen, layout: Layout, moment: Moment, viewport: QuestionViewport): void;
   /** What moves with time. */
-  front(pen: Pen, layout: Layout, moment: Moment, look: SimpleLook): void;
+  front(pen: Pen, layout: Layout, moment: Moment, display: LandingDisplayOptions): void;
   hitTargets(layout: Layout, moment: Moment, viewport: QuestionViewport): readonly HitTarget[];
   places(layout: Layout, moment: Moment): Readonly<Record<string, Rect>>;
   /** For those who do not see it. */
@@ -25,7 +25,7 @@ interface Parts<Layout> {
 interface Made<Layout> extends Pick<WorldPicture, 'hitTargets' | 'description' | 'places'> {
   readonly moment: Moment;
   readonly viewport: QuestionViewport;
-  readonly theme: SimpleLook['theme'];
+  readonly theme: LandingDisplayOptions['theme'];
   readonly layout: Layout;
   readonly ground: readonly DisplayItem[];
   readonly actors: readonly DisplayItem[];
@@ -34,14 +34,18 @@ interface Made<Layout> extends Pick<WorldPicture, 'hitTargets' | 'description' |
 /** Draws a picture in three layers, bottom first. */
 export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMoment {
   let made: Made<Layout> | null = null;
-  const make = (moment: Moment, viewport: QuestionViewport, look: SimpleLook): Made<Layout> => {
-    const { theme } = look;
-    const ink = shades(theme);
+  const make = (
+    moment: Moment,
+    viewport: QuestionViewport,
+    display: LandingDisplayOptions,
+  ): Made<Layout> => {
+    const { theme } = display;
+    const colors = shades(theme);
     const layout = parts.layout(moment, viewport);
     const isSame = made?.viewport === viewport && made.theme === theme;
-    const ground = new Pen(ink, measure);
+    const ground = new Pen(colors, measure);
     parts.ground(ground, layout, viewport);
-    const actors = new Pen(ink, measure);
+    const actors = new Pen(colors, measure);
     parts.actors(actors, layout, moment, viewport);
     return {
       moment,
@@ -56,17 +60,21 @@ export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMom
       description: parts.describe(moment, layout),
     };
   };
-  return (moment, viewport, look) => {
+  return (moment, viewport, display) => {
     const before = made;
-    if (before?.moment !== moment || before.viewport !== viewport || before.theme !== look.theme) {
-      made = make(moment, viewport, look);
+    if (
+      before?.moment !== moment ||
+      before.viewport !== viewport ||
+      before.theme !== display.theme
+    ) {
+      made = make(moment, viewport, display);
     }
-    const now = made ?? make(moment, viewport, look);
-    const ink = shades(look.theme);
-    const front = new Pen(ink, measure);
-    parts.front(front, now.layout, moment, look);
+    const now = made ?? make(moment, viewport, display);
+    const colors = shades(display.theme);
+    const front = new Pen(colors, measure);
+    parts.front(front, now.layout, moment, display);
     const { ground, actors, hitTargets, places, description } = now;
-    const size = { width: viewport.widthPx, height: viewport.heightPx, background: ink.stage };
+    const size = { width: viewport.widthPx, height: viewport.heightPx, background: colors.stage };
     return {
       scene: { ...size, ground, actors, front: front.items },
       dirty: { ground: ground !== before?.ground, actors: actors !== before?.actors, front: true },

@@ -14,7 +14,7 @@ import { drawTags } from '../../graphics/scene/landing/tags.ts';
 import { drawTravellers } from '../../graphics/scene/landing/travellers.ts';
 import { travelled } from '../../graphics/scene/travel/progress.ts';
 import { drawBurnt } from '../../graphics/scene/world/burnt-zone.ts';
-import { platePlaces, sixPlates } from '../../graphics/scene/world/six-plates.ts';
+import { layoutSixNodes, sixNodeBoxes } from '../../graphics/scene/world/six-plates.ts';
 import { drawZoneNames, zoneLabelsBetween } from '../../graphics/scene/world/zone-names.ts';
 import { recoveringIn, writerOf } from '../../status/components/machines.ts';
 import { zonesDown } from '../../status/components/zones.ts';
@@ -29,7 +29,7 @@ const TAILS_US = 700;
 const HIDDEN = 0.2;
 
 /** A moment as six plates show it. */
-export function platesMoment({ view, group, write }: Moment): SimpleMoment {
+export function toLandingMoment({ view, group, write }: Moment): SimpleMoment {
   const { needed, waits } = groupQuorumStatus(view, group, write);
   return { view, group, write, page: null, needed, waits, asked: null };
 }
@@ -44,15 +44,15 @@ interface Besides {
 }
 
 /** The six machines of the first stage around their quorum; a zone without power is dark. */
-export function platesPicture(measure: Measure, besides: Besides = {}): DrawMoment {
-  const { shown = platesMoment, draw, places, obstacles } = besides;
+export function createSixNodeRenderer(measure: Measure, besides: Besides = {}): DrawMoment {
+  const { shown = toLandingMoment, draw, places, obstacles } = besides;
   const placesOf = ({ view, group }: Moment, layout: SimpleLayout) => ({
-    ...platePlaces(layout, hostsInSlots({ group }), (recoveringIn(view) ?? writerOf(view))?.id),
+    ...sixNodeBoxes(layout, hostsInSlots({ group }), (recoveringIn(view) ?? writerOf(view))?.id),
     ...places?.(layout),
   });
   return layered(measure, {
     layout: (moment, viewport) => {
-      const layout = sixPlates(viewport);
+      const layout = layoutSixNodes(viewport);
       const burnt = zonesDown(moment.view);
       return { layout, routes: buildLandingRoutes(layout), burnt, now: shown(moment) };
     },
@@ -65,18 +65,29 @@ export function platesPicture(measure: Measure, besides: Besides = {}): DrawMome
       actorItems(now, layout, routes, pen);
       draw?.(pen, now, layout);
     },
-    front: (pen, { layout, routes, now }, { view }, look) => {
-      const rateUs = Math.min(look.rateUs, TAILS_US);
+    front: (pen, { layout, routes, now }, { view }, display) => {
+      const rateUs = Math.min(display.rateUs, TAILS_US);
       // Copies ask each other all the time: that is another story. What a client asks comes out from under it.
       const flights = view.flights.filter(
         (flight) =>
           flight.kind !== 'gossip' &&
-          !(flight.kind === 'query' && travelled(flight, look.shownUs) < HIDDEN),
+          !(flight.kind === 'query' && travelled(flight, display.shownUs) < HIDDEN),
       );
       const filteredMoment = { ...now, view: { ...view, flights } };
-      drawTravellers(pen, filteredMoment, hostsInSlots(now), routes, layout, { ...look, rateUs });
+      drawTravellers(pen, filteredMoment, hostsInSlots(now), routes, layout, {
+        ...display,
+        rateUs,
+      });
       if (!now.stepping) return;
-      drawTags(pen, filteredMoment, hostsInSlots(now), routes, layout, look, obstacles?.(layout));
+      drawTags(
+        pen,
+        filteredMoment,
+        hostsInSlots(now),
+        routes,
+        layout,
+        display,
+        obstacles?.(layout),
+      );
     },
     places: ({ layout }, moment) => placesOf(moment, layout),
     hitTargets: ({ layout }, moment, viewport) =>

@@ -2,7 +2,7 @@ import type { PageReadLifecycle } from '../../analysis/history/page-tale.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-tale.ts';
 import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { Picture } from '../../graphics/scene/drawing/picture.ts';
-import type { SimpleLook } from '../../graphics/scene/landing/simple-moment.ts';
+import type { LandingDisplayOptions } from '../../graphics/scene/landing/simple-moment.ts';
 import type { QuestionViewport } from '../../graphics/scene/world/question-room.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { Opening as RunOpening } from '../../scenario/openings.ts';
@@ -90,7 +90,7 @@ export interface Moment {
   /** What has happened, the newest first. */
   back(): Iterable<AuroraEvent>;
   /** Reads of the present what the view does not tell. */
-  see<Seen>(look: (world: World) => Seen): Seen;
+  see<Seen>(read: (world: World) => Seen): Seen;
 }
 
 /** A picture, and where in it things are that other pictures show as well: the camera moves around them. */
@@ -102,7 +102,7 @@ export interface WorldPicture extends Picture {
 export type DrawMoment = (
   moment: Moment,
   viewport: QuestionViewport,
-  look: SimpleLook,
+  display: LandingDisplayOptions,
 ) => WorldPicture;
 
 /** One question: a run, what to do in it, what is true then, and how that looks. */

@@ -3,7 +3,7 @@ import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import {
   drawGroups,
   drawVolumeCapacity,
-  type GroupLook,
+  type GroupAppearance,
   type Volume,
   volumeIn,
   volumePlaces,
@@ -25,7 +25,7 @@ if (!limit) throw new Error('there is no published volume limit');
 export const VOLUME_LIMIT: VolumeLimit = limit;
 
 /** How each group is: its first page says which of its pages are taken. */
-const looksOf = (moment: Moment): readonly GroupLook[] =>
+const looksOf = (moment: Moment): readonly GroupAppearance[] =>
   moment.see((world) => {
     const { view, run } = moment;
     const layout = run.scenario.config;

@@ -28,37 +28,37 @@ export function whyNoNewInstance(view: ClusterView, az: Az): string | null {
   return controlAway(view);
 }
 
-/** Why an act would change nothing, since things stand so already; null for all else, which need no `look`. */
-export function alreadySo(look: () => ClusterView, act: Act): string | null {
+/** Why an act would change nothing, since things stand so already; null for all else, which need no `getView`. */
+export function alreadySo(getView: () => ClusterView, act: Act): string | null {
   switch (act.op) {
     case 'crash': {
-      const view = look();
+      const view = getView();
       const machine = machineIn(view, act.target);
       return machine && isOff(machine) ? `${nameNow(view, act.target)} is already down.` : null;
     }
     case 'crash-zone': {
-      const { hosts, instances } = look();
+      const { hosts, instances } = getView();
       const here = [...hosts, ...instances].filter(({ az }) => az === act.az);
       return here.every(isOff) ? `Availability Zone ${act.az} is already down.` : null;
     }
     case 'restore':
-      return whyNoRestart(look(), act.target);
+      return whyNoRestart(getView(), act.target);
     case 'add-instance':
-      return whyNoNewInstance(look(), act.az);
+      return whyNoNewInstance(getView(), act.az);
     case 'lose':
-      return hostIn(look(), act.target)?.state === 'lost'
+      return hostIn(getView(), act.target)?.state === 'lost'
         ? `${act.target} is already destroyed.`
         : null;
     case 'isolate': {
-      const view = look();
+      const view = getView();
       return act.on && machineIn(view, act.target)?.isolated
         ? `${nameNow(view, act.target)} is already partitioned.`
         : null;
     }
     case 'patch':
-      return unpatchable(look(), act.target);
+      return unpatchable(getView(), act.target);
     case 'grow':
-      return growsAlready(look());
+      return growsAlready(getView());
     default:
       return null;
   }

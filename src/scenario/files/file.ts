@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import { checkRun, type RawIntervention } from '../check-run.ts';
 import { decodeLink } from '../links/link.ts';
-import { aboutOf, baseOf, changesOf, LONGEST_LOOK } from '../links/payload.ts';
+import { aboutOf, baseOf, changesOf, MAX_UI_VALUE_LENGTH } from '../links/payload.ts';
 import { FILE, upgraded } from '../links/versions.ts';
 import { difference, isRecord } from '../plain.ts';
 import { parsePosition, printPosition } from '../position.ts';
@@ -54,7 +54,7 @@ const fileSchema = v.strictObject({
   seed: v.optional(v.number(), 1),
   config: v.optional(anything),
   interventions: v.optional(v.array(v.looseObject({ at: v.string() })), []),
-  lab: v.optional(v.pipe(v.string(), v.maxLength(LONGEST_LOOK)), ''),
+  lab: v.optional(v.pipe(v.string(), v.maxLength(MAX_UI_VALUE_LENGTH)), ''),
   at: v.optional(v.string()),
   rateUs: v.optional(v.pipe(v.number(), v.minValue(1), v.maxValue(1e9))),
   page: v.optional(v.pipe(v.string(), v.regex(/^https?:\/\//))),

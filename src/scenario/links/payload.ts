@@ -30,12 +30,12 @@ const AFTER_ALL = -1;
 const MAX_UI_SETTINGS = 16;
 const LONGEST_TITLE = 60;
 /** A question to the laboratory with all its settings fits. */
-export const LONGEST_LOOK = 200;
+export const MAX_UI_VALUE_LENGTH = 200;
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const ordinal = v.pipe(v.number(), v.safeInteger(), v.minValue(AFTER_ALL));
 const small = v.union([
-  v.pipe(v.string(), v.maxLength(LONGEST_LOOK)),
+  v.pipe(v.string(), v.maxLength(MAX_UI_VALUE_LENGTH)),
   v.number(),
   v.boolean(),
   v.null(),

@@ -30,11 +30,11 @@ function namesOf(heads: readonly string[]): readonly string[] {
 }
 
 /** A sheet as one table, whose first row names its columns. Its first column is the key if it can be; else rows are numbered. */
-export function importedSheet(
+export function importCsvRows(
   name: string,
-  sheet: readonly (readonly string[])[],
+  csvRows: readonly (readonly string[])[],
 ): Promise<Imported> {
-  const [heads = [], ...given] = sheet.filter((row) => row.some((cell) => cell !== ''));
+  const [heads = [], ...given] = csvRows.filter((row) => row.some((cell) => cell !== ''));
   const odd = given.findIndex((row) => row.slice(heads.length).some((cell) => cell !== ''));
   if (odd >= 0)
     return imported([], [`${name}: row ${odd + 2} has more cells than the header row.`]);

@@ -25,7 +25,7 @@ const TROUBLE: readonly f.Fault[] = [
 
 /** How long anything may take in so small a cluster: a new instance, a new copy. */
 const PROGRESS_TIMEOUT_US = millis(8_000);
-const LOOK_US = millis(50);
+const POLL_INTERVAL_US = millis(50);
 const MAX_ROUNDS = 60;
 
 const runTo = (world: World, untilUs: Micros): void => {
@@ -94,7 +94,7 @@ export class Walk {
     const fork = this.#world.fork([{ at, act: { op: 'write', count: 1 } }]) as World;
     const before = commitsIn(fork);
     while (fork.position.timeUs < at.timeUs + PROGRESS_TIMEOUT_US) {
-      runTo(fork, fork.position.timeUs + LOOK_US);
+      runTo(fork, fork.position.timeUs + POLL_INTERVAL_US);
       if (commitsIn(fork) > before || this.status(fork)?.isHalted) return true;
     }
     return false;
@@ -106,7 +106,7 @@ export class Walk {
     const fork = this.#world.fork([]) as World;
     const untilUs = fork.position.timeUs + PROGRESS_TIMEOUT_US;
     while (fork.position.timeUs < untilUs) {
-      runTo(fork, fork.position.timeUs + LOOK_US);
+      runTo(fork, fork.position.timeUs + POLL_INTERVAL_US);
       if (clusterFingerprint(viewOf(fork)) !== before) return true;
     }
     return false;
@@ -145,7 +145,7 @@ export function misled(walk: Walk): string | null {
     if (why !== null) return why;
     if (!status?.isHalted || (!status.action && !status.awaits)) return null;
     if (status.action) walk.act([status.action.act]);
-    walk.pass(status.action ? LOOK_US : 4 * LOOK_US);
+    walk.pass(status.action ? POLL_INTERVAL_US : 4 * POLL_INTERVAL_US);
   }
   return 'it never ends';
 }

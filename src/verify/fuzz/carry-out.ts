@@ -25,7 +25,7 @@ export interface ScheduleOutcome {
 }
 
 /** Promises of progress are looked at once in so many events. */
-const LOOK_EVERY = 128;
+const LIVENESS_CHECK_EVERY_EVENTS = 128;
 
 /** What charts decide is the same in every run: found out once for all of them. */
 const driver = compiled();
@@ -87,7 +87,9 @@ function restOf(schedule: Schedule, checker: Checker): (event: AuroraEvent) => b
   const lastUs = interventions.at(-1)?.at.timeUs ?? 0;
   const fromUs = healedUs === null ? Number.POSITIVE_INFINITY : lastUs;
   return ({ timeUs, count: event }) =>
-    timeUs > fromUs && event % LOOK_EVERY === 0 && checker.open(promises).length === 0;
+    timeUs > fromUs &&
+    event % LIVENESS_CHECK_EVERY_EVENTS === 0 &&
+    checker.open(promises).length === 0;
 }
 
 const promisesOf = ({ profile }: Schedule): readonly Liveness[] =>

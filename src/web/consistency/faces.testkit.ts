@@ -3,7 +3,7 @@ import { statusNow } from '../../app/feeds/announcer.ts';
 import { whatIsDown } from '../../app/reading/cluster-words.ts';
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
-import { DEFAULT_LOOK } from '../../graphics/scene/drawing/look.ts';
+import { DEFAULT_DISPLAY_OPTIONS } from '../../graphics/scene/drawing/look.ts';
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-words.ts';
 import { layoutSimple } from '../../graphics/scene/landing/layout.ts';
 import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
@@ -58,7 +58,7 @@ function badgeIn(scene: Scene, id: string): string {
 
 function stageScene(view: ClusterView): Scene {
   const layout = layoutCluster(topologyOf(view), VIEWPORT, { coarse: false, focusGroup: 0 });
-  return clusterScene(view, view.timeUs, layout, DEFAULT_LOOK, measure);
+  return clusterScene(view, view.timeUs, layout, DEFAULT_DISPLAY_OPTIONS, measure);
 }
 
 export const SIMPLE = layoutSimple(1_280, 720);
@@ -70,8 +70,13 @@ export const simpleMoment = (view: ClusterView, group = 0): SimpleMoment =>
   simpleRead(view, group).moment;
 
 function simpleScene(view: ClusterView, group = 0): Scene {
-  const look = { theme: 'dark', shownUs: view.timeUs, rateUs: 500, reducedMotion: true } as const;
-  return createSimpleScene(measure).frame(simpleMoment(view, group), SIMPLE, look).scene;
+  const options = {
+    theme: 'dark',
+    shownUs: view.timeUs,
+    rateUs: 500,
+    reducedMotion: true,
+  } as const;
+  return createSimpleScene(measure).frame(simpleMoment(view, group), SIMPLE, options).scene;
 }
 
 /** The group that a node has no copy of: there it stands among the others. */

@@ -230,7 +230,7 @@ const RESTORED: readonly StatusSetup[] = [
 ];
 
 /** Half a millisecond is less than any state lasts. */
-const LOOK_EVERY_MS = 0.5;
+const POLL_INTERVAL_MS = 0.5;
 
 function reached({ is, done, when = () => true, changes }: StatusSetup): ClusterView {
   const trial = new Trial(
@@ -238,7 +238,7 @@ function reached({ is, done, when = () => true, changes }: StatusSetup): Cluster
     done.map(([ms, act]) => at(ms, act)),
   );
   const fromMs = Math.max(5, ...done.map(([ms]) => ms));
-  for (let ms = fromMs; ms < fromMs + 10_000; ms += LOOK_EVERY_MS) {
+  for (let ms = fromMs; ms < fromMs + 10_000; ms += POLL_INTERVAL_MS) {
     const view = viewOf(trial.to(ms).kernel);
     if (when(view)) return view;
   }

@@ -25,8 +25,8 @@ export function brand(): HTMLElement {
 }
 
 /** Words that a phone leaves out are the button's name all the same. */
-function named(name: string, look: string, symbol: 'share' | 'tools', press: () => void) {
-  const made = button(look, press, iconSvg(symbol), element('span', undefined, name));
+function named(name: string, className: string, symbol: 'share' | 'tools', press: () => void) {
+  const made = button(className, press, iconSvg(symbol), element('span', undefined, name));
   made.ariaLabel = name;
   return made;
 }

@@ -19,9 +19,9 @@ interface Place {
 /** Fingers need so much. */
 const MIN_TOUCH_TARGET_PX = 44;
 
-const nodes = (hosts: readonly string[], { plates }: SimpleLayout): readonly Place[] =>
+const nodes = (hosts: readonly string[], { cards }: SimpleLayout): readonly Place[] =>
   hosts.flatMap((id, k) => {
-    const rect = plates[k];
+    const rect = cards[k];
     return rect && id ? [{ id, kind: 'node', name: id, rect }] : [];
   });
 

@@ -2,7 +2,10 @@ import type { Measure } from '../../graphics/scene/drawing/display.ts';
 import type { HitTarget, Picture } from '../../graphics/scene/drawing/picture.ts';
 import { described } from '../../graphics/scene/landing/described.ts';
 import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
-import type { SimpleLook, SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
+import type {
+  LandingDisplayOptions,
+  SimpleMoment,
+} from '../../graphics/scene/landing/simple-moment.ts';
 import { createSimpleScene, hostsInSlots } from '../../graphics/scene/landing/simple-scene.ts';
 import { machines } from './machines.ts';
 import type { Origin } from './stepping/origins.ts';
@@ -17,10 +20,10 @@ export function createSimplePicture(measure: Measure) {
   return (
     moment: SimpleMoment,
     layout: SimpleLayout,
-    look: SimpleLook,
+    displayOptions: LandingDisplayOptions,
     steps?: Pick<Stepping, 'origins' | 'drawPage'>,
   ): Picture<LandingHitTarget> => {
-    const drawn = frame(moment, layout, look, steps?.drawPage);
+    const drawn = frame(moment, layout, displayOptions, steps?.drawPage);
     if (drawn.dirty.actors) {
       const hosts = hostsInSlots(moment);
       const originHits = steps?.origins(moment, layout) ?? [];

@@ -34,7 +34,7 @@ export interface Surrounding {
 }
 
 /** What the rest of the page has to say about this stage's look. */
-export interface StageLook {
+export interface PageDisplayOptions {
   /** The story is read here. */
   readonly reads: boolean;
   /** In larger type, for people who sit further away. */
@@ -123,7 +123,7 @@ export class SimpleStage {
   }
 
   /** The story's words stand in place of the sentence, and need more room. */
-  wear({ reads, presents, group }: StageLook): void {
+  wear({ reads, presents, group }: PageDisplayOptions): void {
     this.root.toggleAttribute('data-presenting', presents);
     if (reads === this.#story.hidden) {
       this.#captionBox.root.hidden = reads;

@@ -1,8 +1,8 @@
 import type { GuideGlyph } from '../../lessons/papers/row.ts';
-import { box, copies, GLYPHS, type Ink } from '../../lessons/questions/glyph-shapes.ts';
+import { box, copies, GLYPHS, type GlyphStyle } from '../../lessons/questions/glyph-shapes.ts';
 import type { QuestionName } from '../../lessons/questions/names.ts';
 
-type Part = readonly [ink: Ink | 'ack' | 'gray', path: string, transform?: string];
+type Part = readonly [ink: GlyphStyle | 'ack' | 'gray', path: string, transform?: string];
 
 const pill = (x: number, y: number, w: number, r = 8): string =>
   `M${x + r} ${y}h${w - 2 * r}a${r} ${r} 0 0 1 0 ${2 * r}h${2 * r - w}a${r} ${r} 0 0 1 0 ${-2 * r}z`;
@@ -72,8 +72,8 @@ const isExtra = (name: GuideGlyph): name is keyof typeof EXTRA => name in EXTRA;
 export function glyphSvg(name: GuideGlyph): string {
   const parts: readonly Part[] = isExtra(name) ? EXTRA[name] : GLYPHS[name].parts;
   const paths = parts.map(
-    ([ink, path, transform]) =>
-      `<path class="${ink}" d="${path}"${transform ? ` transform="${transform}"` : ''}/>`,
+    ([className, path, transform]) =>
+      `<path class="${className}" d="${path}"${transform ? ` transform="${transform}"` : ''}/>`,
   );
   return `<svg class="glyph" viewBox="-40 -40 80 80" aria-hidden="true">${paths.join('')}</svg>`;
 }

@@ -9,14 +9,14 @@ import { printPlace } from '../../lessons/steps/place.ts';
 import type { Chapter, Prediction } from '../../lessons/steps/step.ts';
 import { clockText } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
-import type { Inks } from './inks.ts';
+import type { ThemeVariables } from './inks.ts';
 import { picturedView, pictureOf } from './picture.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
 import { prose, seenIn } from './story-markup.ts';
 
 /** What all pictures of the document are painted with. */
 export interface Paint {
-  readonly inks: Inks;
+  readonly variables: ThemeVariables;
   readonly shared: Shared;
 }
 
@@ -67,14 +67,14 @@ function guess({ asks, choices }: Prediction): string {
 </div>`;
 }
 
-function figure(chapter: string, one: RecordedStep, { inks, shared }: Paint): string {
+function figure(chapter: string, one: RecordedStep, { variables, shared }: Paint): string {
   const { step, view } = one;
   const tab = picturedView(one);
   const { title = '', description = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
   const at = clockText(view.timeUs);
   const link = `<a href="${openAt(chapter, step.id)}" aria-label="Open this step: ${escaped(step.title)}">Open this step</a>`;
   return `<figure>
-<div class="picture" role="img" aria-label="${escaped(`${title} at ${at}, simulated. ${description} ${seenIn(view)}`)}">${pictureOf(one, inks, shared)}</div>
+<div class="picture" role="img" aria-label="${escaped(`${title} at ${at}, simulated. ${description} ${seenIn(view)}`)}">${pictureOf(one, variables, shared)}</div>
 <figcaption><span>${title} at <time>${at}</time> <small>simulated</small></span> ${link}</figcaption>
 </figure>`;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
-import { Inks } from './inks.ts';
+import { ThemeVariables } from './inks.ts';
 
 describe('a picture for both themes', () => {
   const scene = (actors: readonly DisplayItem[]): Scene => ({
@@ -22,7 +22,7 @@ describe('a picture for both themes', () => {
   });
 
   it('has each pair of colours once, and what one theme lacks is not seen in it', () => {
-    const inks = new Inks();
+    const inks = new ThemeVariables();
     const { background, actors } = inks.themed(
       scene([dot('a', '#111'), dot('b', '#111'), dot('light', '#222')]),
       scene([dot('a', '#eee'), dot('dark', '#333'), dot('b', '#eee')]),
@@ -45,7 +45,7 @@ describe('a picture for both themes', () => {
       fill,
       alpha,
     });
-    const inks = new Inks();
+    const inks = new ThemeVariables();
     const { actors } = inks.themed(scene([glow('#111', 0.4)]), scene([glow('#eee', 0.75)]));
     expect(actors).toMatchObject([
       { id: 'a', alpha: 0.4, fill: 'var(--1)' },
@@ -68,13 +68,13 @@ describe('a picture for both themes', () => {
       tileH: 3,
       parts: [{ d: 'M0 0h1v1z', fill: '#111' }],
     };
-    const inks = new Inks();
+    const inks = new ThemeVariables();
     inks.themed(scene([weave]), scene([]));
     expect(inks.css).toContain('light-dark(#111,transparent)');
   });
 
   it('cannot be made where the themes have the same things in another order', () => {
     const [a, b] = [dot('a', '#111'), dot('b', '#111')];
-    expect(() => new Inks().themed(scene([a, b]), scene([b, a]))).toThrow('order');
+    expect(() => new ThemeVariables().themed(scene([a, b]), scene([b, a]))).toThrow('order');
   });
 });

@@ -1,4 +1,4 @@
-import type { DisplayItem, Ink, Scene } from '../../graphics/scene/drawing/display.ts';
+import type { DisplayItem, PaintStyle, Scene } from '../../graphics/scene/drawing/display.ts';
 
 /** What colours have in common that a picture may be told in: one for each brightness. */
 type Pair = readonly [light: string, dark: string];
@@ -9,7 +9,7 @@ const COLOURS = ['fill', 'stroke', 'fade'] as const;
  * Colours and fonts of all pictures in a document, each under a short name of its own: so a picture is as
  * good in the dark, and says everything once. One for each theme would weigh seven times as much.
  */
-export class Inks {
+export class ThemeVariables {
   readonly #values = new Map<string, string>();
 
   /** One picture for both themes, made of the same picture in each. */
@@ -107,11 +107,11 @@ const formOf = (item: DisplayItem): string =>
   JSON.stringify(item, (key, value) => (isColour(key) && value !== undefined ? '' : value));
 
 function unseen(item: DisplayItem): DisplayItem {
-  if (item.kind !== 'weave') return withoutInk(item);
-  return { ...item, parts: item.parts.map(withoutInk) };
+  if (item.kind !== 'weave') return withTransparentPaint(item);
+  return { ...item, parts: item.parts.map(withTransparentPaint) };
 }
 
-const withoutInk = <T extends Ink>(item: T): T => ({
+const withTransparentPaint = <T extends PaintStyle>(item: T): T => ({
   ...item,
   ...(item.fill === undefined ? {} : { fill: 'transparent' }),
   ...(item.stroke === undefined ? {} : { stroke: 'transparent' }),

@@ -3,12 +3,12 @@ import { presentOf } from '../../app/reading/metrics-present.ts';
 import type { ViewTab } from '../../app/store/views.ts';
 import { paintSvg, type Shared } from '../../graphics/render/svg-painter.ts';
 import type { Scene } from '../../graphics/scene/drawing/display.ts';
-import { DEFAULT_LOOK, levelOfDetail } from '../../graphics/scene/drawing/look.ts';
+import { DEFAULT_DISPLAY_OPTIONS, levelOfDetail } from '../../graphics/scene/drawing/look.ts';
 import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { fleetSketch } from '../../graphics/scene/fleet/fleet-sketch.ts';
 import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
 import { logPicture } from '../../graphics/scene/log/log-picture.ts';
-import { chartSheet } from '../../graphics/scene/metrics/metrics-picture.ts';
+import { renderChartGrid } from '../../graphics/scene/metrics/metrics-picture.ts';
 import { plotsOf } from '../../graphics/scene/metrics/plots.ts';
 import { timeRange } from '../../graphics/scene/metrics/range.ts';
 import { diagramOf } from '../../graphics/scene/spacetime/diagram.ts';
@@ -16,7 +16,7 @@ import { clusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
 import type { Brightness } from '../../graphics/scene/theme/tokens.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import type { Inks } from './inks.ts';
+import type { ThemeVariables } from './inks.ts';
 import { letterWidths } from './letter-widths.ts';
 import type { RecordedStep } from './recorder.ts';
 
@@ -40,8 +40,8 @@ export const picturedView = ({ step: { view } }: RecordedStep): PicturedView =>
   view === 'compare' ? 'cluster' : view;
 
 /** The end of a step as SVG, the same for light and dark. */
-export function pictureOf(one: RecordedStep, inks: Inks, shared: Shared): string {
-  const scene = inks.themed(sceneOf(one, 'light'), sceneOf(one, 'dark'));
+export function pictureOf(one: RecordedStep, variables: ThemeVariables, shared: Shared): string {
+  const scene = variables.themed(sceneOf(one, 'light'), sceneOf(one, 'dark'));
   return paintSvg(scene, { shared });
 }
 
@@ -53,18 +53,18 @@ function sceneOf(one: RecordedStep, theme: Brightness): Scene {
   const unmoved = { group, selected: null, cursor: null };
   switch (tab) {
     case 'log': {
-      const look = { ...unmoved, hovered: null, columnPx: null, back: 0 };
-      return logPicture(view, recorder.log.entries, look, viewport).scene;
+      const options = { ...unmoved, hovered: null, columnPx: null, back: 0 };
+      return logPicture(view, recorder.log.entries, options, viewport).scene;
     }
     case 'spacetime': {
-      const look = { ...unmoved, pxPerMs: null, folds: true, endUs: null, pointed: null };
+      const options = { ...unmoved, pxPerMs: null, folds: true, endUs: null, pointed: null };
       const now = { labels: 'usual', nowUs: view.timeUs, opened: null } as const;
-      return diagramOf(view, recorder.messages, { ...look, ...now }, viewport).scene;
+      return diagramOf(view, recorder.messages, { ...options, ...now }, viewport).scene;
     }
     case 'fleet': {
       const camera = { k: 1, x: 0, y: 0 };
-      const look = { ...unmoved, form: 'comb', camera, hosts: new Set<string>() } as const;
-      return fleetSketch(liveFleet(view), { ...look, theme }, viewport, letterWidths).scene;
+      const options = { ...unmoved, form: 'comb', camera, hosts: new Set<string>() } as const;
+      return fleetSketch(liveFleet(view), { ...options, theme }, viewport, letterWidths).scene;
     }
     case 'metrics':
       return chartsOf(one, viewport);
@@ -76,8 +76,8 @@ function sceneOf(one: RecordedStep, theme: Brightness): Scene {
 function clusterOf(view: ClusterView, group: number, theme: Brightness, viewport: Viewport): Scene {
   const layout = layoutCluster(topologyOf(view), viewport, { coarse: false, focusGroup: group });
   const lod = levelOfDetail(view.flights.length, HOP_MS, false, 0);
-  const look = { ...DEFAULT_LOOK, theme, focusGroup: group, lod };
-  return clusterScene(view, view.timeUs, layout, look, letterWidths);
+  const options = { ...DEFAULT_DISPLAY_OPTIONS, theme, focusGroup: group, lod };
+  return clusterScene(view, view.timeUs, layout, options, letterWidths);
 }
 
 function chartsOf({ step, view, end, recorder }: RecordedStep, viewport: Viewport): Scene {
@@ -88,7 +88,7 @@ function chartsOf({ step, view, end, recorder }: RecordedStep, viewport: Viewpor
   const plots = plotsOf(metrics, range, presentOf(view, nowUs));
   const charts = chartsFor(step);
   const shown = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
-  return chartSheet(shown, viewport).scene;
+  return renderChartGrid(shown, viewport).scene;
 }
 
 /** Of all charts a book has room for those that a step is about. */

@@ -9,11 +9,11 @@ import { plainText } from '../../lessons/glossary/prose.ts';
 import { textsOf } from '../../lessons/glossary/step-texts.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { chapterHtml } from './chapter.ts';
-import { Inks } from './inks.ts';
+import { ThemeVariables } from './inks.ts';
 import { Parts } from './parts.ts';
 import { transcript } from './transcript.ts';
 
-const themed = vi.spyOn(Inks.prototype, 'themed');
+const themed = vi.spyOn(ThemeVariables.prototype, 'themed');
 const { css, body } = transcript();
 const pictures = themed.mock.calls.map(([light, dark], k) => {
   const merged: Scene = themed.mock.results[k]?.value;
@@ -175,7 +175,7 @@ describe('the transcript', () => {
 
   it('is the same however often it is written', () => {
     const write = (): string =>
-      chapterHtml(CHAPTERS[0]!, { inks: new Inks(), shared: new Parts() });
+      chapterHtml(CHAPTERS[0]!, { variables: new ThemeVariables(), shared: new Parts() });
     expect(write()).toBe(write());
   });
 });

@@ -4,7 +4,7 @@ import { chaptersInOrder } from '../../lessons/contents.ts';
 import { appendices } from './appendices.ts';
 import { chapterHtml } from './chapter.ts';
 import { contents } from './contents.ts';
-import { Inks } from './inks.ts';
+import { ThemeVariables } from './inks.ts';
 import { Parts } from './parts.ts';
 import { puzzles } from './puzzles.ts';
 
@@ -18,15 +18,15 @@ interface Transcript {
 
 /** Runs every chapter and writes down what it says, what it does and what comes of it. Always the same. */
 export function transcript(): Transcript {
-  const inks = new Inks();
+  const variables = new ThemeVariables();
   const shared = new Parts();
   const chapters = chaptersInOrder(CHAPTERS).map((chapter) =>
-    'steps' in chapter ? chapterHtml(chapter, { inks, shared }) : puzzles(),
+    'steps' in chapter ? chapterHtml(chapter, { variables, shared }) : puzzles(),
   );
   const text = [contents(), ...chapters, ...appendices()].join('\n');
   const settled = shared.settled(text);
   return {
-    css: `:root{${inks.css}}`,
+    css: `:root{${variables.css}}`,
     body: `<svg class="shared" aria-hidden="true" width="0" height="0" stroke-linecap="round" stroke-linejoin="round">${shared}</svg>\n${settled}`,
   };
 }

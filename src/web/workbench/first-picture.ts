@@ -31,7 +31,7 @@ const opensLink = (): boolean => location.hash.length > 1;
 function shown(container: HTMLElement, app: AppParts): ClusterPicture {
   const picture = new ClusterPicture(container, app.player);
   const { focusGroup, settings } = app.store.getState();
-  picture.look({
+  picture.setDisplayOptions({
     selection: null,
     hover: null,
     followedTxn: null,

@@ -21,7 +21,7 @@ import { reloadPage } from './offline/reload-page.ts';
 import type { FirstPicture } from './painting/cluster-picture.ts';
 import { sheetReady } from './print/sheet-ready.ts';
 
-const NO_SHEET = 'Printing could not be loaded. Reload the page to print.';
+const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
 
 /** What the workbench opens with where nobody asks for anything: six copies, and nothing else to watch. */
 const CALM_RUN: Run = { ...DEFAULT_RUN, scenario: presetOf('one-group') ?? DEFAULT_RUN.scenario };
@@ -90,7 +90,7 @@ export function start(root: HTMLElement, first?: FirstStage): WholePage {
 /** The sheet listens to the browser's own printing: all it takes is to be there. */
 async function printPage({ store }: AppParts): Promise<void> {
   if (await sheetReady) print();
-  else store.getState().toast(NO_SHEET, { tone: 'problem' });
+  else store.getState().toast(PRINT_UNAVAILABLE_TEXT, { tone: 'problem' });
 }
 
 /** Theme and palette live on the root element; `theme.js` puts them there before the first paint. */

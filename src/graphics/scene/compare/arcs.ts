@@ -12,28 +12,28 @@ export interface Arc extends Rect {
 }
 
 /** Where arcs stand: on the clock at `y`, the widest so high; below it where that is negative. */
-interface Ground {
+interface ArcBaseline {
   readonly y: number;
   readonly heightPx: number;
   xOf(us: Micros): number;
 }
 
 /** On Aurora an arc for each copy that has answered, there and back. */
-export const tripsOf = (fall: Waterfall, ground: Ground): readonly Arc[] =>
+export const tripsOf = (fall: Waterfall, baseline: ArcBaseline): readonly Arc[] =>
   arcsOf(
     groups(moving(fall), ({ lane }) => lane)
       .map(([, bars]) => bars)
       .filter((bars) => bars.at(-1)?.isAnswer),
     fall.quorum?.atUs ?? fall.waitedUs,
-    ground,
+    baseline,
   );
 
 /** On MySQL one for each hop. */
-export const hopsOf = (fall: Waterfall, ground: Ground): readonly Arc[] =>
+export const hopsOf = (fall: Waterfall, baseline: ArcBaseline): readonly Arc[] =>
   arcsOf(
     moving(fall).map((bar) => [bar]),
     fall.waitedUs,
-    ground,
+    baseline,
   );
 
 const moving = ({ bars }: Waterfall): readonly Bar[] => bars.filter(({ kind }) => kind !== 'wait');
@@ -42,7 +42,7 @@ const moving = ({ bars }: Waterfall): readonly Bar[] => bars.filter(({ kind }) =
 function arcsOf(
   all: readonly (readonly Bar[])[],
   endUs: Micros,
-  { y, heightPx, xOf }: Ground,
+  { y, heightPx, xOf }: ArcBaseline,
 ): readonly Arc[] {
   const spans = all.map((bars) => ({
     bars,

@@ -3,7 +3,7 @@ import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { drawSeal } from '../drawing/seal.ts';
-import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
+import { createSceneLayers, NARROW_PX } from '../drawing/sheets.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { lengthText, roundStep } from '../metrics/axis-words.ts';
 import { faces, sized } from '../theme/fonts.ts';
@@ -33,7 +33,7 @@ export function comparisonOf(
   cursor: BarCursor | null,
   viewport: Viewport,
 ): Comparison {
-  const { ground, actors, scene } = sheetsFor(viewport);
+  const { ground, actors, scene } = createSceneLayers(viewport);
   const { widthPx, heightPx } = viewport;
   const { shown } = moment;
   const narrow = widthPx < NARROW_PX;
@@ -48,7 +48,7 @@ export function comparisonOf(
   const clock = { ...viewport, y: Math.round(heightPx * 0.48), lengthUs, narrow, xOf };
   const trips = shown ? tripsOf(shown.aurora, { ...clock, heightPx: heightPx * 0.4 }) : [];
   const hops = shown?.mysql ? hopsOf(shown.mysql, { ...clock, heightPx: -heightPx * 0.24 }) : [];
-  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.ink.band });
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.colors.band });
   actors.alpha = moment.isBehind ? 0.5 : 1;
   drawTrips(actors, trips);
   drawHops(actors, hops, clock);
@@ -59,7 +59,7 @@ export function comparisonOf(
   const read = cursor && shown?.[cursor.side]?.bars[cursor.bar];
   const marked = [...trips, ...hops].find((arc) => read && arc.bars.includes(read));
   if (marked)
-    actors.path('cursor', 'frame', marked.d, AT_ORIGIN, { stroke: actors.ink.focus, width: 5 });
+    actors.path('cursor', 'frame', marked.d, AT_ORIGIN, { stroke: actors.colors.focus, width: 5 });
   const hitTargets = [...trips, ...hops]
     .sort((a, b) => b.w - a.w)
     .map((arc) => arcHitTarget(arc, shown?.txn));
@@ -74,17 +74,17 @@ const arcHitTarget = ({ bars, x, y, w, h }: Arc, txn = 0): HitTarget => ({
 });
 
 function drawTrips(pen: Pen, trips: readonly Arc[]): void {
-  const { ink } = pen;
+  const { colors } = pen;
   for (const { bars, d, isLate } of trips) {
     const [{ id = '', critical = false } = {}] = bars;
-    if (critical) pen.path(`${id} sail`, 'edge', d, AT_ORIGIN, { fill: ink.ack }, 0.14);
-    const late = { stroke: ink.lineStrong, width: 1.25, dash: [4, 5] };
+    if (critical) pen.path(`${id} sail`, 'edge', d, AT_ORIGIN, { fill: colors.ack }, 0.14);
+    const late = { stroke: colors.lineStrong, width: 1.25, dash: [4, 5] };
     pen.path(
       id,
       'flight',
       d,
       AT_ORIGIN,
-      isLate ? late : { stroke: ink.ackStroke, width: critical ? 4.5 : 1.75 },
+      isLate ? late : { stroke: colors.ackStroke, width: critical ? 4.5 : 1.75 },
     );
   }
 }
@@ -92,7 +92,7 @@ function drawTrips(pen: Pen, trips: readonly Arc[]): void {
 const STEP_NAMES = ['EBS', 'mirror', 'standby', 'EBS', 'mirror', 'ack'];
 
 function drawHops(pen: Pen, hops: readonly Arc[], { narrow, widthPx }: Clock): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const face = narrow ? faces.name : faces.clientName;
   const taken = hops.map(({ x, y, w, h }) => rect(x + w * 0.12, y, w * 0.76, h * 0.9));
   const write = (name: string, text: string, middle: number, y: number): void => {
@@ -100,7 +100,7 @@ function drawHops(pen: Pen, hops: readonly Arc[], { narrow, widthPx }: Clock): v
     const box = rect(clamp(middle - w / 2, 4, widthPx - w - 4), y + 6, w, face.size + 2);
     if (taken.some((other) => overlaps(other, box))) return;
     taken.push(rect(box.x - 4, box.y, w + 8, box.h));
-    pen.text(name, text, box.x, box.y + face.size, { face, fill: ink.redoText });
+    pen.text(name, text, box.x, box.y + face.size, { face, fill: colors.redoText });
   };
   const isAgain = ({ bars }: Arc): boolean => bars[0]?.id.startsWith('binlog') ?? false;
   for (const arc of hops) {
@@ -110,11 +110,11 @@ function drawHops(pen: Pen, hops: readonly Arc[], { narrow, widthPx }: Clock): v
       'edge',
       arc.d,
       AT_ORIGIN,
-      { fill: ink.redo },
+      { fill: colors.redo },
       isAgain(arc) ? 0.07 : 0.16,
     );
     pen.path(id, 'flight', arc.d, AT_ORIGIN, {
-      stroke: ink.redoStroke,
+      stroke: colors.redoStroke,
       width: narrow ? 1.75 : 2.5,
     });
     if (!isAgain(arc))
@@ -133,31 +133,31 @@ function drawClock(
   { y, widthPx, lengthUs, narrow, xOf }: Clock,
   trips: readonly Arc[],
 ): void {
-  const { ink } = pen;
-  pen.lines('clock', 'ruler', [0, y, widthPx, y], { stroke: ink.text, width: 2 });
+  const { colors } = pen;
+  pen.lines('clock', 'ruler', [0, y, widthPx, y], { stroke: colors.text, width: 2 });
   const stepUs = roundStep(lengthUs, narrow ? 4 : 8);
   const [unitUs, unit] = lengthUs < 2e6 ? [1e3, ' ms'] : [1e6, ' s'];
   const freeX = (max(trips, ({ x, w }) => x + w) ?? 0) + 24;
   for (let us = stepUs; us <= lengthUs; us += stepUs) {
     const x = Math.round(xOf(us));
-    pen.lines(`tick ${us}`, 'ruler', [x, y - 8, x, y], { stroke: ink.text, width: 1.5 });
+    pen.lines(`tick ${us}`, 'ruler', [x, y - 8, x, y], { stroke: colors.text, width: 1.5 });
     const isLast = us + stepUs > lengthUs || xOf(us + stepUs) >= widthPx - 24;
     const text = `${us / unitUs}${isLast ? unit : ''}`;
-    const how = { face: narrow ? 'dense' : 'client', fill: ink.muted, align: 'center' } as const;
+    const how = { face: narrow ? 'dense' : 'client', fill: colors.muted, align: 'center' } as const;
     if (x > freeX && x < widthPx - 24) pen.text(`time ${us}`, text, x, y - 16, how);
   }
 }
 
 /** When each has answered; before MySQL's hops, how long it waited for its turn. */
 function drawEnds(pen: Pen, { shown, stopped }: ComparedMoment, clock: Clock): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { y, xOf, widthPx, heightPx } = clock;
   const r = clamp(Math.min(widthPx / 30, heightPx / 18), 10, 27);
   const turn = shown?.mysql?.bars.find(({ kind }) => kind === 'wait');
   if (turn) {
     const [from, to] = [xOf(turn.fromUs), xOf(turn.toUs)];
     pen.lines('turn', 'state', [from, y + 8, to, y + 8], {
-      stroke: ink.redoStroke,
+      stroke: colors.redoStroke,
       width: 2.5,
       dash: [1, 7],
     });
@@ -168,16 +168,16 @@ function drawEnds(pen: Pen, { shown, stopped }: ComparedMoment, clock: Clock): v
     );
     pen.text('turn words', label, (from + to) / 2, y + r + 22, {
       face: 'name',
-      fill: ink.redoText,
+      fill: colors.redoText,
       align: 'center',
     });
   }
   if (stopped.mysql && !shown?.mysql) {
-    const never = { stroke: ink.failStroke, width: 2.5, dash: [7, 6] };
+    const never = { stroke: colors.failStroke, width: 2.5, dash: [7, 6] };
     pen.lines('stopped', 'state', [xOf(0), y + 10, widthPx, y + 10], never);
   }
   if (shown?.mysql) {
-    const dot = { fill: ink.redo, stroke: ink.redoStroke, width: 1.75 };
+    const dot = { fill: colors.redo, stroke: colors.redoStroke, width: 1.75 };
     pen.circle('answered', 'seal', xOf(shown.mysql.waitedUs), y, r * 0.38, dot);
   }
   if (shown) drawSeal(pen, { x: xOf(shown.aurora.waitedUs), y }, r, shown.aurora.counted);
@@ -196,7 +196,7 @@ function drawFigure(
   clock: Clock,
   beside: readonly Arc[],
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { widthPx, heightPx, narrow } = clock;
   const isStopped = moment.stopped[side] === true;
   const text = figureOf(moment.shown?.[side], isStopped);
@@ -206,7 +206,7 @@ function drawFigure(
     sized('ui', clamp(Math.round(size / 3.8), 13, 20), 600),
   ];
   const [w, nameW] = [pen.measure(text, face.font), pen.measure(NAMES[side], small.font)];
-  const own = side === 'aurora' ? ink.ackText : ink.redoText;
+  const own = side === 'aurora' ? colors.ackText : colors.redoText;
   const y =
     side === 'aurora'
       ? heightPx * 0.1 + size * 0.9
@@ -214,7 +214,7 @@ function drawFigure(
   const gap = size * 0.3;
   const freeX = Math.max(widthPx * 0.35, (max(beside, (arc) => arc.x + arc.w) ?? 0) + gap);
   const x = narrow ? widthPx - 16 - w : Math.min(freeX, widthPx - 24 - nameW - gap - w);
-  pen.text(`${side} figure`, text, x, y, { face, fill: isStopped ? ink.failText : own });
+  pen.text(`${side} figure`, text, x, y, { face, fill: isStopped ? colors.failText : own });
   const [nameX, nameY] = narrow ? [widthPx - 16 - nameW, y + small.size * 1.7] : [x + w + gap, y];
-  pen.text(`${side} name`, NAMES[side], nameX, nameY, { face: small, fill: ink.muted });
+  pen.text(`${side} name`, NAMES[side], nameX, nameY, { face: small, fill: colors.muted });
 }

@@ -1,7 +1,7 @@
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import type { Shades } from '../theme/shades.ts';
 import type { DisplayItem, ItemRole } from './display.ts';
-import type { Look } from './look.ts';
+import type { DisplayOptions } from './look.ts';
 
 const DIM = 0.45;
 const DIM_LITTLE = 0.7;
@@ -12,10 +12,14 @@ const DIM_MORE = 0.5;
 const GONE: readonly ItemRole[] = ['detail', 'pip', 'slot'];
 
 /** How strong everything is that is not followed. */
-export const dimStrength = (look: Look): number => (look.moreContrast ? DIM_LITTLE : DIM);
+export const dimStrength = (options: DisplayOptions): number =>
+  options.moreContrast ? DIM_LITTLE : DIM;
 
 /** What stays lit while a page read is followed: the reader, the rack and the segment that builds. */
-function readPath(view: ClusterView, read: NonNullable<Look['followedRead']>): ReadonlySet<string> {
+function readPath(
+  view: ClusterView,
+  read: NonNullable<DisplayOptions['followedRead']>,
+): ReadonlySet<string> {
   const kept = new Set<string>([read.instance]);
   for (const { instance, page, segment, host } of view.rebuilds) {
     if (instance !== read.instance || page !== read.page) continue;
@@ -43,17 +47,20 @@ function transactionPath(view: ClusterView, txn: number): ReadonlySet<string> {
 
 const endsOf = ({ from, to, fromHost, toHost }: FlightView) => [from, to, fromHost, toHost];
 
-const isOfRead = (flight: FlightView, read: NonNullable<Look['followedRead']>): boolean =>
+const isOfRead = (flight: FlightView, read: NonNullable<DisplayOptions['followedRead']>): boolean =>
   flight.page === read.page && (flight.from === read.instance || flight.to === read.instance);
 
 /** Owners that keep their light; null when nothing is followed and all do. */
-export function litOwners(view: ClusterView, look: Look): ReadonlySet<string> | null {
-  if (look.followedRead) return readPath(view, look.followedRead);
-  return look.followedTxn === null ? null : transactionPath(view, look.followedTxn);
+export function litOwners(view: ClusterView, options: DisplayOptions): ReadonlySet<string> | null {
+  if (options.followedRead) return readPath(view, options.followedRead);
+  return options.followedTxn === null ? null : transactionPath(view, options.followedTxn);
 }
 
 /** Background traffic that is folded into counters unless its end is what one looks at. */
-export function isFolded({ kind, from, to }: FlightView, { selection, lod }: Look): boolean {
+export function isFolded(
+  { kind, from, to }: FlightView,
+  { selection, lod }: DisplayOptions,
+): boolean {
   if (selection && [from, to].includes(selection.id)) return false;
   return kind === 'backup' || (kind === 'heartbeat' && lod > 0);
 }
@@ -63,14 +70,14 @@ export const isAside = ({ kind }: FlightView): boolean =>
   kind === 'heartbeat' || kind === 'backup' || kind === 'feedback';
 
 /** Whether a message belongs to what is followed. */
-export function isLit(flight: FlightView, look: Look): boolean {
-  if (look.followedRead) return isOfRead(flight, look.followedRead);
-  return look.followedTxn === null || flight.txns.includes(look.followedTxn);
+export function isLit(flight: FlightView, options: DisplayOptions): boolean {
+  if (options.followedRead) return isOfRead(flight, options.followedRead);
+  return options.followedTxn === null || flight.txns.includes(options.followedTxn);
 }
 
-function dimOne(item: DisplayItem, strength: number, ink: Shades): DisplayItem {
+function dimOne(item: DisplayItem, strength: number, colors: Shades): DisplayItem {
   // Names stay legible.
-  if (item.kind === 'text') return { ...item, fill: ink.faint };
+  if (item.kind === 'text') return { ...item, fill: colors.faint };
   const share = FAINT.includes(item.role) ? strength * DIM_MORE : strength;
   return { ...item, alpha: (item.alpha ?? 1) * share };
 }
@@ -82,14 +89,14 @@ function dimOne(item: DisplayItem, strength: number, ink: Shades): DisplayItem {
 export function dimmed(
   items: readonly DisplayItem[],
   lit: ReadonlySet<string> | null,
-  look: Look,
-  ink: Shades,
+  options: DisplayOptions,
+  colors: Shades,
 ): readonly DisplayItem[] {
   if (!lit) return items;
-  const strength = dimStrength(look);
+  const strength = dimStrength(options);
   return items.flatMap((item) => {
     if (item.role === 'band' || (item.of !== undefined && lit.has(item.of))) return [item];
     const gone = GONE.includes(item.role);
-    return gone ? [] : [dimOne(item, strength, ink)];
+    return gone ? [] : [dimOne(item, strength, colors)];
   });
 }

@@ -50,22 +50,22 @@ export interface Stroke {
   readonly dash?: readonly number[];
 }
 
-export interface Ink extends Stroke {
+export interface PaintStyle extends Stroke {
   readonly fill?: string;
 }
 
-export interface RectItem extends Item, Ink, Rect {
+export interface RectItem extends Item, PaintStyle, Rect {
   readonly kind: 'rect';
   readonly r?: number;
 }
 
-export interface CircleItem extends Item, Ink, Point {
+export interface CircleItem extends Item, PaintStyle, Point {
   readonly kind: 'circle';
   readonly r: number;
 }
 
 /** An SVG path, placed at `x`, `y` and scaled. Worth its parsing when the same `d` is drawn often. */
-export interface PathItem extends Item, Ink, Point {
+export interface PathItem extends Item, PaintStyle, Point {
   readonly kind: 'path';
   readonly d: string;
   readonly scale: number;
@@ -80,7 +80,7 @@ export interface LinesItem extends Item, Stroke {
 }
 
 /** One stroke (or filled shape) through points, two numbers each. */
-export interface PolyItem extends Item, Ink {
+export interface PolyItem extends Item, PaintStyle {
   readonly kind: 'poly';
   readonly points: readonly number[];
   readonly closed?: boolean;
@@ -122,7 +122,7 @@ export interface WeaveItem extends Item, Rect {
   readonly at: Point;
   readonly tileW: number;
   readonly tileH: number;
-  readonly parts: readonly (Ink & { readonly d: string })[];
+  readonly parts: readonly (PaintStyle & { readonly d: string })[];
 }
 
 /** `y` is the baseline; `w` the measured width, so that boxes can be compared without a canvas. */

@@ -54,20 +54,40 @@ interface Tint {
 }
 
 /** Fill, outline and text of a family of messages. */
-export function tint(ink: Shades, colour: GlyphShape['colour']): Tint {
+export function tint(colors: Shades, colour: GlyphShape['colour']): Tint {
   switch (colour) {
     case 'redo':
-      return { fill: ink.redo, stroke: ink.redoStroke, text: ink.redoText, on: ink.onRedo };
+      return {
+        fill: colors.redo,
+        stroke: colors.redoStroke,
+        text: colors.redoText,
+        on: colors.onRedo,
+      };
     case 'ack':
-      return { fill: ink.ack, stroke: ink.ackStroke, text: ink.ackText, on: ink.onAck };
+      return { fill: colors.ack, stroke: colors.ackStroke, text: colors.ackText, on: colors.onAck };
     case 'page':
-      return { fill: ink.pageStroke, stroke: ink.pageStroke, text: ink.pageText, on: ink.onPage };
+      return {
+        fill: colors.pageStroke,
+        stroke: colors.pageStroke,
+        text: colors.pageText,
+        on: colors.onPage,
+      };
     case 'gossip':
-      return { fill: ink.gossip, stroke: ink.gossipStroke, text: ink.gossipText, on: ink.onGossip };
+      return {
+        fill: colors.gossip,
+        stroke: colors.gossipStroke,
+        text: colors.gossipText,
+        on: colors.onGossip,
+      };
     case 'fail':
-      return { fill: ink.fail, stroke: ink.failStroke, text: ink.failText, on: ink.onFail };
+      return {
+        fill: colors.fail,
+        stroke: colors.failStroke,
+        text: colors.failText,
+        on: colors.onFail,
+      };
     case 'plain':
-      return { fill: ink.muted, stroke: ink.muted, text: ink.muted, on: ink.stage };
+      return { fill: colors.muted, stroke: colors.muted, text: colors.muted, on: colors.stage };
   }
 }
 
@@ -77,10 +97,10 @@ const CHECK = 'M-2.6 0.2 -0.8 2.2 2.8 -2';
 
 /** Redo that takes a change back: the square has become a tag that points back where it came from. */
 function drawBack(pen: Pen, { filled, colour }: GlyphShape, x: number, y: number, r: number): void {
-  const { fill, stroke } = tint(pen.ink, colour);
+  const { fill, stroke } = tint(pen.colors, colour);
   const tag = [x - r - 3, y, x - 1, y - r, x + r + 1, y - r, x + r + 1, y + r, x - 1, y + r];
-  const ink = { fill: filled ? fill : pen.ink.stage, stroke, width: 1.5 };
-  pen.poly('glyph', 'flight', tag, ink, true);
+  const style = { fill: filled ? fill : pen.colors.stage, stroke, width: 1.5 };
+  pen.poly('glyph', 'flight', tag, style, true);
 }
 
 interface Size {
@@ -98,9 +118,9 @@ export function drawGlyph(
   y: number,
   { scale = 1, back = false }: Size = {},
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const glyph = glyphs[kind];
-  const { fill, stroke, on } = tint(ink, glyph.colour);
+  const { fill, stroke, on } = tint(colors, glyph.colour);
   const r = glyph.half * scale;
   const fine = { stroke, width: 1.5 };
   switch (glyph.shape) {
@@ -110,18 +130,18 @@ export function drawGlyph(
         break;
       }
       pen.rect('glyph', 'flight', rect(x - r, y - r, 2 * r, 2 * r), 1.5, {
-        fill: glyph.filled ? fill : ink.stage,
+        fill: glyph.filled ? fill : colors.stage,
         ...fine,
       });
       break;
     case 'ring':
-      pen.circle('glyph', 'flight', x, y, r, { fill: ink.stage, stroke, width: 2.25 * scale });
+      pen.circle('glyph', 'flight', x, y, r, { fill: colors.stage, stroke, width: 2.25 * scale });
       break;
     case 'triangle':
       pen.path('glyph', 'flight', TRIANGLE, [x, y, scale], { fill, ...fine });
       break;
     case 'page':
-      pen.path('glyph', 'flight', PAGE, [x, y, scale], { fill: ink.stage, ...fine });
+      pen.path('glyph', 'flight', PAGE, [x, y, scale], { fill: colors.stage, ...fine });
       break;
     case 'diamond':
       pen.poly(
@@ -129,7 +149,7 @@ export function drawGlyph(
         'flight',
         [x, y - r, x + r, y, x, y + r, x - r, y],
         {
-          fill: glyph.filled ? fill : ink.stage,
+          fill: glyph.filled ? fill : colors.stage,
           ...fine,
         },
         true,
@@ -147,17 +167,17 @@ export function drawGlyph(
       break;
     case 'hexagon':
       pen.path('glyph', 'flight', outlinePath(r), [x, y, 1], {
-        fill: glyph.filled ? fill : ink.stage,
+        fill: glyph.filled ? fill : colors.stage,
         ...fine,
       });
       break;
     case 'sheets':
       pen.rect('sheet-behind', 'mark', rect(x - r + 3, y - r, 2 * r - 3, 2 * r - 3), 1, {
-        fill: ink.stage,
+        fill: colors.stage,
         ...fine,
       });
       pen.rect('glyph', 'flight', rect(x - r, y - r + 3, 2 * r - 3, 2 * r - 3), 1, {
-        fill: glyph.filled ? fill : ink.stage,
+        fill: glyph.filled ? fill : colors.stage,
         ...fine,
       });
       break;
@@ -165,7 +185,7 @@ export function drawGlyph(
       pen.circle('glyph', 'flight', x, y, r, { fill });
       break;
     case 'bar':
-      pen.circle('glyph', 'flight', x, y, r, { fill: ink.stage, ...fine });
+      pen.circle('glyph', 'flight', x, y, r, { fill: colors.stage, ...fine });
       pen.lines('bar', 'mark', [x - r * 0.6, y, x + r * 0.6, y], { stroke, width: 2 });
       break;
   }
@@ -179,7 +199,7 @@ export function drawLoss(pen: Pen, x: number, y: number, alpha: number): void {
     'mark',
     [x - s, y - s, x + s, y + s, x + s, y - s, x - s, y + s],
     {
-      stroke: pen.ink.failText,
+      stroke: pen.colors.failText,
       width: 2.25,
     },
     alpha,

@@ -16,9 +16,9 @@ export const LEGEND_PX = { width: 36, height: 22 } as const;
 
 /** A mark as a picture of its own. */
 export function legendPicture(entry: LegendEntry, theme: Theme, measure: Measure): Scene {
-  const ink = shades(theme);
-  const pen = new Pen(ink, measure);
+  const colors = shades(theme);
+  const pen = new Pen(colors, measure);
   const { width, height } = LEGEND_PX;
   entry.draw(pen, { x: width / 2, y: height / 2 });
-  return { width, height, background: ink.surface, ground: [], actors: pen.items, front: [] };
+  return { width, height, background: colors.surface, ground: [], actors: pen.items, front: [] };
 }

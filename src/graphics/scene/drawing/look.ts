@@ -11,7 +11,7 @@ interface Pointed {
 }
 
 /** How a cluster is looked at. Never part of a run. */
-export interface Look {
+export interface DisplayOptions {
   readonly theme: Theme;
   readonly selection: Pointed | null;
   readonly hover: Pointed | null;
@@ -34,7 +34,7 @@ export interface Look {
   readonly dashPx: number;
 }
 
-export const DEFAULT_LOOK: Look = {
+export const DEFAULT_DISPLAY_OPTIONS: DisplayOptions = {
   theme: 'dark',
   selection: null,
   hover: null,

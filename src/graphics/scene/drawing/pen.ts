@@ -2,9 +2,9 @@ import { type Face, type FaceName, faces } from '../theme/fonts.ts';
 import type { Shades } from '../theme/shades.ts';
 import type {
   DisplayItem,
-  Ink,
   ItemRole,
   Measure,
+  PaintStyle,
   PolyItem,
   Rect,
   Stroke,
@@ -37,13 +37,13 @@ export function fitted(text: string, font: string, maxWidth: number, measure: Me
 /** Collects display items of one layer; `owner` names the thing that is being drawn. */
 export class Pen {
   readonly items: DisplayItem[] = [];
-  readonly ink: Shades;
+  readonly colors: Shades;
   readonly measure: Measure;
   owner = '';
   alpha = 1;
 
-  constructor(ink: Shades, measure: Measure) {
-    this.ink = ink;
+  constructor(style: Shades, measure: Measure) {
+    this.colors = style;
     this.measure = measure;
   }
 
@@ -67,13 +67,20 @@ export class Pen {
     };
   }
 
-  rect(name: string, role: ItemRole, box: Rect, r: number, ink: Ink, alpha?: number): void {
+  rect(
+    name: string,
+    role: ItemRole,
+    box: Rect,
+    r: number,
+    style: PaintStyle,
+    alpha?: number,
+  ): void {
     const { x, y, w, h } = box;
-    this.items.push({ kind: 'rect', ...this.#mark(name, role, alpha), x, y, w, h, r, ...ink });
+    this.items.push({ kind: 'rect', ...this.#mark(name, role, alpha), x, y, w, h, r, ...style });
   }
 
-  circle(name: string, role: ItemRole, x: number, y: number, r: number, ink: Ink): void {
-    this.items.push({ kind: 'circle', ...this.#mark(name, role), x, y, r, ...ink });
+  circle(name: string, role: ItemRole, x: number, y: number, r: number, style: PaintStyle): void {
+    this.items.push({ kind: 'circle', ...this.#mark(name, role), x, y, r, ...style });
   }
 
   path(
@@ -81,11 +88,11 @@ export class Pen {
     role: ItemRole,
     d: string,
     at: readonly [number, number, number],
-    ink: Ink,
+    style: PaintStyle,
     alpha?: number,
   ): void {
     const [x, y, scale] = at;
-    this.items.push({ kind: 'path', ...this.#mark(name, role, alpha), d, x, y, scale, ...ink });
+    this.items.push({ kind: 'path', ...this.#mark(name, role, alpha), d, x, y, scale, ...style });
   }
 
   lines(
@@ -104,10 +111,10 @@ export class Pen {
     name: string,
     role: ItemRole,
     points: readonly number[],
-    ink: Ink & Pick<PolyItem, 'fade'>,
+    style: PaintStyle & Pick<PolyItem, 'fade'>,
     closed = false,
   ): void {
-    this.items.push({ kind: 'poly', ...this.#mark(name, role), points, ...ink, closed });
+    this.items.push({ kind: 'poly', ...this.#mark(name, role), points, ...style, closed });
   }
 
   glow(name: string, x: number, y: number, r: number, fill: string, alpha: number): void {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { measure } from '../measure.testkit.ts';
 import type { Scene, TextItem } from './display.ts';
-import { type Plate, type PlateText, plateOf, wrapped } from './plate.ts';
+import { buildExportFigure, type ExportFigure, type FigureText, wrapped } from './plate.ts';
 
 const PICTURE: Scene = {
   width: 600,
@@ -11,7 +11,7 @@ const PICTURE: Scene = {
   front: [],
   ground: [{ kind: 'circle', id: 'a', role: 'mark', x: -5, y: 5, r: 3, fill: '#fff' }],
 };
-const TELLING: PlateText = {
+const TELLING: FigureText = {
   title: 'First write: Cluster',
   caption: 'Three zones.',
   facts: ['12.850 ms, simulated', 'seed 41'],
@@ -26,10 +26,10 @@ const TELLING: PlateText = {
   ],
 };
 
-const plate = (transparent = false): Plate =>
-  plateOf(PICTURE, TELLING, { theme: 'dark', transparent }, measure);
+const plate = (transparent = false): ExportFigure =>
+  buildExportFigure(PICTURE, TELLING, { theme: 'dark', transparent }, measure);
 
-const textsOf = ({ parts }: Plate): readonly TextItem[] =>
+const textsOf = ({ parts }: ExportFigure): readonly TextItem[] =>
   parts.flatMap(({ items }) => items.filter((item) => item.kind === 'text'));
 
 describe('a plate', () => {

@@ -1,14 +1,14 @@
 import { type FaceName, faces } from '../theme/fonts.ts';
 import type { Theme } from '../theme/palettes.ts';
 import { shades } from '../theme/shades.ts';
-import type { DisplayItem, Ink, Measure, Rect, Scene } from './display.ts';
+import type { DisplayItem, Measure, PaintStyle, Rect, Scene } from './display.ts';
 import { LEGEND_PX, type LegendEntry } from './legend.ts';
 import { Pen } from './pen.ts';
 
 /** One line of a legend: a mark, if it has one, its name and what it means. */
 export interface LegendRow {
   /** A shape of sixteen units a side. */
-  readonly mark: (Ink & { readonly d: string }) | null;
+  readonly mark: (PaintStyle & { readonly d: string }) | null;
   /** What draws the mark as its view does. */
   readonly draw?: LegendEntry['draw'];
   readonly name: string;
@@ -16,7 +16,7 @@ export interface LegendRow {
 }
 
 /** Everything a picture has to say about itself once it is alone in the world. */
-export interface PlateText {
+export interface FigureText {
   readonly title: string;
   /** How to read the picture. */
   readonly caption: string;
@@ -27,7 +27,7 @@ export interface PlateText {
 }
 
 /** A picture with its words around it: display lists, each at its place. */
-export interface Plate {
+export interface ExportFigure {
   readonly width: number;
   readonly height: number;
   /** Null for none: whatever it is laid upon shows through. */
@@ -52,12 +52,12 @@ interface Paper {
 }
 
 /** Puts a picture between its title and its legend. */
-export function plateOf(
+export function buildExportFigure(
   picture: Scene,
-  text: PlateText,
+  text: FigureText,
   { theme, transparent }: { readonly theme: Theme; readonly transparent: boolean },
   measure: Measure,
-): Plate {
+): ExportFigure {
   const w = picture.width;
   const width = w + 2 * EDGE;
   const head = paperOf(theme, measure, w);
@@ -67,7 +67,7 @@ export function plateOf(
   drawLink(foot, text.link);
   const top = EDGE + head.y + GAP;
   const below = top + picture.height + GAP;
-  const ground: DisplayItem = {
+  const backgroundRect: DisplayItem = {
     kind: 'rect',
     id: 'ground',
     role: 'frame',
@@ -79,11 +79,11 @@ export function plateOf(
     fill: picture.background,
   };
   const { actors, front } = picture;
-  const items = [...(transparent ? [] : [ground]), ...picture.ground, ...actors, ...front];
+  const items = [...(transparent ? [] : [backgroundRect]), ...picture.ground, ...actors, ...front];
   return {
     width,
     height: Math.ceil(below + foot.y + EDGE),
-    background: transparent ? null : head.pen.ink.bg,
+    background: transparent ? null : head.pen.colors.bg,
     parts: [
       { x: EDGE, y: EDGE, w, h: head.y, items: head.pen.items },
       { x: EDGE, y: top, w, h: picture.height, items },
@@ -98,15 +98,15 @@ const paperOf = (theme: Theme, measure: Measure, width: number): Paper => ({
   y: 0,
 });
 
-function drawHead(paper: Paper, { title, caption, facts }: PlateText): void {
-  const { text, muted } = paper.pen.ink;
+function drawHead(paper: Paper, { title, caption, facts }: FigureText): void {
+  const { text, muted } = paper.pen.colors;
   write(paper, title, { face: 'count', fill: text, line: 30 });
   write(paper, caption, { face: 'dense', fill: muted, line: 20 });
   write(paper, facts.join('  ·  '), { face: 'figure', fill: muted, line: 18 });
 }
 
 function drawLink(paper: Paper, link: string): void {
-  const { faint } = paper.pen.ink;
+  const { faint } = paper.pen.colors;
   const { font } = faces.microMono;
   const lines = cut(link, font, paper.width, paper.pen.measure);
   const shown = lines.slice(0, MAX_LINK_LINES);
@@ -163,13 +163,13 @@ function drawLegend(paper: Paper, legend: readonly LegendRow[]): void {
 function drawRow(paper: Paper, row: LegendRow, x: number, maxWidth: number): void {
   const { mark, draw, name, description } = row;
   const { pen } = paper;
-  const { text, muted } = pen.ink;
+  const { text, muted } = pen.colors;
   const indent = draw ? LEGEND_PX.width + 8 : mark ? MARK + 8 : 0;
   const middle = { x: x + LEGEND_PX.width / 2, y: paper.y + LEGEND_PX.height / 2 - 1 };
   if (draw) pen.for(`mark ${name}`, 1, () => draw(pen, middle));
   if (mark) {
-    const { d, ...ink } = mark;
-    pen.path(`mark ${name}`, 'icon', d, [x, paper.y + 1, 1], ink);
+    const { d, ...style } = mark;
+    pen.path(`mark ${name}`, 'icon', d, [x, paper.y + 1, 1], style);
   }
   const at = { x: x + indent, maxWidth: maxWidth - indent };
   if (name) write(paper, name, { face: 'name', fill: text, line: 18, ...at });

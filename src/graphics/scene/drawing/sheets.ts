@@ -7,17 +7,17 @@ import type { Viewport } from './picture.ts';
 export const NARROW_PX = 560;
 
 /** A pen for each layer of a picture that fills a room, and the scene that they draw. */
-export function sheetsFor({ theme, measure, widthPx, heightPx }: Viewport) {
-  const ink = shades(theme);
+export function createSceneLayers({ theme, measure, widthPx, heightPx }: Viewport) {
+  const colors = shades(theme);
   const [ground, actors, front] = [
-    new Pen(ink, measure),
-    new Pen(ink, measure),
-    new Pen(ink, measure),
+    new Pen(colors, measure),
+    new Pen(colors, measure),
+    new Pen(colors, measure),
   ];
   const scene: Scene = {
     width: widthPx,
     height: heightPx,
-    background: ink.stage,
+    background: colors.stage,
     ground: ground.items,
     actors: actors.items,
     front: front.items,

@@ -5,7 +5,7 @@ import { clamp, rect } from '../drawing/geometry.ts';
 import { outlinePath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { sheetsFor } from '../drawing/sheets.ts';
+import { createSceneLayers } from '../drawing/sheets.ts';
 import { drawPower } from '../machines/power.ts';
 import { faces } from '../theme/fonts.ts';
 
@@ -47,9 +47,9 @@ export function brokenPicture(
   cursor: string | null,
   viewport: Viewport,
 ): BrokenPicture {
-  const { ground, actors: pen, scene } = sheetsFor(viewport);
+  const { ground, actors: pen, scene } = createSceneLayers(viewport);
   const { widthPx, heightPx } = viewport;
-  const { ink } = pen;
+  const { colors } = pen;
   const endR = clamp(Math.min(widthPx / 22, heightPx / 12), 16, 44);
   const endX = widthPx - MARGIN_PX - endR;
   const visibleSteps = lines.filter(
@@ -70,9 +70,9 @@ export function brokenPicture(
   const middle = heightPx / 2;
   const apartPx = Math.min(heightPx * 0.27, middle - 72);
   const sizes = { stepPx, widthPx, r: clamp(stepPx * 0.36, 6, 18) };
-  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ink.band });
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: colors.band });
   ground.lines('common', 'ruler', [0, middle, fromX ?? 0, middle], {
-    stroke: ink.text,
+    stroke: colors.text,
     width: 2.5,
   });
   const before = common.map((line, i) =>
@@ -82,7 +82,7 @@ export function brokenPicture(
   const after = (['whole', 'broken'] as const).flatMap((run) => {
     const track = { ...sizes, run, y: middle + (run === 'whole' ? -apartPx : apartPx) };
     const bend = `C${toX} ${middle} ${fromX} ${track.y} ${toX} ${track.y}`;
-    const stroke = run === 'whole' ? ink.text : ink.failStroke;
+    const stroke = run === 'whole' ? colors.text : colors.failStroke;
     ground.path(run, 'ruler', `M${fromX} ${middle}${bend}L${endX} ${track.y}`, [0, 0, 1], {
       stroke,
       width: 2.5,
@@ -95,7 +95,7 @@ export function brokenPicture(
   });
   const hitTargets = [...before, ...after].sort((a, b) => a.x - b.x || a.y - b.y);
   const here = hitTargets.find(({ id }) => id === cursor);
-  if (here) pen.rect('cursor', 'frame', here, 6, { stroke: ink.focus, width: 2 });
+  if (here) pen.rect('cursor', 'frame', here, 6, { stroke: colors.focus, width: 2 });
   return { scene, hitTargets };
 }
 
@@ -116,7 +116,7 @@ function drawAct(
   { run, y, r, stepPx, widthPx }: Track,
   nth: number,
 ): StepHitTarget {
-  const { surface, failStroke, failText, redo, redoStroke, muted } = pen.ink;
+  const { surface, failStroke, failText, redo, redoStroke, muted } = pen.colors;
   const target = stepHitTarget(line, { x, y }, run, r);
   pen.for(target.id, 1, () => {
     if (line.isFault) {
@@ -154,7 +154,7 @@ function drawPin(
   { run, y, widthPx }: Track,
   isFirst: boolean,
 ): StepHitTarget {
-  const { surface, text, lineStrong } = pen.ink;
+  const { surface, text, lineStrong } = pen.colors;
   const top = y - (isFirst ? PIN_PX : PIN_PX / 2);
   const target = stepHitTarget(line, { x, y: top }, run, 0);
   const isLeft = x > widthPx / 2;
@@ -174,7 +174,7 @@ function drawPin(
 
 /** A cross where something was lost, and a tick where nothing was. */
 function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): StepHitTarget {
-  const { failStroke, failText, ackStroke, ackText, surface } = pen.ink;
+  const { failStroke, failText, ackStroke, ackText, surface } = pen.colors;
   const isBroken = run === 'broken';
   const stroke = isBroken ? failStroke : ackStroke;
   const sign = isBroken ? [-1, -1, 1, 1, -1, 1, 1, -1] : [-1.1, 0, -0.3, 0.9, -0.3, 0.9, 1.2, -0.9];

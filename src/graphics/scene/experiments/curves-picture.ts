@@ -8,7 +8,7 @@ import { formatNumber } from '../../../text/format.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
+import { createSceneLayers, NARROW_PX } from '../drawing/sheets.ts';
 import { axisFromZero } from '../metrics/axis-words.ts';
 import { faces } from '../theme/fonts.ts';
 import { curveFigure, pointName, pointText, publishedAs } from './curves-words.ts';
@@ -41,16 +41,16 @@ export function curvesPicture(
   cursor: string | null,
   viewport: Viewport,
 ): Picture {
-  const { ground, actors: pen, scene } = sheetsFor(viewport);
+  const { ground, actors: pen, scene } = createSceneLayers(viewport);
   const { widthPx, heightPx } = viewport;
-  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: pen.ink.band });
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: pen.colors.band });
   if (report === null) return { scene, hitTargets: [] };
   const isLarge = widthPx >= NARROW_PX && heightPx >= LOW_PX;
   const chart = { ...drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOT_PX), isLarge };
   drawKey(chart);
   const hitTargets = report.curves.flatMap((curve, i) => drawCurve(chart, curve, i));
   const chosen = hitTargets.find(({ id }) => id === cursor);
-  if (chosen) pen.rect('cursor', 'frame', chosen, 6, { stroke: pen.ink.text, width: 2 });
+  if (chosen) pen.rect('cursor', 'frame', chosen, 6, { stroke: pen.colors.text, width: 2 });
   return { scene, hitTargets };
 }
 
@@ -75,10 +75,10 @@ function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number)
     .domain([Math.min(...steps), Math.max(...steps)])
     .range([left + INSET_PX, right - INSET_PX]);
   const y = scale().domain(domain).range([bottom, HEAD_PX]);
-  const faint = { face: 'dense', fill: pen.ink.muted } as const;
+  const faint = { face: 'dense', fill: pen.colors.muted } as const;
   for (const tick of ticks) {
     const py = Math.round(y(tick)) + 0.5;
-    const line = tick === 0 ? { stroke: pen.ink.text, width: 1.5 } : { stroke: pen.ink.line };
+    const line = tick === 0 ? { stroke: pen.colors.text, width: 1.5 } : { stroke: pen.colors.line };
     pen.lines(`grid ${tick}`, 'ruler', [left, py, right, py], line);
     pen.text(`y ${tick}`, formatNumber(tick), left - 8, py + 4, { ...faint, align: 'right' });
   }
@@ -96,7 +96,8 @@ function drawKey({ pen, report }: Chart): void {
   let x = MARGIN_PX + 6;
   const name = (text: string): void => {
     x +=
-      34 + pen.text(`key ${text} text`, text, x + 15, y + 4, { face: 'name', fill: pen.ink.text });
+      34 +
+      pen.text(`key ${text} text`, text, x + 15, y + 4, { face: 'name', fill: pen.colors.text });
   };
   report.curves.forEach((curve, i) => {
     drawMark(pen, `key ${curve.name}`, i, x, y);
@@ -114,7 +115,7 @@ function drawKey({ pen, report }: Chart): void {
 
 function drawCurve(chart: Chart, { name, points }: Curve, index: number): readonly HitTarget[] {
   const { pen, report, x, y } = chart;
-  const stroke = index === 0 ? pen.ink.ackStroke : pen.ink.redoStroke;
+  const stroke = index === 0 ? pen.colors.ackStroke : pen.colors.redoStroke;
   const line = points.flatMap((point) => [x(point.x), y(point.simulated)]);
   pen.poly(name, 'mark', line, { stroke, width: 3 });
   return points.map((point) => {
@@ -158,24 +159,24 @@ function drawFigures({ pen, report, isLarge, x, y }: Chart, id: string, point: C
   const abovePx = (value: number): number => y(simulated) - y(value);
   const paperPx = published ? abovePx(published.value) : 0;
   if (published && Math.abs(paperPx) > APART_PX)
-    write('paper text', published.value, paperPx < 0, pen.ink.muted);
+    write('paper text', published.value, paperPx < 0, pen.colors.muted);
   const isCovered = pointsOf(report).some(
     (other) =>
       other.x === point.x &&
       other.simulated > simulated &&
       abovePx(other.simulated) < HIT_TARGET_PX + faces[face].size / 2,
   );
-  if (!isCovered) write('text', simulated, paperPx > APART_PX, pen.ink.text);
+  if (!isCovered) write('text', simulated, paperPx > APART_PX, pen.colors.text);
 }
 
 /** Each curve has its shape, and its colour as in Compare. */
 function drawMark(pen: Pen, id: string, index: number, x: number, y: number): void {
-  const { ack, redo, redoStroke } = pen.ink;
+  const { ack, redo, redoStroke } = pen.colors;
   if (index === 0) pen.circle(id, 'mark', x, y, 6, { fill: ack });
   else pen.rect(id, 'mark', rect(x - 6, y - 6, 12, 12), 2, { fill: redo, stroke: redoStroke });
 }
 
 function drawRing(pen: Pen, id: string, isDerived: boolean, x: number, y: number): void {
-  const ink = isDerived ? { stroke: pen.ink.muted, dash: [2, 3] } : { stroke: pen.ink.text };
+  const ink = isDerived ? { stroke: pen.colors.muted, dash: [2, 3] } : { stroke: pen.colors.text };
   pen.circle(id, 'mark', x, y, 10, { ...ink, width: 1.5 });
 }

@@ -4,7 +4,7 @@ import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { NARROW_PX, sheetsFor } from '../drawing/sheets.ts';
+import { createSceneLayers, NARROW_PX } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { everyText, type RiskRow, riskText } from './quorum-words.ts';
 import { drawRuleMark } from './rule-mark.ts';
@@ -36,7 +36,7 @@ interface Stairs extends Viewport {
   xOf(years: number): number;
 }
 
-interface Look {
+interface RiskChartOptions {
   readonly loss: Loss;
   /** The rule that keys have gone to. */
   readonly cursor: string | null;
@@ -45,17 +45,17 @@ interface Look {
 /** How long it takes until a loss: each rule on a stem above its year, the longer the higher. */
 export function quorumPicture(
   rows: readonly RiskRow[],
-  { loss, cursor }: Look,
+  { loss, cursor }: RiskChartOptions,
   viewport: Viewport,
 ): Picture {
-  const { ground, actors: pen, scene } = sheetsFor(viewport);
+  const { ground, actors: pen, scene } = createSceneLayers(viewport);
   const { widthPx, heightPx } = viewport;
   const y = heightPx - BELOW_PX;
   const stepPx = (y - 24) / Math.max(1, rows.length);
   const r = clamp(stepPx * 0.47, 10, 44);
   const xOf = scaleLog([HOUR, LAST_YEARS], [r + 12, widthPx - r - 12]).clamp(true);
   const stairs = { ...viewport, y, r, xOf, isNarrow: widthPx < NARROW_PX, isLow: stepPx < 30 };
-  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.ink.band });
+  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.colors.band });
   drawYears(ground, stairs);
   const rising = rows.toSorted((a, b) => b.risks[loss].perYear - a.risks[loss].perYear);
   const hitTargets = rising.map((row, i): HitTarget => {
@@ -64,7 +64,7 @@ export function quorumPicture(
     ground.for(id, 1, () => drawStem(ground, row, loss, at, stairs));
     pen.for(id, 1, () => drawRule(pen, row, loss, at, stairs));
     if (cursor === id)
-      pen.circle('cursor', 'frame', at.x, at.y, r + 4, { stroke: pen.ink.focus, width: 2 });
+      pen.circle('cursor', 'frame', at.x, at.y, r + 4, { stroke: pen.colors.focus, width: 2 });
     const step = rect(0, at.y - stepPx / 2, widthPx, stepPx);
     return { id, name: riskText(name, loss, risks[loss]), entity: null, ...step };
   });
@@ -72,7 +72,7 @@ export function quorumPicture(
 }
 
 function drawYears(pen: Pen, { y, widthPx, xOf, isNarrow }: Stairs): void {
-  const { text, muted } = pen.ink;
+  const { text, muted } = pen.colors;
   const how = { face: isNarrow ? 'dense' : 'client', align: 'center' } as const;
   pen.lines('years', 'ruler', [0, y, widthPx, y], { stroke: text, width: 2 });
   for (const [years, wide, narrow] of TICKS) {
@@ -91,7 +91,7 @@ const isAurora = ({ id }: RiskRow): boolean => id === '4/6';
 
 /** Its foot stands at the computed figure, in a bar for what the simulation leaves open. */
 function drawStem(pen: Pen, row: RiskRow, loss: Loss, at: Point, { y, r, xOf }: Stairs): void {
-  const { ackStroke, lineStrong, muted } = pen.ink;
+  const { ackStroke, lineStrong, muted } = pen.colors;
   const { simulated } = row.risks[loss];
   const stroke = isAurora(row) ? ackStroke : lineStrong;
   pen.lines('stem', 'ruler', [at.x, at.y + r, at.x, y], {
@@ -113,7 +113,7 @@ function drawRule(
   at: Point,
   { r, isLow, widthPx }: Stairs,
 ): void {
-  const { text, muted, ackText, band } = pen.ink;
+  const { text, muted, ackText, band } = pen.colors;
   pen.circle('behind', 'mark', at.x, at.y, r, { fill: band });
   drawRuleMark(pen, row.copies, at, r);
   const [large, small] = r < 30 ? [faces.name, faces.dense] : [faces.plate, faces.client];

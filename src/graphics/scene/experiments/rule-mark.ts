@@ -12,7 +12,7 @@ export function drawRuleMark(
   { x, y }: Point,
   r: number,
 ): void {
-  const { text, ghost } = pen.ink;
+  const { text, ghost } = pen.colors;
   if (copies.length === 0) {
     for (const dx of [-0.8, 0.1])
       for (const dy of [-0.74, 0.04])
@@ -28,7 +28,9 @@ export function drawRuleMark(
     return;
   }
   for (const slot of 'abcdef') {
-    const look = copies.includes(slot) ? { fill: text } : { stroke: ghost, width: 1, dash: [2, 3] };
-    pen.path(slot, 'sector', sectorPath(slot, SHAPE), [x, y, r / SHAPE.r], look);
+    const style = copies.includes(slot)
+      ? { fill: text }
+      : { stroke: ghost, width: 1, dash: [2, 3] };
+    pen.path(slot, 'sector', sectorPath(slot, SHAPE), [x, y, r / SHAPE.r], style);
   }
 }

@@ -6,7 +6,7 @@ import type { Rect } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { sheetsFor } from '../drawing/sheets.ts';
+import { createSceneLayers } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { type Hanging, type Icicle, iciclesOf, type RuleRow } from './icicles.ts';
 import { drawRuleMark } from './rule-mark.ts';
@@ -21,7 +21,7 @@ export interface RulesPicture extends Picture {
   readonly hitTargets: readonly DurationBarHitTarget[];
 }
 
-interface Look {
+interface RuleComparisonOptions {
   readonly hanging: Hanging;
   /** The icicle that keys have gone to. */
   readonly cursor: string | null;
@@ -39,25 +39,25 @@ const REACH_PX = 12;
 /** A column for each rule, on one scale: what hangs in it is what its clients had to bear. */
 export function rulesPicture(
   rows: readonly RuleRow[],
-  look: Look,
+  options: RuleComparisonOptions,
   viewport: Viewport,
 ): RulesPicture {
-  const { ground, actors: pen, front, scene } = sheetsFor(viewport);
+  const { ground, actors: pen, front, scene } = createSceneLayers(viewport);
   const w = (viewport.widthPx + GAP_PX) / Math.max(1, rows.length) - GAP_PX;
   const edgePx = w < NARROW_COLUMN_PX ? 8 : 24;
   const all = rows.map((row) => ({
     row,
-    ...iciclesOf(row, look.hanging, (w - 2 * edgePx) / MIN_BAR_PITCH_PX),
+    ...iciclesOf(row, options.hanging, (w - 2 * edgePx) / MIN_BAR_PITCH_PX),
   }));
   const longestUs = max(all, ({ icicles }) => max(icicles, ({ lengthUs }) => lengthUs));
   const depth = scaleLinear([0, longestUs || 1_000], [TOP_PX, viewport.heightPx - FOOT_PX - 12]);
   const hitTargets = all.flatMap(({ row, places, icicles }, i) => {
     const column = rect(i * (w + GAP_PX), 0, w, viewport.heightPx);
     const inside = rect(column.x + edgePx, TOP_PX, w - 2 * edgePx, column.h - TOP_PX);
-    ground.rect(row.id, 'band', column, 0, { fill: ground.ink.band });
+    ground.rect(row.id, 'band', column, 0, { fill: ground.colors.band });
     ground.for(row.id, 1, () => drawScale(ground, depth, inside));
     if (i === 0) drawLengths(front, depth, inside.x);
-    pen.for(row.id, 1, () => drawFoot(pen, row, look.hanging, inside));
+    pen.for(row.id, 1, () => drawFoot(pen, row, options.hanging, inside));
     return icicles.map((icicle): DurationBarHitTarget => {
       const id = `${row.id} ${icicle.place}`;
       const thick = clamp(inside.w / places - 1, 1.5, 12);
@@ -68,7 +68,7 @@ export function rulesPicture(
         thick,
         tipY - TOP_PX,
       );
-      pen.for(id, 1, () => drawIcicle(pen, icicle, box, look.hanging, look.cursor === id));
+      pen.for(id, 1, () => drawIcicle(pen, icicle, box, options.hanging, options.cursor === id));
       return {
         id,
         name: icicle.description,
@@ -93,7 +93,7 @@ const distanceTo = ({ x, y, w, h }: Rect, px: number, py: number): number =>
 type Depth = ScaleLinear<number, number>;
 
 function drawScale(pen: Pen, depth: Depth, { x, w }: Rect): void {
-  const { line, text } = pen.ink;
+  const { line, text } = pen.colors;
   for (const us of depth.ticks(TICKS)) {
     const y = Math.round(depth(us)) + 0.5;
     pen.lines(
@@ -109,8 +109,8 @@ function drawLengths(pen: Pen, depth: Depth, x: number): void {
   for (const us of depth.ticks(TICKS).slice(1)) {
     const label = durationText(us);
     const paper = rect(x - 2, depth(us) - 18, pen.measure(label, faces.figure.font) + 6, 17);
-    pen.rect(`${us} paper`, 'label', paper, 2, { fill: pen.ink.band });
-    pen.text(`${us}`, label, x, depth(us) - 5, { face: 'figure', fill: pen.ink.muted });
+    pen.rect(`${us} paper`, 'label', paper, 2, { fill: pen.colors.band });
+    pen.text(`${us}`, label, x, depth(us) - 5, { face: 'figure', fill: pen.colors.muted });
   }
 }
 
@@ -121,7 +121,7 @@ function drawIcicle(
   hanging: Hanging,
   isRead: boolean,
 ): void {
-  const { failStroke, failText, redoStroke, focus } = pen.ink;
+  const { failStroke, failText, redoStroke, focus } = pen.colors;
   const [tipX, tipY] = [x + w / 2, y + Math.max(h, 3)];
   const fill = hanging === 'waits' && !isCrossed ? redoStroke : failStroke;
   pen.poly('ice', 'mark', [x, y, x + w, y, tipX + 0.4, tipY, tipX - 0.4, tipY], { fill }, true);
@@ -137,7 +137,7 @@ function drawFoot(
   hanging: Hanging,
   inside: Rect,
 ): void {
-  const { text, muted, failText } = pen.ink;
+  const { text, muted, failText } = pen.colors;
   const { writable, p50Us, lossyRuns } = figures;
   const isNarrow = inside.w < NARROW_COLUMN_PX;
   const top = inside.y + inside.h - FOOT_PX;

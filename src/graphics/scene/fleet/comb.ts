@@ -3,7 +3,7 @@ import type { Rect } from '../drawing/display.ts';
 export const ROOT_3 = Math.sqrt(3);
 
 /** A honeycomb: hexagons standing on a point, in rows, every other one half a cell further. */
-export interface Comb {
+export interface HexGrid {
   readonly count: number;
   readonly columns: number;
   readonly rows: number;
@@ -22,7 +22,7 @@ export interface Comb {
 }
 
 /** The group in a row and column; -1 for none. */
-export function groupAt({ columns, count, seats }: Comb, row: number, column: number): number {
+export function groupAt({ columns, count, seats }: HexGrid, row: number, column: number): number {
   const cell = row * columns + column;
   if (row < 0 || column < 0 || column >= columns) return -1;
   return seats ? (seats.groupOfCell[cell] ?? -1) : cell < count ? cell : -1;
@@ -33,7 +33,7 @@ const widthOf = (columns: number, rows: number): number =>
 const heightOf = (rows: number): number => 1.5 * rows + 0.5;
 
 /** The honeycomb of so many cells, as large as the room allows and in its middle. */
-export function combIn(count: number, bounds: Rect, maxR: number): Comb {
+export function fitHexGrid(count: number, bounds: Rect, maxR: number): HexGrid {
   let best = { columns: 1, rows: count, r: 0 };
   for (let columns = 1; columns <= count; columns++) {
     const rows = Math.ceil(count / columns);
@@ -53,13 +53,13 @@ export function combIn(count: number, bounds: Rect, maxR: number): Comb {
 
 /** The same honeycomb seen through a camera. */
 export const seenThrough = (
-  comb: Comb,
+  grid: HexGrid,
   { k, x, y }: { readonly k: number; readonly x: number; readonly y: number },
-): Comb => ({ ...comb, r: comb.r * k, x: comb.x * k + x, y: comb.y * k + y });
+): HexGrid => ({ ...grid, r: grid.r * k, x: grid.x * k + x, y: grid.y * k + y });
 
-export const cellX = (comb: Comb, row: number, column: number): number =>
-  comb.x + ROOT_3 * comb.r * (column + (row % 2) / 2);
-export const cellY = (comb: Comb, row: number): number => comb.y + 1.5 * comb.r * row;
+export const cellX = (grid: HexGrid, row: number, column: number): number =>
+  grid.x + ROOT_3 * grid.r * (column + (row % 2) / 2);
+export const cellY = (grid: HexGrid, row: number): number => grid.y + 1.5 * grid.r * row;
 
 export interface Cell {
   readonly at: number;
@@ -67,55 +67,55 @@ export interface Cell {
   readonly y: number;
 }
 
-export function cellOf(comb: Comb, at: number): Cell {
-  const cell = comb.seats?.cellOfGroup[at] ?? at;
-  const row = Math.floor(cell / comb.columns);
-  return { at, x: cellX(comb, row, cell % comb.columns), y: cellY(comb, row) };
+export function cellOf(grid: HexGrid, at: number): Cell {
+  const cell = grid.seats?.cellOfGroup[at] ?? at;
+  const row = Math.floor(cell / grid.columns);
+  return { at, x: cellX(grid, row, cell % grid.columns), y: cellY(grid, row) };
 }
 
 /** Rows and columns of which something lies in a window; the ends are excluded. */
-export interface CombWindow {
+export interface CellRange {
   readonly fromRow: number;
   readonly toRow: number;
   readonly fromColumn: number;
   readonly toColumn: number;
 }
 
-export function spanIn(comb: Comb, w: number, h: number): CombWindow {
-  const [across, down] = [ROOT_3 * comb.r, 1.5 * comb.r];
+export function spanIn(grid: HexGrid, w: number, h: number): CellRange {
+  const [across, down] = [ROOT_3 * grid.r, 1.5 * grid.r];
   const within = (value: number, max: number): number => Math.max(0, Math.min(max, value));
   return {
-    fromRow: within(Math.ceil((-comb.r - comb.y) / down), comb.rows),
-    toRow: within(Math.floor((h + comb.r - comb.y) / down) + 1, comb.rows),
-    fromColumn: within(Math.floor((-comb.x - across) / across), comb.columns),
-    toColumn: within(Math.floor((w + across / 2 - comb.x) / across) + 1, comb.columns),
+    fromRow: within(Math.ceil((-grid.r - grid.y) / down), grid.rows),
+    toRow: within(Math.floor((h + grid.r - grid.y) / down) + 1, grid.rows),
+    fromColumn: within(Math.floor((-grid.x - across) / across), grid.columns),
+    toColumn: within(Math.floor((w + across / 2 - grid.x) / across) + 1, grid.columns),
   };
 }
 
 /** Cells that are at least partly in a window. */
-export function cellsIn(comb: Comb, w: number, h: number): readonly Cell[] {
-  const { fromRow, toRow, fromColumn, toColumn } = spanIn(comb, w, h);
+export function cellsIn(grid: HexGrid, w: number, h: number): readonly Cell[] {
+  const { fromRow, toRow, fromColumn, toColumn } = spanIn(grid, w, h);
   const cells: Cell[] = [];
   for (let row = fromRow; row < toRow; row++)
     for (let column = fromColumn; column < toColumn; column++) {
-      const at = groupAt(comb, row, column);
-      if (at >= 0) cells.push({ at, x: cellX(comb, row, column), y: cellY(comb, row) });
+      const at = groupAt(grid, row, column);
+      if (at >= 0) cells.push({ at, x: cellX(grid, row, column), y: cellY(grid, row) });
     }
   return cells;
 }
 
 /** The cell at a place; null between or beside them. */
-export function cellUnder(comb: Comb, px: number, py: number): Cell | null {
-  const near = Math.round((py - comb.y) / (1.5 * comb.r));
+export function cellUnder(grid: HexGrid, px: number, py: number): Cell | null {
+  const near = Math.round((py - grid.y) / (1.5 * grid.r));
   let best: Cell | null = null;
-  let bestDistance = comb.r * comb.r;
+  let bestDistance = grid.r * grid.r;
   for (const row of [near - 1, near, near + 1]) {
-    if (row < 0 || row >= comb.rows) continue;
-    const shift = comb.x + (ROOT_3 * comb.r * (row % 2)) / 2;
-    const column = Math.round((px - shift) / (ROOT_3 * comb.r));
-    const at = groupAt(comb, row, column);
+    if (row < 0 || row >= grid.rows) continue;
+    const shift = grid.x + (ROOT_3 * grid.r * (row % 2)) / 2;
+    const column = Math.round((px - shift) / (ROOT_3 * grid.r));
+    const at = groupAt(grid, row, column);
     if (at < 0) continue;
-    const cell = { at, x: cellX(comb, row, column), y: cellY(comb, row) };
+    const cell = { at, x: cellX(grid, row, column), y: cellY(grid, row) };
     const distance = (cell.x - px) ** 2 + (cell.y - py) ** 2;
     if (distance < bestDistance) [best, bestDistance] = [cell, distance];
   }

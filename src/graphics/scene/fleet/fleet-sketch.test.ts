@@ -22,7 +22,7 @@ import { measure } from '../measure.testkit.ts';
 import { cellOf, cellsIn, cellUnder } from './comb.ts';
 import { fleetSketch } from './fleet-sketch.ts';
 import { formatPageCounts } from './owner-words.ts';
-import { combFor, type FleetLook, maxFleetZoom } from './plan.ts';
+import { type FleetDisplayOptions, fleetHexGrid, maxFleetZoom } from './plan.ts';
 import { NAMED, sectorTowards } from './shapes.ts';
 
 /** A quiet cluster in which these things were done, some time later. */
@@ -41,7 +41,7 @@ function seenAfter(acts: readonly Act[] = [], untilUs: number = millis(50), grou
 
 const room = { widthPx: 700, heightPx: 420 };
 
-const lookAt = (more: Partial<FleetLook> = {}): FleetLook => ({
+const lookAt = (more: Partial<FleetDisplayOptions> = {}): FleetDisplayOptions => ({
   theme: 'dark',
   form: 'comb',
   camera: { k: 1, x: 0, y: 0 },
@@ -53,7 +53,7 @@ const lookAt = (more: Partial<FleetLook> = {}): FleetLook => ({
 
 const drawn = (
   fleet: Fleet,
-  more: Partial<FleetLook> = {},
+  more: Partial<FleetDisplayOptions> = {},
   size = room,
 ): readonly DisplayItem[] => {
   const { scene } = fleetSketch(fleet, lookAt(more), size, measure);
@@ -81,7 +81,7 @@ function collisions(items: readonly DisplayItem[]): readonly string[] {
 
 /** A camera that brings a group to the middle, so many times closer. */
 function closeTo(fleet: Fleet, group: number, k: number) {
-  const { x, y } = cellOf(combFor(fleet.size, room), group);
+  const { x, y } = cellOf(fleetHexGrid(fleet.size, room), group);
   return { k, x: room.widthPx / 2 - k * x, y: room.heightPx / 2 - k * y };
 }
 
@@ -89,7 +89,7 @@ describe('the honeycomb', () => {
   it.each([1, 4, 16, 64, 13_108])(
     'keeps %i cells inside its room and finds each again',
     (count) => {
-      const comb = combFor(count, room);
+      const comb = fleetHexGrid(count, room);
       expect(cellsIn(comb, room.widthPx, room.heightPx)).toHaveLength(count);
       for (const at of [0, 1, Math.floor(count / 2), count - 1].filter((each) => each < count)) {
         const { x, y } = cellOf(comb, at);
@@ -167,8 +167,8 @@ describe('what a hexagon tells', () => {
 
   it('tells of a copy, its host and its state, and what it stands for', () => {
     const sketch = fleetSketch(lost, lookAt(), room, measure);
-    const { x, y } = cellOf(sketch.plan.comb, 0);
-    const at = sectorCentre('a', { ...NAMED, r: sketch.plan.comb.r });
+    const { x, y } = cellOf(sketch.plan.grid, 0);
+    const at = sectorCentre('a', { ...NAMED, r: sketch.plan.grid.r });
     const spot = sketch.at?.(x + at.x, y + at.y);
     expect(spot?.name).toMatch(
       /^PG 0, segment a on A1: down\. 3 of 6 segments are available, so writes are blocked\./,
@@ -231,19 +231,19 @@ describe('the stripes of a hexagon', () => {
     const fleet = liveFleet(seenAfter([], millis(50), groups), (group) => all.group(group));
     for (const heightPx of [398, 425, 460, 540]) {
       const room = { widthPx: 700, heightPx };
-      const { comb } = fleetSketch(fleet, lookAt(), room, measure).plan;
+      const { grid } = fleetSketch(fleet, lookAt(), room, measure).plan;
       const items = drawn(fleet, {}, room);
       expect(collisions(items)).toEqual([]);
       const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
       for (let group = 0; group < fleet.size; group++) {
-        const { x, y } = cellOf(comb, group);
+        const { x, y } = cellOf(grid, group);
         const stripes = stripesOf(items, `PG ${group}.pages of shop`);
         expect(stripes.length).toBeGreaterThan(0);
         for (const stripe of stripes) {
           expect(texts.filter((text) => overlaps(text, stripe))).toEqual([]);
           // Within the hole of the hexagon, whose upper sides fall by one in root three.
           const side = Math.max(x - stripe.x, stripe.x + stripe.w - x);
-          const hole = comb.r * (NAMED.r / 100) * NAMED.hole;
+          const hole = grid.r * (NAMED.r / 100) * NAMED.hole;
           expect(y - stripe.y + side / Math.sqrt(3)).toBeLessThan(hole);
         }
       }
@@ -256,20 +256,20 @@ describe('the stripes of a hexagon', () => {
     [460, 300],
   ])('lie on no label and on no sector in a room of %i × %i either', (widthPx, heightPx) => {
     const room = { widthPx, heightPx };
-    const { comb } = fleetSketch(shared, lookAt(), room, measure).plan;
-    expect(comb.r).toBeLessThan(104);
+    const { grid } = fleetSketch(shared, lookAt(), room, measure).plan;
+    expect(grid.r).toBeLessThan(104);
     const items = drawn(shared, {}, room);
     expect(collisions(items)).toEqual([]);
     const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
     for (let group = 0; group < shared.size; group++) {
-      const { x, y } = cellOf(comb, group);
+      const { x, y } = cellOf(grid, group);
       const stripes = ['shop', 'crm'].flatMap((name) =>
         stripesOf(items, `PG ${group}.pages of ${name}`),
       );
       for (const stripe of stripes) {
         expect(texts.filter((text) => overlaps(text, stripe))).toEqual([]);
         const side = Math.max(x - stripe.x, stripe.x + stripe.w - x);
-        const hole = comb.r * (NAMED.r / 100) * NAMED.hole;
+        const hole = grid.r * (NAMED.r / 100) * NAMED.hole;
         expect(y - stripe.y + side / Math.sqrt(3)).toBeLessThan(hole);
       }
     }
@@ -283,7 +283,7 @@ describe('the stripes of a hexagon', () => {
 
   it('are told in words', () => {
     const sketch = fleetSketch(shared, lookAt(), size, measure);
-    const { x, y } = cellOf(sketch.plan.comb, 0);
+    const { x, y } = cellOf(sketch.plan.grid, 0);
     const { databases, free } = shared.pages(0)!;
     const shop = databases[0]!.count;
     expect(sketch.at?.(x, y)?.name).toContain(

@@ -7,7 +7,7 @@ import { describeFleet, describeGroup, describeSegment } from './fleet-words.ts'
 import { drawHexagons } from './hexagons.ts';
 import { drawPointedAt } from './marks.ts';
 import { drawMatrix, matrixCursorAt } from './matrix.ts';
-import { type FleetCursor, type FleetLook, type FleetPlan, planFor } from './plan.ts';
+import { type FleetCursor, type FleetDisplayOptions, type FleetPlan, planFor } from './plan.ts';
 import { NAMED, sectorTowards } from './shapes.ts';
 import { drawSum } from './sum.ts';
 import { drawTexture } from './texture.ts';
@@ -22,14 +22,14 @@ export interface FleetSketch extends Picture {
 /** The fleet as a honeycomb, as fine as the room allows, or as a matrix of nodes and groups. */
 export function fleetSketch(
   fleet: Fleet,
-  look: FleetLook,
+  options: FleetDisplayOptions,
   size: PictureSize,
   measure: Measure,
 ): FleetSketch {
-  const plan = planFor(fleet, look, size);
-  const pen = new Pen(plan.ink, measure);
-  const front = new Pen(plan.ink, measure);
-  const asMatrix = look.form === 'matrix';
+  const plan = planFor(fleet, options, size);
+  const pen = new Pen(plan.colors, measure);
+  const front = new Pen(plan.colors, measure);
+  const asMatrix = options.form === 'matrix';
   if (asMatrix) drawMatrix(pen, plan);
   else if (plan.detail === 'texture') drawTexture(pen, plan);
   else drawHexagons(pen, plan);
@@ -39,7 +39,7 @@ export function fleetSketch(
   }
   if (fleet.extrapolated) drawExtrapolated(front, size);
   const pointAt = (px: number, py: number): FleetCursor | null =>
-    asMatrix ? matrixCursorAt(plan, px, py) : combPoint(plan, px, py);
+    asMatrix ? matrixCursorAt(plan, px, py) : gridCursorAt(plan, px, py);
   const at = (px: number, py: number): HitTarget | null => {
     const cursor = pointAt(px, py);
     return cursor && cursorHitTarget(plan, cursor, px, py);
@@ -47,7 +47,7 @@ export function fleetSketch(
   const scene = {
     width: size.widthPx,
     height: size.heightPx,
-    background: plan.ink.stage,
+    background: plan.colors.stage,
     ground: [],
     actors: pen.items,
     front: front.items,
@@ -57,18 +57,18 @@ export function fleetSketch(
 
 /** In the picture itself, so that no copy of it goes without. */
 function drawExtrapolated(pen: Pen, { heightPx }: PictureSize): void {
-  const { stage, warnText } = pen.ink;
+  const { stage, warnText } = pen.colors;
   pen.rect('extrapolated paper', 'label', { x: 0, y: heightPx - 22, w: 108, h: 22 }, 0, {
     fill: stage,
   });
   pen.text('extrapolated', 'extrapolated', 16, heightPx - 5, { face: 'name', fill: warnText });
 }
 
-function combPoint({ comb, detail }: FleetPlan, px: number, py: number): FleetCursor | null {
-  const cell = cellUnder(comb, px, py);
+function gridCursorAt({ grid, detail }: FleetPlan, px: number, py: number): FleetCursor | null {
+  const cell = cellUnder(grid, px, py);
   if (cell === null) return null;
   const [dx, dy] = [px - cell.x, py - cell.y];
-  const inHole = dx * dx + dy * dy < (comb.r * NAMED.hole * 0.85) ** 2;
+  const inHole = dx * dx + dy * dy < (grid.r * NAMED.hole * 0.85) ** 2;
   const place = detail === 'texture' || inHole ? null : sectorTowards(dx, dy);
   return { group: cell.at, place };
 }

@@ -1,6 +1,6 @@
 import type { FleetCopy, SlotStatus } from '../../../analysis/history/fleet/fleet.ts';
 import { isAway } from '../../../status/components/copies.ts';
-import type { Ink } from '../drawing/display.ts';
+import type { PaintStyle } from '../drawing/display.ts';
 import { type HexagonShape, sectorCentre, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
@@ -21,8 +21,8 @@ const FIGURES_R = 92;
 
 /** Groups one by one: with counts, or with members and figures as well. */
 export function drawHexagons(pen: Pen, plan: FleetPlan): void {
-  const { comb, size, detail } = plan;
-  for (const cell of cellsIn(comb, size.widthPx, size.heightPx))
+  const { grid, size, detail } = plan;
+  for (const cell of cellsIn(grid, size.widthPx, size.heightPx))
     pen.for(`PG ${cell.at}`, 1, () =>
       detail === 'names' ? drawNamed(pen, plan, cell) : drawCounted(pen, plan, cell),
     );
@@ -30,41 +30,41 @@ export function drawHexagons(pen: Pen, plan: FleetPlan): void {
 
 /** Sectors that answer are one path, those that do not are another, hatched. */
 function drawCounted(pen: Pen, plan: FleetPlan, cell: Cell): void {
-  const { fleet, comb, tones } = plan;
+  const { fleet, grid, tones } = plan;
   const health = fleet.health[cell.at] ?? 0;
   const mask = fleet.answering[cell.at] ?? 0;
-  const at = [cell.x, cell.y, comb.r / UNIT] as const;
+  const at = [cell.x, cell.y, grid.r / UNIT] as const;
   const fill = tones.fill[health] ?? '';
   if (mask > 0) pen.path('up', 'sector', sectorsPath(mask, COUNTED), at, { fill });
   if (mask < 63) {
-    const gone = { stroke: pen.ink.failStroke, width: 1.25, dash: [7, 6] };
+    const gone = { stroke: pen.colors.failStroke, width: 1.25, dash: [7, 6] };
     pen.path('gone', 'sector', sectorsPath(63 - mask, COUNTED), at, gone);
     drawOutline(pen, plan, cell, mask);
   }
   drawHealing(pen, plan, cell);
-  if (comb.r >= ALL_COUNTS_R || health < 4) drawCount(pen, plan, cell);
-  if (comb.r >= NUMBER_R)
+  if (grid.r >= ALL_COUNTS_R || health < 4) drawCount(pen, plan, cell);
+  if (grid.r >= NUMBER_R)
     pen.text('number', String(cell.at), cell.x, cell.y + 11, {
       face: 'micro',
-      fill: pen.ink.muted,
+      fill: pen.colors.muted,
       align: 'center',
-      maxWidth: comb.r * 0.8,
+      maxWidth: grid.r * 0.8,
     });
 }
 
 /** Copies that catch up, or are being filled. */
-function drawHealing(pen: Pen, { fleet, comb }: FleetPlan, { at, x, y }: Cell): void {
+function drawHealing(pen: Pen, { fleet, grid }: FleetPlan, { at, x, y }: Cell): void {
   const mask = fleet.healing[at] ?? 0;
   if (mask > 0)
-    pen.path('healing', 'sector', sectorsPath(mask, COUNTED), [x, y, comb.r / UNIT], {
-      fill: pen.ink.page,
+    pen.path('healing', 'sector', sectorsPath(mask, COUNTED), [x, y, grid.r / UNIT], {
+      fill: pen.colors.page,
     });
 }
 
-function drawCount(pen: Pen, { fleet, comb, tones }: FleetPlan, { at, x, y }: Cell): void {
-  const numbered = comb.r >= NUMBER_R;
+function drawCount(pen: Pen, { fleet, grid, tones }: FleetPlan, { at, x, y }: Cell): void {
+  const numbered = grid.r >= NUMBER_R;
   pen.text('count', String(fleet.held[at] ?? 0), x, y + (numbered ? -1 : 4.5), {
-    face: comb.r >= 34 ? 'countSmall' : 'caption',
+    face: grid.r >= 34 ? 'countSmall' : 'caption',
     fill: tones.text[fleet.health[at] ?? 0] ?? '',
     align: 'center',
   });
@@ -72,10 +72,10 @@ function drawCount(pen: Pen, { fleet, comb, tones }: FleetPlan, { at, x, y }: Ce
 
 /** Closed while writes go on; broken into the sides of those who answer while they wait. */
 function drawOutline(pen: Pen, plan: FleetPlan, { at, x, y }: Cell, mask: number): void {
-  const { fleet, comb, tones } = plan;
-  const where = [x, y, comb.r / UNIT] as const;
+  const { fleet, grid, tones } = plan;
+  const where = [x, y, grid.r / UNIT] as const;
   const stroke = tones.outline[fleet.health[at] ?? 0] ?? '';
-  const width = comb.r >= 48 ? 2 : 1.25;
+  const width = grid.r >= 48 ? 2 : 1.25;
   if (fleet.writesOk[at] === 1) pen.path('seal', 'seal', CLOSED, where, { stroke, width });
   else pen.path('open', 'seal', brokenPath(mask), where, { stroke, width: width + 0.5 });
 }
@@ -91,18 +91,18 @@ function drawNamed(pen: Pen, plan: FleetPlan, cell: Cell): void {
 
 function drawMember(pen: Pen, plan: FleetPlan, cell: Cell, copy: FleetCopy): void {
   const { slot, status } = copy;
-  const scale = plan.comb.r / UNIT;
+  const scale = plan.grid.r / UNIT;
   const at = [cell.x, cell.y, scale] as const;
   const percent = percentOf(plan, cell.at, slot);
   if (status.name === 'filling')
     pen.path(`filled ${slot}`, 'state', filledPath(slot, NAMED, percent ?? 0), at, {
-      fill: blueOf(pen.ink),
+      fill: blueOf(pen.colors),
     });
-  const how = sectorInk(pen.ink, plan.tones, status, plan.fleet.health[cell.at] ?? 0, scale);
+  const how = sectorStyle(pen.colors, plan.tones, status, plan.fleet.health[cell.at] ?? 0, scale);
   pen.path(`sector ${slot}`, 'sector', sectorPath(slot, NAMED), at, how);
   if (isAway(status))
     pen.path(`hatch ${slot}`, 'state', hatchPath(slot, NAMED, Math.round(7 / scale)), at, {
-      stroke: pen.ink.failStroke,
+      stroke: pen.colors.failStroke,
       width: 1,
     });
   drawName(pen, plan, cell, copy, percent);
@@ -117,24 +117,28 @@ function badgeOf({ name, sign, label }: SlotStatus, percent: number | null): str
 /** The host of a sector, and under it what the copy is doing when that is not nothing. */
 function drawName(
   pen: Pen,
-  { comb, tones, fleet }: FleetPlan,
+  { grid, tones, fleet }: FleetPlan,
   cell: Cell,
   copy: FleetCopy,
   percent: number | null,
 ): void {
   const { slot, status, host } = copy;
-  const middle = middleOf(slot, NAMED, comb.r / UNIT);
-  const label = comb.r >= FIGURES_R ? badgeOf(status, percent) : '';
-  const badge = pen.measure(label, faces.micro.font) <= 0.6 * comb.r ? label : '';
+  const middle = middleOf(slot, NAMED, grid.r / UNIT);
+  const label = grid.r >= FIGURES_R ? badgeOf(status, percent) : '';
+  const badge = pen.measure(label, faces.micro.font) <= 0.6 * grid.r ? label : '';
   const [x, y] = [cell.x + middle.x, cell.y + middle.y + (badge ? -1 : 4.5)];
   const gone = isAway(status);
-  const ground = sectorInk(pen.ink, tones, status, fleet.health[cell.at] ?? 0, 1).fill;
-  const fill = gone ? pen.ink.failText : ground === pen.ink.text ? pen.ink.stage : pen.ink.text;
+  const background = sectorStyle(pen.colors, tones, status, fleet.health[cell.at] ?? 0, 1).fill;
+  const fill = gone
+    ? pen.colors.failText
+    : background === pen.colors.text
+      ? pen.colors.stage
+      : pen.colors.text;
   const how = { fill, align: 'center' } as const;
-  const maxWidth = NARROWEST * comb.r;
+  const maxWidth = NARROWEST * grid.r;
   const face = pen.measure(host.id, faces.name.font) <= maxWidth ? 'name' : 'micro';
   if (pen.measure(host.id, faces[face].font) > maxWidth) return;
-  if (gone) drawPlate(pen, slot, x, y, badge);
+  if (gone) drawLabelBackdrop(pen, slot, x, y, badge);
   pen.text(`host ${slot}`, host.id, x, y, { face, ...how });
   if (badge) pen.text(`badge ${slot}`, badge, x, y + 13, { face: 'micro', ...how });
 }
@@ -143,10 +147,10 @@ function drawName(
 const NARROWEST = 0.38;
 
 /** Letters do not stand on strokes. */
-function drawPlate(pen: Pen, slot: string, x: number, y: number, badge: string): void {
+function drawLabelBackdrop(pen: Pen, slot: string, x: number, y: number, badge: string): void {
   const w = badge ? Math.max(46, pen.measure(badge, faces.micro.font) + 6) : 26;
   const box = { x: x - w / 2, y: y - 13, w, h: badge ? 31 : 18 };
-  pen.rect(`plate ${slot}`, 'state', box, 4, { fill: pen.ink.stage });
+  pen.rect(`plate ${slot}`, 'state', box, 4, { fill: pen.colors.stage });
 }
 
 const middleOf = (slot: string, shape: HexagonShape, scale: number) => {
@@ -164,29 +168,29 @@ function percentOf({ fleet }: FleetPlan, group: number, slot: string): number | 
 const blueOf = ({ page, stage }: Shades): string => mixed(page, stage, 0.6);
 
 /** Each state differs by fill and by the dashes of its outline; `health` is that of its group. */
-export function sectorInk(
-  ink: Shades,
+export function sectorStyle(
+  colors: Shades,
   tones: Tones,
   { name }: SlotStatus,
   health: number,
   scale: number,
-): Ink {
+): PaintStyle {
   const dashed = (...dash: readonly number[]) => ({ dash: dash.map((each) => each / scale) });
   switch (name) {
     case 'catching up':
-      return { fill: blueOf(ink), stroke: ink.pageStroke, width: 1.25, ...dashed(8, 3) };
+      return { fill: blueOf(colors), stroke: colors.pageStroke, width: 1.25, ...dashed(8, 3) };
     case 'to come':
     case 'filling':
-      return { stroke: ink.pageText, width: 1.5, ...dashed(1, 3) };
+      return { stroke: colors.pageText, width: 1.5, ...dashed(1, 3) };
     case 'suspected':
-      return { stroke: ink.warnText, width: 1.5, ...dashed(5, 3) };
+      return { stroke: colors.warnText, width: 1.5, ...dashed(5, 3) };
     case 'down':
-      return { stroke: ink.failStroke, width: 1.25, ...dashed(4, 3) };
+      return { stroke: colors.failStroke, width: 1.25, ...dashed(4, 3) };
     case 'isolated':
-      return { stroke: ink.failStroke, width: 1.5 };
+      return { stroke: colors.failStroke, width: 1.5 };
     case 'replaced':
     case 'not counted':
-      return { stroke: ink.ghost, width: 1, ...dashed(1, 3) };
+      return { stroke: colors.ghost, width: 1, ...dashed(1, 3) };
     default:
       return { fill: tones.tint[health] ?? '', stroke: tones.outline[health] ?? '', width: 1 };
   }
@@ -231,26 +235,26 @@ function middleFor(r: number, stripes: ReturnType<typeof stripesIn>): Middle {
 
 /** Copies that answer, the group's number, and with enough room how far it is durable. */
 function drawMiddle(pen: Pen, plan: FleetPlan, cell: Cell): void {
-  const { fleet, comb, tones } = plan;
+  const { fleet, grid, tones } = plan;
   const { at, x } = cell;
   const group = fleet.detail(at);
   const pages = fleet.pages(at);
-  const stripes = pages && stripesIn(comb.r, pages.size);
-  const middle = middleFor(comb.r, stripes);
+  const stripes = pages && stripesIn(grid.r, pages.size);
+  const middle = middleFor(grid.r, stripes);
   const { numberY, numberFace, countY, countFace, figures } = middle;
   // Without figures below, number and count stand in the very middle.
   const y = cell.y + (figures && group === null ? 12 : 0);
   const fill = tones.text[fleet.health[at] ?? 0] ?? '';
   const centred = { align: 'center' } as const;
   if (pages && stripes) {
-    const row = { x, y: y + middle.stripesY, r: comb.r };
+    const row = { x, y: y + middle.stripesY, r: grid.r };
     drawStripes(pen, pages, row, stripes);
   }
   pen.text('number', `PG ${at}`, x, y + numberY, {
     face: numberFace,
-    fill: pen.ink.text,
+    fill: pen.colors.text,
     ...centred,
-    maxWidth: 0.8 * comb.r,
+    maxWidth: 0.8 * grid.r,
   });
   pen.text('count', String(fleet.held[at] ?? 0), x, y + countY, {
     face: countFace,
@@ -258,11 +262,11 @@ function drawMiddle(pen: Pen, plan: FleetPlan, cell: Cell): void {
     ...centred,
   });
   if (!figures || group === null) return;
-  const quiet = { face: 'microMono', fill: pen.ink.muted, ...centred } as const;
-  pen.text('pgcl', `PGCL ${group.pgcl}`, x, y + 20, { ...quiet, maxWidth: 0.85 * comb.r });
+  const quiet = { face: 'microMono', fill: pen.colors.muted, ...centred } as const;
+  pen.text('pgcl', `PGCL ${group.pgcl}`, x, y + 20, { ...quiet, maxWidth: 0.85 * grid.r });
   pen.text('epoch', `epoch ${group.membershipEpoch}`, x, y + 33, {
     ...quiet,
     face: 'micro',
-    maxWidth: 0.6 * comb.r,
+    maxWidth: 0.6 * grid.r,
   });
 }

@@ -2,7 +2,7 @@ import { COPY_CONDITIONS, isAway, type SegmentStatus } from '../../../status/com
 import { sectorPath } from '../drawing/hexagon.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
-import { sectorInk } from './hexagons.ts';
+import { sectorStyle } from './hexagons.ts';
 import { tonesOf } from './plan.ts';
 import { brokenPath, CLOSED, NAMED } from './shapes.ts';
 import { drawSample } from './stripes.ts';
@@ -19,11 +19,11 @@ const sector =
   (status: SegmentStatus): LegendEntry['draw'] =>
   (pen, { x, y }) => {
     const at = [x + 16, y, SCALE] as const;
-    const ink = sectorInk(pen.ink, tonesOf(pen.ink), status, HEALTHY, SCALE);
-    pen.path('sector', 'sector', sectorPath(SLOT, NAMED), at, ink);
+    const style = sectorStyle(pen.colors, tonesOf(pen.colors), status, HEALTHY, SCALE);
+    pen.path('sector', 'sector', sectorPath(SLOT, NAMED), at, style);
     if (isAway(status))
       pen.path('hatch', 'state', hatchPath(SLOT, NAMED, Math.round(5 / SCALE)), at, {
-        stroke: pen.ink.failStroke,
+        stroke: pen.colors.failStroke,
         width: 1,
       });
   };
@@ -64,14 +64,14 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
     name: 'Closed outline',
     description: 'the protection group has a write quorum',
     draw: (pen, { x, y }) =>
-      pen.path('seal', 'seal', CLOSED, [x, y, WHOLE], { stroke: pen.ink.ackStroke, width: 2 }),
+      pen.path('seal', 'seal', CLOSED, [x, y, WHOLE], { stroke: pen.colors.ackStroke, width: 2 }),
   },
   {
     name: 'Broken outline',
     description: 'the protection group has no write quorum, so its writes are blocked',
     draw: (pen, { x, y }) =>
       pen.path('open', 'seal', brokenPath(0b000111), [x, y, WHOLE], {
-        stroke: pen.ink.failStroke,
+        stroke: pen.colors.failStroke,
         width: 2.5,
       }),
   },

@@ -6,7 +6,7 @@ import { CLOSED, COUNTED, NAMED, sectorsPath, UNIT } from './shapes.ts';
 /** What is pointed at, selected and read, above all hexagons. */
 export function drawPointedAt(pen: Pen, plan: FleetPlan): void {
   drawBlast(pen, plan);
-  const { selected, cursor } = plan.look;
+  const { selected, cursor } = plan.options;
   if (selected?.kind === 'group')
     frame(pen, plan, 'selected', { group: Number(selected.id), place: null });
   const segment = selected?.kind === 'segment' ? placeOf(plan, selected.id) : null;
@@ -25,14 +25,17 @@ function placeOf({ fleet }: FleetPlan, id: string): FleetCursor | null {
 
 /** Every sector that the nodes pointed at carry; where sectors are too small, their groups. */
 function drawBlast(pen: Pen, plan: FleetPlan): void {
-  const { look, detail } = plan;
-  if (look.hosts.size === 0) return;
+  const { options, detail } = plan;
+  if (options.hosts.size === 0) return;
   for (const [group, mask] of carried(plan)) {
-    const cell = cellOf(plan.comb, group);
+    const cell = cellOf(plan.grid, group);
     if (!isSeen(plan, cell)) continue;
-    const at = [cell.x, cell.y, plan.comb.r / UNIT] as const;
+    const at = [cell.x, cell.y, plan.grid.r / UNIT] as const;
     const d = detail === 'texture' ? CLOSED : sectorsPath(mask, SHAPES[detail]);
-    pen.path(`carried ${group}`, 'frame', d, at, { stroke: pen.ink.text, width: WIDTHS[detail] });
+    pen.path(`carried ${group}`, 'frame', d, at, {
+      stroke: pen.colors.text,
+      width: WIDTHS[detail],
+    });
   }
 }
 
@@ -40,8 +43,8 @@ const SHAPES = { names: NAMED, count: COUNTED, texture: COUNTED } as const;
 const WIDTHS = { names: 3, count: 2, texture: 1.25 } as const;
 
 /** Places that the nodes pointed at hold, as bits, by group. */
-function carried({ fleet, look }: FleetPlan): ReadonlyMap<number, number> {
-  const wanted = Uint8Array.from(fleet.hosts, ({ id }) => (look.hosts.has(id) ? 1 : 0));
+function carried({ fleet, options }: FleetPlan): ReadonlyMap<number, number> {
+  const wanted = Uint8Array.from(fleet.hosts, ({ id }) => (options.hosts.has(id) ? 1 : 0));
   const found = new Map<number, number>();
   for (let at = 0; at < fleet.seats.length; at++) {
     if (fleet.states[at] === 0 || wanted[fleet.seats[at] ?? 0] === 0) continue;
@@ -51,7 +54,7 @@ function carried({ fleet, look }: FleetPlan): ReadonlyMap<number, number> {
   return found;
 }
 
-const isSeen = ({ size, comb: { r } }: FleetPlan, { x, y }: Cell): boolean =>
+const isSeen = ({ size, grid: { r } }: FleetPlan, { x, y }: Cell): boolean =>
   x > -r && x < size.widthPx + r && y > -r && y < size.heightPx + r;
 
 function frame(
@@ -60,11 +63,11 @@ function frame(
   name: 'selected' | 'cursor',
   { group, place }: FleetCursor,
 ): void {
-  const { comb, detail, fleet } = plan;
+  const { grid, detail, fleet } = plan;
   if (group >= fleet.size) return;
-  const cell = cellOf(comb, group);
-  const stroke = name === 'cursor' ? pen.ink.focus : pen.ink.selected;
-  const at = [cell.x, cell.y, Math.max(comb.r, 6) / UNIT] as const;
+  const cell = cellOf(grid, group);
+  const stroke = name === 'cursor' ? pen.colors.focus : pen.colors.selected;
+  const at = [cell.x, cell.y, Math.max(grid.r, 6) / UNIT] as const;
   const whole = place === null || detail === 'texture';
   const d = whole ? CLOSED : sectorsPath(1 << place, SHAPES[detail]);
   pen.path(name, 'frame', d, at, { stroke, width: 2.5 });

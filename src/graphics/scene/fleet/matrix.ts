@@ -26,22 +26,22 @@ function gridOf({ fleet, size }: FleetPlan): Grid {
 
 /** Storage nodes down, groups across: which node carries which place of which group. */
 export function drawMatrix(pen: Pen, plan: FleetPlan): void {
-  const { fleet, ink } = plan;
+  const { fleet, colors } = plan;
   const grid = gridOf(plan);
   const { columnPx, rowPx, left, top } = grid;
   const w = columnPx * fleet.size;
   fleet.hosts.forEach((host, row) => {
     const y = top + row * rowPx;
-    const marked = plan.look.hosts.has(host.id);
+    const marked = plan.options.hosts.has(host.id);
     const box = { x: left, y, w, h: rowPx };
-    if (row % 2 === 0) pen.rect(`row ${host.id}`, 'band', box, 0, { fill: ink.band });
-    if (host.away) pen.hatch(`down ${host.id}`, box, 0, ink.fail, 0.35);
+    if (row % 2 === 0) pen.rect(`row ${host.id}`, 'band', box, 0, { fill: colors.band });
+    if (host.away) pen.hatch(`down ${host.id}`, box, 0, colors.fail, 0.35);
     pen.text(`name ${host.id}`, host.id, left - 10, y + rowPx / 2 + 4, {
       face: 'name',
-      fill: host.away ? ink.failText : marked ? ink.selected : ink.text,
+      fill: host.away ? colors.failText : marked ? colors.selected : colors.text,
       align: 'right',
     });
-    if (marked) pen.rect(`marked ${host.id}`, 'frame', box, 3, { stroke: ink.text, width: 2 });
+    if (marked) pen.rect(`marked ${host.id}`, 'frame', box, 3, { stroke: colors.text, width: 2 });
   });
   drawHeads(pen, plan, grid);
   for (let group = 0; group < fleet.size; group++)
@@ -50,19 +50,23 @@ export function drawMatrix(pen: Pen, plan: FleetPlan): void {
 }
 
 /** Every group's number where there is room, else every fourth's or eighth's. */
-function drawHeads(pen: Pen, { fleet, ink }: FleetPlan, { columnPx, left, top }: Grid): void {
+function drawHeads(pen: Pen, { fleet, colors }: FleetPlan, { columnPx, left, top }: Grid): void {
   const step = columnPx >= 22 ? 1 : columnPx >= 9 ? 4 : 8;
-  pen.text('heads', 'PG', left - 10, top - 9, { face: 'caption', fill: ink.muted, align: 'right' });
+  pen.text('heads', 'PG', left - 10, top - 9, {
+    face: 'caption',
+    fill: colors.muted,
+    align: 'right',
+  });
   for (let group = 0; group < fleet.size; group += step)
     pen.text(`head ${group}`, String(group), left + (group + 0.5) * columnPx, top - 9, {
       face: 'figure',
-      fill: ink.muted,
+      fill: colors.muted,
       align: 'center',
     });
 }
 
 function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: number): void {
-  const { fleet, tones, ink } = plan;
+  const { fleet, tones, colors } = plan;
   const copy = fleet.copy(group, k);
   if (copy === null) return;
   const { columnPx, rowPx, left, top } = grid;
@@ -78,25 +82,25 @@ function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: numb
   const well = (((fleet.answering[group] ?? 0) >> k) & 1) === 1;
   const how = well
     ? { fill: tones.fill[health] ?? '', stroke: tones.outline[health] ?? '', width: 1 }
-    : { fill: ink.stage, stroke: ink.failStroke, width: 1.25, dash: [3, 2] };
+    : { fill: colors.stage, stroke: colors.failStroke, width: 1.25, dash: [3, 2] };
   pen.rect(`copy ${group} ${copy.slot}`, 'chip', box, Math.min(4, columnPx / 6), how);
   if (columnPx < 14 || rowPx < 14) return;
   pen.text(`slot ${group} ${copy.slot}`, copy.slot, box.x + box.w / 2, box.y + box.h / 2 + 4, {
     face: 'caption',
-    fill: well ? ink.text : ink.failText,
+    fill: well ? colors.text : colors.failText,
     align: 'center',
   });
 }
 
-function drawMatrixCursor(pen: Pen, { look, fleet, ink }: FleetPlan, grid: Grid): void {
-  const { cursor } = look;
+function drawMatrixCursor(pen: Pen, { options, fleet, colors }: FleetPlan, grid: Grid): void {
+  const { cursor } = options;
   if (cursor === null || cursor.group >= fleet.size) return;
   const x = grid.left + cursor.group * grid.columnPx;
   const whole = { x, y: grid.top - 22, w: grid.columnPx, h: grid.rowPx * fleet.hosts.length + 22 };
   const row = fleet.seats[cursor.group * 6 + (cursor.place ?? 0)] ?? 0;
   const one = { x, y: grid.top + row * grid.rowPx, w: grid.columnPx, h: grid.rowPx };
   const box = cursor.place === null ? whole : one;
-  pen.rect('cursor', 'frame', box, 3, { stroke: ink.focus, width: 2 });
+  pen.rect('cursor', 'frame', box, 3, { stroke: colors.focus, width: 2 });
 }
 
 /** Which place of which group a point of the matrix is; the group alone where its node has none. */

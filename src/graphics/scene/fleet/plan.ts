@@ -4,8 +4,8 @@ import type { PictureSize } from '../drawing/picture.ts';
 import { mixed } from '../theme/colour.ts';
 import type { Theme } from '../theme/palettes.ts';
 import { type Shades, shades } from '../theme/shades.ts';
-import { type Comb, combIn, seenThrough } from './comb.ts';
-import { combAround } from './seating.ts';
+import { fitHexGrid, type HexGrid, seenThrough } from './comb.ts';
+import { fitHexGridAroundHole } from './seating.ts';
 
 /** A group, and one of its places when that is meant. */
 export interface FleetCursor {
@@ -14,9 +14,9 @@ export interface FleetCursor {
 }
 
 /** How the fleet is looked at. */
-export interface FleetLook {
+export interface FleetDisplayOptions {
   readonly theme: Theme;
-  /** `comb`: hexagons. `matrix`: storage nodes down, groups across. */
+  /** `grid`: hexagons. `matrix`: storage nodes down, groups across. */
   readonly form: 'comb' | 'matrix';
   readonly camera: { readonly k: number; readonly x: number; readonly y: number };
   readonly cursor: FleetCursor | null;
@@ -41,10 +41,10 @@ const detailFor = (r: number): Detail =>
 const SUMMARY_THRESHOLD = 256;
 
 /** The honeycomb asked for last: seating thousands takes longer than a frame. */
-let last: { readonly key: string; readonly comb: Comb } | null = null;
+let last: { readonly key: string; readonly grid: HexGrid } | null = null;
 
 /** The honeycomb of a fleet in a room, before any camera. */
-export function combFor(size: number, { widthPx, heightPx }: PictureSize): Comb {
+export function fleetHexGrid(size: number, { widthPx, heightPx }: PictureSize): HexGrid {
   const key = `${size} ${widthPx} ${heightPx}`;
   const bounds = rect(
     MARGIN,
@@ -55,30 +55,32 @@ export function combFor(size: number, { widthPx, heightPx }: PictureSize): Comb 
   if (last?.key !== key)
     last = {
       key,
-      comb:
-        size > SUMMARY_THRESHOLD ? combAround(size, bounds) : combIn(size, bounds, MAX_CELL_RADIUS),
+      grid:
+        size > SUMMARY_THRESHOLD
+          ? fitHexGridAroundHole(size, bounds)
+          : fitHexGrid(size, bounds, MAX_CELL_RADIUS),
     };
-  return last.comb;
+  return last.grid;
 }
 
 /** How close a camera has to come for members to be named, at most. */
 export const maxFleetZoom = (size: number, room: PictureSize): number =>
-  Math.max(2, 110 / Math.max(1, combFor(size, room).r));
+  Math.max(2, 110 / Math.max(1, fleetHexGrid(size, room).r));
 
 export interface FleetPlan {
   readonly fleet: Fleet;
-  readonly look: FleetLook;
+  readonly options: FleetDisplayOptions;
   readonly size: PictureSize;
-  readonly ink: Shades;
-  readonly comb: Comb;
+  readonly colors: Shades;
+  readonly grid: HexGrid;
   readonly detail: Detail;
   readonly tones: Tones;
 }
 
-export function planFor(fleet: Fleet, look: FleetLook, size: PictureSize): FleetPlan {
-  const ink = shades(look.theme);
-  const comb = seenThrough(combFor(fleet.size, size), look.camera);
-  return { fleet, look, size, ink, comb, detail: detailFor(comb.r), tones: tonesOf(ink) };
+export function planFor(fleet: Fleet, options: FleetDisplayOptions, size: PictureSize): FleetPlan {
+  const colors = shades(options.theme);
+  const grid = seenThrough(fleetHexGrid(fleet.size, size), options.camera);
+  return { fleet, options, size, colors, grid, detail: detailFor(grid.r), tones: tonesOf(colors) };
 }
 
 /** Fills of sectors that answer, by the health of their group: pale at rest, ink where it lacks a copy, red where it waits. */
@@ -91,13 +93,13 @@ export interface Tones {
   readonly text: readonly string[];
 }
 
-export function tonesOf(ink: Shades): Tones {
-  const { fail, failStroke, failText, text, lineStrong, raised, wire, muted } = ink;
-  const red = mixed(fail, ink.stage, ink.dark ? 0.55 : 0.72);
+export function tonesOf(colors: Shades): Tones {
+  const { fail, failStroke, failText, text, lineStrong, raised, wire, muted } = colors;
+  const red = mixed(fail, colors.stage, colors.dark ? 0.55 : 0.72);
   return {
     fill: [fail, fail, text, text, wire],
     tint: [red, red, text, text, raised],
-    outline: [failStroke, failStroke, lineStrong, lineStrong, ink.ghost],
+    outline: [failStroke, failStroke, lineStrong, lineStrong, colors.ghost],
     text: [failText, failText, text, text, muted],
   };
 }

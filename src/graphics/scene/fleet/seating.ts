@@ -1,6 +1,6 @@
 import { range, sort } from 'd3-array';
 import type { Rect } from '../drawing/display.ts';
-import { type Comb, cellX, cellY, combIn, ROOT_3 } from './comb.ts';
+import { cellX, cellY, fitHexGrid, type HexGrid, ROOT_3 } from './comb.ts';
 
 /** The corner of the hexagon that stands on a point and goes through a place. */
 const reachOf = (dx: number, dy: number): number =>
@@ -10,7 +10,7 @@ const reachOf = (dx: number, dy: number): number =>
 const FREE = 0.27;
 
 /** A honeycomb around a free hexagon, numbered from the middle outwards. */
-export function combAround(count: number, bounds: Rect): Comb {
+export function fitHexGridAroundHole(count: number, bounds: Rect): HexGrid {
   const free = {
     x: bounds.x + bounds.w / 2,
     y: bounds.y + bounds.h / 2,
@@ -18,11 +18,11 @@ export function combAround(count: number, bounds: Rect): Comb {
   };
   const taken = (1.5 * ROOT_3 * free.r ** 2) / (bounds.w * bounds.h);
   for (let cells = Math.ceil(count / (1 - taken)); ; cells = Math.ceil(cells * 1.005)) {
-    const comb = combIn(cells, bounds, free.r);
-    const { rows, columns, r } = comb;
+    const grid = fitHexGrid(cells, bounds, free.r);
+    const { rows, columns, r } = grid;
     const reaches = range(rows * columns).map((cell) => {
       const row = Math.floor(cell / columns);
-      return reachOf(cellX(comb, row, cell % columns) - free.x, cellY(comb, row) - free.y);
+      return reachOf(cellX(grid, row, cell % columns) - free.x, cellY(grid, row) - free.y);
     });
     const outside = range(reaches.length).filter((cell) => (reaches[cell] ?? 0) > free.r + r);
     if (outside.length < count) continue;
@@ -31,6 +31,6 @@ export function combAround(count: number, bounds: Rect): Comb {
     cellOfGroup.forEach((cell, group) => {
       groupOfCell[cell] = group;
     });
-    return { ...comb, count, seats: { cellOfGroup, groupOfCell, free } };
+    return { ...grid, count, seats: { cellOfGroup, groupOfCell, free } };
   }
 }

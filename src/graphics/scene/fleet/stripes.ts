@@ -58,10 +58,10 @@ export function drawStripes(
   const place = (all: Pages): Pages => all.map((page) => page - pages.first);
   for (const each of pages.databases) {
     const of = each.tables.flatMap(({ pages: own }) => place(own));
-    drawKind(pen, `pages of ${each.database}`, of, row, shapeOf(each.number, pen.ink));
+    drawKind(pen, `pages of ${each.database}`, of, row, shapeOf(each.number, pen.colors));
   }
   const system = place([...pages.map, ...pages.undo, ...pages.catalogue]);
-  drawKind(pen, 'pages of the system', system, row, { pieces: SYSTEM, fill: pen.ink.faint });
+  drawKind(pen, 'pages of the system', system, row, { pieces: SYSTEM, fill: pen.colors.faint });
 }
 
 interface Shape {
@@ -70,9 +70,12 @@ interface Shape {
 }
 
 /** Shape first, tone second. */
-const shapeOf = (number: number, ink: Shades): Shape => ({
+const shapeOf = (number: number, colors: Shades): Shape => ({
   pieces: SHAPES[number % SHAPES.length] ?? [],
-  fill: [ink.pageText, ink.text, mixed(ink.pageText, ink.text, 0.5), ink.muted][number % 4] ?? '',
+  fill:
+    [colors.pageText, colors.text, mixed(colors.pageText, colors.text, 0.5), colors.muted][
+      number % 4
+    ] ?? '',
 });
 
 function drawKind(
@@ -95,6 +98,6 @@ function drawKind(
 /** A few stripes of one database, by its number. */
 export function drawSample(pen: Pen, number: number | 'system', x: number, y: number): void {
   const shape =
-    number === 'system' ? { pieces: SYSTEM, fill: pen.ink.faint } : shapeOf(number, pen.ink);
+    number === 'system' ? { pieces: SYSTEM, fill: pen.colors.faint } : shapeOf(number, pen.colors);
   drawKind(pen, 'stripes', [0, 1, 2], { x: x - 9, y: y - HEIGHT / 2, step: 6.5 }, shape);
 }

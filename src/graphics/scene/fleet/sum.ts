@@ -24,38 +24,38 @@ function placesIn({ size, states, answering, healing }: Fleet) {
 const known = new WeakMap<Fleet, ReturnType<typeof placesIn>>();
 
 /** All groups as one large hexagon: a sector is full where it answers everywhere, and dead where it does nowhere. */
-export function drawSum(pen: Pen, { fleet, comb, look }: FleetPlan): void {
-  if (!comb.seats) return;
-  const { ink } = pen;
-  const { k, x: dx, y: dy } = look.camera;
-  const { free } = comb.seats;
+export function drawSum(pen: Pen, { fleet, grid, options }: FleetPlan): void {
+  if (!grid.seats) return;
+  const { colors } = pen;
+  const { k, x: dx, y: dy } = options.camera;
+  const { free } = grid.seats;
   const [x, y, r] = [free.x * k + dx, free.y * k + dy, free.r * k * 0.84];
   const at = [x, y, r / UNIT] as const;
   const places = known.get(fleet) ?? placesIn(fleet);
   known.set(fleet, places);
-  pen.path('outline', 'seal', CLOSED, at, { stroke: ink.lineStrong, width: 1.25 });
+  pen.path('outline', 'seal', CLOSED, at, { stroke: colors.lineStrong, width: 1.25 });
   places.forEach(({ all, answer, heal }, i) => {
     const slot = 'abcdef'.charAt(i);
     const d = sectorPath(slot, NAMED);
     if (answer > 0)
-      pen.path(slot, 'sector', d, at, { fill: ink.text }, 0.35 + (0.65 * answer) / all);
+      pen.path(slot, 'sector', d, at, { fill: colors.text }, 0.35 + (0.65 * answer) / all);
     else if (all > 0)
       pen.path(
         slot,
         'state',
         hatchPath(slot, NAMED, 6),
         at,
-        { stroke: ink.failStroke, width: 1 },
+        { stroke: colors.failStroke, width: 1 },
         0.4,
       );
     if (heal > 0)
-      pen.path(`${slot} heals`, 'sector', d, at, { fill: ink.page }, 0.3 + (0.7 * heal) / all);
-    const dashed = { stroke: ink.failStroke, width: 2.5, dash: [4, 3] };
+      pen.path(`${slot} heals`, 'sector', d, at, { fill: colors.page }, 0.3 + (0.7 * heal) / all);
+    const dashed = { stroke: colors.failStroke, width: 2.5, dash: [4, 3] };
     if (answer < all) pen.path(`${slot} harmed`, 'state', d, at, dashed);
     const middle = sectorCentre(slot, NAMED);
     const how = {
       face: 'name',
-      fill: answer > 0 ? ink.stage : ink.failText,
+      fill: answer > 0 ? colors.stage : colors.failText,
       align: 'center',
     } as const;
     if (r > 60)
@@ -70,7 +70,7 @@ export function drawSum(pen: Pen, { fleet, comb, look }: FleetPlan): void {
   const minHealthy = min(fleet.held) ?? 0;
   const isAlike = fleet.held.every((held) => held === minHealthy);
   const size = Math.round(r * 0.42);
-  const centred = { fill: ink.text, align: 'center' } as const;
+  const centred = { fill: colors.text, align: 'center' } as const;
   pen.text('least', String(minHealthy), x, y + size * (r > 60 ? 0.1 : 0.36), {
     face: sized('ui', size, 700),
     ...centred,
@@ -78,7 +78,7 @@ export function drawSum(pen: Pen, { fleet, comb, look }: FleetPlan): void {
   const small = {
     ...centred,
     face: sized('ui', Math.max(13, Math.round(r * 0.1)), 600),
-    fill: ink.muted,
+    fill: colors.muted,
   };
   if (r > 60)
     pen.text(

@@ -28,32 +28,32 @@ function drawNews(
   y: number,
   brief: boolean,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const answered = write.passed.length === 5;
   const face = brief ? 'dense' : 'client';
   if (answered) {
     const label = brief ? 'committed' : `committed in ${milliseconds(tookUs(write))}`;
-    pen.text('news', label, x, y, { face, fill: ink.ackText });
-  } else if (waits) pen.text('news', 'waiting', x, y, { face, fill: ink.redoText });
-  else pen.text('news', shortened(write.text), x, y, { face: 'figure', fill: ink.muted });
+    pen.text('news', label, x, y, { face, fill: colors.ackText });
+  } else if (waits) pen.text('news', 'waiting', x, y, { face, fill: colors.redoText });
+  else pen.text('news', shortened(write.text), x, y, { face: 'figure', fill: colors.muted });
 }
 
 /** The client, and below it the instance that it talks to. */
 export function drawClient(pen: Pen, moment: SimpleMoment, layout: SimpleLayout): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { client, writer, narrow, short } = layout;
   const { x, y } = client;
   const write = moment.page ? null : moment.write;
   const waits = write !== null && moment.waits;
-  pen.lines('way', 'edge', [x, y + DOT_PX, x, writer.y], { stroke: ink.wire, width: 1.25 });
+  pen.lines('way', 'edge', [x, y + DOT_PX, x, writer.y], { stroke: colors.wire, width: 1.25 });
   const answered = write?.passed.length === 5;
   pen.circle('client', 'port', x, y, DOT_PX, {
-    fill: answered ? ink.ack : waits ? ink.stage : ink.lineStrong,
-    ...(waits ? { stroke: ink.redoStroke, width: 2.5 } : {}),
+    fill: answered ? colors.ack : waits ? colors.stage : colors.lineStrong,
+    ...(waits ? { stroke: colors.redoStroke, width: 2.5 } : {}),
   });
-  if (answered) pen.path('heard', 'mark', CHECK, [x, y, 1], { stroke: ink.onAck, width: 1.8 });
+  if (answered) pen.path('heard', 'mark', CHECK, [x, y, 1], { stroke: colors.onAck, width: 1.8 });
   const face = narrow ? 'dense' : 'client';
-  const beside = { face, fill: ink.muted, align: 'right' } as const;
+  const beside = { face, fill: colors.muted, align: 'right' } as const;
   pen.text('client-name', 'client', x - 17, y + 5, beside);
   if (write) drawNews(pen, write, waits, x + 17, y + 5, narrow || short);
   const lead = leadOf(moment, layout, pen.measure);

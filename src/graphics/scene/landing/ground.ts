@@ -31,10 +31,10 @@ export function drawThirds(
   pen: Pen,
   { centre, narrow, zones }: Pick<SimpleLayout, 'centre' | 'narrow' | 'zones' | 'short'>,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   for (const az of ['A', 'B', 'C'] as const) {
     const outline = thirdOf(az, narrow).flatMap(({ x, y }) => [centre.x + x, centre.y + y]);
-    pen.for(`zone:${az}`, 1, () => pen.poly('area', 'band', outline, { fill: ink.band }, true));
+    pen.for(`zone:${az}`, 1, () => pen.poly('area', 'band', outline, { fill: colors.band }, true));
   }
   for (const zone of zones) {
     const { az, x, y, prefix } = zone;
@@ -42,9 +42,9 @@ export function drawThirds(
       const before = pen.measure(`${prefix} `, faces.client.font);
       const width = zoneLabelWidth(zone, pen.measure);
       const left = x - width / 2;
-      pen.text('word', prefix, left, y + 5, { face: 'client', fill: ink.muted });
-      pen.text('name', az, left + before, y + 5, { face: 'clientName', fill: ink.muted });
-      drawIcon(pen, 'power', left + width - POWER_PX / 2, y, POWER_PX + 2, ink.faint);
+      pen.text('word', prefix, left, y + 5, { face: 'client', fill: colors.muted });
+      pen.text('name', az, left + before, y + 5, { face: 'clientName', fill: colors.muted });
+      drawIcon(pen, 'power', left + width - POWER_PX / 2, y, POWER_PX + 2, colors.faint);
     });
   }
 }

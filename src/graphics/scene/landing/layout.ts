@@ -2,7 +2,7 @@ import type { Point, Rect } from '../drawing/display.ts';
 import { clamp } from '../drawing/geometry.ts';
 
 /** Six places, in slot order, around the quorum: zone A at the left, B below, C at the right. */
-export const PLATE_SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
+export const CARD_SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
 const ZONES = ['A', 'B', 'C'] as const;
 /** The power sign beside a name. */
 export const POWER_PX = 13;
@@ -27,7 +27,7 @@ export interface SimpleLayout {
   readonly centre: Point;
   readonly r: number;
   /** One plate for each copy, in slot order. */
-  readonly plates: readonly Rect[];
+  readonly cards: readonly Rect[];
   readonly client: Point;
   /** The writer's node, between the client and the hexagon. It grows wider for a long label. */
   readonly writer: Rect;
@@ -44,8 +44,8 @@ const LABEL_HEIGHT_PX = 24;
 
 /** Where a picture has its parts; middles of the plates are told from the middle of the hexagon, in slot order. */
 export interface Shape {
-  readonly plates: readonly (readonly [x: number, y: number])[];
-  readonly plate: readonly [w: number, h: number];
+  readonly cards: readonly (readonly [x: number, y: number])[];
+  readonly cardSize: readonly [w: number, h: number];
   readonly r: number;
   readonly centreY: number;
   readonly clientY: number;
@@ -53,7 +53,7 @@ export interface Shape {
 }
 
 /** The mirror of the left half is the right half: a b c, then d e f backwards. */
-export const mirrored = (left: Shape['plates']): Shape['plates'] => [
+export const mirrored = (left: Shape['cards']): Shape['cards'] => [
   ...left,
   ...left.toReversed().map(([x, y]) => [-x, y] as const),
 ];
@@ -72,8 +72,8 @@ function upright(widthPx: number, heightPx: number, extraTextPx: number): Shape 
     [-99 * across, 172 * down],
   ] as const;
   return {
-    plates: mirrored(left),
-    plate: [96 * Math.min(across, 1), clamp(76 * down, 44, 76)],
+    cards: mirrored(left),
+    cardSize: [96 * Math.min(across, 1), clamp(76 * down, 44, 76)],
     r: 81 * Math.min(across, down * 1.15, 1.2),
     centreY: clientY + 230 * down,
     clientY,
@@ -94,8 +94,8 @@ function broad(widthPx: number, heightPx: number, extraTextPx: number): Shape {
     [-Math.max(204 * across, 100), 232 * down],
   ] as const;
   return {
-    plates: mirrored(left),
-    plate: [clamp(176 * Math.min(across, down * 1.1), 124, 210), clamp(96 * down, 44, 120)],
+    cards: mirrored(left),
+    cardSize: [clamp(176 * Math.min(across, down * 1.1), 124, 210), clamp(96 * down, 44, 120)],
     r: 141 * Math.min(down, across * 1.2),
     centreY: clientY + 288 * down,
     clientY,
@@ -104,8 +104,8 @@ function broad(widthPx: number, heightPx: number, extraTextPx: number): Shape {
 }
 
 /** Each label sits between the two nodes of its Availability Zone; there are none if they would not fit. */
-function zoneNames(plates: readonly Rect[], centre: Point): readonly ZoneName[] {
-  const [a1, a2, b1, b2] = plates;
+function zoneNames(cards: readonly Rect[], centre: Point): readonly ZoneName[] {
+  const [a1, a2, b1, b2] = cards;
   if (!a1 || !a2 || !b1 || !b2 || a2.y - a1.y - a1.h < LABEL_HEIGHT_PX) return [];
   const isLong = b2.x - b1.x - b1.w >= LONG_LABEL_PX;
   const [w, h] = [isLong ? LONG_LABEL_PX : SHORT_LABEL_PX, LABEL_HEIGHT_PX];
@@ -146,8 +146,8 @@ export function placed(
 ): SimpleLayout {
   const { widthPx, narrow } = size;
   const centre = { x: widthPx / 2, y: shape.centreY };
-  const [w, h] = shape.plate;
-  const plates = shape.plates.map(([x, y]) => ({
+  const [w, h] = shape.cardSize;
+  const cards = shape.cards.map(([x, y]) => ({
     x: Math.round(centre.x + x - w / 2),
     y: Math.round(centre.y + y - h / 2),
     w: Math.round(w),
@@ -157,10 +157,10 @@ export function placed(
     ...size,
     centre,
     r: shape.r,
-    plates,
+    cards,
     client: { x: centre.x, y: shape.clientY },
     writer: writerRect(shape, centre.x, narrow),
-    zones: zoneNames(plates, centre),
+    zones: zoneNames(cards, centre),
     sentenceY: shape.sentenceY,
   };
 }

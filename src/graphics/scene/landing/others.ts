@@ -46,16 +46,16 @@ export const otherHosts = (
 
 /** Small: they hold other parts of the volume. */
 export function drawOthers(pen: Pen, others: readonly OtherHost[], { narrow }: SimpleLayout): void {
-  const { ink } = pen;
+  const { colors } = pen;
   for (const { id, away, off, box } of others) {
     pen.for(id, 1, () => {
       const edge = away
-        ? { stroke: ink.failStroke, width: 1.5, dash: [4, 3] }
-        : { stroke: ink.line, width: 1 };
-      pen.rect('plate', 'frame', box, 6, { fill: ink.surface, ...edge });
-      if (off) pen.hatch('down', box, 6, ink.fail, 0.4);
+        ? { stroke: colors.failStroke, width: 1.5, dash: [4, 3] }
+        : { stroke: colors.line, width: 1 };
+      pen.rect('plate', 'frame', box, 6, { fill: colors.surface, ...edge });
+      if (off) pen.hatch('down', box, 6, colors.fail, 0.4);
       const face = narrow ? 'caption' : 'dense';
-      const fill = away ? ink.failText : ink.muted;
+      const fill = away ? colors.failText : colors.muted;
       pen.text('name', id, box.x + box.w / 2, box.y + box.h / 2 + 4.5, {
         face,
         fill,

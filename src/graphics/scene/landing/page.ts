@@ -11,13 +11,13 @@ const FADE_PX = 20;
 /** Between a page and the copy that builds it. */
 const GAP_PX = 10;
 
-interface Sheet {
+interface PageMetrics {
   readonly w: number;
   readonly head: number;
   readonly pitch: number;
 }
 
-const sheetOf = ({ narrow }: SimpleLayout): Sheet =>
+const pageMetrics = ({ narrow }: SimpleLayout): PageMetrics =>
   narrow ? { w: 94, head: 26, pitch: 17 } : { w: 150, head: 30, pitch: 23 };
 
 /** The area that two rectangles share. */
@@ -26,26 +26,26 @@ const shared = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(bottom(a), bottom(b)) - Math.max(a.y, b.y));
 
 /** What a page should leave in sight. */
-function obstacles({ plates, centre, r, client, writer, zones }: SimpleLayout): readonly Rect[] {
+function obstacles({ cards, centre, r, client, writer, zones }: SimpleLayout): readonly Rect[] {
   const beside = ({ x, y }: Point): Rect => ({ x: x - 60, y: y - 12, w: 120, h: 24 });
   const quorum = { x: centre.x - r, y: centre.y - r, w: 2 * r, h: 2 * r };
-  return [...plates, quorum, writer, beside(client), ...zones.map(({ box }) => box)];
+  return [...cards, quorum, writer, beside(client), ...zones.map(({ box }) => box)];
 }
 
 /** Beside the copy that builds it, where it hides least. */
-export function pageRect(layout: SimpleLayout, plate: Rect, rows: number): Rect {
-  const { w, head, pitch } = sheetOf(layout);
+export function pageRect(layout: SimpleLayout, card: Rect, rows: number): Rect {
+  const { w, head, pitch } = pageMetrics(layout);
   const h = head + Math.max(3, rows) * pitch + 8;
-  const level = plate.y + plate.h / 2 - h / 2;
+  const level = card.y + card.h / 2 - h / 2;
   const maxY = layout.sentenceY - FADE_PX - h;
   const across = [
-    plate.x - w - GAP_PX,
-    right(plate) + GAP_PX,
-    plate.x,
-    right(plate) - w,
+    card.x - w - GAP_PX,
+    right(card) + GAP_PX,
+    card.x,
+    right(card) - w,
     layout.centre.x - w / 2,
   ];
-  const down = [level, plate.y, bottom(plate) - h, plate.y - h - GAP_PX, bottom(plate) + GAP_PX];
+  const down = [level, card.y, bottom(card) - h, card.y - h - GAP_PX, bottom(card) + GAP_PX];
   const places = across.flatMap((x) =>
     down.map((y) => ({
       x: Math.round(clamp(x, 4, layout.widthPx - w - 4)),
@@ -61,7 +61,7 @@ export function pageRect(layout: SimpleLayout, plate: Rect, rows: number): Rect 
 
 /** Where each row stands on its page. */
 export function rowRects(layout: SimpleLayout, { x, y, w }: Rect, rows: number): readonly Rect[] {
-  const { head, pitch } = sheetOf(layout);
+  const { head, pitch } = pageMetrics(layout);
   return Array.from({ length: rows }, (_, k) => ({
     x: x + 7,
     y: y + head + k * pitch,
@@ -73,15 +73,15 @@ export function rowRects(layout: SimpleLayout, { x, y, w }: Rect, rows: number):
 const textOf = ({ key, values }: RebuildRow): string =>
   [key, ...values.filter((value) => value !== key)].map((value) => value ?? '·').join(' ');
 
-function drawSheet(pen: Pen, { page, passed }: PageReadLifecycle, { x, y, w, h }: Rect): void {
-  const { ink } = pen;
+function drawPageFrame(pen: Pen, { page, passed }: PageReadLifecycle, { x, y, w, h }: Rect): void {
+  const { colors } = pen;
   const fold = x + w - FOLD_PX;
   const outline = [x, y, fold, y, x + w, y + FOLD_PX, x + w, y + h, x, y + h];
-  const stroke = { stroke: ink.pageStroke, width: 2.5 };
+  const stroke = { stroke: colors.pageStroke, width: 2.5 };
   const dash = passed.length > 1 ? {} : { dash: [5, 4] };
-  pen.poly('sheet', 'drama', outline, { fill: ink.surface, ...stroke, ...dash }, true);
+  pen.poly('sheet', 'drama', outline, { fill: colors.surface, ...stroke, ...dash }, true);
   pen.poly('fold', 'drama', [fold, y, fold, y + FOLD_PX, x + w, y + FOLD_PX], stroke);
-  pen.text('title', `page ${page}`, x + 12, y + 19, { face: 'name', fill: ink.pageText });
+  pen.text('title', `page ${page}`, x + 12, y + 19, { face: 'name', fill: colors.pageText });
 }
 
 /** A page with its rows: in colour those that records wrote which the page has taken in. */
@@ -89,26 +89,26 @@ export function drawPage(
   pen: Pen,
   lifecycle: PageReadLifecycle,
   layout: SimpleLayout,
-  plate: Rect,
+  card: Rect,
   asked: Lsn | null,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { rows, wroteBy } = lifecycle;
-  const box = pageRect(layout, plate, rows.length);
-  drawSheet(pen, lifecycle, box);
+  const box = pageRect(layout, card, rows.length);
+  drawPageFrame(pen, lifecycle, box);
   const places = rowRects(layout, box, rows.length);
   rows.forEach((row, k) => {
     const place = places[k];
     if (!place) return;
     const lsn = wroteBy.get(row.key);
     const isWritten = lsn !== undefined;
-    if (isWritten) pen.rect(`row-${k}-lit`, 'drama', place, 3, { fill: ink.redo }, 0.28);
+    if (isWritten) pen.rect(`row-${k}-lit`, 'drama', place, 3, { fill: colors.redo }, 0.28);
     if (isWritten && lsn === asked) {
-      pen.rect(`row-${k}-asked`, 'drama', place, 3, { stroke: ink.redoStroke, width: 2 });
+      pen.rect(`row-${k}-asked`, 'drama', place, 3, { stroke: colors.redoStroke, width: 2 });
     }
     pen.text(`row-${k}`, textOf(row), place.x + 6, place.y + place.h / 2 + 4.5, {
       face: layout.narrow ? 'caption' : 'figure',
-      fill: isWritten ? ink.redoText : ink.muted,
+      fill: isWritten ? colors.redoText : colors.muted,
       maxWidth: place.w - 10,
     });
   });

@@ -9,7 +9,7 @@ import { faces, sized } from '../theme/fonts.ts';
 import type { SimpleLayout } from './layout.ts';
 
 /** One copy of the log, as it is drawn. */
-export interface PlateCopy {
+export interface NodeCard {
   readonly name: string;
   /** How its host stands; null for one that answers. Others hold their log, and answer nobody. */
   readonly away: NodeStatus | null;
@@ -24,11 +24,11 @@ export interface PlateCopy {
   readonly acked: boolean;
   /** The record that somebody wants to know more about. */
   readonly asked: Lsn | null;
-  readonly label?: PlateLabel | undefined;
+  readonly label?: NodeCardLabel | undefined;
 }
 
 /** A line under the node's name: what kind of thing it is, or a position in its log. */
-export interface PlateLabel {
+export interface NodeCardLabel {
   readonly kind: 'name' | 'lsn';
   /** Alternatives, longest first. */
   readonly wordings: readonly string[];
@@ -40,20 +40,20 @@ const holds = ({ scl, ahead }: SegmentView, lsn: Lsn): boolean =>
 const padOf = ({ w, h }: Rect): number => (w < 110 ? 10 : h < 60 ? 8 : h < 90 ? 11 : 14);
 
 /** Where a plate shows its log. */
-export function logRect(plate: Rect): Rect {
-  const pad = padOf(plate);
-  const h = Math.min(28, plate.h * 0.4);
-  return { x: plate.x + pad - 4, y: bottom(plate) - h - 2, w: plate.w - 2 * pad + 8, h };
+export function logRect(card: Rect): Rect {
+  const pad = padOf(card);
+  const h = Math.min(28, card.h * 0.4);
+  return { x: card.x + pad - 4, y: bottom(card) - h - 2, w: card.w - 2 * pad + 8, h };
 }
 
 /** By how much the plate of a copy is hatched. */
-function hatchOf({ away, off }: PlateCopy): number {
+function hatchOf({ away, off }: NodeCard): number {
   if (off) return 0.4;
   return away === null || away.name === 'isolated' ? 0 : 0.16;
 }
 
-function drawState(pen: Pen, { away }: PlateCopy, box: Rect, pad: number): void {
-  const { ink } = pen;
+function drawState(pen: Pen, { away }: NodeCard, box: Rect, pad: number): void {
+  const { colors } = pen;
   const small = box.w < 110;
   const y = box.y + pad + (small ? 7 : 8);
   const x = right(box) - pad - (small ? 6 : 8);
@@ -62,21 +62,21 @@ function drawState(pen: Pen, { away }: PlateCopy, box: Rect, pad: number): void 
   const fits = away && pen.measure(away.label, faces.name.font) <= box.w - 2 * pad - 46;
   if (!fits || small) {
     const sizePx = small ? 14 : 18;
-    drawIcon(pen, icon, x, y, sizePx, away ? ink.failText : ink.faint);
+    drawIcon(pen, icon, x, y, sizePx, away ? colors.failText : colors.faint);
   } else {
-    const how = { face: 'name', fill: ink.failText, align: 'right' } as const;
+    const how = { face: 'name', fill: colors.failText, align: 'right' } as const;
     const w = pen.text('state', away.label, right(box) - pad, y + 4, how);
-    drawIcon(pen, icon, right(box) - pad - w - 10, y, 12, ink.failText);
+    drawIcon(pen, icon, right(box) - pad - w - 10, y, 12, colors.failText);
   }
 }
 
 /** Its log: a tick for each of the newest records that it holds, in colour those of the newest write. */
-function drawLog(pen: Pen, copy: PlateCopy, box: Rect, pad: number): void {
-  const { ink } = pen;
+function drawLog(pen: Pen, copy: NodeCard, box: Rect, pad: number): void {
+  const { colors } = pen;
   const { places, fresh, acked, away, segment, asked } = copy;
   const base = bottom(box) - pad + 1;
   const [left, end] = [box.x + pad, right(box) - pad];
-  const quiet = away ? ink.ghost : ink.tick;
+  const quiet = away ? colors.ghost : colors.tick;
   pen.lines('log', 'ruler', [left, base, end, base], { stroke: quiet, width: 1.5 });
   const pitch = (end - left - 6) / Math.max(11, places.length - 1);
   const height = Math.min(17, box.h * 0.2);
@@ -100,20 +100,20 @@ export function drawRecord(
   acked: boolean,
   width = 1,
 ): void {
-  const { ink } = pen;
-  const [fill, stroke] = acked ? [ink.ack, ink.ackStroke] : [ink.redo, ink.redoStroke];
+  const { colors } = pen;
+  const [fill, stroke] = acked ? [colors.ack, colors.ackStroke] : [colors.redo, colors.redoStroke];
   const bar = { x: x - w / 2, y: y - h, w, h };
   pen.rect(`record-${lsn}`, 'pip', bar, 1.5, { fill, stroke, width });
 }
 
 /** The plate of a machine: dashed while it does not answer, hatched without power. */
 export function drawBody(pen: Pen, box: Rect, up: boolean, hatch: number, strength = 1): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const edge = up
-    ? { stroke: ink.lineStrong, width: 1.25 }
-    : { stroke: ink.failStroke, width: 2, dash: [6, 4] };
-  pen.rect('plate', 'frame', box, 10, { fill: ink.surface, ...edge }, strength);
-  if (hatch > 0) pen.hatch('down', box, 10, ink.fail, hatch);
+    ? { stroke: colors.lineStrong, width: 1.25 }
+    : { stroke: colors.failStroke, width: 2, dash: [6, 4] };
+  pen.rect('plate', 'frame', box, 10, { fill: colors.surface, ...edge }, strength);
+  if (hatch > 0) pen.hatch('down', box, 10, colors.fail, hatch);
 }
 
 /** Between the name and the log. A plate too low for a third line has its label outside, away from the hexagon. */
@@ -127,27 +127,27 @@ function labelPlace(box: Rect, { narrow, centre, widthPx }: SimpleLayout) {
     : ({ x: right(box) + 6, y, maxWidth: widthPx - right(box) - 12, align: 'left' } as const);
 }
 
-function drawLabel(pen: Pen, { label, acked }: PlateCopy, box: Rect, layout: SimpleLayout): void {
+function drawLabel(pen: Pen, { label, acked }: NodeCard, box: Rect, layout: SimpleLayout): void {
   if (!label) return;
-  const { ink } = pen;
+  const { colors } = pen;
   const size = box.w < 110 || box.h < 90 ? 12 : 14;
   const isName = label.kind === 'name';
   const face = isName ? sized('ui', size, 500) : sized('mono', Math.min(size, 13), 600);
-  const fill = isName ? ink.muted : acked ? ink.ackText : ink.redoText;
+  const fill = isName ? colors.muted : acked ? colors.ackText : colors.redoText;
   const { x, y, maxWidth, align } = labelPlace(box, layout);
   pen.text('label', pen.wording(label.wordings, face, maxWidth), x, y, { face, fill, align });
 }
 
 /** A storage node with its copy: its name, its power, its log. */
-export function drawPlate(pen: Pen, copy: PlateCopy, box: Rect, layout: SimpleLayout): void {
-  const { ink } = pen;
+export function drawNodeCard(pen: Pen, copy: NodeCard, box: Rect, layout: SimpleLayout): void {
+  const { colors } = pen;
   const small = box.w < 110;
   const low = box.h < 60;
   const pad = padOf(box);
   const up = copy.away === null;
   drawBody(pen, box, up, hatchOf(copy));
   const face = small || low ? 'countSmall' : 'plate';
-  const fill = up ? ink.text : ink.failText;
+  const fill = up ? colors.text : colors.failText;
   pen.text('name', copy.name, box.x + pad, box.y + pad + (face === 'plate' ? 15 : 12), {
     face,
     fill,

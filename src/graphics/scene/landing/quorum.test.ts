@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { Pen } from '../drawing/pen.ts';
 import { measure } from '../measure.testkit.ts';
 import { shades } from '../theme/shades.ts';
-import { layoutSimple, PLATE_SLOTS } from './layout.ts';
+import { CARD_SLOTS, layoutSimple } from './layout.ts';
 import { drawQuorum } from './quorum.ts';
 
 it('fills as many sectors as it counts answers, also for copies that answered and died', () => {
   const ink = shades('light');
   const pen = new Pen(ink, measure);
-  const seats = PLATE_SLOTS.map((slot, k) => ({
+  const seats = CARD_SLOTS.map((slot, k) => ({
     slot,
     name: `N${k}`,
     state: k < 2 ? ('down' as const) : k < 5 ? ('acked' as const) : ('sent' as const),

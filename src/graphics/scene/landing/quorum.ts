@@ -1,6 +1,6 @@
 import type { MeterView } from '../../../sim/aurora/view/view.ts';
 import { plural } from '../../../text/format.ts';
-import type { Ink } from '../drawing/display.ts';
+import type { PaintStyle } from '../drawing/display.ts';
 import { clamp } from '../drawing/geometry.ts';
 import { outlinePath, sectorCentre, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -22,25 +22,25 @@ export interface Seat {
 }
 
 /** What an answer is worth, from the outline of what is expected to the full colour of what has come. */
-function inkOf(state: SlotState, ink: Shades): Ink {
+function slotStyle(state: SlotState, colors: Shades): PaintStyle {
   switch (state) {
     case 'acked':
-      return { fill: ink.ack };
+      return { fill: colors.ack };
     case 'read':
-      return { stroke: ink.pageStroke, width: 3 };
+      return { stroke: colors.pageStroke, width: 3 };
     case 'stored':
-      return { stroke: ink.ackStroke, width: 2 };
+      return { stroke: colors.ackStroke, width: 2 };
     case 'sent':
-      return { stroke: ink.redoStroke, width: 1.75 };
+      return { stroke: colors.redoStroke, width: 1.75 };
     case 'down':
-      return { stroke: ink.failStroke, width: 1.5, dash: [5, 4] };
+      return { stroke: colors.failStroke, width: 1.5, dash: [5, 4] };
     case 'missing':
-      return { stroke: ink.ghost, width: 1.25 };
+      return { stroke: colors.ghost, width: 1.25 };
   }
 }
 
-const nameInk = (state: SlotState, ink: Shades): string =>
-  state === 'acked' ? ink.onAck : state === 'down' ? ink.failText : ink.faint;
+const slotLabelColor = (state: SlotState, colors: Shades): string =>
+  state === 'acked' ? colors.onAck : state === 'down' ? colors.failText : colors.faint;
 
 function countFace(r: number): FaceName {
   if (r >= 120) return 'countStage';
@@ -59,7 +59,7 @@ export function drawQuorum(
   seats: readonly Seat[],
   { acked, needed, durable, countsNodes }: Omit<Tally, 'slots'>,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { centre, r } = layout;
   const { x, y } = centre;
   const small = r < 90;
@@ -70,22 +70,29 @@ export function drawQuorum(
     pairGap: small ? 8 : 11,
   };
   pen.path('outline', 'seal', outlinePath(r + 1), [x, y, 1], {
-    fill: ink.surface,
-    stroke: durable ? ink.ackStroke : ink.lineStrong,
+    fill: colors.surface,
+    stroke: durable ? colors.ackStroke : colors.lineStrong,
     width: durable ? 4 : 1.25,
   });
   for (const { slot, name, state, acked: counts } of seats) {
     pen.for(`seat:${slot}`, 1, () => {
-      pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], inkOf(state, ink));
+      pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], slotStyle(state, colors));
       if (state === 'down') {
         if (counts)
-          pen.path('kept', 'sector', sectorPath(slot, shape), [x, y, 1], { fill: ink.ack }, 0.2);
+          pen.path('kept', 'sector', sectorPath(slot, shape), [x, y, 1], { fill: colors.ack }, 0.2);
         const strokes = hatchPath(slot, shape, 7);
-        pen.path('hatch', 'state', strokes, [x, y, 1], { stroke: ink.failStroke, width: 1 }, 0.4);
+        pen.path(
+          'hatch',
+          'state',
+          strokes,
+          [x, y, 1],
+          { stroke: colors.failStroke, width: 1 },
+          0.4,
+        );
       }
       if (small) return;
       const at = sectorCentre(slot, shape);
-      const fill = nameInk(state, ink);
+      const fill = slotLabelColor(state, colors);
       pen.text('name', name, x + at.x, y + at.y + 5, { face: 'name', fill, align: 'center' });
     });
   }
@@ -106,8 +113,8 @@ function drawCount(
   unit: string,
   durable: boolean,
 ): void {
-  const { ink } = pen;
-  const [fill, muted] = durable ? [ink.ackText, ink.ackText] : [ink.text, ink.muted];
+  const { colors } = pen;
+  const [fill, muted] = durable ? [colors.ackText, colors.ackText] : [colors.text, colors.muted];
   const baseline = y + r * (r < 90 ? 0.04 : 0.07);
   pen.text('count', String(count), x, baseline, { face: countFace(r), fill, align: 'center' });
   const face = unitFace(r);

@@ -20,7 +20,7 @@ export interface SimpleMoment {
   readonly stepping?: boolean;
 }
 
-export interface SimpleLook {
+export interface LandingDisplayOptions {
   readonly theme: Theme;
   readonly shownUs: Micros;
   /** How much simulated time passes in a second of the screen. */

@@ -88,7 +88,7 @@ describe('the simple stage', () => {
   it.each([[PHONE], [SCREEN]])(
     'keeps each tag clear of the nodes and near its mark at %j',
     (size) => {
-      const { plates, writer } = layoutSimple(size[0], size[1]);
+      const { cards, writer } = layoutSimple(size[0], size[1]);
       const frames = Array.from(
         { length: 16 },
         (_, k) => sceneOf(momentAt(2.6 + k / 10), size).front,
@@ -96,7 +96,7 @@ describe('the simple stage', () => {
       for (const front of frames)
         for (const tag of front.filter((item) => item.id.endsWith('.tag')) as (DisplayItem &
           Rect)[]) {
-          expect([...plates, writer].filter((node) => overlaps(node, tag))).toEqual([]);
+          expect([...cards, writer].filter((node) => overlaps(node, tag))).toEqual([]);
           const mark = front.find((item) => item.of === tag.of && 'x' in item);
           expect(mark !== tag && contains(inset(tag, -24), mark as Point)).toBe(true);
         }

@@ -7,12 +7,12 @@ import { shades } from '../theme/shades.ts';
 import { Tracer } from '../travel/route.ts';
 import { drawClient } from './client.ts';
 import { drawThirds } from './ground.ts';
-import { PLATE_SLOTS, type SimpleLayout } from './layout.ts';
+import { CARD_SLOTS, type SimpleLayout } from './layout.ts';
 import { drawOthers, otherHosts } from './others.ts';
 import type { drawPage } from './page.ts';
-import { drawPlate, type PlateCopy, type PlateLabel } from './plate.ts';
+import { drawNodeCard, type NodeCard, type NodeCardLabel } from './plate.ts';
 import { drawQuorum, type Seat } from './quorum.ts';
-import type { SimpleLook, SimpleMoment } from './simple-moment.ts';
+import type { LandingDisplayOptions, SimpleMoment } from './simple-moment.ts';
 import { drawTags, lsnRange } from './tags.ts';
 import { type Tally, tallyOf } from './tally.ts';
 import { drawTravellers, drawWave, type LandingRoutes } from './travellers.ts';
@@ -23,20 +23,20 @@ const PLACES = 12;
 
 /** The member of each place, in slot order. */
 export const membersInSlots = ({ group }: Pick<SimpleMoment, 'group'>): readonly SegmentView[] =>
-  PLATE_SLOTS.flatMap((slot) => group.segments.find((segment) => segment.slot === slot) ?? []);
+  CARD_SLOTS.flatMap((slot) => group.segments.find((segment) => segment.slot === slot) ?? []);
 
 /** Whose copy stands at each place, in slot order; '' where a rule does with fewer copies. */
 export const hostsInSlots = ({ group }: Pick<SimpleMoment, 'group'>): readonly string[] =>
-  PLATE_SLOTS.map((slot) => group.segments.find((member) => member.slot === slot)?.host ?? '');
+  CARD_SLOTS.map((slot) => group.segments.find((member) => member.slot === slot)?.host ?? '');
 
 /** The plate of a copy. */
-export function plateRect(
+export function segmentCardRect(
   moment: Pick<SimpleMoment, 'group'>,
-  { plates }: SimpleLayout,
+  { cards }: SimpleLayout,
   segment: string,
 ): Rect | undefined {
   const member = membersInSlots(moment).find(({ id }) => id === segment);
-  return member && plates[hostsInSlots(moment).indexOf(member.host)];
+  return member && cards[hostsInSlots(moment).indexOf(member.host)];
 }
 
 /** The newest records that any copy holds, oldest first. */
@@ -49,12 +49,12 @@ export function newest(segments: readonly SegmentView[]): readonly Lsn[] {
 }
 
 /** One node is labeled as the example of its kind. During a step, the node that stored the write first shows LSNs. */
-function labelsOf(moment: SimpleMoment): ReadonlyMap<string | undefined, PlateLabel> {
+function labelsOf(moment: SimpleMoment): ReadonlyMap<string | undefined, NodeCardLabel> {
   const { write, stepping } = moment;
   const segments = membersInSlots(moment);
   const first = stepping ? segments.find(({ host }) => host === write?.storedBy) : undefined;
   const example = [segments[0], segments.at(-1)].find((segment) => segment !== first);
-  const labels = new Map<string | undefined, PlateLabel>();
+  const labels = new Map<string | undefined, NodeCardLabel>();
   labels.set(example?.host, { kind: 'name', wordings: ['storage node'] });
   if (first && write) {
     const range = lsnRange(write);
@@ -64,7 +64,7 @@ function labelsOf(moment: SimpleMoment): ReadonlyMap<string | undefined, PlateLa
   return labels;
 }
 
-function copiesOf(moment: SimpleMoment, { slots }: Tally): readonly PlateCopy[] {
+function copiesOf(moment: SimpleMoment, { slots }: Tally): readonly NodeCard[] {
   const { view, write, page, asked } = moment;
   const labels = labelsOf(moment);
   const segments = membersInSlots(moment);
@@ -81,7 +81,7 @@ function copiesOf(moment: SimpleMoment, { slots }: Tally): readonly PlateCopy[] 
   });
 }
 
-function seatState({ page }: SimpleMoment, { slots }: Tally, copy: PlateCopy): Seat['state'] {
+function seatState({ page }: SimpleMoment, { slots }: Tally, copy: NodeCard): Seat['state'] {
   if (page?.segment === copy.segment.id) return 'read';
   if (copy.away) return 'down';
   return slots.find(({ host }) => host === copy.name)?.state ?? 'missing';
@@ -99,14 +99,14 @@ export function actorItems(
   const places = hostsInSlots(moment);
   for (const copy of copies) {
     const k = places.indexOf(copy.name);
-    const box = layout.plates[k];
+    const box = layout.cards[k];
     const wire = routes.wires[k];
     if (!box || !wire) continue;
     const up = copy.away === null;
-    const stroke = { stroke: pen.ink.wire, width: 1.25, ...(up ? {} : { dash: [3, 5] }) };
+    const stroke = { stroke: pen.colors.wire, width: 1.25, ...(up ? {} : { dash: [3, 5] }) };
     pen.for(copy.name, 1, () => {
       pen.poly('wire', 'edge', wire.samples, stroke);
-      drawPlate(pen, copy, box, layout);
+      drawNodeCard(pen, copy, box, layout);
     });
   }
   drawOthers(pen, otherHosts(moment.view, places, layout), layout);
@@ -145,17 +145,17 @@ export function createSimpleScene(measure: Measure) {
     frame(
       moment: SimpleMoment,
       layout: SimpleLayout,
-      look: SimpleLook,
+      options: LandingDisplayOptions,
       withPage?: typeof drawPage,
     ) {
-      const ink = shades(look.theme);
-      const isFresh = grounded?.layout !== layout || grounded.theme !== look.theme;
+      const colors = shades(options.theme);
+      const isFresh = grounded?.layout !== layout || grounded.theme !== options.theme;
       if (grounded === null || isFresh) {
-        const pen = new Pen(ink, measure);
+        const pen = new Pen(colors, measure);
         drawThirds(pen, layout);
         grounded = {
           layout,
-          theme: look.theme,
+          theme: options.theme,
           ground: pen.items,
           routes: buildLandingRoutes(layout),
         };
@@ -164,17 +164,17 @@ export function createSimpleScene(measure: Measure) {
       const { ground, routes } = grounded;
       const isNew = acted?.moment !== moment;
       if (acted === null || isNew) {
-        acted = { moment, actors: actorItems(moment, layout, routes, new Pen(ink, measure)) };
+        acted = { moment, actors: actorItems(moment, layout, routes, new Pen(colors, measure)) };
       }
-      const pen = new Pen(ink, measure);
+      const pen = new Pen(colors, measure);
       const hosts = hostsInSlots(moment);
-      drawWave(pen, moment, layout, look);
-      drawTravellers(pen, moment, hosts, routes, layout, look);
-      drawTags(pen, moment, hosts, routes, layout, look);
+      drawWave(pen, moment, layout, options);
+      drawTravellers(pen, moment, hosts, routes, layout, options);
+      drawTags(pen, moment, hosts, routes, layout, options);
       const { page, asked } = moment;
-      const plate = page && plateRect(moment, layout, page.segment);
-      if (page && plate) withPage?.(pen, page, layout, plate, asked);
-      const size = { width: layout.widthPx, height: layout.heightPx, background: ink.stage };
+      const card = page && segmentCardRect(moment, layout, page.segment);
+      if (page && card) withPage?.(pen, page, layout, card, asked);
+      const size = { width: layout.widthPx, height: layout.heightPx, background: colors.stage };
       const scene: Scene = { ...size, ground, actors: acted.actors, front: pen.items };
       return { scene, dirty: { ground: isFresh, actors: isFresh || isNew, front: true } };
     },

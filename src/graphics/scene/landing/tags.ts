@@ -5,7 +5,7 @@ import { bottom, clamp, overlaps, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sized } from '../theme/fonts.ts';
 import type { SimpleLayout } from './layout.ts';
-import type { SimpleLook, SimpleMoment } from './simple-moment.ts';
+import type { LandingDisplayOptions, SimpleMoment } from './simple-moment.ts';
 import { flightsShown, type LandingRoutes, placeOn, routeForFlight } from './travellers.ts';
 
 /** From the center of a mark to the edge of its tag. */
@@ -46,19 +46,19 @@ export function drawTags(
   hosts: readonly string[],
   routes: LandingRoutes,
   layout: SimpleLayout,
-  { shownUs }: SimpleLook,
+  { shownUs }: LandingDisplayOptions,
   obstacles: readonly Rect[] = [],
 ): void {
   const { write, stepping } = moment;
-  const { ink } = pen;
+  const { colors } = pen;
   const face = sized('ui', layout.narrow ? 12 : 14, 600);
-  const { plates, writer, zones, client, widthPx } = layout;
+  const { cards, writer, zones, client, widthPx } = layout;
   const clientRow = { x: 0, y: 0, w: widthPx, h: client.y + 12 };
-  const taken = [...obstacles, ...plates, writer, clientRow, ...zones.map(({ box }) => box)];
+  const taken = [...obstacles, ...cards, writer, clientRow, ...zones.map(({ box }) => box)];
   const redo = stepping && write?.passed.length === 2 ? `LSN ${lsnRange(write)}` : 'redo record';
   const tags = [
-    ['redo', redo, ink.redo, ink.redoText],
-    ['ack', 'ack', ink.ack, ink.ackText],
+    ['redo', redo, colors.redo, colors.redoText],
+    ['ack', 'ack', colors.ack, colors.ackText],
   ] as const;
   for (const [kind, text, color, fill] of tags) {
     const [w, h] = [pen.measure(text, face.font) + face.size + 2, face.size + 10];
@@ -72,7 +72,7 @@ export function drawTags(
       if (!box) continue;
       taken.push(box);
       pen.for(String(flight.id), 1, () => {
-        pen.rect('tag', 'label', box, 6, { fill: ink.surface });
+        pen.rect('tag', 'label', box, 6, { fill: colors.surface });
         pen.rect('tag-tint', 'label', box, 6, { fill: color }, 0.17);
         const baseline = box.y + h / 2 + face.size * 0.35;
         pen.text('tag-text', text, box.x + w / 2, baseline, { face, fill, align: 'center' });

@@ -7,7 +7,7 @@ import type { Micros } from '../drawing/view-types.ts';
 import { travelled } from '../travel/progress.ts';
 import { pointOn, type Route } from '../travel/route.ts';
 import type { SimpleLayout } from './layout.ts';
-import type { SimpleLook, SimpleMoment } from './simple-moment.ts';
+import type { LandingDisplayOptions, SimpleMoment } from './simple-moment.ts';
 import { routeBetweenNodes } from './wires.ts';
 
 /** What is shown between the quorum and a copy; the way back is the same way. */
@@ -62,7 +62,7 @@ function drawTail(
   pen: Pen,
   flight: FlightView,
   route: DirectedRoute,
-  { shownUs, rateUs }: SimpleLook,
+  { shownUs, rateUs }: LandingDisplayOptions,
 ): void {
   const points: number[] = [];
   for (let k = 0; k < TAIL_POINTS; k++) {
@@ -71,7 +71,7 @@ function drawTail(
     points.push(x, y);
     if (thenUs <= flight.sentUs) break;
   }
-  const { stroke } = tint(pen.ink, glyphs[flight.kind].colour);
+  const { stroke } = tint(pen.colors, glyphs[flight.kind].colour);
   pen.items.push({
     kind: 'tail',
     id: `${flight.id}.tail`,
@@ -93,12 +93,12 @@ export function drawFlight(
   pen: Pen,
   flight: FlightView,
   route: DirectedRoute,
-  look: SimpleLook,
+  options: LandingDisplayOptions,
   scale: number,
 ): void {
-  const { x, y } = placeOn(route, flight, look.shownUs);
-  const doom = flight.lost === null ? 0 : travelled(flight, look.shownUs) / flight.reach;
-  if (!look.reducedMotion && doom < 0.9) drawTail(pen, flight, route, look);
+  const { x, y } = placeOn(route, flight, options.shownUs);
+  const doom = flight.lost === null ? 0 : travelled(flight, options.shownUs) / flight.reach;
+  if (!options.reducedMotion && doom < 0.9) drawTail(pen, flight, route, options);
   pen.for(String(flight.id), 1, () => {
     if (doom < 0.9) drawGlyph(pen, flight.kind, x, y, { scale });
     else drawLoss(pen, x, y, 1);
@@ -122,12 +122,12 @@ export function drawTravellers(
   hosts: readonly string[],
   routes: LandingRoutes,
   layout: SimpleLayout,
-  look: SimpleLook,
+  options: LandingDisplayOptions,
 ): void {
   const scale = layout.narrow ? 1.15 : 1.5;
   for (const flight of flightsShown(moment)) {
     const route = routeForFlight(flight, hosts, routes, layout);
-    if (route) drawFlight(pen, flight, route, look, scale);
+    if (route) drawFlight(pen, flight, route, options, scale);
   }
 }
 
@@ -142,7 +142,7 @@ export function drawWave(
   pen: Pen,
   moment: SimpleMoment,
   { centre, r }: SimpleLayout,
-  { shownUs, rateUs, reducedMotion }: SimpleLook,
+  { shownUs, rateUs, reducedMotion }: LandingDisplayOptions,
 ): void {
   const sinceUs = durableUs(moment);
   if (sinceUs === null || reducedMotion) return;
@@ -150,7 +150,7 @@ export function drawWave(
   if (share < 0 || share >= 1) return;
   pen.for('wave', waveAlpha(share), () =>
     pen.path('outline', 'light', outlinePath(r), [centre.x, centre.y, waveScale(share)], {
-      stroke: pen.ink.ackStroke,
+      stroke: pen.colors.ackStroke,
       width: waveWidth(share),
     }),
   );

@@ -12,12 +12,12 @@ const GAP_PX = 10;
 const BEND = 0.55;
 
 /** Where the line from a point to the middle of a plate meets its edge. */
-function edgeOf(plate: Rect, from: Point): Point {
-  const to = middle(plate);
+function edgeOf(card: Rect, from: Point): Point {
+  const to = middle(card);
   const [dx, dy] = [from.x - to.x, from.y - to.y];
   const share = Math.min(
-    dx === 0 ? 1 : plate.w / 2 / Math.abs(dx),
-    dy === 0 ? 1 : plate.h / 2 / Math.abs(dy),
+    dx === 0 ? 1 : card.w / 2 / Math.abs(dx),
+    dy === 0 ? 1 : card.h / 2 / Math.abs(dy),
   );
   return pointBetween(to, from, share);
 }
@@ -29,26 +29,26 @@ function arc(from: Point, pull: Point, to: Point): Route {
 }
 
 /** The way from the quorum to each plate, in slot order. */
-export function wiresOf({ plates, centre, r }: SimpleLayout): readonly Route[] {
-  return plates.map((plate, k) => {
+export function wiresOf({ cards, centre, r }: SimpleLayout): readonly Route[] {
+  return cards.map((card, k) => {
     const facing = FACING[k] ?? 0;
     const from = polar(facing, r * APOTHEM + GAP_PX, centre);
-    const to = middle(plate);
+    const to = middle(card);
     const distanceTo = ({ x, y }: Point): number => Math.hypot(x - from.x, y - from.y);
     // On a phone the plate is so close that the bend would otherwise lie inside it.
-    const bend = Math.min(distanceTo(to) * BEND, distanceTo(edgeOf(plate, from)) * 0.9);
+    const bend = Math.min(distanceTo(to) * BEND, distanceTo(edgeOf(card, from)) * 0.9);
     const control = polar(facing, bend, from);
-    return arc(from, control, edgeOf(plate, control));
+    return arc(from, control, edgeOf(card, control));
   });
 }
 
 /** Between two copies, around the quorum. */
 export function routeBetweenNodes(
-  { plates, centre, r }: SimpleLayout,
+  { cards, centre, r }: SimpleLayout,
   from: number,
   to: number,
 ): Route {
-  const [a, b] = [plates[from], plates[to]].map((plate) => (plate ? middle(plate) : centre));
+  const [a, b] = [cards[from], cards[to]].map((card) => (card ? middle(card) : centre));
   if (!a || !b) return new Tracer().to(centre.x, centre.y).route();
   const [mx, my] = [(a.x + b.x) / 2 - centre.x, (a.y + b.y) / 2 - centre.y];
   const off = Math.hypot(mx, my);

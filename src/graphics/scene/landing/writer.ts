@@ -55,23 +55,26 @@ export function leadOf(
 }
 
 export function drawLead(pen: Pen, lead: Lead, { centre, r }: SimpleLayout): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { id, name, detail, isWriter, away, bounds, contentPx } = lead;
-  const solid = { stroke: isWriter ? ink.text : ink.lineStrong, width: isWriter ? 2.25 : 1.25 };
-  const edge = away ? { stroke: ink.failStroke, width: 2, dash: [6, 4] } : solid;
+  const solid = {
+    stroke: isWriter ? colors.text : colors.lineStrong,
+    width: isWriter ? 2.25 : 1.25,
+  };
+  const edge = away ? { stroke: colors.failStroke, width: 2, dash: [6, 4] } : solid;
   pen.lines('stem', 'edge', [centre.x, bottom(bounds), centre.x, centre.y - r], edge);
   pen.for(id, 1, () =>
-    pen.rect('plate', 'frame', bounds, bounds.h / 2, { fill: ink.surface, ...edge }),
+    pen.rect('plate', 'frame', bounds, bounds.h / 2, { fill: colors.surface, ...edge }),
   );
   const face = nameFace(bounds);
   const isStacked = detail !== '' && bounds.h >= TWO_LINES_PX;
   const left = bounds.x + (bounds.w - contentPx) / 2;
   const y = bounds.y + bounds.h / 2;
   const nameY = isStacked ? y - 2 : y + face.size * 0.35;
-  const fill = away ? ink.failText : ink.text;
+  const fill = away ? colors.failText : colors.text;
   const nameW = pen.text('writer-name', name, left, nameY, { face, fill });
   const [detailX, detailY] = isStacked ? [left, y + 14] : [left + nameW + 6, nameY];
-  const detailFill = away ? fill : isWriter ? ink.ackText : ink.muted;
+  const detailFill = away ? fill : isWriter ? colors.ackText : colors.muted;
   pen.text('writer-detail', detail, detailX, detailY, { face: DETAIL, fill: detailFill });
-  drawIcon(pen, 'power', left + contentPx - ICON_PX / 2, y, ICON_PX, away ? fill : ink.faint);
+  drawIcon(pen, 'power', left + contentPx - ICON_PX / 2, y, ICON_PX, away ? fill : colors.faint);
 }

@@ -5,10 +5,21 @@ import type { Pen } from '../drawing/pen.ts';
 import { cellStateOf } from './rows.ts';
 
 /** How a record stands on a copy's ruler. */
-export type BarLook = 'everywhere' | 'answered' | 'stored' | 'ahead' | 'annulled' | 'gap' | 'none';
+export type RecordBarStyle =
+  | 'everywhere'
+  | 'answered'
+  | 'stored'
+  | 'ahead'
+  | 'annulled'
+  | 'gap'
+  | 'none';
 
 /** `isEverywhere`: every copy of its group has answered for it. */
-export function barLookOf(segment: SegmentView, entry: LogEntry, isEverywhere: boolean): BarLook {
+export function recordBarStyle(
+  segment: SegmentView,
+  entry: LogEntry,
+  isEverywhere: boolean,
+): RecordBarStyle {
   const state = cellStateOf(segment, entry);
   if (state === 'annulled') return entry.stored.has(segment.id) ? 'annulled' : 'none';
   if (state === 'gap') return 'gap';
@@ -25,41 +36,41 @@ export const tickOf = ({ x, y, w, h }: Rect): readonly number[] => {
 };
 
 /** A record on a ruler. */
-export function drawBar(pen: Pen, name: string, look: BarLook, box: Rect): void {
-  const { ink } = pen;
+export function drawBar(pen: Pen, name: string, style: RecordBarStyle, box: Rect): void {
+  const { colors } = pen;
   const r = Math.min(2.5, box.w / 3);
-  switch (look) {
+  switch (style) {
     case 'everywhere':
-      pen.lines(name, 'ruler', tickOf(box), { stroke: ink.tick, width: 1.25 });
+      pen.lines(name, 'ruler', tickOf(box), { stroke: colors.tick, width: 1.25 });
       break;
     case 'answered':
-      pen.rect(name, 'chip', box, r, { fill: ink.ack });
+      pen.rect(name, 'chip', box, r, { fill: colors.ack });
       break;
     case 'stored':
-      pen.rect(name, 'chip', box, r, { fill: ink.redo, stroke: ink.redoStroke, width: 1.25 });
+      pen.rect(name, 'chip', box, r, { fill: colors.redo, stroke: colors.redoStroke, width: 1.25 });
       break;
     case 'ahead':
-      pen.rect(name, 'chip', box, r, { stroke: ink.redoStroke, width: 1.25 });
+      pen.rect(name, 'chip', box, r, { stroke: colors.redoStroke, width: 1.25 });
       break;
     case 'annulled':
-      pen.rect(name, 'chip', box, r, { stroke: ink.failStroke, width: 1.25, dash: [3, 3] });
+      pen.rect(name, 'chip', box, r, { stroke: colors.failStroke, width: 1.25, dash: [3, 3] });
   }
 }
 
 /** Where a ruler breaks off, and where it goes on. */
 export function drawGap(pen: Pen, name: string, fromX: number, toX: number, y: number): void {
   const ends = [fromX, toX].flatMap((x) => [x, y - 8, x, y + 5]);
-  pen.lines(name, 'mark', ends, { stroke: pen.ink.failStroke, width: 2.5 });
+  pen.lines(name, 'mark', ends, { stroke: pen.colors.failStroke, width: 2.5 });
 }
 
 /** Above a record that a peer has given. */
 export function drawGossiped(pen: Pen, name: string, x: number, y: number): void {
   const diamond = [x, y - 4, x + 4, y, x, y + 4, x - 4, y];
-  pen.poly(name, 'mark', diamond, { fill: pen.ink.gossip }, true);
+  pen.poly(name, 'mark', diamond, { fill: pen.colors.gossip }, true);
 }
 
 /** Below the last record of a mini-transaction. */
 export function drawConsistencyPoint(pen: Pen, name: string, x: number, y: number): void {
   const diamond = [x, y - 3, x + 3, y, x, y + 3, x - 3, y];
-  pen.poly(name, 'mark', diamond, { fill: pen.ink.lineStrong }, true);
+  pen.poly(name, 'mark', diamond, { fill: pen.colors.lineStrong }, true);
 }

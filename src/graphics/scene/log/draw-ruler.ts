@@ -7,7 +7,14 @@ import { clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawPower } from '../machines/power.ts';
 import { faces } from '../theme/fonts.ts';
-import { type BarLook, barLookOf, drawBar, drawGap, drawGossiped, tickOf } from './bars.ts';
+import {
+  drawBar,
+  drawGap,
+  drawGossiped,
+  type RecordBarStyle,
+  recordBarStyle,
+  tickOf,
+} from './bars.ts';
 import { edgeOf, type LogPlan, lineY } from './plan.ts';
 import { cellStateOf } from './rows.ts';
 import type { Ruler } from './rulers.ts';
@@ -45,7 +52,7 @@ export function drawLogRuler(
 ): void {
   const ruler = plan.rulers[row];
   if (!ruler) return;
-  const { ink } = pen;
+  const { colors } = pen;
   const { left, right, narrow, rowPx, view } = plan;
   const y = lineY(plan, row);
   const { gaps, endX } = drawRecords(pen, plan, ruler, y, everywhere);
@@ -55,15 +62,15 @@ export function drawLogRuler(
     'line',
     'ruler',
     ends.flatMap((x) => [x, y]),
-    { stroke: ink.text, width: 1.5 },
+    { stroke: colors.text, width: 1.5 },
   );
   if (isGone) {
-    const dashed = { stroke: ink.failStroke, width: 1.5, dash: [5, 4] };
+    const dashed = { stroke: colors.failStroke, width: 1.5, dash: [5, 4] };
     pen.lines('gone', 'state', [endX, y, right, y], dashed);
   }
   pen.text('name', ruler.name, narrow ? 8 : 24, y, {
     face: rowPx < 24 ? 'name' : narrow ? 'clientName' : 'plate',
-    fill: isGone ? ink.failText : ink.text,
+    fill: isGone ? colors.failText : colors.text,
     maxWidth: left - 10,
   });
   const labelY = y - Math.min(16, rowPx * 0.25);
@@ -77,7 +84,7 @@ function drawMissing(pen: Pen, gap: Gap, y: number, labelY: number): void {
   const { fromX, toX, count } = gap;
   const how = {
     face: 'name',
-    fill: pen.ink.failText,
+    fill: pen.colors.failText,
     align: 'center',
   } as const;
   drawGap(pen, `gap ${fromX}`, fromX, toX, y);
@@ -94,7 +101,7 @@ function drawSegmentStatus(pen: Pen, plan: LogPlan, segment: SegmentView, { x, y
   const vdlX = plan.safe && edgeOf(plan, plan.safe.lsn);
   const left = vdlX !== null && vdlX > x && vdlX < x + w + 6 ? vdlX + 12 : x;
   if (status.sign === null || left + w > plan.right - 28) return;
-  const fill = isAway(status) ? pen.ink.failText : pen.ink.muted;
+  const fill = isAway(status) ? pen.colors.failText : pen.colors.muted;
   pen.text('condition', status.label, left, y, { face, fill });
 }
 
@@ -111,22 +118,22 @@ function drawRecords(
   const ticks: number[] = [];
   const gaps: Gap[] = [];
   let endX = plan.left;
-  let before: BarLook = 'none';
+  let before: RecordBarStyle = 'none';
   for (let at = from; at < to; at++) {
     const column = columns[at];
     const segment = column?.kind === 'record' && ruler.segmentOf(column.entry.group);
     if (!segment) continue;
     const { entry } = column;
-    const look = barLookOf(segment, entry, everywhere[at - from] ?? false);
+    const style = recordBarStyle(segment, entry, everywhere[at - from] ?? false);
     const box: Rect = { x: xOf(at) + (columnPx - w) / 2, y: y - h, w, h };
-    if (look === 'gap') widen(gaps, before === 'gap', xOf(at), xOf(at + 1));
-    else if (look === 'everywhere') ticks.push(...tickOf(box));
-    else drawBar(pen, `${look} ${entry.lsn}`, look, box);
-    drawOrigin(pen, entry, segment, look, box);
-    if (look !== 'none') endX = xOf(at + 1);
-    before = look;
+    if (style === 'gap') widen(gaps, before === 'gap', xOf(at), xOf(at + 1));
+    else if (style === 'everywhere') ticks.push(...tickOf(box));
+    else drawBar(pen, `${style} ${entry.lsn}`, style, box);
+    drawOrigin(pen, entry, segment, style, box);
+    if (style !== 'none') endX = xOf(at + 1);
+    before = style;
   }
-  pen.lines('everywhere', 'ruler', ticks, { stroke: pen.ink.tick, width: 1.25 });
+  pen.lines('everywhere', 'ruler', ticks, { stroke: pen.colors.tick, width: 1.25 });
   return { gaps, endX };
 }
 
@@ -134,11 +141,11 @@ function drawOrigin(
   pen: Pen,
   entry: LogEntry,
   { id }: SegmentView,
-  look: BarLook,
+  style: RecordBarStyle,
   box: Rect,
 ): void {
   if (entry.stored.get(id)?.how !== 'gossip') return;
-  const top = look === 'everywhere' ? box.y + box.h / 2 : box.y;
+  const top = style === 'everywhere' ? box.y + box.h / 2 : box.y;
   drawGossiped(pen, `gossip ${entry.lsn}`, box.x + box.w / 2, top - 6);
 }
 

@@ -1,11 +1,17 @@
 import { rect } from '../drawing/geometry.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
-import { type BarLook, drawBar, drawConsistencyPoint, drawGap, drawGossiped } from './bars.ts';
+import {
+  drawBar,
+  drawConsistencyPoint,
+  drawGap,
+  drawGossiped,
+  type RecordBarStyle,
+} from './bars.ts';
 
 const bar =
-  (look: BarLook): LegendEntry['draw'] =>
+  (style: RecordBarStyle): LegendEntry['draw'] =>
   (pen, { x, y }) =>
-    drawBar(pen, 'bar', look, rect(x - 4, y - 9, 8, 18));
+    drawBar(pen, 'bar', style, rect(x - 4, y - 9, 8, 18));
 
 /** What the marks of the log mean. */
 export const LOG_LEGEND: readonly LegendEntry[] = [
@@ -49,7 +55,7 @@ export const LOG_LEGEND: readonly LegendEntry[] = [
     description:
       'a dot marks each segment complete up to the VDL; dashed lines show the VCL and PGCL when they are higher',
     draw: (pen, { x, y }) =>
-      pen.lines('safe', 'seal', [x, 0, x, 2 * y], { stroke: pen.ink.ackStroke, width: 3 }),
+      pen.lines('safe', 'seal', [x, 0, x, 2 * y], { stroke: pen.colors.ackStroke, width: 3 }),
   },
   {
     name: 'End of a mini-transaction',

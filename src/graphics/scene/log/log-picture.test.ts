@@ -6,9 +6,9 @@ import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { logPicture } from './log-picture.ts';
 import { describeLogCursor } from './log-words.ts';
-import type { LogLook } from './plan.ts';
+import type { LogDisplayOptions } from './plan.ts';
 
-const LOOK: LogLook = {
+const LOOK: LogDisplayOptions = {
   group: 'all',
   selected: null,
   hovered: null,
@@ -19,7 +19,7 @@ const LOOK: LogLook = {
 
 function logAt(
   untilMs: number,
-  look: Partial<LogLook> = {},
+  look: Partial<LogDisplayOptions> = {},
   interventions: readonly Intervention[] = [],
   size?: PictureSize,
 ) {
@@ -45,7 +45,7 @@ describe('the log as rulers', () => {
   });
 
   it('has six rulers, also for all groups', () => {
-    const names = (group: LogLook['group']) =>
+    const names = (group: LogDisplayOptions['group']) =>
       logAt(10, { group }).plan.rulers.map(({ name }) => name);
     expect(names(0)).toEqual(['A1', 'A2', 'B1', 'B2', 'C1', 'C2']);
     expect(names('all')).toHaveLength(6);

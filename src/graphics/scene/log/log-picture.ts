@@ -5,11 +5,11 @@ import { isOff } from '../../../status/components/machines.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { sheetsFor } from '../drawing/sheets.ts';
+import { createSceneLayers } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { drawLogRuler, everywhereIn, powerAt } from './draw-ruler.ts';
 import { describeDurableLsn, describeRecord } from './log-words.ts';
-import { type LogLook, type LogPlan, logPlan } from './plan.ts';
+import { type LogDisplayOptions, type LogPlan, logPlan } from './plan.ts';
 import { annulledIn, drawPoints } from './points.ts';
 import { type Capsule, capsulesOf, drawReaders, instanceMarkerTargets } from './readers.ts';
 
@@ -22,11 +22,11 @@ export interface LogPicture extends Picture {
 export function logPicture(
   view: ClusterView,
   entries: readonly LogEntry[],
-  look: LogLook,
+  options: LogDisplayOptions,
   viewport: Viewport,
 ): LogPicture {
-  const plan = logPlan(view, entries, look, viewport);
-  const { ground, actors, scene } = sheetsFor(viewport);
+  const plan = logPlan(view, entries, options, viewport);
+  const { ground, actors, scene } = createSceneLayers(viewport);
   const capsules = capsulesOf(plan, actors);
   drawZones(ground, plan);
   drawAnnulled(ground, plan, capsules);
@@ -50,17 +50,17 @@ function drawZones(pen: Pen, { rulers, yOf, rowPx, widthPx }: LogPlan): void {
   for (const [az, here] of groupedBy(rulers, (ruler) => ruler.az)) {
     const y = yOf(rulers.findIndex((ruler) => ruler.az === az));
     pen.rect(`zone ${az}`, 'band', rect(0, y, widthPx, here.length * rowPx), 0, {
-      fill: pen.ink.band,
+      fill: pen.colors.band,
     });
   }
 }
 
 function drawAnnulled(pen: Pen, plan: LogPlan, capsules: readonly Capsule[]): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const taken = capsules.map(({ x, w }) => rect(x, 0, w, 1));
   for (const { lsns, ...box } of annulledIn(plan).toReversed()) {
-    pen.rect(`annulled ${lsns}`, 'state', box, 0, { fill: ink.stage });
-    pen.hatch(`annulled hatch ${lsns}`, box, 0, ink.fail, 0.3, 12);
+    pen.rect(`annulled ${lsns}`, 'state', box, 0, { fill: colors.stage });
+    pen.hatch(`annulled hatch ${lsns}`, box, 0, colors.fail, 0.3, 12);
     const w = pen.measure(lsns, faces.figure.font);
     const middle = box.x + box.w / 2;
     // The readers stand where it ends: its name gives way to them.
@@ -69,15 +69,15 @@ function drawAnnulled(pen: Pen, plan: LogPlan, capsules: readonly Capsule[]): vo
     );
     if (x === undefined) continue;
     taken.push(rect(x - w / 2, 0, w, 1));
-    const how = { fill: ink.failText, align: 'center' } as const;
+    const how = { fill: colors.failText, align: 'center' } as const;
     pen.text(`annulled word ${lsns}`, 'truncated', x, box.y - 22, { ...how, face: 'name' });
     pen.text(`annulled lsns ${lsns}`, lsns, x, box.y - 7, { ...how, face: 'figure' });
   }
 }
 
 function drawCursor(pen: Pen, plan: LogPlan): void {
-  const { ink } = pen;
-  const { look, xOf, yOf, rowPx, columnPx, columns, from, to, top, bottom } = plan;
+  const { colors } = pen;
+  const { options, xOf, yOf, rowPx, columnPx, columns, from, to, top, bottom } = plan;
   const strip = (lsn: number | null, name: string, stroke: string): void => {
     const at = columns
       .slice(from, to)
@@ -88,12 +88,12 @@ function drawCursor(pen: Pen, plan: LogPlan): void {
         width: 1.5,
       });
   };
-  strip(look.hovered, 'hovered', ink.lineStrong);
-  strip(look.selected, 'selected', ink.selected);
-  const { row = 0, column = -1 } = look.cursor ?? {};
+  strip(options.hovered, 'hovered', colors.lineStrong);
+  strip(options.selected, 'selected', colors.selected);
+  const { row = 0, column = -1 } = options.cursor ?? {};
   if (column < from || column >= to) return;
   const box = rect(xOf(column), yOf(row), xOf(column + 1) - xOf(column), rowPx);
-  pen.rect('cursor', 'frame', box, 4, { stroke: ink.focus, width: 2 });
+  pen.rect('cursor', 'frame', box, 4, { stroke: colors.focus, width: 2 });
 }
 
 /** Rulers without a record on them: what would come here. */
@@ -109,7 +109,7 @@ function drawEmpty(pen: Pen, { columns, groups, left, right, yOf, rowPx }: LogPl
   lines.forEach((text, row) => {
     const how = {
       face: 'client',
-      fill: pen.ink.muted,
+      fill: pen.colors.muted,
       align: 'center',
       maxWidth: right - left,
     } as const;

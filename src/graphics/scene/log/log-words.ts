@@ -8,8 +8,8 @@ import type { LogPlan } from './plan.ts';
 import { cellStateOf, describeRecordOnSegment } from './rows.ts';
 
 /** What the log says first: how far it is safe, and who has all of that. */
-export function describeDurableLsn({ safe, groups, view, look }: LogPlan): string {
-  if (groups.length === 0) return `PG ${look.group} does not exist yet.`;
+export function describeDurableLsn({ safe, groups, view, options }: LogPlan): string {
+  if (groups.length === 0) return `PG ${options.group} does not exist yet.`;
   if (safe === null) {
     const id = recoveringIn(view)?.id;
     return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;

@@ -9,7 +9,7 @@ import { columnsOf, type LogColumn } from './columns.ts';
 import { completeTo, type Ruler, rulersOf } from './rulers.ts';
 
 /** How the log is looked at. */
-export interface LogLook {
+export interface LogDisplayOptions {
   readonly group: number | 'all';
   /** The record selected, and the one pointed at; null for none. */
   readonly selected: number | null;
@@ -32,7 +32,7 @@ const ZONES_APART_PX = 8;
 /** Where everything of the log stands. */
 export interface LogPlan extends PictureSize {
   readonly view: ClusterView;
-  readonly look: LogLook;
+  readonly options: LogDisplayOptions;
   readonly groups: readonly GroupView[];
   readonly rulers: readonly Ruler[];
   /** All columns, oldest first, and which of them are in the picture. */
@@ -58,19 +58,19 @@ export interface LogPlan extends PictureSize {
 export function logPlan(
   view: ClusterView,
   entries: readonly LogEntry[],
-  look: LogLook,
+  options: LogDisplayOptions,
   { widthPx, heightPx }: PictureSize,
 ): LogPlan {
-  const groups = view.groups.filter(({ id }) => look.group === 'all' || id === look.group);
+  const groups = view.groups.filter(({ id }) => options.group === 'all' || id === options.group);
   const rulers = rulersOf(groups);
-  const columns = columnsOf(entries, look.group, view);
+  const columns = columnsOf(entries, options.group, view);
   const narrow = widthPx < NARROW_PX;
   const [left, right] = narrow ? [44, widthPx - 10] : [92, widthPx - 36];
-  const columnPx = look.columnPx ?? (narrow ? 16 : 24);
+  const columnPx = options.columnPx ?? (narrow ? 16 : 24);
   const widthOf = (at: number): number =>
     columnPx * (columns[at]?.kind === 'cancelled' ? CANCELLED_COLUMNS : 1);
   // The newest record leaves room for a sign of power.
-  const { from, to, xs } = fitted(columns.length, look.back, widthOf, right - left - 44);
+  const { from, to, xs } = fitted(columns.length, options.back, widthOf, right - left - 44);
   const top = heightPx < LOW_PX ? 34 : clamp(heightPx * 0.15, 56, 100);
   const bottom = heightPx - (heightPx < LOW_PX ? 26 : 42);
   const zones = [...new Set(rulers.map(({ az }) => az))];
@@ -78,7 +78,7 @@ export function logPlan(
   const recovery = recoveringIn(view)?.recovery;
   const lsn = recovery ? recovery.vdl : view.volume.vdl;
   return {
-    ...{ view, look, groups, rulers, columns, from, to, columnPx, narrow },
+    ...{ view, options, groups, rulers, columns, from, to, columnPx, narrow },
     ...{ widthPx, heightPx, left, right, top, bottom, rowPx },
     safe: lsn === null ? null : { lsn, copies: completeTo(lsn, groups, entries) },
     xOf: (column) => left + (xs[column - from] ?? 0),

@@ -17,13 +17,13 @@ interface Figure extends Pick<Lettering, 'fill'> {
 
 /** The line across all rulers up to which everything is safe, and the numbers below them. */
 export function drawPoints(pen: Pen, plan: LogPlan): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { safe, top, bottom, groups, view } = plan;
   const safeX = safe && edgeOf(plan, safe.lsn);
   const figures: Figure[] = [];
   if (safe && safeX !== null) {
     drawSafe(pen, plan, safeX);
-    figures.push({ x: safeX, text: `VDL ${safe.lsn}`, fill: ink.ackText, isSafe: true });
+    figures.push({ x: safeX, text: `VDL ${safe.lsn}`, fill: colors.ackText, isSafe: true });
   }
   // The points that lead up to it show where they are ahead of it.
   const [only] = groups.length === 1 ? groups : [];
@@ -35,24 +35,24 @@ export function drawPoints(pen: Pen, plan: LogPlan): void {
     const x = edgeOf(plan, lsn);
     if (x === null || x <= (figures.at(-1)?.x ?? 0)) continue;
     pen.lines(name, 'ruler', [x, top, x, bottom], {
-      stroke: ink.ackStroke,
+      stroke: colors.ackStroke,
       width: 1.25,
       dash: [5, 4],
     });
-    figures.push({ x, text: name, fill: ink.ackText });
+    figures.push({ x, text: name, fill: colors.ackText });
   }
   drawFigures(pen, plan, [...figures, ...recordFigures(pen, plan)]);
 }
 
 function drawSafe(pen: Pen, plan: LogPlan, x: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { top, bottom, rulers, safe, groups, rowPx } = plan;
-  pen.lines('safe', 'seal', [x, top - 2, x, bottom + 2], { stroke: ink.ackStroke, width: 3 });
+  pen.lines('safe', 'seal', [x, top - 2, x, bottom + 2], { stroke: colors.ackStroke, width: 3 });
   rulers.forEach(({ segmentOf }, row) => {
     const hasAll = groups.every(({ id }, i) =>
       safe?.copies[i]?.some((copy) => copy === segmentOf(id)),
     );
-    const dot = { fill: ink.ack, stroke: ink.band, width: 2 };
+    const dot = { fill: colors.ack, stroke: colors.band, width: 2 };
     if (hasAll)
       pen.circle(`safe ${row}`, 'mark', x, lineY(plan, row), Math.min(6.5, rowPx / 4), dot);
   });
@@ -60,7 +60,7 @@ function drawSafe(pen: Pen, plan: LogPlan, x: number): void {
 
 /** Marks consistency points; names the record that is selected, and the first and last in the picture. */
 function recordFigures(pen: Pen, plan: LogPlan): readonly Figure[] {
-  const { columns, from, to, xOf, columnPx, bottom, look } = plan;
+  const { columns, from, to, xOf, columnPx, bottom, options } = plan;
   const records = columns
     .slice(from, to)
     .flatMap((column, i) =>
@@ -68,10 +68,14 @@ function recordFigures(pen: Pen, plan: LogPlan): readonly Figure[] {
     );
   for (const { lsn, cpl, x } of records)
     if (cpl) drawConsistencyPoint(pen, `cpl ${lsn}`, x, bottom + 6);
-  const named = [records.find(({ lsn }) => lsn === look.selected), records.at(-1), records[0]];
+  const named = [records.find(({ lsn }) => lsn === options.selected), records.at(-1), records[0]];
   return named.flatMap((record, i) =>
     record
-      ? { x: record.x, text: String(record.lsn), fill: i === 0 ? pen.ink.selected : pen.ink.muted }
+      ? {
+          x: record.x,
+          text: String(record.lsn),
+          fill: i === 0 ? pen.colors.selected : pen.colors.muted,
+        }
       : [],
   );
 }

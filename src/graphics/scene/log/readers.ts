@@ -61,17 +61,17 @@ export function capsulesOf(plan: LogPlan, { measure }: Pen): readonly Capsule[] 
 
 /** How far the writer has written and each replica reads. */
 export function drawReaders(pen: Pen, plan: LogPlan, capsules: readonly Capsule[]): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const face = faceOf(plan);
   for (const { ids, text, writes, atX, x, y, w, h } of capsules)
     pen.for(ids.join(' '), 1, () => {
       const leaderLine = [x + w / 2, y + h, atX, plan.top - 2, atX, plan.bottom];
-      pen.poly('line', 'ruler', leaderLine, { stroke: ink.lineStrong, width: 1 });
+      pen.poly('line', 'ruler', leaderLine, { stroke: colors.lineStrong, width: 1 });
       const outline = writes
-        ? { stroke: ink.text, width: 2 }
-        : { stroke: ink.lineStrong, width: 1.25 };
-      pen.rect('capsule', 'frame', rect(x, y, w, h), h / 2, { fill: ink.surface, ...outline });
-      const how = { face, fill: ink.text, align: 'center' } as const;
+        ? { stroke: colors.text, width: 2 }
+        : { stroke: colors.lineStrong, width: 1.25 };
+      pen.rect('capsule', 'frame', rect(x, y, w, h), h / 2, { fill: colors.surface, ...outline });
+      const how = { face, fill: colors.text, align: 'center' } as const;
       pen.text('name', text, x + w / 2, y + h / 2 + face.size * 0.36, how);
     });
 }

@@ -11,10 +11,10 @@ export const annuls = ({ above, upTo }: RangeView, lsn: Lsn): boolean => above <
  * the block's outline only, around what it still holds.
  */
 export function drawAnnulled(pen: Pen, name: string, box: Rect, known: boolean): void {
-  const { ink } = pen;
-  if (known) pen.hatch(`${name}-hatch`, box, 0, ink.failStroke, 0.75, 4);
+  const { colors } = pen;
+  if (known) pen.hatch(`${name}-hatch`, box, 0, colors.failStroke, 0.75, 4);
   pen.rect(`${name}-frame`, 'state', box, 0, {
-    stroke: ink.failStroke,
+    stroke: colors.failStroke,
     width: 1,
     ...(known ? {} : { dash: [2, 2] }),
   });

@@ -5,7 +5,7 @@ import { formatCount } from '../../../text/format.ts';
 import { durationText } from '../drawing/amount-words.ts';
 import { centre, clamp, rect, right } from '../drawing/geometry.ts';
 import { drawIcon, type IconName } from '../drawing/icons.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout, InstancePlace, StackPlace } from '../layout/layout-types.ts';
 import { faces, sized } from '../theme/fonts.ts';
@@ -80,11 +80,11 @@ function lineOf(instance: InstanceView, narrow: boolean): Line | null {
 const SIGN_PX = 14;
 
 function drawLine(pen: Pen, line: Line, place: InstancePlace, layout: ClusterLayout): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { icon, variants, tone } = line;
   const { client, narrow, zones } = layout;
   const face = narrow ? 'dense' : 'client';
-  const fill = { quiet: ink.muted, warn: ink.warnText, fail: ink.failText }[tone];
+  const fill = { quiet: colors.muted, warn: colors.warnText, fail: colors.failText }[tone];
   const { x, w, y, h } = place.statusBox;
   const zone = zones.find(({ az }) => az === place.az);
   const availablePx = place.leads && zone ? right(zone.band) - client.x - client.r - 12 : w;
@@ -120,7 +120,7 @@ export function drawCapsule(
   place: InstancePlace,
   instance: InstanceView,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
 ): void {
   pen.for(place.id, 1, () => {
     const { rect: box, power, leads } = place;
@@ -136,7 +136,7 @@ export function drawCapsule(
       strung: false,
     });
     const sign = { x: right(box) - box.h / 2, y: centre(box).y };
-    if (power && look.awaited === place.id) drawAwaited(pen, sign, 17);
+    if (power && options.awaited === place.id) drawAwaited(pen, sign, 17);
     const line = lineOf(instance, layout.narrow);
     if (line) drawLine(pen, line, place, layout);
   });
@@ -144,19 +144,19 @@ export function drawCapsule(
 
 /** Instances that found no room, as a pile with their number. */
 export function drawStack(pen: Pen, { az, rect: box, hidden }: StackPlace): void {
-  const { ink } = pen;
+  const { colors } = pen;
   pen.for(`more:${az}`, 1, () => {
     for (const off of [5, 0]) {
       const one = rect(box.x + off, box.y, box.w - 5, box.h);
       pen.rect(`capsule-${off}`, 'frame', one, box.h / 2, {
-        fill: ink.surface,
-        stroke: ink.lineStrong,
+        fill: colors.surface,
+        stroke: colors.lineStrong,
         width: 1.25,
       });
     }
     pen.text('count', `+${hidden.length}`, box.x + (box.w - 5) / 2, centre(box).y + 5, {
       face: 'client',
-      fill: ink.muted,
+      fill: colors.muted,
       align: 'center',
     });
   });

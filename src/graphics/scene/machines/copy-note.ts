@@ -25,16 +25,16 @@ export function drawNote(
   y: number,
   availablePx: number,
 ): number {
-  const { ink } = pen;
+  const { colors } = pen;
   const status = segmentStatus(view, segment);
   const { sign, tone } = status;
   let x = end;
   if (view.volume.model === 'full-tail') {
     const kind = segment.kind === 'full' ? 'F' : 'T';
-    x -= pen.text('kind', kind, x, y, { face: 'dense', fill: ink.pageText, align: 'right' }) + 5;
+    x -= pen.text('kind', kind, x, y, { face: 'dense', fill: colors.pageText, align: 'right' }) + 5;
   }
   if (sign === null || isAway(status) || status.name === 'catching up') return end - x;
-  const fill = { warn: ink.warnText, fail: ink.failText, well: ink.muted }[tone];
+  const fill = { warn: colors.warnText, fail: colors.failText, well: colors.muted }[tone];
   const text = badgeText(segment);
   if (text && pen.measure(text, faces.dense.font) + ICON_PX + 4 <= availablePx / 2)
     x -= pen.text('state', text, x, y, { face: 'dense', fill, align: 'right' }) + 3;

@@ -7,15 +7,15 @@ import type { Pen } from '../drawing/pen.ts';
 import type { GroupPlace, HexagonPlace } from '../layout/layout-types.ts';
 import {
   type Copy,
-  type CopyLook,
   copiesOf,
   drawCopies,
   type Middle,
+  type SegmentAppearance,
   shapeOf,
 } from '../world/copies.ts';
 import { answersOf, type MemberSector, type QuorumReading, readingsOf } from './quorum-readings.ts';
 
-const LOOKS: Readonly<Record<MemberSector['state'], CopyLook>> = {
+const LOOKS: Readonly<Record<MemberSector['state'], SegmentAppearance>> = {
   acked: 'safe',
   stored: 'stored',
   sent: 'sent',
@@ -43,7 +43,7 @@ const UNIT_PX = 100;
 function drawChanges(pen: Pen, { x, y, r }: HexagonPlace, { copies }: QuorumReading): void {
   for (const { slot, member, part } of copies) {
     if (part === 'settled') continue;
-    const tone = part === 'new' ? pen.ink.text : pen.ink.warnText;
+    const tone = part === 'new' ? pen.colors.text : pen.colors.warnText;
     pen.path(`${part}-${member}`, 'mark', sectorPath(slot, shapeOf(r)), [x, y, 1], {
       stroke: tone,
       width: 1.75,
@@ -78,7 +78,7 @@ function drawReading(
   const copies = reading.copies.map(({ slot, member, state }): Copy => {
     const segment = hosts.get(member);
     const id = `${own}${segment?.id ?? member}`;
-    return { id, slot, host: segment?.host ?? '', look: LOOKS[state] };
+    return { id, slot, host: segment?.host ?? '', appearance: LOOKS[state] };
   });
   drawCopies(pen, place, copies, fitting(middle, place));
   drawChanges(pen, place, reading);
@@ -105,7 +105,8 @@ function drawIdle(
   place: HexagonPlace,
   isSmall: boolean,
 ): void {
-  const idle = ({ state }: SegmentView): CopyLook => (state === 'absent' ? 'empty' : 'rest');
+  const idle = ({ state }: SegmentView): SegmentAppearance =>
+    state === 'absent' ? 'empty' : 'rest';
   const copies = copiesOf({ view, group }, idle).map((copy, k) => {
     return { ...copy, id: group.segments[k]?.id ?? copy.host };
   });
@@ -157,16 +158,20 @@ export function drawGroup(
 
 /** All the sets together, and how they are joined. */
 function drawAround(pen: Pen, { x, y, r }: HexagonPlace, readings: readonly QuorumReading[]): void {
-  const { ink } = pen;
+  const { colors } = pen;
   pen.path('around', 'seal', outlinePath(r + 1), [x, y, 1], {
-    fill: ink.surface,
-    stroke: ink.lineStrong,
+    fill: colors.surface,
+    stroke: colors.lineStrong,
     width: 1.25,
   });
   // Four of them leave no room for words.
   if (readings.length > 2) return;
   const joiner = readings[1]?.joiner ?? '';
-  pen.text('joiner', joiner, x, y + r * 0.62, { face: 'dense', fill: ink.muted, align: 'center' });
+  pen.text('joiner', joiner, x, y + r * 0.62, {
+    face: 'dense',
+    fill: colors.muted,
+    align: 'center',
+  });
 }
 
 /** A group among the others: full the one at hand, dashed and crossed one that cannot be written. */
@@ -176,12 +181,12 @@ export function drawSmallGroup(
   { writesOk }: GroupView,
   isAtHand: boolean,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   pen.for(`group:${id}`, 1, () => {
     const edge = writesOk
-      ? { stroke: isAtHand ? ink.text : ink.lineStrong, width: 1.25 }
-      : { stroke: ink.failStroke, width: 1.75, dash: [3, 2] };
-    const fill = isAtHand ? ink.text : ink.surface;
+      ? { stroke: isAtHand ? colors.text : colors.lineStrong, width: 1.25 }
+      : { stroke: colors.failStroke, width: 1.75, dash: [3, 2] };
+    const fill = isAtHand ? colors.text : colors.surface;
     pen.path('small', 'seal', outlinePath(r), [x, y, 1], { fill, ...edge });
   });
 }
@@ -193,6 +198,6 @@ export function drawMoreGroups(pen: Pen, places: readonly GroupPlace[], more: nu
   const x = Math.max(...places.map((place) => place.x)) + last.r + 8;
   pen.text('more-groups', `+${more}`, x, (first.y + last.y) / 2 + 4.5, {
     face: 'dense',
-    fill: pen.ink.muted,
+    fill: pen.colors.muted,
   });
 }

@@ -14,7 +14,7 @@ import {
 } from '../../../status/components/machines.ts';
 import { bottom, centre, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import { drawBody } from '../landing/plate.ts';
@@ -33,7 +33,7 @@ const SIGN_PX = 13;
 /** Everything a node needs to be drawn, found once for all of them. */
 export interface NodeScene {
   readonly view: ClusterView;
-  readonly look: Look;
+  readonly options: DisplayOptions;
   readonly segments: ReadonlyMap<string, SegmentView>;
   /** What the logs of a group have in common. */
   readonly logsOf: (group: GroupView) => GroupLogs;
@@ -51,9 +51,9 @@ const isWritten = (view: ClusterView): boolean => {
   return writer !== undefined && isUp(writer);
 };
 
-export const nodeScene = (view: ClusterView, look: Look): NodeScene => ({
+export const nodeScene = (view: ClusterView, options: DisplayOptions): NodeScene => ({
   view,
-  look,
+  options,
   segments: new Map(view.groups.flatMap((g) => g.segments).map((s) => [s.id, s] as const)),
   logsOf: onceEach((group) => {
     // Without a writer nobody waits for a copy to have what is new.
@@ -72,7 +72,7 @@ function onceEach(find: (group: GroupView) => GroupLogs): NodeScene['logsOf'] {
   };
 }
 
-const inFocus = (focus: Look['focusGroup'], group: number): boolean =>
+const inFocus = (focus: DisplayOptions['focusGroup'], group: number): boolean =>
   focus === 'all' || focus === group;
 
 /** How a node stands, where that needs more than its look: in words, or by its sign where they find no room. */
@@ -82,7 +82,7 @@ function drawState(
   { x, y, maxWidth }: { readonly x: number; readonly y: number; readonly maxWidth: number },
 ): void {
   if (sign === null || name === 'down') return;
-  const fill = tone === 'fail' ? pen.ink.failText : pen.ink.warnText;
+  const fill = tone === 'fail' ? pen.colors.failText : pen.colors.warnText;
   const w = pen.measure(label, faces.dense.font);
   if (w + SIGN_PX + 3 <= maxWidth) {
     drawIcon(pen, sign, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
@@ -92,11 +92,11 @@ function drawState(
 }
 
 function drawCopy(pen: Pen, place: CopyPlace, pad: number, scene: NodeScene, gone: boolean): void {
-  const { view, look, segments, logsOf } = scene;
+  const { view, options, segments, logsOf } = scene;
   const segment = segments.get(place.id);
   const group = view.groups[segment?.group ?? -1];
   if (!segment || !group) return;
-  const isNear = inFocus(look.focusGroup, segment.group);
+  const isNear = inFocus(options.focusGroup, segment.group);
   pen.for(segment.id, isNear ? 1 : QUIET, () => {
     const log = logIn(place.rect, pad);
     const noted = drawNote(pen, view, segment, right(log), bottom(log) - 1, log.w);
@@ -113,7 +113,7 @@ interface NodeDisplayState {
   readonly isNear: boolean;
 }
 
-const nameInk = ({ off, isNear }: NodeDisplayState, { failText, text, muted }: Shades): string =>
+const nameColor = ({ off, isNear }: NodeDisplayState, { failText, text, muted }: Shades): string =>
   off ? failText : isNear ? text : muted;
 
 /** Its name, and how it stands: below where a single ruler leaves the room, else beside. */
@@ -122,7 +122,7 @@ function drawName(pen: Pen, place: HostPlace, displayState: NodeDisplayState): v
   const more = segments.length - copies.length;
   const isSmall = box.w < SMALL_PX;
   const pad = padOf(place);
-  const fill = nameInk(displayState, pen.ink);
+  const fill = nameColor(displayState, pen.colors);
   const y = box.y + Math.min(isSmall ? 21 : 28, box.h * 0.5 + 6);
   const face = isSmall || box.h < 60 ? 'countSmall' : 'plate';
   const took = pen.text('name', id, box.x + pad, y, { face, fill });
@@ -133,7 +133,7 @@ function drawName(pen: Pen, place: HostPlace, displayState: NodeDisplayState): v
   if (more === 0 || displayState.status.sign !== null) return;
   const textStyle = {
     face: 'dense',
-    fill: pen.ink.faint,
+    fill: pen.colors.faint,
     maxWidth: end - x,
     role: 'detail',
   } as const;
@@ -149,7 +149,7 @@ export function drawNode(pen: Pen, place: HostPlace, host: HostView, scene: Node
   const displayState = {
     status: nodeStatus(host, mine.some(isBehind)),
     off: isOff(host),
-    isNear: mine.some(({ group }) => inFocus(scene.look.focusGroup, group)),
+    isNear: mine.some(({ group }) => inFocus(scene.options.focusGroup, group)),
   };
   const { off, isNear } = displayState;
   pen.for(host.id, 1, () => {
@@ -158,7 +158,7 @@ export function drawNode(pen: Pen, place: HostPlace, host: HostView, scene: Node
     if (!power) return;
     const sizePx = place.rect.w < SMALL_PX ? 16 : 18;
     drawPower(pen, centre(power), sizePx, off);
-    if (scene.look.awaited === host.id) drawAwaited(pen, centre(power), sizePx);
+    if (scene.options.awaited === host.id) drawAwaited(pen, centre(power), sizePx);
   });
   for (const copy of copies) drawCopy(pen, copy, padOf(place), scene, off);
 }
@@ -168,7 +168,7 @@ export function drawNode(pen: Pen, place: HostPlace, host: HostView, scene: Node
  * so is the picture.
  */
 export function nodeInputs(place: HostPlace, host: HostView, scene: NodeScene): readonly unknown[] {
-  const { view, segments, logsOf, look } = scene;
+  const { view, segments, logsOf, options } = scene;
   const logs = place.copies.flatMap(({ id }) => {
     const segment = segments.get(id);
     const group = view.groups[segment?.group ?? -1];
@@ -176,7 +176,7 @@ export function nodeInputs(place: HostPlace, host: HostView, scene: NodeScene): 
   });
   const { state, slow, isolated, dropNext, patching, cutFrom } = host;
   const { ranges, model } = view.volume;
-  const isAwaited = look.awaited === host.id;
+  const isAwaited = options.awaited === host.id;
   const cuts = cutFrom.join();
   return [
     place,

@@ -75,7 +75,7 @@ export function rulerTicks(
 /** A hole in the chain: a notch that points at the place. */
 function drawGap(pen: Pen, x: number, base: number, h: number): void {
   pen.poly(`gap-${x}`, 'mark', [x - 3.5, base - h, x, base - 2, x + 3.5, base - h], {
-    stroke: pen.ink.failText,
+    stroke: pen.colors.failText,
     width: 1.5,
   });
 }
@@ -142,14 +142,14 @@ export function drawLog(
   { x, y, w, h }: Rect,
   { ranges, settled, gone }: TrackState,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const base = y + h;
   const all = rulerTicks(segment, group, x, w);
   const ticks = all.filter((tick) => !isAnnulled(tick, segment, ranges));
   const solid = ticks.filter(({ held }) => held === 'solid');
   const isFresh = ({ lsn }: Tick): boolean => lsn > settled && !gone;
   const upright = (some: readonly Tick[]) => strokesOf(some, segment, base, h * 0.63);
-  const line = { stroke: gone ? ink.ghost : ink.tick, width: 1.5 };
+  const line = { stroke: gone ? colors.ghost : colors.tick, width: 1.5 };
   pen.lines('log', 'ruler', [x, base, x + w, base], line);
   pen.lines('records', 'ruler', upright(solid.filter((tick) => !isFresh(tick))), line);
   const ahead = ticks.filter(({ held }) => held === 'ahead');

@@ -67,9 +67,9 @@ export function answersPlot(
         notes: stalls.map((first) => ({ at: placeOf(first), text: `${first.host} stalls` })),
         marks: [
           ...stalls.map(slopeOf),
-          { kind: 'rings', ink: 'late answer', label: null, points: answers },
-          { kind: 'stems', ink: 'commit', label: null, points: commits },
-          { kind: 'rings', ink: 'waiting', label: null, points: open },
+          { kind: 'rings', series: 'late answer', label: null, points: answers },
+          { kind: 'stems', series: 'commit', label: null, points: commits },
+          { kind: 'rings', series: 'waiting', label: null, points: open },
         ],
       },
     ],
@@ -90,7 +90,7 @@ const placeOf = (answer: Late): Mark2 => [answer.queuedUs, msOf(tookUs(answer))]
 /** Whoever asks a stalled copy later waits less for it: its answers lie on a slope. */
 const slopeOf = (first: Late): PlotMark => ({
   kind: 'area',
-  ink: 'stall',
+  series: 'stall',
   label: null,
   stepped: false,
   points: [

@@ -4,7 +4,7 @@ import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { faces } from '../theme/fonts.ts';
 import { labelsOf, type Scale, scaleOf, scalesOf, timeTicks, valueTicks } from './axes.ts';
-import { inkOf } from './inks.ts';
+import { plotMarkStyle } from './inks.ts';
 import { barWidth, pathOf } from './paths.ts';
 import type { Panel, Plot, PlotPoint } from './plot.ts';
 import type { TimeRange } from './range.ts';
@@ -43,7 +43,7 @@ export function chartIn(plot: Plot, range: TimeRange, box: Rect, size: Chart['si
 
 export function drawChart(pen: Pen, chart: Chart, nowUs: number): void {
   const { plot, size, time, values } = chart;
-  pen.rect('ground', 'band', chart, 0, { fill: pen.ink.band });
+  pen.rect('ground', 'band', chart, 0, { fill: pen.colors.band });
   drawHead(pen, chart);
   const bottom = values.at(-1)?.range()[0] ?? 0;
   const barPx = barWidth(plot.panels, time);
@@ -51,7 +51,7 @@ export function drawChart(pen: Pen, chart: Chart, nowUs: number): void {
     const x = clamp(time(at), 0, chart.x + chart.w - pen.measure(text, faces.figure.font) / 2 - 2);
     pen.text(`time ${at}`, text, x, bottom + 19, {
       face: 'figure',
-      fill: pen.ink.muted,
+      fill: pen.colors.muted,
       align: 'center',
     });
   }
@@ -63,7 +63,7 @@ export function drawChart(pen: Pen, chart: Chart, nowUs: number): void {
 }
 
 function drawHead(pen: Pen, { plot, size, x, y, w }: Chart): void {
-  const { text, muted, gossipText } = pen.ink;
+  const { text, muted, gossipText } = pen.colors;
   const maxWidth = w - 2 * EDGE_PX;
   if (size === 'small') {
     const how = { face: w < 240 ? 'name' : 'clientName', fill: text, align: 'right' } as const;
@@ -103,7 +103,7 @@ function drawHead(pen: Pen, { plot, size, x, y, w }: Chart): void {
 }
 
 function drawPanel(pen: Pen, panel: Panel, chart: Chart, y: Scale, barPx: number): void {
-  const { line, lineStrong, muted, text } = pen.ink;
+  const { line, lineStrong, muted, text } = pen.colors;
   const isSmall = chart.size === 'small';
   const [left = 0, right = 0] = chart.time.range();
   const [bottom = 0] = y.range();
@@ -147,11 +147,17 @@ function drawMarks(
   const clip = rect(left - 4, top - 5, right - left + 8, bottom - top + 6);
   for (const [i, mark] of marks.entries()) {
     // In a small chart a line needs no dots on it.
-    const isLeftOut = size === 'small' && mark.kind === 'dots' && mark.ink !== 'commit';
+    const isLeftOut = size === 'small' && mark.kind === 'dots' && mark.series !== 'commit';
     if (isLeftOut || mark.points.length === 0) continue;
     const where = { id: `${pen.owner}.mark ${i}`, of: pen.owner, x: 0, y: 0, scale: 1, clip };
     const d = pathOf(mark, time, y, barPx);
-    pen.items.push({ kind: 'path', role: 'mark', d, ...where, ...inkOf(mark, barPx, pen.ink) });
+    pen.items.push({
+      kind: 'path',
+      role: 'mark',
+      d,
+      ...where,
+      ...plotMarkStyle(mark, barPx, pen.colors),
+    });
   }
 }
 
@@ -173,7 +179,7 @@ function drawNotes(pen: Pen, { notes = [] }: Panel, { time, x, w }: Chart, y: Sc
     taken.push(box);
     pen.text(`note ${taken.length}`, text, box.x, box.y + 12, {
       face: 'name',
-      fill: pen.ink.redoText,
+      fill: pen.colors.redoText,
     });
   }
 }
@@ -193,11 +199,17 @@ function drawNow(pen: Pen, { time, values }: Chart, nowUs: number, bottom: numbe
       'state',
       rect(from, top, right - from + 4, bottom - top - 1),
       0,
-      { fill: pen.ink.band },
+      { fill: pen.colors.band },
       0.62,
     );
   if (now >= left && now <= right)
-    pen.lines('now', 'mark', [now, top, now, bottom], { stroke: pen.ink.selected, width: 1 }, 0.6);
+    pen.lines(
+      'now',
+      'mark',
+      [now, top, now, bottom],
+      { stroke: pen.colors.selected, width: 1 },
+      0.6,
+    );
 }
 
 /** What is read in a chart: one of its points, at a time that may lie after it where values hold. */

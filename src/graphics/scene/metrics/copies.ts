@@ -46,12 +46,12 @@ export function copiesPlot(
         marks: [
           {
             kind: 'area',
-            ink: 'short of copies',
+            series: 'short of copies',
             label: null,
             stepped: true,
             points: line.map(([timeUs, healthy]) => [timeUs, Math.min(healthy, write), write]),
           },
-          { kind: 'line', ink: 'copies', label: null, stepped: true, points: line },
+          { kind: 'line', series: 'copies', label: null, stepped: true, points: line },
         ],
       },
     ],

@@ -41,25 +41,25 @@ export function fanPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
         marks: [
           {
             kind: 'bars',
-            ink: 'late',
+            series: 'late',
             label: 'last ack',
             points: drawn.flatMap((commit) => partsOf(commit, false)),
           },
           {
             kind: 'bars',
-            ink: 'counted',
+            series: 'counted',
             label: null,
             points: drawn.flatMap((commit) => partsOf(commit, true)),
           },
           {
             kind: 'caps',
-            ink: 'seal',
+            series: 'seal',
             label: 'quorum',
             points: drawn.map((commit) => [commit.queuedUs, sealMs(commit)]),
           },
           {
             kind: 'cuts',
-            ink: 'late',
+            series: 'late',
             label: null,
             points: cut.map(({ queuedUs }) => [queuedUs, top]),
           },

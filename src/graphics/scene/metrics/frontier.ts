@@ -3,7 +3,7 @@ import type { FrontierSample } from '../../../analysis/history/metrics/frontier-
 import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { axisFromZero, roundStep } from './axis-words.ts';
-import type { Mark2, Mark3, Panel, Plot, PlotInk, PlotMark } from './plot.ts';
+import type { Mark2, Mark3, Panel, Plot, PlotMark, PlotSeriesKind } from './plot.ts';
 import { samplesIn, type TimeRange, thinned } from './range.ts';
 
 /** What was given out, what of it is durable, and where replicas read. */
@@ -47,12 +47,12 @@ function frontierPanel(samples: readonly FrontierSample[], stretch: TimeRange): 
   const last = samples.at(-1);
   const isOne = last?.vcl === last?.vdl;
   const line = (
-    ink: PlotInk,
+    series: PlotSeriesKind,
     label: string | null,
     pointOf: (sample: FrontierSample) => number | undefined,
   ): PlotMark => ({
     kind: 'line',
-    ink,
+    series,
     label,
     stepped: true,
     points: lineOf(samples, stretch, pointOf),
@@ -64,7 +64,7 @@ function frontierPanel(samples: readonly FrontierSample[], stretch: TimeRange): 
     marks: [
       {
         kind: 'area',
-        ink: 'in flight',
+        series: 'in flight',
         label: null,
         stepped: true,
         points: betweenOf(
@@ -93,7 +93,7 @@ function flightPanel(samples: readonly FrontierSample[], stretch: TimeRange): Pa
     marks: [
       {
         kind: 'area',
-        ink: 'redo',
+        series: 'redo',
         label: 'in flight',
         stepped: true,
         points: betweenOf(samples, stretch, () => 0, openOf),

@@ -1,12 +1,12 @@
-import type { Ink } from '../drawing/display.ts';
+import type { PaintStyle } from '../drawing/display.ts';
 import { mixed } from '../theme/colour.ts';
 import type { Shades } from '../theme/shades.ts';
 import { isDense } from './paths.ts';
-import type { PlotInk, PlotMark } from './plot.ts';
+import type { PlotMark, PlotSeriesKind } from './plot.ts';
 
-type Looks = Readonly<Record<PlotInk, (p: Shades) => Ink>>;
+type Looks = Readonly<Record<PlotSeriesKind, (p: Shades) => PaintStyle>>;
 
-const line = (stroke: string, width: number, dash?: readonly number[]): Ink =>
+const line = (stroke: string, width: number, dash?: readonly number[]): PaintStyle =>
   dash ? { stroke, width, dash } : { stroke, width };
 
 const LOOKS: Looks = {
@@ -46,21 +46,21 @@ const LOOKS: Looks = {
 };
 
 /** Fill and stroke of a mark. */
-export function inkOf(mark: PlotMark, barPx: number, p: Shades): Ink {
-  const look = LOOKS[mark.ink](p);
+export function plotMarkStyle(mark: PlotMark, barPx: number, p: Shades): PaintStyle {
+  const style = LOOKS[mark.series](p);
   const dense = isDense(mark, barPx);
   switch (mark.kind) {
     case 'dots':
-      return { stroke: look.stroke ?? p.ackStroke, width: dense ? 2.5 : 4.5 };
+      return { stroke: style.stroke ?? p.ackStroke, width: dense ? 2.5 : 4.5 };
     case 'stems':
       return { stroke: p.ackStroke, width: dense ? 1.5 : 3.5 };
     case 'bars':
-      return dense ? look : { stroke: p.band, width: 0.75, ...look };
+      return dense ? style : { stroke: p.band, width: 0.75, ...style };
     case 'caps':
-      return dense ? { ...look, width: 1.5 } : look;
+      return dense ? { ...style, width: 1.5 } : style;
     case 'cuts':
       return { fill: p.band, stroke: p.muted, width: 1.5 };
     default:
-      return look;
+      return style;
   }
 }

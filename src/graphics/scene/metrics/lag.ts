@@ -52,13 +52,13 @@ export function lagPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
 }
 
 function marksOf(id: string, index: number, samples: readonly LagSample[]): readonly PlotMark[] {
-  const ink = index % 2 === 0 ? 'replica' : 'other replica';
+  const series = index % 2 === 0 ? 'replica' : 'other replica';
   const points = samples
     .filter(({ replica }) => replica === id)
     .map(({ at, lagUs }) => [at.timeUs, msOf(lagUs)] as const);
   return [
-    { kind: 'line', ink, label: id, points, stepped: false },
-    { kind: 'dots', ink, label: null, points },
+    { kind: 'line', series, label: id, points, stepped: false },
+    { kind: 'dots', series, label: null, points },
   ];
 }
 

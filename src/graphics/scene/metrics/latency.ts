@@ -3,7 +3,7 @@ import type { CommitMetric } from '../../../analysis/history/commits/answered-co
 import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount } from '../../../text/format.ts';
 import { axisFromZero, figure, lengthText, msOf } from './axis-words.ts';
-import type { Mark2, Plot, PlotInk } from './plot.ts';
+import type { Mark2, Plot, PlotSeriesKind } from './plot.ts';
 import { commitsIn, type TimeRange, thinned } from './range.ts';
 
 /** Commits that the lines look back upon. */
@@ -11,7 +11,11 @@ const WINDOW = 100;
 /** The lines turn at most so often. */
 const MAX_LINE_POINTS = 80;
 
-const LINES: readonly { readonly part: number; readonly label: string; readonly ink: PlotInk }[] = [
+const LINES: readonly {
+  readonly part: number;
+  readonly label: string;
+  readonly ink: PlotSeriesKind;
+}[] = [
   { part: 0.5, label: 'median', ink: 'median' },
   { part: 0.95, label: 'p95', ink: 'high' },
   { part: 0.99, label: 'p99', ink: 'highest' },
@@ -59,14 +63,14 @@ export function latencyPlot(
         marks: [
           {
             kind: 'dots',
-            ink: 'commit',
+            series: 'commit',
             label: null,
             points: drawn.map((commit) => [whenOf(commit), msOf(commit.waitedUs)]),
           },
-          { kind: 'rings', ink: 'waiting', label: null, points: open },
-          ...LINES.map(({ label, ink }, i) => ({
+          { kind: 'rings', series: 'waiting', label: null, points: open },
+          ...LINES.map(({ label, ink: series }, i) => ({
             kind: 'line' as const,
-            ink,
+            series,
             label,
             stepped: false,
             points: lines.map(({ timeUs, ms }): Mark2 => [timeUs, ms[i] ?? 0]),

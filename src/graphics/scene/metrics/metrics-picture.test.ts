@@ -8,7 +8,12 @@ import type { Scene } from '../drawing/display.ts';
 import { illegibleIn, SIZES, testViewport } from '../texts.testkit.ts';
 import { written } from '../written.testkit.ts';
 import { billFinding } from './bill-words.ts';
-import { type Charted, chartSheet, type MetricsLook, metricsPicture } from './metrics-picture.ts';
+import {
+  type Charted,
+  type MetricsDisplayOptions,
+  metricsPicture,
+  renderChartGrid,
+} from './metrics-picture.ts';
 import type { Plot } from './plot.ts';
 import { plotsOf } from './plots.ts';
 import { timeRange } from './range.ts';
@@ -16,7 +21,7 @@ import { timeRange } from './range.ts';
 const UNTIL_US = millis(60);
 const BILL = { finding: 'Aurora Standard is cheaper', origin: 'Prices: published' };
 
-const looking = (open: MetricsLook['open']): MetricsLook => ({
+const looking = (open: MetricsDisplayOptions['open']): MetricsDisplayOptions => ({
   open,
   reading: null,
   selected: null,
@@ -39,7 +44,7 @@ describe('the charts as a display list', () => {
     plots = plotsOf(history, range, present);
     charted = { plots, range, nowUs: UNTIL_US };
     draw = (widthPx, heightPx) =>
-      chartSheet({ ...charted, bill: BILL }, testViewport({ widthPx, heightPx })).scene;
+      renderChartGrid({ ...charted, bill: BILL }, testViewport({ widthPx, heightPx })).scene;
   });
 
   it('has every chart with its finding, and every mark of each', () => {

@@ -1,7 +1,7 @@
 import { clamp, contains, rect } from '../drawing/geometry.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { wrapped } from '../drawing/plate.ts';
-import { sheetsFor } from '../drawing/sheets.ts';
+import { createSceneLayers } from '../drawing/sheets.ts';
 import { faces } from '../theme/fonts.ts';
 import { lengthText } from './axis-words.ts';
 import { type Chart, type ChartReading, chartIn, drawChart, drawRing, readingAt } from './chart.ts';
@@ -17,7 +17,7 @@ export interface Charted {
 }
 
 /** How the charts are looked at. */
-export interface MetricsLook {
+export interface MetricsDisplayOptions {
   /** The chart that is large, or all alike. */
   readonly open: Plot['id'] | 'all';
   readonly reading: ChartReading | null;
@@ -40,13 +40,13 @@ const LOW_PX = 300;
 /** One chart large and two small below it; or all of them. */
 export function metricsPicture(
   charted: Charted,
-  look: MetricsLook,
+  options: MetricsDisplayOptions,
   viewport: Viewport,
 ): Picture<ChartHitTarget> {
   const { plots, range } = charted;
   const { widthPx, heightPx } = viewport;
-  const open = plots.find(({ id }) => id === look.open);
-  if (!open) return chartSheet(charted, viewport, look);
+  const open = plots.find(({ id }) => id === options.open);
+  if (!open) return renderChartGrid(charted, viewport, options);
   const smallPx = heightPx < LOW_PX ? 0 : clamp(heightPx * 0.2, 76, 140);
   const others = SMALL.filter((id) => id !== open.id)
     .slice(0, smallPx > 0 ? 2 : 0)
@@ -58,7 +58,7 @@ export function metricsPicture(
       chartIn(plot, range, rect(i * (w + GAP_PX), heightPx - smallPx, w, smallPx), 'small'),
     ),
   ];
-  return { ...pictureOf(charts, charted, look, viewport), description: `${open.finding}.` };
+  return { ...pictureOf(charts, charted, options, viewport), description: `${open.finding}.` };
 }
 
 const COLUMN_PX = 320;
@@ -74,22 +74,22 @@ function billLines({ bill }: Charted, { widthPx, measure }: Viewport) {
 }
 
 /** Every chart with its finding. On paper it is as high as they need; on the screen they shrink, and lose their axes. */
-export function chartSheet(
+export function renderChartGrid(
   charted: Charted,
   viewport: Viewport,
-  look?: MetricsLook,
+  options?: MetricsDisplayOptions,
 ): Picture<ChartHitTarget> {
   const { plots, range } = charted;
   const bill = billLines(charted, viewport);
   const columns = Math.min(
     plots.length,
-    clamp(Math.floor(viewport.widthPx / COLUMN_PX), look ? 2 : 1, 3),
+    clamp(Math.floor(viewport.widthPx / COLUMN_PX), options ? 2 : 1, 3),
   );
   const rows = Math.ceil(plots.length / columns);
   const billPx = bill.length > 0 ? 8 + bill.length * BILL_LINE_PX : 0;
   const w = (viewport.widthPx + GAP_PX) / columns - GAP_PX;
   const fitsPx = (viewport.heightPx - billPx + GAP_PX) / rows - GAP_PX;
-  const h = look ? fitsPx : Math.max(MIN_CHART_HEIGHT_PX, fitsPx);
+  const h = options ? fitsPx : Math.max(MIN_CHART_HEIGHT_PX, fitsPx);
   const size = w < COLUMN_PX * 0.75 || h < MIN_CHART_HEIGHT_PX * 0.7 ? 'small' : 'titled';
   const charts = plots.map((plot, i) => {
     const box = rect((i % columns) * (w + GAP_PX), Math.floor(i / columns) * (h + GAP_PX), w, h);
@@ -97,7 +97,7 @@ export function chartSheet(
   });
   const heightPx = rows * (h + GAP_PX) - GAP_PX + billPx;
   return {
-    ...pictureOf(charts, charted, look ?? UNTOUCHED, { ...viewport, heightPx }, bill),
+    ...pictureOf(charts, charted, options ?? UNTOUCHED, { ...viewport, heightPx }, bill),
     description: `${plots[0]?.finding}.`,
   };
 }
@@ -105,24 +105,24 @@ export function chartSheet(
 function pictureOf(
   charts: readonly Chart[],
   { range, nowUs }: Charted,
-  { reading, selected }: Omit<MetricsLook, 'open'>,
+  { reading, selected }: Omit<MetricsDisplayOptions, 'open'>,
   viewport: Viewport,
   bill: ReturnType<typeof billLines> = [],
 ): Picture<ChartHitTarget> {
-  const { actors: pen, scene } = sheetsFor(viewport);
+  const { actors: pen, scene } = createSceneLayers(viewport);
   for (const chart of charts)
     pen.for(chart.plot.id, 1, () => {
       drawChart(pen, chart, nowUs);
       const chosen = chart.plot.points.find(({ txn }) => txn !== null && txn === selected);
-      if (chosen) drawRing(pen, 'selected', chart, chosen, pen.ink.selected);
+      if (chosen) drawRing(pen, 'selected', chart, chosen, pen.colors.selected);
       if (reading?.plot === chart.plot.id)
-        drawRing(pen, 'read', chart, reading.point, pen.ink.text);
+        drawRing(pen, 'read', chart, reading.point, pen.colors.text);
     });
   bill.forEach(({ text, face }, i) => {
     const y = viewport.heightPx - 6 - (bill.length - 1 - i) * BILL_LINE_PX;
     pen.text(`bill ${i}`, text, 16, y, {
       face,
-      fill: face === 'name' ? pen.ink.text : pen.ink.muted,
+      fill: face === 'name' ? pen.colors.text : pen.colors.muted,
     });
   });
   const at = (px: number, py: number): ChartHitTarget | null => {

@@ -26,10 +26,10 @@ function measured(interventions: readonly Intervention[] = []): MetricsHistory {
 const present: ChartedMoment = { nowUs: UNTIL_US, needs: { write: 4, read: 3 }, waiting: [] };
 const times = { nowUs: UNTIL_US, edgeUs: UNTIL_US };
 
-const pointsOf = (plot: Plot, kind: PlotMark['kind'], ink: PlotMark['ink']) =>
+const pointsOf = (plot: Plot, kind: PlotMark['kind'], ink: PlotMark['series']) =>
   plot.panels
     .flatMap(({ marks }) => marks)
-    .filter((mark) => mark.kind === kind && mark.ink === ink)
+    .filter((mark) => mark.kind === kind && mark.series === ink)
     .flatMap(({ points }): readonly (readonly number[])[] => points);
 
 describe('the charts of a calm run', () => {

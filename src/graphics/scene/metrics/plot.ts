@@ -9,7 +9,7 @@ export type Mark2 = readonly [timeUs: number, value: number];
 export type Mark3 = readonly [timeUs: number, from: number, to: number];
 
 /** What a mark means: how it looks is the painter's affair. */
-export type PlotInk =
+export type PlotSeriesKind =
   | 'commit'
   | 'waiting'
   | 'late answer'
@@ -39,14 +39,14 @@ export type PlotInk =
 export type PlotMark =
   | {
       readonly kind: 'line';
-      readonly ink: PlotInk;
+      readonly series: PlotSeriesKind;
       readonly label: string | null;
       readonly points: readonly Mark2[];
       readonly stepped: boolean;
     }
   | {
       readonly kind: 'area';
-      readonly ink: PlotInk;
+      readonly series: PlotSeriesKind;
       readonly label: string | null;
       readonly points: readonly Mark3[];
       readonly stepped: boolean;
@@ -54,27 +54,27 @@ export type PlotMark =
   | {
       /** A stem stands on the axis, and has a dot on top. */
       readonly kind: 'dots' | 'rings' | 'stems';
-      readonly ink: PlotInk;
+      readonly series: PlotSeriesKind;
       readonly label: null;
       readonly points: readonly Mark2[];
     }
   | {
       readonly kind: 'bars';
-      readonly ink: PlotInk;
+      readonly series: PlotSeriesKind;
       readonly label: string | null;
       readonly points: readonly Mark3[];
     }
   /** Heavy ends of bars. */
   | {
       readonly kind: 'caps';
-      readonly ink: PlotInk;
+      readonly series: PlotSeriesKind;
       readonly label: string | null;
       readonly points: readonly Mark2[];
     }
   /** Signs at the edge for bars that go on beyond it. */
   | {
       readonly kind: 'cuts';
-      readonly ink: PlotInk;
+      readonly series: PlotSeriesKind;
       readonly label: null;
       readonly points: readonly Mark2[];
     };

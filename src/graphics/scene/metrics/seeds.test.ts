@@ -39,7 +39,7 @@ const laid = (id: Plot['id']): Plot => withSeeds([plot(id)], { summary, count: 1
 describe('other seeds', () => {
   it('are a shade and a line for each stretch of slices that have something to show', () => {
     const [panel] = laid('latency').panels;
-    const shades = panel!.marks.filter(({ ink }) => ink === 'seeds');
+    const shades = panel!.marks.filter(({ series }) => series === 'seeds');
     expect(shades.map(({ points }) => points)).toEqual([
       [
         [0, 0.5, 2],

@@ -58,7 +58,7 @@ function unbroken(bands: readonly Band[]): readonly (readonly Band[])[] {
 /** Each slice is a step as wide as itself. */
 const shadeOf = (bands: readonly Band[]): PlotMark => ({
   kind: 'area',
-  ink: 'seeds',
+  series: 'seeds',
   label: null,
   stepped: false,
   points: bands.flatMap(({ fromUs, toUs, p5Us, p95Us }): readonly Mark3[] => [
@@ -69,7 +69,7 @@ const shadeOf = (bands: readonly Band[]): PlotMark => ({
 
 const lineOf = (bands: readonly Band[], label: string | null): PlotMark => ({
   kind: 'line',
-  ink: 'seeds median',
+  series: 'seeds median',
   label,
   stepped: false,
   points: bands.flatMap(({ fromUs, toUs, p50Us }): readonly Mark2[] => [

@@ -69,9 +69,9 @@ export function trafficPlot(metrics: Metrics, range: TimeRange, nowUs: number): 
   };
 }
 
-const area = (ink: 'redo' | 'ack' | 'stream', label: string, points: readonly Mark3[]) => ({
+const area = (series: 'redo' | 'ack' | 'stream', label: string, points: readonly Mark3[]) => ({
   kind: 'area' as const,
-  ink,
+  series,
   label,
   points,
   stepped: false,

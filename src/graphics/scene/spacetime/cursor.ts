@@ -41,7 +41,7 @@ export function stopsOf(plan: SpacetimePlan, lane: string): readonly CursorStop[
 
 /** The ends of a message that lie on a lane. */
 function endsOn(
-  { lanes, look }: Pick<SpacetimePlan, 'lanes' | 'look'>,
+  { lanes, options }: Pick<SpacetimePlan, 'lanes' | 'options'>,
   message: SentMessage,
   lane: string,
 ): readonly CursorStop[] {
@@ -51,16 +51,16 @@ function endsOn(
   const { order, sentN, sentUs, arrivedN, dueUs } = message;
   const stop = { mark: `m${order}`, lane, message, event: null };
   if (from.id === lane) return [{ ...stop, n: sentN, atUs: sentUs }];
-  const here = to.id === lane && arrivedN !== null && dueUs <= look.nowUs;
+  const here = to.id === lane && arrivedN !== null && dueUs <= options.nowUs;
   return here ? [{ ...stop, n: arrivedN, atUs: dueUs }] : [];
 }
 
 /** What stands there, in a sentence. */
 export function describeCursorStop(
-  { view, look, history }: SpacetimePlan,
+  { view, options, history }: SpacetimePlan,
   { message, event }: CursorStop,
 ): string {
-  if (message) return describeMessage(view, message, look.nowUs, history.isSlow(message));
+  if (message) return describeMessage(view, message, options.nowUs, history.isSlow(message));
   return event ? describeLocalEvent(view, event) : '';
 }
 
@@ -72,13 +72,13 @@ export function cursorStopEntity({ message, event }: CursorStop): HitTarget['ent
 
 /** Draws a ring where the cursor stands. */
 export function drawLaneCursor(pen: Pen, plan: SpacetimePlan): void {
-  const { cursor } = plan.look;
+  const { cursor } = plan.options;
   const lane = cursor && laneOf(plan, cursor.lane);
   const atUs = lane ? momentOf(plan, { lane: lane.id, mark: cursor.mark }) : null;
   if (!lane || atUs === null) return;
   const x = plan.xOf(atUs);
   if (x > plan.leftPx)
-    pen.circle('cursor', 'frame', x, lane.y, 11, { stroke: pen.ink.focus, width: 2 });
+    pen.circle('cursor', 'frame', x, lane.y, 11, { stroke: pen.colors.focus, width: 2 });
 }
 
 /** When what the cursor stands on happened on its lane; null where it is not in the picture. */

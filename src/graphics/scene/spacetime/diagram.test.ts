@@ -11,12 +11,12 @@ import { lineOf } from './lines.ts';
 import { runsOf } from './marks.ts';
 import { describePayload } from './message-words.ts';
 import { runAt } from './opened.ts';
-import type { SpacetimeLook } from './seen.ts';
+import type { SpacetimeDisplayOptions } from './seen.ts';
 import { waitParts } from './write-words.ts';
 
 const [ROOM] = SIZES;
 
-const LOOK: SpacetimeLook = {
+const LOOK: SpacetimeDisplayOptions = {
   labels: 'usual',
   group: 0,
   selected: null,
@@ -31,7 +31,7 @@ const LOOK: SpacetimeLook = {
 
 function diagramAt(
   untilMs: number,
-  look: Partial<SpacetimeLook> = {},
+  look: Partial<SpacetimeDisplayOptions> = {},
   interventions: readonly Intervention[] = [],
   size: PictureSize = ROOM,
 ) {
@@ -72,7 +72,7 @@ describe('the space-time diagram', () => {
     const lines = plan.messages.map((seen) => lineOf(plan, seen));
     for (const { x0, x1 } of lines) expect(x1).toBeGreaterThanOrEqual(x0);
     const ends = lines.filter(({ state }) => state === 'under way').map(({ x1 }) => x1);
-    expect(new Set(ends)).toEqual(new Set([plan.xOf(plan.look.nowUs)]));
+    expect(new Set(ends)).toEqual(new Set([plan.xOf(plan.options.nowUs)]));
   });
 
   it('keeps one scale, to the microsecond', () => {
@@ -132,7 +132,7 @@ describe('the space-time diagram', () => {
   });
 
   it('shows the cone of what is selected, but not of what is not to be seen', () => {
-    const coneFor = (selected: SpacetimeLook['selected']) =>
+    const coneFor = (selected: SpacetimeDisplayOptions['selected']) =>
       diagramAt(2, { group: 2, selected }).diagram.plan.cone;
     expect(coneFor({ kind: 'segment', id: '2/c' })).not.toEqual(coneFor(null));
     expect(coneFor({ kind: 'record', id: '999999' })).toEqual(coneFor(null));

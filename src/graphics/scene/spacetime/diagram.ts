@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
-import { sheetsFor } from '../drawing/sheets.ts';
+import { createSceneLayers } from '../drawing/sheets.ts';
 import { drawLaneCursor } from './cursor.ts';
 import { drawLaneFrame, drawLaneNames, drawTimes } from './frame.ts';
 import { hitTestDiagram, laneHitTargets } from './hit.ts';
@@ -11,7 +11,7 @@ import { drawLaneMarks, type Pill } from './marks.ts';
 import { drawOpened, pillAt } from './opened.ts';
 import { spacetimePlan } from './plan.ts';
 import { drawHeldReads, drawSails, drawWrite } from './sails.ts';
-import type { SpacetimeHistory, SpacetimeLook, SpacetimePlan } from './seen.ts';
+import type { SpacetimeDisplayOptions, SpacetimeHistory, SpacetimePlan } from './seen.ts';
 import { spacetimeCaption } from './write-words.ts';
 
 export interface Diagram extends Picture {
@@ -24,11 +24,11 @@ export interface Diagram extends Picture {
 export function diagramOf(
   view: ClusterView,
   history: SpacetimeHistory,
-  look: SpacetimeLook,
+  options: SpacetimeDisplayOptions,
   viewport: Viewport,
 ): Diagram {
-  const plan = spacetimePlan(view, history, look, viewport);
-  const { ground, actors, front, scene } = sheetsFor(viewport);
+  const plan = spacetimePlan(view, history, options, viewport);
+  const { ground, actors, front, scene } = createSceneLayers(viewport);
   drawLaneFrame(ground, plan);
   drawSails(actors, plan);
   drawHeldReads(actors, plan);

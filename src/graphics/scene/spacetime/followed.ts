@@ -3,7 +3,7 @@ import type { CommitLife } from '../../../analysis/history/commits/commits.ts';
 import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import type { FollowedWrite, SpacetimeLook, Trip } from './seen.ts';
+import type { FollowedWrite, SpacetimeDisplayOptions, Trip } from './seen.ts';
 
 /**
  * The commit that the picture is about: the one chosen; none where something else is; else the newest that is seen
@@ -11,7 +11,7 @@ import type { FollowedWrite, SpacetimeLook, Trip } from './seen.ts';
  */
 export function commitToFollow(
   commits: readonly CommitLife[],
-  { group, selected, cursor }: SpacetimeLook,
+  { group, selected, cursor }: SpacetimeDisplayOptions,
   chosen: LocalEvent | SentMessage | null,
   { fromUs, toUs }: { readonly fromUs: Micros; readonly toUs: Micros },
 ): CommitLife | null {

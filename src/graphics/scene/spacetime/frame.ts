@@ -11,17 +11,17 @@ import type { SpacetimePlan } from './seen.ts';
 
 /** Zones, lanes, and what was down. */
 export function drawLaneFrame(pen: Pen, plan: SpacetimePlan): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { lanes, widthPx, leftPx, bottomPx, history } = plan;
   drawBands(pen, plan, 'zone', widthPx);
   for (const { fromUs, x } of foldsIn(plan))
-    pen.rect(`cut ${fromUs}`, 'band', rect(x - 3, 0, 6, bottomPx), 0, { fill: ink.stage });
+    pen.rect(`cut ${fromUs}`, 'band', rect(x - 3, 0, 6, bottomPx), 0, { fill: colors.stage });
   for (const lane of lanes.all) if (lane.kind !== 'clients') drawLane(pen, plan, lane);
   for (const outage of [...history.outages, ...olderOutages(plan)]) drawOutage(pen, plan, outage);
   if (history.stirs.length > 0) return;
   const how = {
     face: 'client',
-    fill: ink.muted,
+    fill: colors.muted,
     align: 'center',
     maxWidth: widthPx - leftPx,
   } as const;
@@ -30,7 +30,7 @@ export function drawLaneFrame(pen: Pen, plan: SpacetimePlan): void {
 
 function drawBands(pen: Pen, { lanes }: SpacetimePlan, name: string, w: number): void {
   for (const { zone, y, h } of lanes.bands)
-    pen.rect(`${name} ${zone}`, 'band', rect(0, y, w, h), 0, { fill: pen.ink.band });
+    pen.rect(`${name} ${zone}`, 'band', rect(0, y, w, h), 0, { fill: pen.colors.band });
 }
 
 /** Until when anything on a lane could have affected what the picture is about; undefined when nothing could. */
@@ -40,26 +40,26 @@ const inkedUs = ({ cone }: SpacetimePlan, { actors }: Lane): number | undefined 
 /** A lane ends at the present, and is in ink as far as it could matter. */
 function drawLane(pen: Pen, plan: SpacetimePlan, lane: Lane): void {
   const { id, y, kind } = lane;
-  const { leftPx, widthPx, look, xOf } = plan;
-  const faint = { fill: kind === 'others' ? pen.ink.line : pen.ink.ghost };
-  const lengthPx = Math.min(widthPx, xOf(look.nowUs)) - leftPx;
+  const { leftPx, widthPx, options, xOf } = plan;
+  const faint = { fill: kind === 'others' ? pen.colors.line : pen.colors.ghost };
+  const lengthPx = Math.min(widthPx, xOf(options.nowUs)) - leftPx;
   pen.rect(`lane ${id}`, 'ruler', rect(leftPx, y - 0.5, lengthPx, 1), 0, faint);
   const untilUs = inkedUs(plan, lane);
   const inkedPx = untilUs === undefined ? 0 : xOf(untilUs) - leftPx;
   if (inkedPx > 0)
-    pen.rect(`past ${id}`, 'ruler', rect(leftPx, y - 1, inkedPx, 2), 0, { fill: pen.ink.text });
+    pen.rect(`past ${id}`, 'ruler', rect(leftPx, y - 1, inkedPx, 2), 0, { fill: pen.colors.text });
 }
 
 function drawOutage(pen: Pen, plan: SpacetimePlan, { id, fromUs, toUs }: Outage): void {
-  const { ink } = pen;
-  const { lanes, look, xOf, leftPx, widthPx } = plan;
+  const { colors } = pen;
+  const { lanes, options, xOf, leftPx, widthPx } = plan;
   const lane = lanes.of(id);
   const x = Math.max(leftPx, xOf(fromUs));
-  const w = Math.min(widthPx, xOf(toUs ?? look.nowUs)) - x;
+  const w = Math.min(widthPx, xOf(toUs ?? options.nowUs)) - x;
   if (lane === null || lane.kind === 'others' || w <= 0) return;
   const name = `down ${id} ${fromUs}`;
-  pen.rect(name, 'state', rect(x, lane.y - 2, w, 4), 0, { fill: ink.band });
-  const dashed = { stroke: ink.failStroke, width: 1.75, dash: [5, 4] };
+  pen.rect(name, 'state', rect(x, lane.y - 2, w, 4), 0, { fill: colors.band });
+  const dashed = { stroke: colors.failStroke, width: 1.75, dash: [5, 4] };
   pen.lines(`${name} line`, 'state', [x, lane.y, x + w, lane.y], dashed);
 }
 
@@ -85,21 +85,21 @@ export function drawLaneNames(pen: Pen, plan: SpacetimePlan): void {
   const { lanes, leftPx, heightPx } = plan;
   // No pixel is shared with what scrolls.
   const w = leftPx - 3;
-  pen.rect('margin', 'frame', rect(0, 0, w, heightPx), 0, { fill: pen.ink.stage });
+  pen.rect('margin', 'frame', rect(0, 0, w, heightPx), 0, { fill: pen.colors.stage });
   drawBands(pen, plan, 'margin', w);
   if (lanes.stepPx >= faces.name.size) for (const lane of lanes.all) drawName(pen, plan, lane);
 }
 
 function drawName(pen: Pen, plan: SpacetimePlan, lane: Lane): void {
-  const { ink } = pen;
-  const { lanes, narrow, look, cone } = plan;
+  const { colors } = pen;
+  const { lanes, narrow, options, cone } = plan;
   const { id, name, kind, y, actors } = lane;
   const isFaint = kind === 'others' || (cone !== null && inkedUs(plan, lane) === undefined);
   const face = narrow || lanes.stepPx < 24 ? 'name' : 'countSmall';
-  const fill = isFaint ? ink.muted : ink.text;
+  const fill = isFaint ? colors.muted : colors.text;
   pen.text(`name ${id}`, name, narrow ? 8 : 24, y + 5, {
     face: kind === 'others' ? 'dense' : face,
-    fill: actors.includes(look.selected?.id ?? '') ? ink.selected : fill,
+    fill: actors.includes(options.selected?.id ?? '') ? colors.selected : fill,
   });
 }
 
@@ -107,7 +107,7 @@ const TICKS_APART_PX = 160;
 
 /** The time below the lanes. */
 export function drawTimes(pen: Pen, plan: SpacetimePlan): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { axis, scrollPx, widthPx, leftPx, bottomPx, narrow, xOf } = plan;
   const apartPx = narrow ? TICKS_APART_PX / 2 : TICKS_APART_PX;
   const ticks = axisTicks(axis, scrollPx, scrollPx + widthPx - leftPx, apartPx);
@@ -129,12 +129,12 @@ export function drawTimes(pen: Pen, plan: SpacetimePlan): void {
     const at = Math.round(x) + 0.5;
     if (us !== null)
       pen.lines(`tick ${us}`, 'ruler', [at, bottomPx, at, bottomPx + 6], {
-        stroke: ink.muted,
+        stroke: colors.muted,
         width: 1.25,
       });
     const how = {
       face: 'figure',
-      fill: us === null ? ink.faint : ink.muted,
+      fill: us === null ? colors.faint : colors.muted,
       align: 'center',
     } as const;
     pen.text(`time ${taken.length}`, text, x, bottomPx + 21, how);

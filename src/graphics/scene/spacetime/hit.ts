@@ -81,14 +81,14 @@ function lineAt(plan: SpacetimePlan, px: number, py: number): HitTarget | null {
 }
 
 function messageHitTarget(
-  { view, look, history }: SpacetimePlan,
+  { view, options, history }: SpacetimePlan,
   message: SentMessage,
   px: number,
   py: number,
 ): HitTarget {
   return {
     id: `m${message.order}`,
-    name: describeMessage(view, message, look.nowUs, history.isSlow(message)),
+    name: describeMessage(view, message, options.nowUs, history.isSlow(message)),
     entity: messageSubject(message),
     ...rect(px, py, 1, 1),
   };

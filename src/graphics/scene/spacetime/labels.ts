@@ -24,11 +24,11 @@ export function drawMarkLabels(pen: Pen, plan: SpacetimePlan, taken: readonly Re
   );
   if (wishes.length === 0) return;
   const obstacles = [...taken, ...heads(plan)];
-  const minPriority = plan.look.labels === 'few' ? MATTERS : 0;
+  const minPriority = plan.options.labels === 'few' ? MATTERS : 0;
   const rules = { maxLabels: MAX_LABELS, minPriority, repeats: true };
   const placed = placeLabels(wishes, area, obstacles, pen.measure, rules);
   for (const { wish, x, y, box } of placed) {
-    pen.rect(`paper ${wish.id}`, 'label', box, 2, { fill: pen.ink.band }, 0.85);
+    pen.rect(`paper ${wish.id}`, 'label', box, 2, { fill: pen.colors.band }, 0.85);
     pen.text(`label ${wish.id}`, wish.text, x, y, { face: 'figure', fill: wish.fill });
   }
 }
@@ -60,13 +60,13 @@ const LABEL_PRIORITIES: Partial<Readonly<Record<LocalEventKind, number>>> = {
   'page in': 3,
 };
 
-function* eventWishes({ ink }: Pen, plan: SpacetimePlan): Generator<LabelWish> {
+function* eventWishes({ colors }: Pen, plan: SpacetimePlan): Generator<LabelWish> {
   for (const { event, lane } of plan.events) {
     const priority = LABEL_PRIORITIES[event.action];
     if (priority === undefined) continue;
     const anchors = [{ x: plan.xOf(event.atUs), y: lane.y }];
     const text = shortEventText(event);
-    const fill = eventStrength(plan, event) < 1 ? ink.faint : ink.text;
+    const fill = eventStrength(plan, event) < 1 ? colors.faint : colors.text;
     const wish = { id: `e${event.id}`, text, fill, anchors, clear: 15, priority };
     yield isPicked(plan, eventStrength(plan, event)) ? picked(wish) : wish;
   }
@@ -93,7 +93,7 @@ function* messageWishes(pen: Pen, plan: SpacetimePlan): Generator<LabelWish> {
     if (!wish) continue;
     const strength = strengthOf(plan, seen);
     // What steps back keeps its words, but they step back as well.
-    if (strength < 1) yield { ...wish, fill: pen.ink.faint };
+    if (strength < 1) yield { ...wish, fill: pen.colors.faint };
     else yield isPicked(plan, strength) ? picked(wish) : wish;
   }
 }
@@ -105,16 +105,16 @@ const isPicked = ({ cone }: SpacetimePlan, strength: number): boolean =>
 const picked = (wish: LabelWish): LabelWish => ({ ...wish, priority: wish.priority + PICKED });
 
 /** Whatever is lost or slow says so. */
-function fateWish({ ink }: Pen, plan: SpacetimePlan, seen: SeenMessage): LabelWish | null {
+function fateWish({ colors }: Pen, plan: SpacetimePlan, seen: SeenMessage): LabelWish | null {
   const { order, lost, sentUs, dueUs } = seen.message;
   const { x0, y0, x1, y1, state } = lineOf(plan, seen);
   const id = `m${order}`;
   if (state === 'lost' && lost !== null) {
     const anchors = [{ x: x1, y: y1 }];
-    return { id, text: lost, fill: ink.failText, anchors, clear: 9, priority: 12 };
+    return { id, text: lost, fill: colors.failText, anchors, clear: 9, priority: 12 };
   }
   if (state !== 'arrived' || !plan.history.isSlow(seen.message)) return null;
   const text = `slow, ${durationText(dueUs - sentUs)}`;
   const anchors = [{ x: (x0 + x1) / 2, y: (y0 + y1) / 2 }];
-  return { id, text, fill: ink.warnText, anchors, clear: 4, priority: 8 };
+  return { id, text, fill: colors.warnText, anchors, clear: 4, priority: 8 };
 }

@@ -6,7 +6,7 @@ import { drawSeal } from '../drawing/seal.ts';
 const message =
   (kind: FlightKind, dash: readonly number[] = []): LegendEntry['draw'] =>
   (pen, { x, y }) => {
-    const { stroke } = tint(pen.ink, glyphs[kind].colour);
+    const { stroke } = tint(pen.colors, glyphs[kind].colour);
     pen.lines('line', 'flight', [x - 16, y - 5, x + 10, y + 4], { stroke, width: 1.5, dash });
     drawGlyph(pen, kind, x + 10, y + 4, { scale: 0.8 });
   };
@@ -27,7 +27,7 @@ export const SPACETIME_LEGEND: readonly LegendEntry[] = [
     name: 'Round trip',
     description: 'shaded if it counted toward the write quorum, gray and dashed if it ended later',
     draw: (pen, { x, y }) => {
-      const cloth = { fill: pen.ink.redo, fade: pen.ink.ack };
+      const cloth = { fill: pen.colors.redo, fade: pen.colors.ack };
       pen.poly('sail', 'edge', [x - 16, y + 8, x + 4, y - 8, x + 16, y + 8], cloth, true);
     },
   },
@@ -57,14 +57,14 @@ export const SPACETIME_LEGEND: readonly LegendEntry[] = [
     description:
       'a replica held a read until it had caught up with the writes that the session must see',
     draw: (pen, { x, y }) =>
-      pen.lines('held', 'edge', [x - 14, y, x + 14, y], { stroke: pen.ink.page, width: 8 }, 0.7),
+      pen.lines('held', 'edge', [x - 14, y, x + 14, y], { stroke: pen.colors.page, width: 8 }, 0.7),
   },
   {
     name: 'Down',
     description: 'a storage node or instance is down for this interval',
     draw: (pen, { x, y }) =>
       pen.lines('down', 'state', [x - 16, y, x + 16, y], {
-        stroke: pen.ink.failStroke,
+        stroke: pen.colors.failStroke,
         width: 1.75,
         dash: [5, 4],
       }),

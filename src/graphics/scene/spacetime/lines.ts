@@ -14,22 +14,22 @@ export interface MessageLine {
 }
 
 export function lineOf(
-  { xOf, look }: SpacetimePlan,
+  { xOf, options }: SpacetimePlan,
   { message, from, to }: SeenMessage,
 ): MessageLine {
   const { sentUs, dueUs, lost, reach } = message;
   const [x0, endX] = [xOf(sentUs), xOf(dueUs)];
   const endY = from.y + (to.y - from.y) * reach;
-  if (dueUs <= look.nowUs)
+  if (dueUs <= options.nowUs)
     return { x0, y0: from.y, x1: endX, y1: endY, state: lost === null ? 'arrived' : 'lost' };
-  const nowX = xOf(look.nowUs);
+  const nowX = xOf(options.nowUs);
   const share = endX > x0 ? Math.min(1, (nowX - x0) / (endX - x0)) : 1;
   return { x0, y0: from.y, x1: nowX, y1: from.y + (endY - from.y) * share, state: 'under way' };
 }
 
 /** Every message but those of the write that is followed: routine ones without colour, a few strokes for all. */
 export function drawMessages(pen: Pen, plan: SpacetimePlan): void {
-  const { write, cone, chosen, look } = plan;
+  const { write, cone, chosen, options } = plan;
   const own = [
     write?.query,
     write?.reply,
@@ -42,14 +42,14 @@ export function drawMessages(pen: Pen, plan: SpacetimePlan): void {
   );
   for (const seen of others) {
     const { message } = seen;
-    if (message === chosen || look.pointed === `m${message.order}` || !isRoutine(message)) {
+    if (message === chosen || options.pointed === `m${message.order}` || !isRoutine(message)) {
       special.push(seen);
       continue;
     }
     const { x0, y0, x1, y1 } = lineOf(plan, seen);
     strokes[cone?.messages.has(message.order) ? 'cone' : faintOf(seen)].push(x0, y0, x1, y1);
   }
-  const { ghost, muted } = pen.ink;
+  const { ghost, muted } = pen.colors;
   pen.lines('aside', 'flight', strokes.aside, { stroke: ghost, width: 1 }, 0.35);
   pen.lines('plain', 'flight', strokes.plain, { stroke: ghost, width: 1 }, 0.8);
   pen.lines('cone', 'flight', strokes.cone, { stroke: muted, width: 1 }, 0.8);
@@ -65,16 +65,16 @@ const faintOf = ({ message, from, to }: SeenMessage): 'plain' | 'aside' =>
 function drawMessage(pen: Pen, plan: SpacetimePlan, seen: SeenMessage): void {
   const { message } = seen;
   const { x0, y0, x1, y1, state } = lineOf(plan, seen);
-  const { stroke } = tint(pen.ink, glyphs[message.kind].colour);
-  const ink = { stroke, width: 1.5, ...dashOf(message, plan.history.isSlow(message)) };
-  pen.lines('line', 'flight', [x0, y0, x1, y1], ink);
+  const { stroke } = tint(pen.colors, glyphs[message.kind].colour);
+  const style = { stroke, width: 1.5, ...dashOf(message, plan.history.isSlow(message)) };
+  pen.lines('line', 'flight', [x0, y0, x1, y1], style);
   if (state === 'lost') drawLoss(pen, x1, y1, 1);
   else
     drawGlyph(pen, message.kind, x1, y1, {
       back: message.undoes > 0 && message.undoes === message.count,
     });
   if (message.unheard)
-    pen.circle('unheard', 'mark', x1, y1, 8, { stroke: pen.ink.failText, width: 1.25 });
+    pen.circle('unheard', 'mark', x1, y1, 8, { stroke: pen.colors.failText, width: 1.25 });
 }
 
 function dashOf({ kind }: SentMessage, slow: boolean): { readonly dash?: readonly number[] } {

@@ -98,20 +98,20 @@ const SHAPES: Readonly<
   up: ['ring', 'ack'],
 };
 
-function inkOf(ink: Shades, kind: LocalEventKind): string {
+function eventColor(colors: Shades, kind: LocalEventKind): string {
   switch (SHAPES[kind][1]) {
     case 'redo':
-      return ink.redoStroke;
+      return colors.redoStroke;
     case 'ack':
-      return ink.ackStroke;
+      return colors.ackStroke;
     case 'page':
-      return ink.pageStroke;
+      return colors.pageStroke;
     case 'gossip':
-      return ink.gossipStroke;
+      return colors.gossipStroke;
     case 'fail':
-      return ink.failText;
+      return colors.failText;
     case 'plain':
-      return ink.muted;
+      return colors.muted;
   }
 }
 
@@ -128,7 +128,7 @@ export function drawLaneMarks(pen: Pen, plan: SpacetimePlan): readonly Pill[] {
     const x = plan.xOf(event.atUs);
     return isRoutine(event) ? [x, y - 2.5, x, y + 2.5] : [];
   });
-  pen.lines('routine', 'mark', notches, { stroke: pen.ink.ghost, width: 1 });
+  pen.lines('routine', 'mark', notches, { stroke: pen.colors.ghost, width: 1 });
   if (notches.length === 4 * plan.events.length) return pills;
   for (const run of runsOf(plan)) {
     const [first] = run.events;
@@ -152,16 +152,16 @@ function drawPill(
   { kind, lane: { y }, events }: EventStreak,
   others: readonly Pill[],
 ): Rect | null {
-  const { ink } = pen;
+  const { colors } = pen;
   const [x0, x1] = [xOf(events[0]?.atUs ?? 0), xOf(events.at(-1)?.atUs ?? 0)];
   const text = `${eventLabel(kind)} ×${events.length}`;
   const w = pen.measure(text, faces.dense.font) + 14;
   const box = rect((x0 + x1 - w) / 2, y - 7 - PILL_PX, w, PILL_PX);
   if (others.some((other) => overlaps(other.box, box))) return null;
-  const stroke = inkOf(ink, kind);
+  const stroke = eventColor(colors, kind);
   pen.lines('run', 'mark', [x0, y, Math.max(x1, x0 + 2), y], { stroke, width: 4 });
-  pen.rect('pill', 'chip', box, PILL_PX / 2, { fill: ink.surface, stroke, width: 1 });
-  const how = { face: 'dense', fill: ink.text, align: 'center' } as const;
+  pen.rect('pill', 'chip', box, PILL_PX / 2, { fill: colors.surface, stroke, width: 1 });
+  const how = { face: 'dense', fill: colors.text, align: 'center' } as const;
   pen.text('pill text', text, box.x + w / 2, box.y + 14.5, how);
   return box;
 }
@@ -171,14 +171,14 @@ const drawMark = (pen: Pen, { xOf }: SpacetimePlan, { event, lane }: SeenEvent):
 
 /** The mark of a deed, centred on a point. */
 function drawEventShape(pen: Pen, name: string, kind: LocalEventKind, x: number, y: number): void {
-  const stroke = inkOf(pen.ink, kind);
+  const stroke = eventColor(pen.colors, kind);
   const line = { stroke, width: 1.5 };
   switch (SHAPES[kind][0]) {
     case 'dot':
       pen.circle(name, 'mark', x, y, 2.25, { fill: stroke });
       break;
     case 'ring':
-      pen.circle(name, 'mark', x, y, 4, { fill: pen.ink.stage, ...line });
+      pen.circle(name, 'mark', x, y, 4, { fill: pen.colors.stage, ...line });
       break;
     case 'tick':
       pen.lines(name, 'mark', [x, y - 4, x, y + 4], line);

@@ -24,7 +24,7 @@ export function pillAt(
 ): HitTarget | null {
   const pill = pills.find(({ box }) => contains(box, { x: px, y: py }));
   if (pill === undefined || px < plan.leftPx) return null;
-  const how = plan.look.opened === nameOfRun(pill) ? 'Click to collapse.' : 'Click to expand.';
+  const how = plan.options.opened === nameOfRun(pill) ? 'Click to collapse.' : 'Click to expand.';
   const name = `${describeEventStreak(plan.view, pill.run.events)} ${how}`;
   return { id: `${PREFIX}${nameOfRun(pill)}`, name, entity: null, ...pill.box };
 }
@@ -35,7 +35,7 @@ const PAD_PX = 9;
 
 /** The deeds of the opened run on a card beside its pill, oldest first. */
 export function drawOpened(pen: Pen, plan: SpacetimePlan, pills: readonly Pill[]): void {
-  const pill = pills.find((each) => nameOfRun(each) === plan.look.opened);
+  const pill = pills.find((each) => nameOfRun(each) === plan.options.opened);
   if (pill === undefined) return;
   const { events } = pill.run;
   const rows = events.slice(0, MAX_ROWS).map(({ atUs, text }) => `${momentText(atUs)}  ${text}`);
@@ -48,15 +48,15 @@ export function drawOpened(pen: Pen, plan: SpacetimePlan, pills: readonly Pill[]
   const [w, h] = [wide + 2 * PAD_PX, rows.length * ROW_PX + 2 * PAD_PX - 4];
   const x = clamp(pill.box.x, plan.leftPx + 4, plan.widthPx - w - 4);
   const y = clamp(pill.box.y + pill.box.h + 4, 4, Math.max(4, plan.heightPx - h - 4));
-  const { ink } = pen;
+  const { colors } = pen;
   pen.for('opened', 1, () => {
     pen.rect('card', 'frame', rect(x, y, w, h), 6, {
-      fill: ink.surface,
-      stroke: ink.lineStrong,
+      fill: colors.surface,
+      stroke: colors.lineStrong,
       width: 1,
     });
     rows.forEach((row, i) => {
-      const how = { face: 'dense', fill: ink.text, maxWidth: wide } as const;
+      const how = { face: 'dense', fill: colors.text, maxWidth: wide } as const;
       pen.text(`row ${i}`, row, x + PAD_PX, y + PAD_PX + 10 + i * ROW_PX, how);
     });
   });

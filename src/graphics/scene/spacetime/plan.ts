@@ -12,8 +12,8 @@ import { type Lanes, lanesOf } from './lanes.ts';
 import type {
   SeenEvent,
   SeenMessage,
+  SpacetimeDisplayOptions,
   SpacetimeHistory,
-  SpacetimeLook,
   SpacetimePlan,
 } from './seen.ts';
 
@@ -28,37 +28,37 @@ const AHEAD_PX = 40;
 export function spacetimePlan(
   view: ClusterView,
   history: SpacetimeHistory,
-  look: SpacetimeLook,
+  options: SpacetimeDisplayOptions,
   { widthPx, heightPx }: PictureSize,
 ): SpacetimePlan {
   const narrow = widthPx < NARROW_PX;
   const leftPx = narrow ? 58 : 92;
   const bottomPx = heightPx - (narrow ? TIMES_PX * 0.65 : TIMES_PX);
   const insidePx = Math.max(2 * AHEAD_PX, widthPx - leftPx);
-  const lanes = lanesFor(view, look.group, bottomPx);
-  const pxPerMs = look.pxPerMs ?? (insidePx - AHEAD_PX) / USUAL_MS;
-  const span = { fromUs: beginOf(history), toUs: look.nowUs };
-  const axis = axisOf(history.stirs, span, pxPerMs / 1_000, look.folds);
+  const lanes = lanesFor(view, options.group, bottomPx);
+  const pxPerMs = options.pxPerMs ?? (insidePx - AHEAD_PX) / USUAL_MS;
+  const span = { fromUs: beginOf(history), toUs: options.nowUs };
+  const axis = axisOf(history.stirs, span, pxPerMs / 1_000, options.folds);
   const maxScrollPx = Math.max(0, axis.lengthPx + AHEAD_PX - insidePx);
   const scrollPx = clamp(
-    look.endUs === null ? maxScrollPx : axis.pxOf(look.endUs) - insidePx,
+    options.endUs === null ? maxScrollPx : axis.pxOf(options.endUs) - insidePx,
     0,
     maxScrollPx,
   );
   const fromUs = axis.usAt(scrollPx);
-  const toUs = Math.min(look.nowUs, axis.usAt(scrollPx + insidePx));
+  const toUs = Math.min(options.nowUs, axis.usAt(scrollPx + insidePx));
   const seen = {
     messages: messagesIn(history, lanes, fromUs, toUs),
     events: eventsIn(history, lanes, fromUs, toUs),
   };
-  const chosen = markNamed(seen, look.cursor?.mark ?? null) ?? lastAbout(seen, look.selected);
-  const commit = commitToFollow(history.commits, look, chosen, { fromUs, toUs });
+  const chosen = markNamed(seen, options.cursor?.mark ?? null) ?? lastAbout(seen, options.selected);
+  const commit = commitToFollow(history.commits, options, chosen, { fromUs, toUs });
   const end =
     commit &&
     history.events.findLast(({ action, lsn }) => action === 'return' && lsn === commit.lsn);
-  const tip = markNamed(seen, look.pointed) ?? (commit && !look.cursor ? end : chosen);
+  const tip = markNamed(seen, options.pointed) ?? (commit && !options.cursor ? end : chosen);
   return {
-    ...{ view, history, look, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
+    ...{ view, history, options, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
     ...{ scrollPx, toUs, chosen, ...seen },
     write: commit && followed(commit, history.messages, view),
     cone: tip ? history.coneOf(tip) : null,
@@ -69,7 +69,11 @@ export function spacetimePlan(
 /** A picture is drawn with every frame, and its view changes with events only. */
 const keptLanes = new WeakMap<ClusterView, { readonly key: string; readonly lanes: Lanes }>();
 
-function lanesFor(view: ClusterView, group: SpacetimeLook['group'], heightPx: number): Lanes {
+function lanesFor(
+  view: ClusterView,
+  group: SpacetimeDisplayOptions['group'],
+  heightPx: number,
+): Lanes {
   const key = `${group} ${heightPx}`;
   const known = keptLanes.get(view);
   if (known?.key === key) return known.lanes;

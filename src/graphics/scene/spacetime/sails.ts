@@ -23,7 +23,7 @@ export function drawSails(pen: Pen, plan: SpacetimePlan): void {
     const [out, home] = [lineUnlessLost(plan, there), lineUnlessLost(plan, back)];
     if (!out || home?.state !== 'arrived' || part === 'late') continue;
     const corners = [out.x0, out.y0, out.x1, out.y1, home.x0, home.y0, home.x1, home.y1];
-    const cloth = { fill: pen.ink.redo, fade: pen.ink.ack };
+    const cloth = { fill: pen.colors.redo, fade: pen.colors.ack };
     const strength = part === 'decides' ? 2 * SAIL : SAIL;
     pen.for(`sail ${there?.to}`, strength, () => pen.poly('cloth', 'edge', corners, cloth, true));
   }
@@ -45,50 +45,50 @@ export function drawWrite(pen: Pen, plan: SpacetimePlan): void {
 const ends = ({ x0, y0, x1, y1 }: MessageLine): readonly number[] => [x0, y0, x1, y1];
 
 function drawTrip(pen: Pen, plan: SpacetimePlan, { there, back, part }: Trip, size: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const [out, home] = [lineUnlessLost(plan, there), lineUnlessLost(plan, back)];
   const isLate = part === 'late';
   const line = (stroke: string): Stroke =>
     isLate
-      ? { stroke: ink.lineStrong, width: 1.25, dash: [6, 4] }
+      ? { stroke: colors.lineStrong, width: 1.25, dash: [6, 4] }
       : { stroke, width: part === 'decides' ? 3 : 2 };
-  const hollow = { fill: ink.surface, stroke: ink.lineStrong, width: 1.5 };
+  const hollow = { fill: colors.surface, stroke: colors.lineStrong, width: 1.5 };
   const half = isLate ? size * 0.8 : size;
-  if (out) pen.lines('there', 'flight', ends(out), line(ink.redoStroke));
+  if (out) pen.lines('there', 'flight', ends(out), line(colors.redoStroke));
   if (out && back && out.state === 'arrived') {
-    const disk = { stroke: isLate ? ink.lineStrong : ink.text, width: half * 0.9 };
+    const disk = { stroke: isLate ? colors.lineStrong : colors.text, width: half * 0.9 };
     pen.lines('disk', 'mark', [out.x1, out.y1, plan.xOf(back.sentUs), out.y1], disk);
   }
   if (home) {
-    pen.lines('back', 'flight', ends(home), line(ink.ackStroke));
-    const ring = isLate ? hollow : { fill: ink.surface, stroke: ink.ackStroke, width: 2.5 };
+    pen.lines('back', 'flight', ends(home), line(colors.ackStroke));
+    const ring = isLate ? hollow : { fill: colors.surface, stroke: colors.ackStroke, width: 2.5 };
     pen.circle('answer', 'flight', home.x1, home.y1, half, ring);
   }
   if (!out) return;
-  const square = isLate ? hollow : { fill: ink.redo, stroke: ink.redoStroke, width: 1.25 };
+  const square = isLate ? hollow : { fill: colors.redo, stroke: colors.redoStroke, width: 1.25 };
   pen.rect('change', 'flight', rect(out.x1 - half, out.y1 - half, 2 * half, 2 * half), 2, square);
 }
 
 /** The client who asks and is answered, and between them the moment that made the write safe. */
 function drawEnds(pen: Pen, plan: SpacetimePlan, write: FollowedWrite, size: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { durableUs, brokenUs, instance } = write.commit;
   const [query, reply] = [lineUnlessLost(plan, write.query), lineUnlessLost(plan, write.reply)];
   const y = plan.lanes.of(instance)?.y ?? 0;
   if (query) {
-    pen.lines('query', 'flight', ends(query), { stroke: ink.text, width: 1.75 });
+    pen.lines('query', 'flight', ends(query), { stroke: colors.text, width: 1.75 });
     pen.circle('asks', 'mark', query.x0, query.y0, size, {
-      fill: ink.surface,
-      stroke: ink.redoStroke,
+      fill: colors.surface,
+      stroke: colors.redoStroke,
       width: 2.5,
     });
   }
-  if (reply) pen.lines('reply', 'flight', ends(reply), { stroke: ink.ackStroke, width: 1.75 });
+  if (reply) pen.lines('reply', 'flight', ends(reply), { stroke: colors.ackStroke, width: 1.75 });
   if (reply?.state === 'arrived') {
     const { x1: x, y1: top } = reply;
     const tick = [-0.55, 0, -0.12, 0.45, 0.6, -0.42].map((by, k) => (k % 2 ? top : x) + by * size);
-    pen.circle('answered', 'mark', x, top, size * 1.35, { fill: ink.ack });
-    pen.poly('tick', 'mark', tick, { stroke: ink.onAck, width: 2 });
+    pen.circle('answered', 'mark', x, top, size * 1.35, { fill: colors.ack });
+    pen.poly('tick', 'mark', tick, { stroke: colors.onAck, width: 2 });
   }
   if (brokenUs !== null) drawLoss(pen, plan.xOf(brokenUs), y, 1);
   if (durableUs === null) return;
@@ -104,7 +104,7 @@ function drawHeldRead(pen: Pen, fromX: number, toX: number, y: number): void {
     'edge',
     box,
     2,
-    { fill: pen.ink.page, stroke: pen.ink.pageStroke, width: 1 },
+    { fill: pen.colors.page, stroke: pen.colors.pageStroke, width: 1 },
     0.7,
   );
 }

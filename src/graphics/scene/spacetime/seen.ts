@@ -16,7 +16,7 @@ export type SpacetimeHistory = Pick<
 >;
 
 /** How the diagram is looked at. */
-export interface SpacetimeLook {
+export interface SpacetimeDisplayOptions {
   readonly labels: LabelDensity;
   readonly group: number | 'all';
   /** What is pointed at elsewhere on the page, else what is selected. */
@@ -56,7 +56,7 @@ export interface FollowedWrite {
 export interface SpacetimePlan extends PictureSize {
   readonly view: ClusterView;
   readonly history: SpacetimeHistory;
-  readonly look: SpacetimeLook;
+  readonly options: SpacetimeDisplayOptions;
   readonly lanes: Lanes;
   readonly axis: Axis;
   /** Where lanes begin, and below which there is only time. */

@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display.ts';
 import { rect } from '../drawing/geometry.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type ClusterLayout, type InstancePlace, leadIn } from '../layout/layout-types.ts';
 import { drawCapsule, drawStack } from '../machines/capsule.ts';
@@ -40,17 +40,25 @@ function capsuleArea(
   return rect(box.x, top, Math.max(box.w, STATUS_WIDTH_PX), box.y + box.h - top);
 }
 
-function instancesOf(view: ClusterView, layout: ClusterLayout, look: Look): readonly Actor[] {
+function instancesOf(
+  view: ClusterView,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+): readonly Actor[] {
   return view.instances.flatMap((instance): readonly Actor[] => {
     const place = layout.instances.get(instance.id);
     if (!place) return [];
-    const draw = (pen: Pen): void => drawCapsule(pen, place, instance, layout, look);
+    const draw = (pen: Pen): void => drawCapsule(pen, place, instance, layout, options);
     return [{ node: instance.id, box: capsuleArea(place, layout), inputs: null, draw }];
   });
 }
 
-function groupsOf(view: ClusterView, layout: ClusterLayout, look: Look): readonly Actor[] {
-  const atHand = meteredGroup(view, look.focusGroup);
+function groupsOf(
+  view: ClusterView,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+): readonly Actor[] {
+  const atHand = meteredGroup(view, options.focusGroup);
   if (!atHand) return [];
   const { hexagon, groups } = layout;
   const { x, y, r } = hexagon;
@@ -81,8 +89,12 @@ function groupsOf(view: ClusterView, layout: ClusterLayout, look: Look): readonl
   return [large, ...small, ...(more > 0 ? [rest] : [])];
 }
 
-function nodesOf(view: ClusterView, layout: ClusterLayout, look: Look): readonly Actor[] {
-  const around = nodeScene(view, look);
+function nodesOf(
+  view: ClusterView,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+): readonly Actor[] {
+  const around = nodeScene(view, options);
   return view.hosts.flatMap((host): readonly Actor[] => {
     const place = layout.hosts.get(host.id);
     if (!place) return [];
@@ -93,7 +105,11 @@ function nodesOf(view: ClusterView, layout: ClusterLayout, look: Look): readonly
 }
 
 /** Everything on the stage, from the client down, and last what frames it. */
-export function actorsOf(view: ClusterView, layout: ClusterLayout, look: Look): readonly Actor[] {
+export function actorsOf(
+  view: ClusterView,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+): readonly Actor[] {
   const { client, hexagon, services, stacks, viewport } = layout;
   const top = client.y - client.r;
   const hanging = rect(client.x, top, hexagon.x - client.x, hexagon.y - hexagon.r - top);
@@ -103,18 +119,18 @@ export function actorsOf(view: ClusterView, layout: ClusterLayout, look: Look): 
       const draw = (pen: Pen): void => drawService(pen, view, place);
       return { node: place.id, box: place.rect, inputs: null, draw };
     }),
-    ...instancesOf(view, layout, look),
+    ...instancesOf(view, layout, options),
     ...stacks.map((stack): Actor => {
       const draw = (pen: Pen): void => drawStack(pen, stack);
       return { node: `more ${stack.az}`, box: stack.rect, inputs: [stack], draw };
     }),
-    ...groupsOf(view, layout, look),
-    ...nodesOf(view, layout, look),
+    ...groupsOf(view, layout, options),
+    ...nodesOf(view, layout, options),
     {
       node: FRAMES,
       box: rect(0, 0, viewport.widthPx, viewport.heightPx),
       inputs: null,
-      draw: (pen) => drawFrames(pen, view, layout, look),
+      draw: (pen) => drawFrames(pen, view, layout, options),
     },
   ];
 }

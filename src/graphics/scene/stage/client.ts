@@ -14,20 +14,23 @@ function waits(view: ClusterView, lead: InstancePlace | undefined): boolean {
 
 /** Who asks, above whoever answers: an open ring while it waits; and below, what the group hangs by. */
 export function drawClient(pen: Pen, view: ClusterView, layout: ClusterLayout): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { client, hexagon } = layout;
   const { x, y, r } = client;
   const lead = leadIn(layout);
   const isWaiting = waits(view, lead);
-  const look = isWaiting
-    ? { fill: ink.surface, stroke: ink.redoStroke, width: 2.5 }
-    : { fill: ink.lineStrong };
+  const style = isWaiting
+    ? { fill: colors.surface, stroke: colors.redoStroke, width: 2.5 }
+    : { fill: colors.lineStrong };
   pen.for('clients', 1, () => {
     if (lead)
-      pen.lines('way', 'edge', [x, y + r, x, lead.rect.y], { stroke: ink.lineStrong, width: 1.25 });
-    pen.circle('client', 'port', x, y, r, look);
+      pen.lines('way', 'edge', [x, y + r, x, lead.rect.y], {
+        stroke: colors.lineStrong,
+        width: 1.25,
+      });
+    pen.circle('client', 'port', x, y, r, style);
   });
   if (!lead) return;
   const stem = [hexagon.x, bottom(lead.rect), hexagon.x, hexagon.y - hexagon.r - 1];
-  pen.for(lead.id, 1, () => pen.lines('stem', 'edge', stem, { stroke: ink.text, width: 2 }));
+  pen.for(lead.id, 1, () => pen.lines('stem', 'edge', stem, { stroke: colors.text, width: 2 }));
 }

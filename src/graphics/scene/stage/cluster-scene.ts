@@ -12,7 +12,7 @@ import type {
   Rect,
   Scene,
 } from '../drawing/display.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
@@ -25,39 +25,39 @@ import { drawRebuild } from '../travel/rebuild-scene.ts';
 import { drawStreams } from '../travel/streams.ts';
 import { actorsOf, FRAMES } from './actors.ts';
 import { drawLights } from './lights.ts';
-import { drawZoneGround, groundInputs } from './zones.ts';
+import { backgroundCacheKey, drawClusterBackground } from './zones.ts';
 
 type Items = readonly DisplayItem[];
 
-function groundItems(
+function backgroundItems(
   view: ClusterView,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
   measure: Measure,
 ): Items {
-  const pen = new Pen(shades(look.theme), measure);
-  drawZoneGround(pen, view, layout, look);
-  return dimmed(pen.items, litOwners(view, look), look, pen.ink);
+  const pen = new Pen(shades(options.theme), measure);
+  drawClusterBackground(pen, view, layout, options);
+  return dimmed(pen.items, litOwners(view, options), options, pen.colors);
 }
 
 /** The actors one by one: what an event changes is mostly one of them. */
 function actorParcels(
   view: ClusterView,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
   measure: Measure,
   before: readonly Parcel[],
 ): readonly Parcel[] {
-  const ink = shades(look.theme);
-  const lit = litOwners(view, look);
-  return actorsOf(view, layout, look).map(({ node, box, inputs, draw }, k) => {
+  const colors = shades(options.theme);
+  const lit = litOwners(view, options);
+  return actorsOf(view, layout, options).map(({ node, box, inputs, draw }, k) => {
     // What is dimmed follows from messages too, which are no input of anything.
     const known = lit ? null : inputs;
     const same = known && unchanged(before[k], node, known);
     if (same) return same;
-    const pen = new Pen(ink, measure);
+    const pen = new Pen(colors, measure);
     draw(pen);
-    const items = node === FRAMES ? pen.items : dimmed(pen.items, lit, look, ink);
+    const items = node === FRAMES ? pen.items : dimmed(pen.items, lit, options, colors);
     return { node, area: areaAround(box), items, inputs: known };
   });
 }
@@ -65,8 +65,8 @@ function actorParcels(
 const itemsOf = (parcels: readonly Parcel[]): Items => parcels.flatMap(({ items }) => items);
 
 /** The rebuild to show: the followed one, else the one that began last. One at a time. */
-export function featured(view: ClusterView, look: Look): RebuildView | null {
-  const { followedRead } = look;
+export function featured(view: ClusterView, options: DisplayOptions): RebuildView | null {
+  const { followedRead } = options;
   const own = view.rebuilds.find(
     ({ instance, page }) => instance === followedRead?.instance && page === followedRead.page,
   );
@@ -77,32 +77,32 @@ function frontItems(
   view: ClusterView,
   shownUs: Micros,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
   measure: Measure,
 ): Items {
-  const pen = new Pen(shades(look.theme), measure);
-  drawLights(pen, view, shownUs, layout, look);
-  drawHydration(pen, view, layout, look);
-  const rebuild = featured(view, look);
+  const pen = new Pen(shades(options.theme), measure);
+  drawLights(pen, view, shownUs, layout, options);
+  drawHydration(pen, view, layout, options);
+  const rebuild = featured(view, options);
   const drama = (): readonly Rect[] => {
     if (!rebuild) return [];
-    const area = drawRebuild(pen, rebuild, layout, shownUs, look.followedRead !== null);
+    const area = drawRebuild(pen, rebuild, layout, shownUs, options.followedRead !== null);
     return area ? [area] : [];
   };
-  if (look.lod >= 2) {
-    drawStreams(pen, view, layout, look);
+  if (options.lod >= 2) {
+    drawStreams(pen, view, layout, options);
     drama();
     return pen.items;
   }
-  const bundles = drawFlights(pen, view, shownUs, layout, look);
-  drawFlightLabels(pen, bundles, layout, look, drama());
+  const bundles = drawFlights(pen, view, shownUs, layout, options);
+  drawFlightLabels(pen, bundles, layout, options, drama());
   return pen.items;
 }
 
-const sceneOf = (layout: ClusterLayout, look: Look) => ({
+const sceneOf = (layout: ClusterLayout, options: DisplayOptions) => ({
   width: layout.viewport.widthPx,
   height: layout.viewport.heightPx,
-  background: shades(look.theme).stage,
+  background: shades(options.theme).stage,
 });
 
 /** The whole picture of a moment. `measure` gives the width of a text in a CSS font. */
@@ -110,14 +110,14 @@ export function clusterScene(
   view: ClusterView,
   shownUs: Micros,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
   measure: Measure,
 ): Scene {
   return {
-    ...sceneOf(layout, look),
-    ground: groundItems(view, layout, look, measure),
-    actors: itemsOf(actorParcels(view, layout, look, measure, [])),
-    front: frontItems(view, shownUs, layout, look, measure),
+    ...sceneOf(layout, options),
+    ground: backgroundItems(view, layout, options, measure),
+    actors: itemsOf(actorParcels(view, layout, options, measure, [])),
+    front: frontItems(view, shownUs, layout, options, measure),
   };
 }
 
@@ -134,7 +134,7 @@ export interface ClusterFrame {
 interface Kept {
   readonly view: ClusterView;
   readonly layout: ClusterLayout;
-  readonly look: Look;
+  readonly options: DisplayOptions;
   readonly ground: Items;
   /** What the ground was drawn from. */
   readonly grounds: string;
@@ -146,21 +146,22 @@ interface Kept {
 function below(
   view: ClusterView,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
   measure: Measure,
   last: Kept | null,
 ): { readonly kept: Kept; readonly dirty: Omit<LayerChanges, 'front'> } {
-  const seenAlike = last !== null && last.layout === layout && sameLook(last.look, look);
-  if (seenAlike && last.view === view && samePointed(last.look, look)) {
-    return { kept: { ...last, look }, dirty: { ground: false, actors: false, patches: null } };
+  const seenAlike =
+    last !== null && last.layout === layout && hasSameOptions(last.options, options);
+  if (seenAlike && last.view === view && samePointed(last.options, options)) {
+    return { kept: { ...last, options }, dirty: { ground: false, actors: false, patches: null } };
   }
-  const lit = litOwners(view, look) ?? [];
-  const grounds = `${groundInputs(view, look)} ${[...lit].join()}`;
+  const lit = litOwners(view, options) ?? [];
+  const grounds = `${backgroundCacheKey(view, options)} ${[...lit].join()}`;
   const grounded = seenAlike && last.grounds === grounds;
-  const ground = grounded ? last.ground : groundItems(view, layout, look, measure);
-  const parcels = actorParcels(view, layout, look, measure, seenAlike ? last.parcels : []);
+  const ground = grounded ? last.ground : backgroundItems(view, layout, options, measure);
+  const parcels = actorParcels(view, layout, options, measure, seenAlike ? last.parcels : []);
   if (!seenAlike) {
-    const kept = { view, layout, look, ground, grounds, parcels, actors: itemsOf(parcels) };
+    const kept = { view, layout, options, ground, grounds, parcels, actors: itemsOf(parcels) };
     return { kept, dirty: { ground: true, actors: true, patches: null } };
   }
   const patches = patchesBetween(last.parcels, parcels);
@@ -169,7 +170,7 @@ function below(
     kept: {
       view,
       layout,
-      look,
+      options,
       parcels,
       ground,
       grounds,
@@ -186,12 +187,17 @@ function below(
 export function createSceneBuilder(measure: Measure) {
   let last: Kept | null = null;
   return {
-    frame(view: ClusterView, shownUs: Micros, layout: ClusterLayout, look: Look): ClusterFrame {
-      const { kept, dirty } = below(view, layout, look, measure, last);
+    frame(
+      view: ClusterView,
+      shownUs: Micros,
+      layout: ClusterLayout,
+      options: DisplayOptions,
+    ): ClusterFrame {
+      const { kept, dirty } = below(view, layout, options, measure, last);
       last = kept;
       const { ground, actors } = kept;
-      const front = frontItems(view, shownUs, layout, look, measure);
-      const scene = { ...sceneOf(layout, look), ground, actors, front };
+      const front = frontItems(view, shownUs, layout, options, measure);
+      const scene = { ...sceneOf(layout, options), ground, actors, front };
       return { scene, dirty: { ...dirty, front: true } };
     },
     forget(): void {
@@ -200,11 +206,11 @@ export function createSceneBuilder(measure: Measure) {
   };
 }
 
-const samePointed = (a: Look, b: Look): boolean =>
+const samePointed = (a: DisplayOptions, b: DisplayOptions): boolean =>
   a.selection === b.selection && a.hover === b.hover;
 
 /** Whether two ways of looking give the same ground and actors, but for what is pointed at. */
-function sameLook(a: Look, b: Look): boolean {
+function hasSameOptions(a: DisplayOptions, b: DisplayOptions): boolean {
   return (
     a === b ||
     (a.theme === b.theme &&

@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { inset } from '../drawing/geometry.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { type ClusterLayout, leadIn } from '../layout/layout-types.ts';
@@ -16,7 +16,7 @@ function lightAck(pen: Pen, view: ClusterView, layout: ClusterLayout, id: string
   const segment = view.groups.flatMap(({ segments }) => segments).find((s) => s.id === id);
   if (!lead || !segment || !layout.hosts.has(segment.host)) return;
   const { samples } = wireOf(layout, lead.id, segment.id, segment.host);
-  const stroke = { stroke: pen.ink.ackStroke, width: 2 };
+  const stroke = { stroke: pen.colors.ackStroke, width: 2 };
   pen.for(id, 1, () => pen.poly('lit-wire', 'light', samples, stroke));
 }
 
@@ -31,16 +31,16 @@ function machineOutline({ hosts, copies }: ClusterLayout, id: string) {
 }
 
 function lightOne(pen: Pen, view: ClusterView, layout: ClusterLayout, id: string): void {
-  const { ink } = pen;
+  const { colors } = pen;
   if (id === 'commits') {
     const { x, y, r } = layout.client;
-    pen.circle('commits', 'light', x, y, r, { fill: ink.ack });
+    pen.circle('commits', 'light', x, y, r, { fill: colors.ack });
   } else if (id.startsWith('acked:')) lightAck(pen, view, layout, id.slice('acked:'.length));
   else {
     const place = layout.instances.get(id);
     const outline = place ? ([place.rect, place.rect.h / 2] as const) : machineOutline(layout, id);
     if (!outline) return;
-    const stroke = { stroke: ink.text, width: 1.5 };
+    const stroke = { stroke: colors.text, width: 1.5 };
     pen.for(id, 1, () => pen.rect('lit', 'light', ...outline, stroke));
   }
 }
@@ -51,10 +51,10 @@ export function drawLights(
   view: ClusterView,
   shownUs: Micros,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
 ): void {
-  const strength = breath(view, shownUs, look.breathUs);
+  const strength = breath(view, shownUs, options.breathUs);
   if (strength === 0) return;
-  for (const id of look.changed)
+  for (const id of options.changed)
     pen.for(pen.owner, strength * 0.7, () => lightOne(pen, view, layout, id));
 }

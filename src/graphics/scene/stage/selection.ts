@@ -2,23 +2,23 @@ import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display.ts';
 import { inset } from '../drawing/geometry.ts';
 import { outlinePath, sectorPath } from '../drawing/hexagon.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type ClusterLayout, leadIn } from '../layout/layout-types.ts';
 import { meteredGroup } from '../machines/quorum-readings.ts';
 import { wireOf } from '../travel/routes.ts';
 import { shapeOf } from '../world/copies.ts';
 
-type Pointed = NonNullable<Look['selection']>;
+type Pointed = NonNullable<DisplayOptions['selection']>;
 
 /** The outline of a thing: its box, and how round that is. */
 type Outline = readonly [box: Rect, radius: number];
 
-const PLATE_R = 10;
+const NODE_RADIUS_PX = 10;
 
 const nodeOf = (layout: ClusterLayout, id: string): readonly Outline[] => {
   const place = layout.hosts.get(id as never);
-  return place ? [[place.rect, PLATE_R]] : [];
+  return place ? [[place.rect, NODE_RADIUS_PX]] : [];
 };
 
 const instanceOf = (layout: ClusterLayout, id: string): readonly Outline[] => {
@@ -82,39 +82,44 @@ function drawSeat(
   pen: Pen,
   view: ClusterView,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
   id: string,
 ): void {
-  const group = meteredGroup(view, look.focusGroup);
+  const group = meteredGroup(view, options.focusGroup);
   const copy = group?.segments.find((each) => each.host === id || each.id === id);
   const lead = leadIn(layout);
   if (!copy || !lead || !layout.hosts.has(copy.host)) return;
-  const stroke = { stroke: pen.ink.selected, width: 2 };
+  const stroke = { stroke: pen.colors.selected, width: 2 };
   const { samples } = wireOf(layout, lead.id, copy.id, copy.host);
   pen.poly('selected-wire', 'mark', samples, stroke);
   const isOne = group !== null && 'k' in group.write;
   if (!isOne) return;
   const { x, y, r } = layout.hexagon;
   const d = sectorPath(copy.slot, shapeOf(r));
-  pen.path('selected-sector', 'mark', d, [x, y, 1], { stroke: pen.ink.selected, width: 3.5 });
+  pen.path('selected-sector', 'mark', d, [x, y, 1], { stroke: pen.colors.selected, width: 3.5 });
 }
 
 /** Frames what is selected and, finer, what is hovered. */
-export function drawFrames(pen: Pen, view: ClusterView, layout: ClusterLayout, look: Look): void {
-  const { selection, hover } = look;
+export function drawFrames(
+  pen: Pen,
+  view: ClusterView,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+): void {
+  const { selection, hover } = options;
   const frame = (name: string, pointed: Pointed, width: number): void => {
     outlinesOf(view, layout, pointed).forEach(([box, r], k) => {
-      pen.rect(`${name}-${k}`, 'mark', box, r, { stroke: pen.ink.selected, width });
+      pen.rect(`${name}-${k}`, 'mark', box, r, { stroke: pen.colors.selected, width });
     });
   };
   if (hover) frame('hover', hover, 1.5);
   if (!selection) return;
   frame('selected', selection, 3);
   if (selection.kind === 'node' || selection.kind === 'segment')
-    drawSeat(pen, view, layout, look, selection.id);
+    drawSeat(pen, view, layout, options, selection.id);
   if (selection.kind !== 'group') return;
   const { x, y, r } = layout.hexagon;
-  if (meteredGroup(view, look.focusGroup)?.id !== Number(selection.id)) return;
-  const stroke = { stroke: pen.ink.selected, width: 3 };
+  if (meteredGroup(view, options.focusGroup)?.id !== Number(selection.id)) return;
+  const stroke = { stroke: pen.colors.selected, width: 3 };
   pen.path('selected-group', 'mark', outlinePath(r + 1), [x, y, 1], stroke);
 }

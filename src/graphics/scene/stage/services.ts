@@ -35,9 +35,9 @@ export function drawService(pen: Pen, view: ClusterView, place: ServicePlace): v
 function drawMark(pen: Pen, view: ClusterView, { id, rect: box }: ServicePlace): void {
   const [name, icon] = SERVICES[id] ?? [id, ['', ''] as const];
   const news = newsOf(view, id);
-  const { ink } = pen;
+  const { colors } = pen;
   const isDown = news?.tone === 'fail';
-  const fill = isDown ? ink.failText : news ? ink.text : ink.muted;
+  const fill = isDown ? colors.failText : news ? colors.text : colors.muted;
   const end = right(box) - 8;
   const variants = news?.variants ?? [name];
   const availablePx = end - box.x - ICON_PX - 6;
@@ -46,11 +46,11 @@ function drawMark(pen: Pen, view: ClusterView, { id, rect: box }: ServicePlace):
   const how = { face: 'dense', fill, align: 'right' } as const;
   const w = (fits ? pen.measure(fits, faces.dense.font) + 6 : 0) + ICON_PX + 12;
   // The hatching of a zone that is gone runs around it.
-  const ground = rect(fits ? end + 6 - w : centre(box).x - w / 2, y - 15, w, 30);
-  pen.rect('ground', 'band', ground, 0, { fill: ink.band });
+  const background = rect(fits ? end + 6 - w : centre(box).x - w / 2, y - 15, w, 30);
+  pen.rect('ground', 'band', background, 0, { fill: colors.band });
   const took = fits ? pen.text('state', fits, end, y + 5, how) + 6 : 0;
   const x = fits ? end - took - ICON_PX / 2 : centre(box).x;
   drawIcon(pen, icon, x, y, ICON_PX, fill);
   if (isDown)
-    pen.lines('off', 'state', [x - 8, y + 8, x + 8, y - 8], { stroke: ink.failText, width: 2 });
+    pen.lines('off', 'state', [x - 8, y + 8, x + 8, y - 8], { stroke: colors.failText, width: 2 });
 }

@@ -1,6 +1,6 @@
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { hostIn, instanceIn, isOff, isUp } from '../../../status/components/machines.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type ClusterLayout, leadIn } from '../layout/layout-types.ts';
 import { meteredGroup } from '../machines/quorum-readings.ts';
@@ -16,30 +16,35 @@ function drawCopyWires(
   view: ClusterView,
   lead: InstanceView,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const answered = answeredIn(lead);
-  for (const { id, host } of meteredGroup(view, look.focusGroup)?.segments ?? []) {
+  for (const { id, host } of meteredGroup(view, options.focusGroup)?.segments ?? []) {
     if (!layout.hosts.has(host)) continue;
     const { samples } = wireOf(layout, lead.id, id, host);
     const machine = hostIn(view, host);
     const stroke =
       !machine || isOff(machine)
-        ? { stroke: ink.lineStrong, width: 1.25, dash: [2, 6] }
+        ? { stroke: colors.lineStrong, width: 1.25, dash: [2, 6] }
         : answered.has(id)
-          ? { stroke: ink.ackStroke, width: 2 }
-          : { stroke: ink.lineStrong, width: 1.25 };
+          ? { stroke: colors.ackStroke, width: 2 }
+          : { stroke: colors.lineStrong, width: 1.25 };
     pen.for(`wire:${id}`, 0.85, () => pen.poly('wire', 'edge', samples, stroke));
   }
 }
 
 /** Where records will fly: from the group at hand to its copies, and from whoever writes to those who read. */
-export function drawWires(pen: Pen, view: ClusterView, layout: ClusterLayout, look: Look): void {
+export function drawWires(
+  pen: Pen,
+  view: ClusterView,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+): void {
   const lead = leadIn(layout);
   const writer = instanceIn(view, lead?.id ?? null);
   if (!writer) return;
-  drawCopyWires(pen, view, writer, layout, look);
+  drawCopyWires(pen, view, writer, layout, options);
   if (!isUp(writer)) return;
   for (const reader of view.instances) {
     const { id, role } = reader;
@@ -51,7 +56,7 @@ export function drawWires(pen: Pen, view: ClusterView, layout: ClusterLayout, lo
       fromHost: writer.id,
       toHost: id,
     });
-    const stroke = { stroke: pen.ink.lineStrong, width: 1.25 };
+    const stroke = { stroke: pen.colors.lineStrong, width: 1.25 };
     pen.for(`wire:${id}`, 0.85, () => pen.poly('wire', 'edge', samples, stroke));
   }
 }

@@ -2,7 +2,7 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isZoneDown, type ZoneStatus, zoneStatus } from '../../../status/components/zones.ts';
 import { bottom, centre, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout, ZonePlace } from '../layout/layout-types.ts';
 import { drawAwaited, drawPower } from '../machines/power.ts';
@@ -14,12 +14,12 @@ const SIGN_PX = 13;
 
 /** A zone: a column down to the foot. One that is gone is hatched, but for its name. */
 function drawBand(pen: Pen, { band, header }: ZonePlace, down: boolean): void {
-  const { ink } = pen;
-  pen.rect('band', 'band', band, 0, { fill: ink.band });
+  const { colors } = pen;
+  pen.rect('band', 'band', band, 0, { fill: colors.band });
   if (!down) return;
-  pen.hatch('down', band, 0, ink.failStroke, 0.24, HATCH_PX);
-  const ground = rect(header.x + 6, header.y + 7, header.w - 10, header.h - 14);
-  pen.rect('name-ground', 'band', ground, 0, { fill: ink.band });
+  pen.hatch('down', band, 0, colors.failStroke, 0.24, HATCH_PX);
+  const background = rect(header.x + 6, header.y + 7, header.w - 10, header.h - 14);
+  pen.rect('name-ground', 'band', background, 0, { fill: colors.band });
 }
 
 /** Its name and its sign of power, and how it stands where that needs words. */
@@ -27,10 +27,10 @@ function drawName(
   pen: Pen,
   place: ZonePlace,
   status: ZoneStatus,
-  look: Look,
+  options: DisplayOptions,
   narrow: boolean,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { az, band, header } = place;
   const isDown = status.name === 'down';
   const [prefixFont, letter] = narrow
@@ -38,13 +38,13 @@ function drawName(
     : (['client', 'clientName'] as const);
   const x = band.x + (narrow ? 8 : 16);
   const y = centre(header).y + 5;
-  const faint = isDown ? ink.failText : ink.muted;
+  const faint = isDown ? colors.failText : colors.muted;
   const took = pen.text('word', 'AZ', x, y, { face: prefixFont, fill: faint }) + 4;
-  const fill = isDown ? ink.failText : ink.text;
+  const fill = isDown ? colors.failText : colors.text;
   const end = x + took + pen.text('name', az, x + took, y, { face: letter, fill });
   const power = { x: right(header) - header.h / 2, y: y - 5 };
   drawPower(pen, power, narrow ? 15 : 17, isDown);
-  if (look.awaited === az) drawAwaited(pen, power, 17);
+  if (options.awaited === az) drawAwaited(pen, power, 17);
   // Its nodes say which of them are.
   if (!isDown && status.name !== 'partly down')
     drawState(pen, place, status, narrow ? end + 9 : right(header), y);
@@ -59,7 +59,7 @@ function drawState(
   y: number,
 ): void {
   if (sign === null) return;
-  const fill = tone === 'fail' ? pen.ink.failText : pen.ink.warnText;
+  const fill = tone === 'fail' ? pen.colors.failText : pen.colors.warnText;
   drawIcon(pen, sign, x, y - 5, SIGN_PX, fill);
   if (x < right(header)) return;
   pen.text('state', label, x + 10, y, { face: 'dense', fill, maxWidth: right(band) - x - 18 });
@@ -77,16 +77,16 @@ function drawFade(pen: Pen, { viewport, hosts }: ClusterLayout): void {
   for (let k = 0; k < FADE_STEPS; k++) {
     const y = Math.round(top + k * step);
     const strip = rect(0, y, widthPx, Math.round(top + (k + 1) * step) - y);
-    pen.rect(`fade-${k}`, 'band', strip, 0, { fill: pen.ink.stage }, (k + 1) / FADE_STEPS);
+    pen.rect(`fade-${k}`, 'band', strip, 0, { fill: pen.colors.stage }, (k + 1) / FADE_STEPS);
   }
 }
 
 /** The ground: zones, names and wires. It changes with the state of zones and nodes, not with time. */
-export function drawZoneGround(
+export function drawClusterBackground(
   pen: Pen,
   view: ClusterView,
   layout: ClusterLayout,
-  look: Look,
+  options: DisplayOptions,
 ): void {
   for (const place of layout.zones)
     pen.for(place.az, 1, () => drawBand(pen, place, isZoneDown(view, place.az)));
@@ -95,17 +95,17 @@ export function drawZoneGround(
     const place = layout.zones.find(({ az }) => az === zone.az);
     if (!place) continue;
     const status = zoneStatus(view, zone);
-    pen.for(zone.az, 1, () => drawName(pen, place, status, look, layout.narrow));
+    pen.for(zone.az, 1, () => drawName(pen, place, status, options, layout.narrow));
   }
-  drawWires(pen, view, layout, look);
+  drawWires(pen, view, layout, options);
 }
 
 /** All that the ground depends on: while this is the same, so is the ground. */
-export function groundInputs(view: ClusterView, look: Look): string {
+export function backgroundCacheKey(view: ClusterView, options: DisplayOptions): string {
   const { zones, hosts, instances } = view;
-  const group = meteredGroup(view, look.focusGroup);
+  const group = meteredGroup(view, options.focusGroup);
   return [
-    look.awaited,
+    options.awaited,
     ...zones.map(({ state }) => state),
     ...hosts.map(({ state, isolated }) => `${state}${isolated}`),
     ...instances.map(({ state, role, recovery }) => {

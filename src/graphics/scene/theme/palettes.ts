@@ -20,7 +20,7 @@ export const themeOf = (brightness: Brightness, name: PaletteName): Theme =>
   name === 'aurora' ? brightness : `${brightness} ${name}`;
 
 const themed = (light: string, dark: string): Themed => ({ light, dark });
-const INK = '#08121F';
+const NEAR_BLACK = '#08121F';
 const PAPER = '#FFFFFF';
 
 /**
@@ -38,18 +38,18 @@ export const otherPalettes: Readonly<
     ack: themed('#009E73', '#009E73'),
     ackStroke: themed('#00966D', '#009E73'),
     ackText: themed('#00573F', '#1AA881'),
-    onAck: themed(INK, INK),
+    onAck: themed(NEAR_BLACK, NEAR_BLACK),
     page: themed('#0072B2', '#56B4E9'),
     pageStroke: themed('#00446B', '#56B4E9'),
     pageText: themed('#00446B', '#9AD2F2'),
     gossip: themed('#CC79A7', '#CC79A7'),
     gossipStroke: themed('#8F5575', '#CC79A7'),
     gossipText: themed('#8F5575', '#D694B9'),
-    onGossip: themed(INK, INK),
+    onGossip: themed(NEAR_BLACK, NEAR_BLACK),
     fail: themed('#D55E00', '#D55E00'),
     failStroke: themed('#C05500', '#D55E00'),
     failText: themed('#963F00', '#DF8A4A'),
-    onFail: themed(INK, INK),
+    onFail: themed(NEAR_BLACK, NEAR_BLACK),
     destructive: themed('#963F00', '#DF8A4A'),
   },
   // Tol 2021, "bright".
@@ -71,7 +71,7 @@ export const otherPalettes: Readonly<
     fail: themed('#EE6677', '#EE6677'),
     failStroke: themed('#C8505F', '#F28C99'),
     failText: themed('#A74753', '#F28C99'),
-    onFail: themed(INK, INK),
+    onFail: themed(NEAR_BLACK, NEAR_BLACK),
     destructive: themed('#A74753', '#F28C99'),
   },
   // What matters most stands out most. Kinds and states differ by shape and pattern in every palette.
@@ -83,7 +83,7 @@ export const otherPalettes: Readonly<
     redo: themed('#474747', '#C6C6C6'),
     redoStroke: themed('#2B2B2B', '#D6D6D6'),
     redoText: themed('#3C3C3C', '#DEDEDE'),
-    onRedo: themed(PAPER, INK),
+    onRedo: themed(PAPER, NEAR_BLACK),
     ack: themed('#737373', '#989898'),
     ackStroke: themed('#4B4B4B', '#B3B3B3'),
     ackText: themed('#4B4B4B', '#C2C2C2'),
@@ -93,7 +93,7 @@ export const otherPalettes: Readonly<
     gossip: themed('#CCCCCC', '#484848'),
     gossipStroke: themed('#7A7A7A', '#848484'),
     gossipText: themed('#676767', '#949494'),
-    onGossip: themed(INK, PAPER),
+    onGossip: themed(NEAR_BLACK, PAPER),
     fail: themed('#0A0A0A', '#FFFFFF'),
     failStroke: themed('#0A0A0A', '#FFFFFF'),
     failText: themed('#0A0A0A', '#FFFFFF'),

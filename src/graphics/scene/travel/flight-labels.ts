@@ -5,7 +5,7 @@ import type { Rect } from '../drawing/display.ts';
 import { rect } from '../drawing/geometry.ts';
 import { glyphs, tint } from '../drawing/glyphs.ts';
 import { type LabelWish, placeLabels } from '../drawing/labels.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
 import type { Shades } from '../theme/shades.ts';
@@ -46,7 +46,7 @@ const bundleKey = ({ kind, from, to, first, last, sentUs, id }: FlightView): str
     ? `${kind}|${from}|${first}|${last}|${sentUs}`
     : `${kind}|${kind === 'ack' ? id : to}|${id}`;
 
-function pointedAt(flight: FlightView, pointed: Look['selection']): boolean {
+function pointedAt(flight: FlightView, pointed: DisplayOptions['selection']): boolean {
   if (!pointed) return false;
   if (pointed.kind === 'record') {
     const lsn = Number(pointed.id);
@@ -56,18 +56,22 @@ function pointedAt(flight: FlightView, pointed: Look['selection']): boolean {
   return [flight.from, flight.to, flight.fromHost, flight.toHost].includes(pointed.id);
 }
 
-function priorityOf(flight: FlightView, look: Look): number {
+function priorityOf(flight: FlightView, display: DisplayOptions): number {
   const rank = RANK[flight.kind] ?? 0;
   const ladder = [
-    pointedAt(flight, look.selection) ? 400 : 0,
-    pointedAt(flight, look.hover) ? 200 : 0,
+    pointedAt(flight, display.selection) ? 400 : 0,
+    pointedAt(flight, display.hover) ? 200 : 0,
     flight.lost === null ? 0 : 60,
   ];
   // Newer before older, but never across ranks.
   return ladder.reduce((sum, step) => sum + step, rank) + (flight.sentUs % 1e9) / 1e10;
 }
 
-function wishOf(bundles: readonly Bundle[], look: Look, ink: Shades): LabelWish | null {
+function wishOf(
+  bundles: readonly Bundle[],
+  display: DisplayOptions,
+  colors: Shades,
+): LabelWish | null {
   const [lead] = bundles;
   if (!lead) return null;
   const { flight } = lead;
@@ -80,10 +84,10 @@ function wishOf(bundles: readonly Bundle[], look: Look, ink: Shades): LabelWish 
   return {
     id: bundleKey(flight),
     text: lead.count > 1 ? `${text} ×${lead.count}` : text,
-    fill: lost ? ink.failText : tint(ink, glyphs[flight.kind].colour).text,
+    fill: lost ? colors.failText : tint(colors, glyphs[flight.kind].colour).text,
     anchors: lost ? [lost.at] : anchors,
     clear: 12,
-    priority: priorityOf(flight, look),
+    priority: priorityOf(flight, display),
   };
 }
 
@@ -118,15 +122,15 @@ export function drawFlightLabels(
   pen: Pen,
   bundles: readonly Bundle[],
   layout: ClusterLayout,
-  look: Look,
+  display: DisplayOptions,
   also: readonly Rect[],
 ): void {
-  const minPriority = look.labels === 'few' ? MATTERS : RARE;
+  const minPriority = display.labels === 'few' ? MATTERS : RARE;
   const groups = new Map<string, Bundle[]>();
   for (const bundle of bundles) {
     const { flight } = bundle;
-    const named = priorityOf(flight, look) >= minPriority && isLit(flight, look);
-    if (!named || (look.lod > 0 && !pointedAt(flight, look.selection))) continue;
+    const named = priorityOf(flight, display) >= minPriority && isLit(flight, display);
+    if (!named || (display.lod > 0 && !pointedAt(flight, display.selection))) continue;
     const key = bundleKey(flight);
     const same = groups.get(key);
     if (same) same.push(bundle);
@@ -134,7 +138,7 @@ export function drawFlightLabels(
   }
   if (groups.size === 0) return;
   const wishes = [...groups.values()].flatMap((each) => {
-    const wish = wishOf(each, look, pen.ink);
+    const wish = wishOf(each, display, pen.colors);
     return wish?.text ? [wish] : [];
   });
   const { widthPx, heightPx } = layout.viewport;
@@ -144,7 +148,7 @@ export function drawFlightLabels(
   const placed = placeLabels(wishes, area, obstacles, pen.measure, { minPriority });
   for (const { wish, x, y, box } of placed) {
     pen.for(`label ${wish.id}`, 1, () => {
-      pen.rect('ground', 'mark', box, 3, { fill: pen.ink.band }, 0.78);
+      pen.rect('ground', 'mark', box, 3, { fill: pen.colors.band }, 0.78);
       pen.text('text', wish.text, x, y, { face: 'figure', fill: wish.fill });
     });
   }

@@ -1,7 +1,7 @@
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import { dimStrength, isAside, isFolded, isLit } from '../drawing/attention.ts';
 import { drawGlyph, drawLoss, glyphs, tint } from '../drawing/glyphs.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
@@ -22,16 +22,16 @@ export function bundlesOf(
   flights: readonly FlightView[],
   layout: ClusterLayout,
   shownUs: Micros,
-  look: Look,
+  display: DisplayOptions,
 ): readonly Bundle[] {
-  if (look.lod === 0) {
+  if (display.lod === 0) {
     return flights.map((flight) => ({ ...airborne(flight, layout, shownUs), count: 1 }));
   }
   const found = new Map<string, { readonly flight: FlightView; count: number }>();
   for (const flight of flights) {
     const place = Math.floor(progress(flight, shownUs) / CLOSE);
     const key = `${flight.kind}|${flight.from}|${flight.to}|${flight.toHost}|${place}`;
-    const own = look.followedTxn !== null && flight.txns.includes(look.followedTxn);
+    const own = display.followedTxn !== null && flight.txns.includes(display.followedTxn);
     const same = own ? undefined : found.get(key);
     if (same) same.count++;
     else found.set(own ? `${key}|${flight.id}` : key, { flight, count: 1 });
@@ -45,19 +45,19 @@ export function bundlesOf(
 /** What flies along wires that are drawn already: records and answers of the group at hand, and the log stream. */
 const ON_WIRES: readonly FlightView['kind'][] = ['redo', 'ack', 'recovery', 'recovery-answer'];
 
-function hasWire({ kind, group, lost }: FlightView, focus: Look['focusGroup']): boolean {
+function hasWire({ kind, group, lost }: FlightView, focus: DisplayOptions['focusGroup']): boolean {
   if (lost !== null) return false;
   return kind === 'stream' || (ON_WIRES.includes(kind) && (focus === 'all' || group === focus));
 }
 
-function drawRoute(pen: Pen, { flight, route }: Bundle, focus: Look['focusGroup']): void {
+function drawRoute(pen: Pen, { flight, route }: Bundle, focus: DisplayOptions['focusGroup']): void {
   if (hasWire(flight, focus)) return;
   const { line, colour } = glyphs[flight.kind];
   if (line === 'dotted') {
-    const { stroke } = tint(pen.ink, colour);
+    const { stroke } = tint(pen.colors, colour);
     pen.poly('way', 'edge', route.samples, { stroke, width: 1.25, dash: [0.5, 4.5] });
   } else if (colour !== 'plain' && flight.kind !== 'reply')
-    pen.poly('way', 'edge', route.samples, { stroke: pen.ink.wire, width: 1 });
+    pen.poly('way', 'edge', route.samples, { stroke: pen.colors.wire, width: 1 });
 }
 
 /** Marks are as large as on the first stage, and smaller on a phone. */
@@ -73,7 +73,7 @@ function drawTail(pen: Pen, bundle: Bundle, shownUs: Micros, scale: number): voi
     id: `${bundle.flight.id}.tail`,
     role: 'tail',
     points: trail(bundle, shownUs),
-    stroke: tint(pen.ink, colour).fill,
+    stroke: tint(pen.colors, colour).fill,
     width: TAIL_PX * scale,
     alpha: pen.alpha * (1 - bundle.doom),
   });
@@ -116,26 +116,26 @@ export function drawFlights(
   view: ClusterView,
   shownUs: Micros,
   layout: ClusterLayout,
-  look: Look,
+  display: DisplayOptions,
 ): readonly Bundle[] {
   const shown = view.flights.filter(
-    (flight) => !isFolded(flight, look) && isOnStage(layout, flight),
+    (flight) => !isFolded(flight, display) && isOnStage(layout, flight),
   );
-  const bundles = [...bundlesOf(shown, layout, shownUs, look)].sort(
+  const bundles = [...bundlesOf(shown, layout, shownUs, display)].sort(
     (a, b) => ORDER.indexOf(a.flight.kind) - ORDER.indexOf(b.flight.kind),
   );
   const scale = SCALE[layout.narrow ? 'narrow' : 'wide'];
-  const dim = dimStrength(look) * 0.6;
+  const dim = dimStrength(display) * 0.6;
   for (const bundle of bundles) {
     const { flight } = bundle;
-    const strength = isLit(flight, look) ? 1 : dim;
+    const strength = isLit(flight, display) ? 1 : dim;
     const own = String(flight.id);
     pen.for(own, strength * 0.5, () => {
-      drawRoute(pen, bundle, look.focusGroup);
+      drawRoute(pen, bundle, display.focusGroup);
     });
   }
   for (const bundle of bundles) {
-    const strength = isLit(bundle.flight, look) ? (isAside(bundle.flight) ? 0.6 : 1) : dim;
+    const strength = isLit(bundle.flight, display) ? (isAside(bundle.flight) ? 0.6 : 1) : dim;
     pen.for(String(bundle.flight.id), strength, () => {
       drawOne(pen, bundle, shownUs, scale);
     });

@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { drawGlyph, glyphs, tint } from '../drawing/glyphs.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
 import { pointOn } from './route.ts';
@@ -40,12 +40,12 @@ export function drawHydration(
   pen: Pen,
   view: ClusterView,
   layout: ClusterLayout,
-  look: Look,
+  display: DisplayOptions,
 ): void {
-  const { stroke } = tint(pen.ink, glyphs.hydration.colour);
+  const { stroke } = tint(pen.colors, glyphs.hydration.colour);
   for (const { group, replacement, fromHost } of fillings(view)) {
     if (!layout.hosts.has(fromHost) || !layout.hosts.has(replacement.host)) continue;
-    const strength = look.focusGroup === 'all' || look.focusGroup === group.id ? 1 : 0.5;
+    const strength = display.focusGroup === 'all' || display.focusGroup === group.id ? 1 : 0.5;
     const { source, segment, host, percent } = replacement;
     const route = routeOf(layout, { from: source ?? '', to: segment, fromHost, toHost: host });
     const { x, y } = pointOn(route, (percent % PART) / PART);

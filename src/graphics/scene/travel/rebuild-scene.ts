@@ -14,8 +14,8 @@ const FOLD = 13;
 type Waiting = RebuildView['left'][number];
 
 /** A sheet with its corner folded. */
-function drawSheet(pen: Pen, { x, y, w, h }: Rect, moment: RebuildMoment): void {
-  const { ink } = pen;
+function drawPageOutline(pen: Pen, { x, y, w, h }: Rect, moment: RebuildMoment): void {
+  const { colors } = pen;
   const fold = [x + w - FOLD, y];
   const outline = [x, y, ...fold, x + w, y + FOLD, x + w, y + h, x, y + h];
   pen.poly(
@@ -23,15 +23,15 @@ function drawSheet(pen: Pen, { x, y, w, h }: Rect, moment: RebuildMoment): void 
     'drama',
     outline,
     {
-      fill: moment.solid ? ink.chipFocus : ink.node,
-      stroke: ink.pageStroke,
+      fill: moment.solid ? colors.chipFocus : colors.node,
+      stroke: colors.pageStroke,
       width: moment.solid ? 2 : 1.25,
       ...(moment.solid ? {} : { dash: [4, 3] }),
     },
     true,
   );
   pen.poly('fold', 'drama', [...fold, x + w - FOLD, y + FOLD, x + w, y + FOLD], {
-    stroke: ink.pageStroke,
+    stroke: colors.pageStroke,
     width: 1.25,
   });
 }
@@ -55,7 +55,7 @@ function rowsIn(
 }
 
 function drawRows(pen: Pen, rebuild: RebuildView, box: Rect, pitch: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const applied = rebuild.done.at(-1);
   const rows = rowsIn(rebuild, Math.max(0, Math.floor(box.h / pitch)), applied);
   rows.forEach((row, k) => {
@@ -63,16 +63,16 @@ function drawRows(pen: Pen, rebuild: RebuildView, box: Rect, pitch: number): voi
     const touched = touches(applied, row);
     if (touched) {
       const bar = rect(box.x - 5, y + 0.5, box.w + 10, pitch - 1);
-      pen.rect(`row-lit-${k}`, 'drama', bar, 2, { fill: ink.redo }, 0.18);
+      pen.rect(`row-lit-${k}`, 'drama', bar, 2, { fill: colors.redo }, 0.18);
       pen.lines(`row-mark-${k}`, 'drama', [bar.x, y + 2, bar.x, y + pitch - 2], {
-        stroke: ink.redoStroke,
+        stroke: colors.redoStroke,
         width: 2,
       });
     }
-    const tone = row.deleted ? ink.faint : ink.muted;
+    const tone = row.deleted ? colors.faint : colors.muted;
     pen.text(`row-${k}`, rowText(row), box.x, y + pitch / 2 + 4, {
       face: 'figure',
-      fill: touched ? ink.text : tone,
+      fill: touched ? colors.text : tone,
       maxWidth: box.w,
     });
   });
@@ -80,7 +80,7 @@ function drawRows(pen: Pen, rebuild: RebuildView, box: Rect, pitch: number): voi
 
 /** The page's number of records so far, as a ruler along its foot. */
 function drawProgress(pen: Pen, rebuild: RebuildView, x: number, y: number, w: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const total = rebuild.done.length + rebuild.left.length;
   if (total === 0) return;
   const pitch = Math.min(10, w / total);
@@ -90,8 +90,8 @@ function drawProgress(pen: Pen, rebuild: RebuildView, x: number, y: number, w: n
     const at = Math.round(x + k * pitch) + 0.5;
     (k < rebuild.done.length ? done : left).push(at, y, at, y - 7);
   }
-  pen.lines('applied', 'drama', done, { stroke: ink.redoStroke, width: 2 });
-  pen.lines('to-apply', 'drama', left, { stroke: ink.ghost, width: 1, dash: [1, 2] });
+  pen.lines('applied', 'drama', done, { stroke: colors.redoStroke, width: 2 });
+  pen.lines('to-apply', 'drama', left, { stroke: colors.ghost, width: 1, dash: [1, 2] });
 }
 
 /** Lines of a page by its height: never fewer than three of them. */
@@ -101,20 +101,20 @@ const PITCHES = [
 ] as const;
 
 function drawPage(pen: Pen, rebuild: RebuildView, box: Rect, moment: RebuildMoment): void {
-  const { ink } = pen;
-  drawSheet(pen, box, moment);
+  const { colors } = pen;
+  drawPageOutline(pen, box, moment);
   const inner = inset(box, 10, 0);
   const low = box.h < 84;
   const head = box.y + (low ? 16 : 20);
   const number = String(moment.out < 1 ? rebuild.baseLsn : rebuild.pageLsn);
   const wide = pen.text('version', number, right(inner) - FOLD + 4, head, {
     face: 'reading',
-    fill: ink.pageText,
+    fill: colors.pageText,
     align: 'right',
   });
   const maxWidth = inner.w - FOLD - wide;
   const name = pen.wording([`page ${rebuild.page}`, `p. ${rebuild.page}`], 'name', maxWidth);
-  pen.text('page', name, inner.x, head, { face: 'name', fill: ink.text, maxWidth });
+  pen.text('page', name, inner.x, head, { face: 'name', fill: colors.text, maxWidth });
   const top = head + (low ? 4 : 9);
   const foot = bottom(box) - (low ? 5 : 9);
   drawRows(
@@ -134,45 +134,45 @@ function drawRecord(
   maxWidth: number,
   strength: number,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { x, y } = at;
   pen.for(`${pen.owner}.${record.lsn}`, strength, () => {
     pen.rect('record', 'drama', rect(x, y - 9, 9, 9), 1.5, {
-      fill: ink.redo,
-      stroke: ink.redoStroke,
+      fill: colors.redo,
+      stroke: colors.redoStroke,
       width: 1,
     });
     if (maxWidth <= 0) return;
     const took = pen.text('lsn', String(record.lsn), x + 16, y, {
       face: 'figure',
-      fill: ink.redoText,
+      fill: colors.redoText,
       maxWidth: maxWidth - 16,
     });
     if (pen.measure(record.what, faces.dense.font) > maxWidth - 26 - took) return;
-    pen.text('what', record.what, x + 26 + took, y, { face: 'dense', fill: ink.muted });
+    pen.text('what', record.what, x + 26 + took, y, { face: 'dense', fill: colors.muted });
   });
 }
 
 /** The end: what the page is now, and for whom. */
 function drawOutcome(pen: Pen, rebuild: RebuildView, box: Rect): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const status = pen.wording(
     rebuild.hit ? ['already current', 'current'] : ['reconstructed', 'ready'],
     'title',
     box.w,
   );
   const y = box.y + Math.min(26, box.h / 2);
-  pen.text('done', status, box.x, y, { face: 'title', fill: ink.pageText, maxWidth: box.w });
+  pen.text('done', status, box.x, y, { face: 'title', fill: colors.pageText, maxWidth: box.w });
   const view = pen.wording(
     [`as of LSN ${rebuild.readPoint}`, `LSN ${rebuild.readPoint}`],
     'figure',
     box.w,
   );
-  pen.text('at', view, box.x, y + 18, { face: 'figure', fill: ink.muted, maxWidth: box.w });
+  pen.text('at', view, box.x, y + 18, { face: 'figure', fill: colors.muted, maxWidth: box.w });
 }
 
 function drawStack(pen: Pen, rebuild: RebuildView, stage: Staging, moment: RebuildMoment): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { stack: box, edge } = stage;
   const pitch = box.h < 84 ? 16 : 20;
   const capacity = Math.max(1, Math.floor((box.h - 2) / pitch));
@@ -189,13 +189,13 @@ function drawStack(pen: Pen, rebuild: RebuildView, stage: Staging, moment: Rebui
     }
     // The next one leaves the stack and settles on the page.
     const x = interpolateNumber(box.x, edge)(settling);
-    pen.glow(`glow-${record.lsn}`, x + 4.5, y - 4.5, 22, ink.redo, 0.8);
+    pen.glow(`glow-${record.lsn}`, x + 4.5, y - 4.5, 22, colors.redo, 0.8);
     drawRecord(pen, record, { x, y }, settling < 0.25 ? box.w : 0, 1);
   });
   if (over > 0) {
     pen.text('more', `+${over + 1} more`, box.x + 16, box.y + 14 + (capacity - 1) * pitch, {
       face: 'dense',
-      fill: ink.faint,
+      fill: colors.faint,
       maxWidth: box.w - 16,
     });
   }
@@ -217,7 +217,7 @@ export function drawRebuild(
   if (!staging) return null;
   const moment = rebuildMoment(rebuild, shownUs);
   pen.for(`rebuild ${rebuild.segment} ${rebuild.page}`, 1, () => {
-    pen.rect('ground', 'drama', staging.area, 8, { fill: pen.ink.band }, 0.94);
+    pen.rect('ground', 'drama', staging.area, 8, { fill: pen.colors.band }, 0.94);
     drawHalo(pen, staging.page, followed);
     if (followed) drawReadRoute(pen, staging);
     const { page, slide } = staging;
@@ -234,13 +234,13 @@ export function drawRebuild(
 function drawHalo(pen: Pen, page: Rect, followed: boolean): void {
   if (!followed) return;
   const { x, y } = centre(page);
-  const strength = pen.ink.dark ? 0.42 : 0.22;
-  pen.glow('halo', x, y, Math.min(page.w, page.h * 1.2), pen.ink.page, strength);
+  const strength = pen.colors.dark ? 0.42 : 0.22;
+  pen.glow('halo', x, y, Math.min(page.w, page.h * 1.2), pen.colors.page, strength);
 }
 
 /** The way from the reader through the page to its rack, lit while everything else is dimmed. */
 function drawReadRoute(pen: Pen, { above, below }: Staging): void {
-  const stroke = { stroke: pen.ink.pageStroke, width: 2 };
+  const stroke = { stroke: pen.colors.pageStroke, width: 2 };
   pen.poly('way-above', 'edge', above.samples, stroke);
   pen.poly('way-below', 'edge', below.samples, stroke);
 }

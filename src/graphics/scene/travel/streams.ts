@@ -2,7 +2,7 @@ import { pointRadial } from 'd3-shape';
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import { isFolded } from '../drawing/attention.ts';
 import { glyphs, tint } from '../drawing/glyphs.ts';
-import type { Look } from '../drawing/look.ts';
+import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
 import { pointOn } from './route.ts';
@@ -29,9 +29,9 @@ export function edgesOf(flights: readonly FlightView[]): readonly Edge[] {
 }
 
 /** A ribbon per edge, as wide as what flows along it; its dashes run with the wall clock. */
-function drawRibbon(pen: Pen, edge: Edge, layout: ClusterLayout, look: Look): void {
+function drawRibbon(pen: Pen, edge: Edge, layout: ClusterLayout, display: DisplayOptions): void {
   const glyph = glyphs[edge.flight.kind];
-  const { stroke } = tint(pen.ink, glyph.colour);
+  const { stroke } = tint(pen.colors, glyph.colour);
   const route = routeOf(layout, edge.flight);
   const width = Math.min(7, 1.25 + Math.log2(1 + edge.records));
   pen.items.push({
@@ -43,7 +43,7 @@ function drawRibbon(pen: Pen, edge: Edge, layout: ClusterLayout, look: Look): vo
     stroke,
     width,
     dash: glyph.line === 'dotted' ? [1, 8] : [10, 8],
-    dashOffset: -look.dashPx,
+    dashOffset: -display.dashPx,
     alpha: glyph.line === 'solid' ? 0.8 : 0.55,
   });
 }
@@ -52,7 +52,7 @@ function drawRibbon(pen: Pen, edge: Edge, layout: ClusterLayout, look: Look): vo
 function drawLamp(pen: Pen, edge: Edge, layout: ClusterLayout): void {
   const { flight, messages } = edge;
   const glyph = glyphs[flight.kind];
-  const { stroke, text } = tint(pen.ink, glyph.colour);
+  const { stroke, text } = tint(pen.colors, glyph.colour);
   const route = routeOf(layout, flight);
   const end = pointOn(route, 0.97);
   const before = pointOn(route, 0.92);
@@ -76,12 +76,17 @@ function drawLamp(pen: Pen, edge: Edge, layout: ClusterLayout): void {
 }
 
 /** Levels 2 and 3: what flows along each edge, without single messages. */
-export function drawStreams(pen: Pen, view: ClusterView, layout: ClusterLayout, look: Look): void {
+export function drawStreams(
+  pen: Pen,
+  view: ClusterView,
+  layout: ClusterLayout,
+  display: DisplayOptions,
+): void {
   const shown = view.flights.filter(
-    (flight) => !isFolded(flight, look) && isOnStage(layout, flight),
+    (flight) => !isFolded(flight, display) && isOnStage(layout, flight),
   );
   for (const edge of edgesOf(shown)) {
-    if (look.lod === 2) drawRibbon(pen, edge, layout, look);
+    if (display.lod === 2) drawRibbon(pen, edge, layout, display);
     else drawLamp(pen, edge, layout);
   }
 }

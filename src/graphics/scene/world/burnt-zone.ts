@@ -7,7 +7,7 @@ const PITCH_PX = 17;
 
 /** A whole zone without power: its third is dark, and hatched below the line of the client. */
 export function drawBurnt(pen: Pen, layout: SimpleLayout, az: ZoneName['az']): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { centre, client, narrow, widthPx, heightPx } = layout;
   const third = thirdOf(az, narrow);
   const outline = third.flatMap(({ x, y }) => [centre.x + x, centre.y + y]);
@@ -23,7 +23,7 @@ export function drawBurnt(pen: Pen, layout: SimpleLayout, az: ZoneName['az']): v
     }
   }
   pen.for(`zone:${az}`, 1, () => {
-    pen.poly('down', 'band', outline, { fill: ink.bandDown }, true);
-    pen.lines('hatch', 'state', strokes, { stroke: ink.failStroke, width: 1 }, 0.35);
+    pen.poly('down', 'band', outline, { fill: colors.bandDown }, true);
+    pen.lines('hatch', 'state', strokes, { stroke: colors.failStroke, width: 1 }, 0.35);
   });
 }

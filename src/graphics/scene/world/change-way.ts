@@ -27,26 +27,26 @@ const NEXT_LANE = 0.09;
 /** The ways of all changes of a page: those from below it go where they cross fewer others, and beside each other. */
 export function layoutRedoConnectors(
   ends: readonly ChangeEnds[],
-  sheet: Rect,
+  pageBox: Rect,
 ): readonly RedoConnector[] {
   const sideOf = ({ from: { x }, rowY }: ChangeEnds): -1 | 1 => {
-    const nearer = x < centre(sheet).x ? -1 : 1;
-    if (x < sheet.x || x > right(sheet)) return nearer;
+    const nearer = x < centre(pageBox).x ? -1 : 1;
+    if (x < pageBox.x || x > right(pageBox)) return nearer;
     const lower = ends.filter((other) => other.rowY > rowY).map(({ from }) => from.x);
-    const crossed = lower.filter((each) => each < sheet.x).length;
-    const others = lower.filter((each) => each > right(sheet)).length;
+    const crossed = lower.filter((each) => each < pageBox.x).length;
+    const others = lower.filter((each) => each > right(pageBox)).length;
     return crossed === others ? nearer : crossed < others ? -1 : 1;
   };
   const sided = ends.map((each) => ({ ...each, side: sideOf(each) }));
   return sided.map((each) => {
     const { side, rowY, from } = each;
-    const end = side < 0 ? sheet.x : right(sheet);
-    const isBelow = (x: number): boolean => side * (x - end) < ASIDE * sheet.w;
+    const end = side < 0 ? pageBox.x : right(pageBox);
+    const isBelow = (x: number): boolean => side * (x - end) < ASIDE * pageBox.w;
     if (!isBelow(from.x)) return { ...each, laneX: from.x };
     const inner = sided.filter(
       (other) => other.side === side && other.rowY > rowY && isBelow(other.from.x),
     );
-    return { ...each, laneX: end + side * sheet.w * (ASIDE + NEXT_LANE * inner.length) };
+    return { ...each, laneX: end + side * pageBox.w * (ASIDE + NEXT_LANE * inner.length) };
   });
 }
 
@@ -65,9 +65,9 @@ const reversed = (points: readonly number[]): readonly number[] =>
   points.map((_, i) => points[points.length - 1 - (i ^ 1)] ?? 0);
 
 /** Its right edge and its left one, from the record to the row. */
-function edgesOf(connector: RedoConnector, sheet: Rect, { halfFrom, halfRow }: ChangeSize) {
+function edgesOf(connector: RedoConnector, pageBox: Rect, { halfFrom, halfRow }: ChangeSize) {
   const { from, rowY, side, laneX: x } = connector;
-  const below = Math.min(from.y, Math.max(rowY + 2.4 * halfRow, bottom(sheet) - sheet.h * 0.1));
+  const below = Math.min(from.y, Math.max(rowY + 2.4 * halfRow, bottom(pageBox) - pageBox.h * 0.1));
   const middle = (from.y + below) / 2;
   const stem = new Tracer()
     .to(from.x, from.y)
@@ -75,7 +75,7 @@ function edgesOf(connector: RedoConnector, sheet: Rect, { halfFrom, halfRow }: C
   const band = bandAlong(stem, () => halfFrom);
   const bend = (edge: -1 | 1): readonly number[] => {
     const corner = { x: x + edge * halfFrom, y: rowY + (edge === side ? -1 : 1) * halfRow };
-    const end = side < 0 ? sheet.x : right(sheet);
+    const end = side < 0 ? pageBox.x : right(pageBox);
     return new Tracer().to(corner.x, below).curve(corner, corner, end, corner.y).points;
   };
   return [
@@ -88,12 +88,12 @@ function edgesOf(connector: RedoConnector, sheet: Rect, { halfFrom, halfRow }: C
 export function drawChange(
   pen: Pen,
   connector: RedoConnector,
-  sheet: Rect,
+  pageBox: Rect,
   size: ChangeSize,
   share = 1,
 ): void {
-  const [there, back] = edgesOf(connector, sheet, size);
-  const fill = { fill: pen.ink.redo };
+  const [there, back] = edgesOf(connector, pageBox, size);
+  const fill = { fill: pen.colors.redo };
   const part = (upTo: number): readonly number[] => {
     const end = 2 * Math.max(2, Math.round((there.length / 2) * upTo));
     return [...there.slice(0, end), ...reversed(back.slice(0, end))];

@@ -1,7 +1,7 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { hostIn, isOff } from '../../../status/components/machines.ts';
-import type { Ink, Point, Rect } from '../drawing/display.ts';
+import type { PaintStyle, Point, Rect } from '../drawing/display.ts';
 import {
   type HexagonShape,
   outlinePath,
@@ -21,7 +21,7 @@ export interface Hexagon extends Point {
 }
 
 /** What a copy is at this moment; a number is the share of it that has arrived. */
-export type CopyLook =
+export type SegmentAppearance =
   | 'safe'
   | 'stored'
   | 'sent'
@@ -40,18 +40,18 @@ export interface Copy {
   readonly slot: string;
   /** The machine that it is on. */
   readonly host: string;
-  readonly look: CopyLook;
+  readonly appearance: SegmentAppearance;
 }
 
 /** The six copies of a group; those without power look dead, whatever they would look like. */
 export const copiesOf = (
   { view, group }: { readonly view: ClusterView; readonly group: GroupView },
-  lookOf: (segment: SegmentView) => CopyLook = () => 'rest',
+  appearanceOf: (segment: SegmentView) => SegmentAppearance = () => 'rest',
 ): readonly Copy[] =>
   group.segments.slice(0, 6).map((segment) => {
     const { slot, host } = segment;
     const machine = hostIn(view, host);
-    return { slot, host, look: machine && isOff(machine) ? 'dead' : lookOf(segment) };
+    return { slot, host, appearance: machine && isOff(machine) ? 'dead' : appearanceOf(segment) };
   });
 
 /** The number that answers the question, and what it counts. */
@@ -70,9 +70,10 @@ export interface Middle {
 const NAMED_R = 84;
 
 /** How a copy is filled and outlined. */
-export function inkOf(look: CopyLook, ink: Shades): Ink {
-  if (typeof look === 'number') return { fill: ink.surface, stroke: ink.pageStroke, width: 2 };
-  const inks: Readonly<Record<Exclude<CopyLook, number>, Ink>> = {
+export function segmentStyle(appearance: SegmentAppearance, ink: Shades): PaintStyle {
+  if (typeof appearance === 'number')
+    return { fill: ink.surface, stroke: ink.pageStroke, width: 2 };
+  const styles: Readonly<Record<Exclude<SegmentAppearance, number>, PaintStyle>> = {
     safe: { fill: ink.ack },
     stored: { stroke: ink.ackStroke, width: 2 },
     sent: { stroke: ink.redoStroke, width: 1.75 },
@@ -84,13 +85,13 @@ export function inkOf(look: CopyLook, ink: Shades): Ink {
     empty: { stroke: ink.lineStrong, width: 1.75, dash: [1, 5] },
     dead: { stroke: ink.failStroke, width: 1.75, dash: [5, 4] },
   };
-  return inks[look];
+  return styles[appearance];
 }
 
-function nameInk(look: CopyLook, ink: Shades): string {
+function labelColor(appearance: SegmentAppearance, ink: Shades): string {
   // What has arrived lies beneath the name from then on.
-  if (typeof look === 'number') return look > 0.75 ? ink.onPage : ink.text;
-  switch (look) {
+  if (typeof appearance === 'number') return appearance > 0.75 ? ink.onPage : ink.text;
+  switch (appearance) {
     case 'safe':
       return ink.onAck;
     case 'page':
@@ -124,24 +125,30 @@ function partOf(shape: HexagonShape, share: number): HexagonShape {
 export function drawCopy(
   pen: Pen,
   { x, y, r }: Hexagon,
-  { slot, host, look }: Copy,
+  { slot, host, appearance }: Copy,
   power = false,
   shape = shapeOf(r),
 ): void {
-  const { ink } = pen;
-  pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], inkOf(look, ink));
-  if (typeof look === 'number' && look > 0) {
-    const part = sectorPath(slot, partOf(shape, look));
-    pen.path('arrived', 'sector', part, [x, y, 1], { fill: ink.page });
+  const { colors } = pen;
+  pen.path(
+    'sector',
+    'sector',
+    sectorPath(slot, shape),
+    [x, y, 1],
+    segmentStyle(appearance, colors),
+  );
+  if (typeof appearance === 'number' && appearance > 0) {
+    const part = sectorPath(slot, partOf(shape, appearance));
+    pen.path('arrived', 'sector', part, [x, y, 1], { fill: colors.page });
   }
-  if (look === 'dead') {
+  if (appearance === 'dead') {
     const strokes = hatchPath(slot, shape, 7);
-    pen.path('hatch', 'state', strokes, [x, y, 1], { stroke: ink.failStroke, width: 1 }, 0.4);
+    pen.path('hatch', 'state', strokes, [x, y, 1], { stroke: colors.failStroke, width: 1 }, 0.4);
   }
   if (r < NAMED_R) return;
   const at = sectorCentre(slot, shape);
   const size = Math.max(13, Math.round(r * 0.1));
-  const fill = nameInk(look, ink);
+  const fill = labelColor(appearance, colors);
   const up = power ? size * 0.7 : 0;
   pen.text('name', host, x + at.x, y + at.y + size * 0.36 - up, {
     face: sized('ui', size, 650),
@@ -158,16 +165,16 @@ export function drawCopies(
   copies: readonly Copy[],
   { big, small, bigPx, sealed = false, power = false }: Middle,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { x, y, r } = place;
   pen.path('outline', 'seal', outlinePath(r + 1), [x, y, 1], {
-    fill: ink.surface,
-    stroke: sealed ? ink.ackStroke : ink.lineStrong,
+    fill: colors.surface,
+    stroke: sealed ? colors.ackStroke : colors.lineStrong,
     width: sealed ? Math.max(2, r * 0.03) : 1.25,
   });
   for (const copy of copies)
     pen.for(copy.id ?? copy.host, 1, () => drawCopy(pen, place, copy, power));
-  const fill = sealed ? ink.ackText : ink.text;
+  const fill = sealed ? colors.ackText : colors.text;
   const size = bigPx ?? Math.round(r * (/%|.../.test(big) ? 0.29 : 0.46));
   const under = Math.max(13, Math.round(r * 0.115));
   // The word has a least size: in a small hexagon both stand higher, so that it keeps off the copies.
@@ -176,7 +183,7 @@ export function drawCopies(
   if (small === undefined) return;
   pen.text('counted', small, x, y + up + under * 1.45, {
     face: sized('ui', under, 600),
-    fill: sealed ? ink.ackText : ink.muted,
+    fill: sealed ? colors.ackText : colors.muted,
     align: 'center',
   });
 }

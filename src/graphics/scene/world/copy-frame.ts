@@ -14,7 +14,7 @@ export interface CopyFrame {
   /** Which of the six it is. */
   readonly group: Hexagon;
   /** One page. */
-  readonly sheet: Rect;
+  readonly pageBox: Rect;
   /** All of them. */
   readonly pages: Rect;
   /** The box of the instance that requests the page. */
@@ -68,7 +68,7 @@ export function copyFrame(viewport: QuestionViewport, hasReader: boolean): CopyF
       narrow && hasReader
         ? { x: edge + aside, y: y + name.y * k + size + r + 12, r }
         : { x: widthPx - edge - aside, y: y + Math.max(group.y * k, r + 8), r },
-    sheet: above(sheet, MIN_SIZE_PX.sheet),
+    pageBox: above(sheet, MIN_SIZE_PX.sheet),
     pages: above(pages, 0),
     reader: hasReader ? reader : null,
     logY,
@@ -82,13 +82,13 @@ export function drawFrame(
   { widthPx, narrow }: QuestionViewport,
   host: string,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const around = { x: 0, y: 0, w: widthPx, h: frame.y + frame.h };
-  pen.rect('around', 'band', around, 0, { fill: ink.band });
-  const outline = { fill: ink.surface, stroke: ink.lineStrong, width: 1.25 };
+  pen.rect('around', 'band', around, 0, { fill: colors.band });
+  const outline = { fill: colors.surface, stroke: colors.lineStrong, width: 1.25 };
   pen.for(host, 1, () => pen.rect('frame', 'frame', frame, radius, outline));
   if (narrow) return;
-  const how = { face: sized('ui', 15, 500), fill: ink.muted };
+  const how = { face: sized('ui', 15, 500), fill: colors.muted };
   pen.text('kind', 'storage node', name.x, name.y + name.h + 20, how);
 }
 
@@ -99,14 +99,14 @@ export function drawName(
   host: string,
   isDead: boolean,
 ): void {
-  const { ink } = pen;
-  if (isDead) pen.hatch('down', frame, radius, ink.fail, 0.25);
-  const fill = isDead ? ink.failText : ink.text;
+  const { colors } = pen;
+  if (isDead) pen.hatch('down', frame, radius, colors.fail, 0.25);
+  const fill = isDead ? colors.failText : colors.text;
   const w = pen.text('name', host, name.x, name.y + name.h * 0.86, {
     face: sized('ui', name.h, 650),
     fill,
   });
   const size = Math.max(16, name.h * 0.45);
   const x = name.x + w + size;
-  drawIcon(pen, 'power', x, name.y + name.h / 2, size, isDead ? ink.failText : ink.faint);
+  drawIcon(pen, 'power', x, name.y + name.h / 2, size, isDead ? colors.failText : colors.faint);
 }

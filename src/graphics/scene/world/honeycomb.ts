@@ -106,7 +106,7 @@ export function honeycombIn(viewport: QuestionViewport, count: number): Honeycom
   const rows = trimmed(cells, count);
   const area = areaOf(rows, large.x, low);
   const last = areaOf(rows.slice(-1), large.x, low);
-  const comb = {
+  const grid = {
     large,
     freeR: large.r * CLEAR,
     r: low,
@@ -118,6 +118,6 @@ export function honeycombIn(viewport: QuestionViewport, count: number): Honeycom
     ],
     gap: outlineOf(cells.gap, large.x, low),
   };
-  made.set(viewport, comb);
-  return comb;
+  made.set(viewport, grid);
+  return grid;
 }

@@ -1,4 +1,4 @@
-import type { Ink, Rect } from '../drawing/display.ts';
+import type { PaintStyle, Rect } from '../drawing/display.ts';
 import { bottom, centre } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -6,7 +6,7 @@ import { sized } from '../theme/fonts.ts';
 import type { Shades } from '../theme/shades.ts';
 
 /** An instance of the database, as the questions show it. */
-export interface InstanceLook {
+export interface InstanceAppearance {
   readonly name: string;
   /** All changes go through it. */
   readonly writes: boolean;
@@ -26,24 +26,24 @@ const CUT = [46, 84, 62, 108, 72, 94] as const;
 
 /** What is left of the ways to its copies. */
 function drawCut(pen: Pen, box: Rect, k: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const y = bottom(box) + 1;
   CUT.forEach((length, i) => {
     const x = box.x + box.w * (0.16 + 0.136 * i);
     const end = y + length * k * 0.75;
-    pen.lines(`cut-${i}`, 'edge', [x, y, x, end], { stroke: ink.failStroke, width: 1.5 }, 0.7);
+    pen.lines(`cut-${i}`, 'edge', [x, y, x, end], { stroke: colors.failStroke, width: 1.5 }, 0.7);
     pen.for(`${pen.owner}.${i}`, 0.8, () =>
-      pen.circle('end', 'edge', x, end, 2.5, { fill: ink.failStroke }),
+      pen.circle('end', 'edge', x, end, 2.5, { fill: colors.failStroke }),
     );
   });
 }
 
 function outlineOf(
-  { writes, dead, opens = false }: InstanceLook,
+  { writes, dead, opens = false }: InstanceAppearance,
   { w, h }: Rect,
-  ink: Shades,
-): Ink {
-  const { surface: fill, failStroke, text, lineStrong } = ink;
+  colors: Shades,
+): PaintStyle {
+  const { surface: fill, failStroke, text, lineStrong } = colors;
   if (dead) return { fill, stroke: failStroke, width: 2, dash: [6, 4] };
   if (!opens) return { fill, stroke: writes ? text : lineStrong, width: writes ? 2 : 1.25 };
   const around = 2 * (w - h) + Math.PI * h;
@@ -51,25 +51,26 @@ function outlineOf(
 }
 
 /** A capsule: the writer has a heavy outline, a dead one is hatched, and its strings are cut. */
-export function drawInstance(pen: Pen, box: Rect, look: InstanceLook): void {
-  const { ink } = pen;
-  const { name, dead, power = false, strung = true } = look;
+export function drawInstance(pen: Pen, box: Rect, appearance: InstanceAppearance): void {
+  const { colors } = pen;
+  const { name, dead, power = false, strung = true } = appearance;
   const r = box.h / 2;
   const { x, y } = centre(box);
   if (dead && strung) drawCut(pen, box, box.h / 52);
-  if (look.opens && !dead) {
-    const open = { fill: ink.surface, stroke: ink.lineStrong, width: 1.25 };
+  if (appearance.opens && !dead) {
+    const open = { fill: colors.surface, stroke: colors.lineStrong, width: 1.25 };
     pen.rect('open', 'frame', box, r, open);
   }
-  pen.rect('capsule', 'frame', box, r, outlineOf(look, box, ink));
-  if (dead) pen.hatch('down', box, r, ink.fail, 0.4);
-  const size = look.letterPx ?? Math.max(13, Math.round(box.h * (power ? 0.36 : 0.42)));
-  const fill = dead ? ink.failText : ink.text;
+  pen.rect('capsule', 'frame', box, r, outlineOf(appearance, box, colors));
+  if (dead) pen.hatch('down', box, r, colors.fail, 0.4);
+  const size = appearance.letterPx ?? Math.max(13, Math.round(box.h * (power ? 0.36 : 0.42)));
+  const fill = dead ? colors.failText : colors.text;
   const aside = power ? box.h * 0.24 : 0;
   pen.text('name', name, x - aside, y + size * 0.35, {
     face: sized('ui', size, 650),
     fill,
     align: 'center',
   });
-  if (power) drawIcon(pen, 'power', box.x + box.w - r, y, 16, dead ? ink.failText : ink.faint);
+  if (power)
+    drawIcon(pen, 'power', box.x + box.w - r, y, 16, dead ? colors.failText : colors.faint);
 }

@@ -50,7 +50,7 @@ export const barOf = ({ step, k }: LogRuler): { readonly w: number; readonly h: 
 });
 
 export function drawRuler(pen: Pen, ruler: LogRuler): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { y, left, right, step, first, records, ahead, k } = ruler;
   const every = Math.ceil(MIN_TICK_GAP_PX / step);
   const held: number[] = [];
@@ -62,11 +62,11 @@ export function drawRuler(pen: Pen, ruler: LogRuler): void {
     else if (at > records && at <= records + ahead) behindGap.push(x, y, x, y - 20 * k);
     else free.push(x, y, x, y - 8 * k);
   }
-  pen.lines('held', 'ruler', held, { stroke: ink.muted, width: 1.5 });
-  pen.lines('behind-gap', 'ruler', behindGap, { stroke: ink.muted, width: 1.5, dash: [3, 3] });
-  pen.lines('free', 'ruler', free, { stroke: ink.lineStrong, width: 1.5 }, 0.5);
-  pen.lines('ruler', 'ruler', [left, y, right, y], { stroke: ink.text, width: 1.75 });
-  const how = { face: sized('ui', 13, 600), fill: ink.muted, align: 'right' } as const;
+  pen.lines('held', 'ruler', held, { stroke: colors.muted, width: 1.5 });
+  pen.lines('behind-gap', 'ruler', behindGap, { stroke: colors.muted, width: 1.5, dash: [3, 3] });
+  pen.lines('free', 'ruler', free, { stroke: colors.lineStrong, width: 1.5 }, 0.5);
+  pen.lines('ruler', 'ruler', [left, y, right, y], { stroke: colors.text, width: 1.75 });
+  const how = { face: sized('ui', 13, 600), fill: colors.muted, align: 'right' } as const;
   pen.text('log', 'redo log', right - 10, y - barOf(ruler).h - 6, how);
 }
 
@@ -76,7 +76,7 @@ export function drawRecords(
   ruler: LogRuler,
   records: readonly { readonly at: number; readonly lsn: Lsn; readonly isUnused: boolean }[],
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { y, k, left, right } = ruler;
   const { w, h } = barOf(ruler);
   const size = Math.max(13, Math.round(16 * k));
@@ -86,10 +86,10 @@ export function drawRecords(
     const x = recordX(ruler, at);
     pen.for(`record-${lsn}`, 1, () => {
       const box = { x: x - w / 2, y: y - h, w, h };
-      const fill = isUnused ? ink.surface : ink.redo;
+      const fill = isUnused ? colors.surface : colors.redo;
       pen.rect(isUnused ? 'unused' : 'bar', 'mark', box, 2.5, {
         fill,
-        stroke: ink.redoStroke,
+        stroke: colors.redoStroke,
         width: 1.5,
       });
       // The first label says what the numbers are.
@@ -101,7 +101,7 @@ export function drawRecords(
       free = middle + half + 8;
       pen.text('lsn', label, middle, y + size * 1.45, {
         face,
-        fill: ink.redoText,
+        fill: colors.redoText,
         align: 'center',
       });
     });

@@ -2,7 +2,7 @@ import type { Rect, Stroke } from '../drawing/display.ts';
 import { right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sized } from '../theme/fonts.ts';
-import { drawSheet, earOf } from './sheet.ts';
+import { drawPageOutline, earOf } from './sheet.ts';
 
 /** One row of a page. */
 export interface PageLine {
@@ -15,7 +15,7 @@ export interface PageLine {
   readonly isGone: boolean;
 }
 
-export interface PageLook {
+export interface PageDisplay {
   readonly title: string;
   readonly lines: readonly PageLine[];
   /** As it lies on the disk, or made for somebody who asked. */
@@ -23,10 +23,10 @@ export interface PageLook {
 }
 
 /** Blue once somebody asks for it, and whole once it is made. */
-export function outlineOf({ ink }: Pen, is: PageLook['is'], k: number): Stroke {
-  if (is === 'stored') return { stroke: ink.lineStrong, width: 1.5 };
+export function outlineOf({ colors }: Pen, is: PageDisplay['is'], k: number): Stroke {
+  if (is === 'stored') return { stroke: colors.lineStrong, width: 1.5 };
   const dash = is === 'asked' ? { dash: [7, 5] } : {};
-  return { stroke: ink.pageStroke, width: Math.max(2, 2.75 * k), ...dash };
+  return { stroke: colors.pageStroke, width: Math.max(2, 2.75 * k), ...dash };
 }
 
 /** Letters get no smaller. */
@@ -51,15 +51,15 @@ export function lineRects(box: Rect, count: number): readonly Rect[] {
 export const halfOf = ({ h }: Rect): number => h * 0.38;
 
 /** A page with its rows. */
-export function drawPage(pen: Pen, box: Rect, { title, lines, is }: PageLook): void {
-  const { ink } = pen;
+export function drawPage(pen: Pen, box: Rect, { title, lines, is }: PageDisplay): void {
+  const { colors } = pen;
   const k = box.w / 380;
-  drawSheet(pen, box, outlineOf(pen, is, k));
+  drawPageOutline(pen, box, outlineOf(pen, is, k));
   const pad = Math.max(14, 24 * k);
   const size = Math.max(15, Math.round(18 * k));
   pen.text('title', title, box.x + pad, box.y + box.h * 0.06 + size, {
     face: sized('ui', size, 650),
-    fill: is === 'stored' ? ink.muted : ink.pageText,
+    fill: is === 'stored' ? colors.muted : colors.pageText,
     maxWidth: box.w * 0.84 - pad,
   });
   const places = lineRects(box, lines.length);
@@ -82,7 +82,7 @@ interface Columns {
 }
 
 function drawLine(pen: Pen, place: Rect, line: PageLine, columns: Columns): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { key, text, was, isNew, isGone } = line;
   const { pad, letters, keyWidth } = columns;
   const y = place.y + place.h / 2;
@@ -90,9 +90,9 @@ function drawLine(pen: Pen, place: Rect, line: PageLine, columns: Columns): void
   if (isNew) {
     const half = halfOf(place);
     const lit = { x: place.x + 1.5, y: y - half, w: place.w - 3, h: 2 * half };
-    pen.rect('new', 'light', lit, 0, { fill: ink.redo }, 0.34);
+    pen.rect('new', 'light', lit, 0, { fill: colors.redo }, 0.34);
   }
-  const fill = isNew ? ink.redoText : ink.muted;
+  const fill = isNew ? colors.redoText : colors.muted;
   const x = place.x + pad;
   const face = (weight: number) => sized('mono', letters, weight);
   pen.text('key', key, x, base, { face: face(isNew ? 600 : 450), fill, maxWidth: keyWidth });
@@ -105,7 +105,7 @@ function drawLine(pen: Pen, place: Rect, line: PageLine, columns: Columns): void
   const width = pen.measure(was, old.font);
   if (width + wide + letters > maxWidth) return;
   const end = right(place) - pad;
-  pen.text('was', was, end, base, { face: old, fill: ink.muted, align: 'right' });
+  pen.text('was', was, end, base, { face: old, fill: colors.muted, align: 'right' });
   drawStruck(pen, 'struck', [end - width, end], y);
 }
 
@@ -114,4 +114,4 @@ const drawStruck = (
   name: string,
   [from, to]: readonly [number, number],
   y: number,
-): void => pen.lines(name, 'detail', [from, y, to, y], { stroke: pen.ink.muted, width: 1.25 });
+): void => pen.lines(name, 'detail', [from, y, to, y], { stroke: pen.colors.muted, width: 1.25 });

@@ -48,11 +48,11 @@ export function bandAlong(
 /** Content on its way: it widens to where it goes. */
 export function drawRibbon(pen: Pen, { samples }: Route, widthPx: number): void {
   const band = bandAlong(samples, (share) => (widthPx / 2) * ribbonWidth(share));
-  pen.for(pen.owner, 0.5, () => pen.poly('ribbon', 'tail', band, { fill: pen.ink.page }, true));
+  pen.for(pen.owner, 0.5, () => pen.poly('ribbon', 'tail', band, { fill: pen.colors.page }, true));
 }
 
 /** Sheets on a ribbon, evenly apart; `moved`: how far each has come to the place of the next, from 0 to 1. */
-export function drawSheets(
+export function drawPagesAlongRoute(
   pen: Pen,
   route: Route,
   {

@@ -19,11 +19,11 @@ function onHexagon(origin: Point, r: number, sides: number): Point {
 /** Places so far apart, on one hexagon around the other, as far as the room goes. */
 function seatsApart(
   px: number,
-  comb: Honeycomb,
+  grid: Honeycomb,
   viewport: QuestionViewport,
   maxCount: number,
 ): readonly Hexagon[] {
-  const { large, freeR } = comb;
+  const { large, freeR } = grid;
   const half = {
     w: viewport.widthPx / 2 - px / 2,
     h: (viewport.captionY - viewport.top) / 2 - px / 2,
@@ -49,15 +49,15 @@ function seatsApart(
 
 /** Where so many groups stand around the large one: as large as fingers need while there is room. */
 export function seatsIn(
-  comb: Honeycomb,
+  grid: Honeycomb,
   viewport: QuestionViewport,
   count: number,
 ): readonly Hexagon[] {
   let px = APART_PX;
-  let seats = seatsApart(px, comb, viewport, count);
+  let seats = seatsApart(px, grid, viewport, count);
   while (seats.length < count && px > MIN_SPACING_PX) {
     px *= CLOSER;
-    seats = seatsApart(px, comb, viewport, count);
+    seats = seatsApart(px, grid, viewport, count);
   }
   return seats.slice(0, count);
 }

@@ -19,13 +19,15 @@ const PHONE = [
 const APART = 1.3;
 
 /** The six machines of the first stage, moved up to make room for the words. */
-export function sixPlates(viewport: QuestionViewport): SimpleLayout {
+export function layoutSixNodes(viewport: QuestionViewport): SimpleLayout {
   const { narrow, k, at, widthPx, heightPx, captionY } = viewport;
   const across = narrow ? k : Math.min(widthPx / 1_440, APART * k);
   const plates = (narrow ? PHONE : WIDE).map(([x, y]) => [x * across, y * k] as const);
   const shape = {
-    plates: mirrored(plates),
-    plate: narrow ? ([96 * k, 66 * k] as const) : ([164 * across, Math.max(62, 86 * k)] as const),
+    cards: mirrored(plates),
+    cardSize: narrow
+      ? ([96 * k, 66 * k] as const)
+      : ([164 * across, Math.max(62, 86 * k)] as const),
     r: (narrow ? 78 : 124) * k,
     centreY: at(0, narrow ? 276 : 350).y,
     clientY: at(0, narrow ? 86 : 92).y,
@@ -35,14 +37,14 @@ export function sixPlates(viewport: QuestionViewport): SimpleLayout {
 }
 
 /** Where its parts stand, for whoever moves between pictures; `hosts` in slot order. */
-export function platePlaces(
-  { plates, centre, r, writer: writerBox }: SimpleLayout,
+export function sixNodeBoxes(
+  { cards, centre, r, writer: writerBox }: SimpleLayout,
   hosts: readonly string[],
   writer: string | undefined,
 ): Readonly<Record<string, Rect>> {
-  const named = plates.flatMap((plate, i) => {
+  const named = cards.flatMap((card, i) => {
     const host = hosts[i];
-    return host ? [[host, plate] as const] : [];
+    return host ? [[host, card] as const] : [];
   });
   return {
     ...(writer ? { [writer]: writerBox } : {}),

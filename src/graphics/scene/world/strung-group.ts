@@ -13,7 +13,7 @@ import {
 import type { DisplayItem, Rect } from '../drawing/display.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawThirds } from '../landing/ground.ts';
-import type { SimpleLook } from '../landing/simple-moment.ts';
+import type { LandingDisplayOptions } from '../landing/simple-moment.ts';
 import { type DirectedRoute, drawFlight } from '../landing/travellers.ts';
 import type { Route } from '../travel/route.ts';
 import {
@@ -92,7 +92,11 @@ export const placesOf = (
 });
 
 /** Zones lie around the group. */
-export function drawGround(pen: Pen, { hexagon }: StrungGroup, { narrow }: QuestionViewport): void {
+export function drawZoneBackground(
+  pen: Pen,
+  { hexagon }: StrungGroup,
+  { narrow }: QuestionViewport,
+): void {
   drawThirds(pen, { centre: hexagon, narrow, zones: [], short: true });
 }
 
@@ -102,7 +106,7 @@ function drawClients(
   viewport: QuestionViewport,
   types: boolean,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const [lead] = seats;
   if (!lead) return;
   const { instance, box } = lead;
@@ -114,16 +118,16 @@ function drawClients(
     const at = x + i * apart;
     if (isServed) {
       const wire = [at, y + r, x + i * apart * 0.3, box.y];
-      pen.lines(`client-${i}.way`, 'edge', wire, { stroke: ink.wire, width: 1.25 });
+      pen.lines(`client-${i}.way`, 'edge', wire, { stroke: colors.wire, width: 1.25 });
     }
-    const ink_ = isServed
-      ? { fill: ink.lineStrong }
-      : { fill: ink.stage, stroke: ink.redoStroke, width: 2.5 };
-    pen.for(`client-${i}`, 1, () => pen.circle('dot', 'port', at, y, r, ink_));
+    const dotStyle = isServed
+      ? { fill: colors.lineStrong }
+      : { fill: colors.stage, stroke: colors.redoStroke, width: 2.5 };
+    pen.for(`client-${i}`, 1, () => pen.circle('dot', 'port', at, y, r, dotStyle));
   }
   if (types) return;
   const label = isServed ? 'clients' : 'clients waiting';
-  const how = { face: 'client', fill: ink.muted, align: 'right' } as const;
+  const how = { face: 'client', fill: colors.muted, align: 'right' } as const;
   pen.text('clients', label, x - apart - r - 10, y + 5, how);
 }
 
@@ -150,31 +154,31 @@ export function actorsOf(
   viewport: QuestionViewport,
   { copies, middle, power = false, types = false }: Strung,
 ): readonly DisplayItem[] {
-  const { ink } = pen;
+  const { colors } = pen;
   const { seats, strings, hexagon } = group;
   const [lead] = seats;
   if (lead && !isOff(lead.instance)) {
-    copies.forEach(({ look, host }, i) => {
+    copies.forEach(({ appearance, host }, i) => {
       const samples = strings[i]?.samples ?? [];
       const stroke =
-        look === 'safe'
-          ? { stroke: ink.ackStroke, width: 2 }
-          : look === 'dead'
-            ? { stroke: ink.ghost, width: 1.25, dash: [2, 5] }
-            : { stroke: ink.lineStrong, width: 1.25 };
+        appearance === 'safe'
+          ? { stroke: colors.ackStroke, width: 2 }
+          : appearance === 'dead'
+            ? { stroke: colors.ghost, width: 1.25, dash: [2, 5] }
+            : { stroke: colors.lineStrong, width: 1.25 };
       pen.for(host, 1, () => pen.poly('string', 'edge', samples, stroke));
     });
   }
   drawClients(pen, group, viewport, types);
   seats.forEach(({ instance, box }, i) => {
-    const look = {
+    const appearance = {
       name: instanceName(instance, i === 0),
       writes: i === 0,
       dead: isOff(instance),
       opens: instance.state === 'recovering',
       power,
     };
-    pen.for(instance.id, 1, () => drawInstance(pen, box, look));
+    pen.for(instance.id, 1, () => drawInstance(pen, box, appearance));
   });
   drawCopies(pen, hexagon, copies, { ...middle, power });
   return pen.items;
@@ -201,12 +205,12 @@ export function drawStrung(
   view: ClusterView,
   group: StrungGroup,
   hosts: readonly string[],
-  look: SimpleLook,
+  display: LandingDisplayOptions,
   scale: number,
 ): void {
   for (const flight of view.flights) {
     const route = flightRouteOf(flight, group, hosts);
-    if (route) drawFlight(pen, flight, route, look, scale);
+    if (route) drawFlight(pen, flight, route, display, scale);
   }
 }
 

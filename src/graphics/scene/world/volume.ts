@@ -6,13 +6,13 @@ import type { Pen } from '../drawing/pen.ts';
 import { ROOT_3 } from '../fleet/comb.ts';
 import { CLOSED, COUNTED, sectorsPath, UNIT } from '../fleet/shapes.ts';
 import {
-  type CopyLook,
   copiesOf,
   copyRect,
   drawCopies,
   type Hexagon,
   hexagonRect,
-  inkOf,
+  type SegmentAppearance,
+  segmentStyle,
 } from './copies.ts';
 import { type Honeycomb, honeycombIn } from './honeycomb.ts';
 import type { QuestionViewport } from './question-room.ts';
@@ -26,7 +26,7 @@ interface Seated {
 
 /** A volume: one of its groups large, the others around it, and room for those to come. */
 export interface Volume {
-  readonly comb: Honeycomb;
+  readonly grid: Honeycomb;
   readonly large: Seated;
   readonly others: readonly Seated[];
   /** Where the next group will be. */
@@ -46,12 +46,12 @@ export function volumeIn(
   { view, large, maxGroups }: VolumeParts,
   viewport: QuestionViewport,
 ): Volume {
-  const comb = honeycombIn(viewport, maxGroups - 1);
+  const grid = honeycombIn(viewport, maxGroups - 1);
   const others = view.groups.filter((group) => group !== large);
-  const seats = seatsIn(comb, viewport, others.length + 1);
+  const seats = seatsIn(grid, viewport, others.length + 1);
   return {
-    comb,
-    large: { group: large, at: comb.large },
+    grid,
+    large: { group: large, at: grid.large },
     others: seats.flatMap((at, i) => {
       const group = others[i];
       return group ? [{ group, at }] : [];
@@ -64,9 +64,9 @@ export function volumeIn(
 const SHARE = 0.8;
 
 /** Room for groups: thousands of hexagons in one woven area. */
-export function drawVolumeCapacity(pen: Pen, { comb }: Volume): void {
-  const { large, r, area, over, gap } = comb;
-  const nothing = { fill: pen.ink.stage };
+export function drawVolumeCapacity(pen: Pen, { grid }: Volume): void {
+  const { large, r, area, over, gap } = grid;
+  const nothing = { fill: pen.colors.stage };
   const [tileW, tileH] = [ROOT_3 * r, 3 * r];
   // A tile has one whole hexagon, and the quarters of four others.
   const middles = [0, 1].flatMap((x) => [-0.5, 2.5].map((y) => [x * tileW, y * r] as const));
@@ -74,7 +74,7 @@ export function drawVolumeCapacity(pen: Pen, { comb }: Volume): void {
     .map(([x, y]) => polygonPath(outlineCorners(r * SHARE, { x, y }), 3))
     .join('');
   const at = { x: large.x - tileW / 2, y: large.y - r };
-  pen.weave('room', 'band', area, { at, tileW, tileH, parts: [{ d, fill: pen.ink.line }] });
+  pen.weave('room', 'band', area, { at, tileW, tileH, parts: [{ d, fill: pen.colors.line }] });
   over.forEach((rest, i) => {
     pen.rect(`over ${i}`, 'band', rest, 0, nothing);
   });
@@ -85,38 +85,46 @@ export function drawVolumeCapacity(pen: Pen, { comb }: Volume): void {
 const COPIES_R = 11;
 
 /** Whether all pages of a group are taken, or it has been added last, to be filled. */
-export type GroupLook = Extract<CopyLook, 'full' | 'change' | 'rest'>;
+export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'change' | 'rest'>;
 
 /** A group beside the large one; too small for its copies, it is red where writes wait. */
-function drawSmall(pen: Pen, { group, at }: Seated, view: ClusterView, look: GroupLook): void {
-  const { ink } = pen;
+function drawSmall(
+  pen: Pen,
+  { group, at }: Seated,
+  view: ClusterView,
+  appearance: GroupAppearance,
+): void {
+  const { colors } = pen;
   const { x, y, r } = at;
-  const well = inkOf(look, ink);
+  const well = segmentStyle(appearance, colors);
   clear(pen, at);
   if (r < COPIES_R) {
-    const how = group.writesOk ? well : { fill: ink.fail };
+    const how = group.writesOk ? well : { fill: colors.fail };
     pen.path('all', 'sector', outlinePath(r * 0.9), [x, y, 1], how);
     return;
   }
   const place = [x, y, r / UNIT] as const;
-  const copies = copiesOf({ view, group }, () => look);
-  const alive = copies.reduce((bits, copy, i) => bits | (copy.look === 'dead' ? 0 : 1 << i), 0);
-  const stroke = group.writesOk ? ink.lineStrong : ink.failStroke;
-  pen.path('outline', 'seal', CLOSED, place, { fill: ink.surface, stroke, width: 1.25 });
+  const copies = copiesOf({ view, group }, () => appearance);
+  const alive = copies.reduce(
+    (bits, copy, i) => bits | (copy.appearance === 'dead' ? 0 : 1 << i),
+    0,
+  );
+  const stroke = group.writesOk ? colors.lineStrong : colors.failStroke;
+  pen.path('outline', 'seal', CLOSED, place, { fill: colors.surface, stroke, width: 1.25 });
   pen.path('alive', 'sector', sectorsPath(alive, COUNTED), place, well);
   if (alive === ALL) return;
-  const dead = { stroke: ink.failStroke, width: 1.25 };
+  const dead = { stroke: colors.failStroke, width: 1.25 };
   pen.path('dead', 'sector', sectorsPath(ALL - alive, COUNTED), place, dead);
 }
 
 const ALL = 63;
 
 const clear = (pen: Pen, { x, y, r }: Hexagon): void =>
-  pen.path('place', 'band', outlinePath(r * 1.2), [x, y, 1], { fill: pen.ink.stage });
+  pen.path('place', 'band', outlinePath(r * 1.2), [x, y, 1], { fill: pen.colors.stage });
 
 /** Six machines are asked to carry one more group. */
 function drawComing(pen: Pen, at: Hexagon): void {
-  const stroke = { stroke: pen.ink.redoStroke, width: 1.75, dash: [1, 4] };
+  const stroke = { stroke: pen.colors.redoStroke, width: 1.75, dash: [1, 4] };
   clear(pen, at);
   pen.path('coming', 'seal', outlinePath(at.r * 0.95), [at.x, at.y, 1], stroke);
 }
@@ -126,13 +134,13 @@ export function drawGroups(
   pen: Pen,
   { large, others, next }: Volume,
   view: ClusterView,
-  looks: readonly GroupLook[],
+  looks: readonly GroupAppearance[],
 ): void {
-  const lookOf = ({ group }: Seated): GroupLook => looks[group.id] ?? 'rest';
-  const copies = copiesOf({ view, group: large.group }, () => lookOf(large));
+  const appearanceOf = ({ group }: Seated): GroupAppearance => looks[group.id] ?? 'rest';
+  const copies = copiesOf({ view, group: large.group }, () => appearanceOf(large));
   drawCopies(pen, large.at, copies, { big: '10', small: 'GB' });
   for (const each of others)
-    pen.for(`group:${each.group.id}`, 1, () => drawSmall(pen, each, view, lookOf(each)));
+    pen.for(`group:${each.group.id}`, 1, () => drawSmall(pen, each, view, appearanceOf(each)));
   if (view.control.growing && next) drawComing(pen, next);
 }
 

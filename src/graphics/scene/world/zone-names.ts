@@ -36,7 +36,7 @@ export const zoneLabelsBetween = (
 
 /** The names of the zones, each with the sign of power. */
 export function drawZoneNames(pen: Pen, zones: readonly ZoneView[], places: ZoneLabels): void {
-  const { ink } = pen;
+  const { colors } = pen;
   for (const { az, state } of zones) {
     const place = places[az];
     if (!place) continue;
@@ -44,11 +44,11 @@ export function drawZoneNames(pen: Pen, zones: readonly ZoneView[], places: Zone
     const y = place.y + HEIGHT_PX / 2;
     const prefixWidth = pen.measure('AZ ', faces.dense.font);
     pen.for(`zone:${az}`, 1, () => {
-      const fill = isDown ? ink.failText : ink.muted;
+      const fill = isDown ? colors.failText : colors.muted;
       pen.text('word', 'AZ', place.x + 8, y + 5, { face: 'dense', fill });
       pen.text('name', az, place.x + 8 + prefixWidth, y + 5, { face: 'name', fill });
       const x = place.x + WIDTH_PX - 12;
-      drawIcon(pen, 'power', x, y, 15, isDown ? ink.failText : ink.faint);
+      drawIcon(pen, 'power', x, y, 15, isDown ? colors.failText : colors.faint);
     });
   }
 }

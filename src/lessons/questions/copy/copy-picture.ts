@@ -4,7 +4,7 @@ import { type Copy, drawCopies, hexagonRect } from '../../../graphics/scene/worl
 import { drawFrame, drawName } from '../../../graphics/scene/world/copy-frame.ts';
 import { drawRecords, drawRuler } from '../../../graphics/scene/world/log-ruler.ts';
 import { drawPage, outlineOf } from '../../../graphics/scene/world/page-rows.ts';
-import { drawSheet } from '../../../graphics/scene/world/sheet.ts';
+import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
 import { hostIn, isOff } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
@@ -18,14 +18,18 @@ export type { SegmentFocus } from './layout.ts';
 
 /** One page as it is made of the old one and of the log. */
 function drawMade(pen: Pen, layout: CopyLayout): void {
-  const { shown, sheet } = layout;
+  const { shown, pageBox } = layout;
   for (const page of shown) {
     if (page.is === 'made') {
-      const behind = { ...sheet, x: sheet.x - sheet.w * 0.034, y: sheet.y - sheet.h * 0.032 };
-      pen.for('stored', 0.8, () => drawSheet(pen, behind, outlineOf(pen, 'stored', 1)));
+      const behind = {
+        ...pageBox,
+        x: pageBox.x - pageBox.w * 0.034,
+        y: pageBox.y - pageBox.h * 0.032,
+      };
+      pen.for('stored', 0.8, () => drawPageOutline(pen, behind, outlineOf(pen, 'stored', 1)));
     }
     drawRedoConnectors(pen, layout, ({ isApplied }) => isApplied);
-    pen.for(placeOfPage(page.no), 1, () => drawPage(pen, sheet, page));
+    pen.for(placeOfPage(page.no), 1, () => drawPage(pen, pageBox, page));
   }
 }
 
@@ -35,7 +39,7 @@ const sixOf = ({ view }: Moment, { six, segment }: CopyLayout): readonly Copy[] 
     const machine = hostIn(view, host);
     const isDead = machine !== undefined && isOff(machine);
     // They belong to the group here: the machine with this name is the frame around all.
-    return { slot, host: slot, look: isDead ? 'dead' : id === segment.id ? 'page' : 'waits' };
+    return { slot, host: slot, appearance: isDead ? 'dead' : id === segment.id ? 'page' : 'waits' };
   });
 
 function drawActors(pen: Pen, layout: CopyLayout, moment: Moment): void {
@@ -70,11 +74,13 @@ const readerPlace = ({ asks, reader }: CopyLayout): Readonly<Record<string, Rect
   asks && reader ? { [asks.id]: reader } : {};
 
 function placesOf(layout: CopyLayout): Readonly<Record<string, Rect>> {
-  const { segment, frame, group, sheet, copy, focus, pages } = layout;
+  const { segment, frame, group, pageBox, copy, focus, pages } = layout;
   return {
     [segment.host]: frame,
     group: hexagonRect(group),
-    ...(focus.page === null ? pagePlaces(copy.pages, pages) : { [placeOfPage(focus.page)]: sheet }),
+    ...(focus.page === null
+      ? pagePlaces(copy.pages, pages)
+      : { [placeOfPage(focus.page)]: pageBox }),
     ...readerPlace(layout),
   };
 }

@@ -61,7 +61,7 @@ export function layoutOf(
   const rebuild =
     view.rebuilds.find((each) => each.segment === focus.segment && each.page === focus.page) ??
     null;
-  const maxLines = focus.page === null ? ROWS : linesIn(place.sheet);
+  const maxLines = focus.page === null ? ROWS : linesIn(place.pageBox);
   const pages = focus.page === null ? copy.pages : [focus.page];
   const shown = pages.map((no) => describePageContents(copy.page(no), rebuild !== null, maxLines));
   const first = focus.page === null ? undefined : shown[0]?.changes[0];
@@ -90,12 +90,12 @@ export function layoutOf(
 /** Draws changes of the page on their way to their rows. */
 export function drawRedoConnectors(
   pen: Pen,
-  { ruler, sheet, shown: [page], copy }: CopyLayout,
+  { ruler, pageBox, shown: [page], copy }: CopyLayout,
   isDrawn: (change: Change) => boolean,
   share = 1,
 ): void {
   if (!page) return;
-  const places = lineRects(sheet, page.lines.length);
+  const places = lineRects(pageBox, page.lines.length);
   const { w, h } = barOf(ruler);
   const seen = page.changes.flatMap((change) => {
     const row = places[change.line ?? -1];
@@ -103,9 +103,9 @@ export function drawRedoConnectors(
     return row ? [{ change, from, rowY: centre(row).y }] : [];
   });
   const size = { halfFrom: w / 2, halfRow: places[0] ? halfOf(places[0]) : 0 };
-  layoutRedoConnectors(seen, sheet).forEach((connector, i) => {
+  layoutRedoConnectors(seen, pageBox).forEach((connector, i) => {
     const change = seen[i]?.change;
     if (!change || !isDrawn(change)) return;
-    pen.for(`change-${change.lsn}`, 1, () => drawChange(pen, connector, sheet, size, share));
+    pen.for(`change-${change.lsn}`, 1, () => drawChange(pen, connector, pageBox, size, share));
   });
 }

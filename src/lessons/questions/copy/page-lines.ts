@@ -1,4 +1,4 @@
-import type { PageLine, PageLook } from '../../../graphics/scene/world/page-rows.ts';
+import type { PageDisplay, PageLine } from '../../../graphics/scene/world/page-rows.ts';
 import type { CopiedPage } from '../../../sim/aurora/view/view-copy.ts';
 import type { Lsn, PageNo, Row } from '../../../sim/database/ids.ts';
 import { applyDelta } from '../../../sim/database/pages/delta.ts';
@@ -15,7 +15,7 @@ export interface Change {
 }
 
 /** A page in words, and which change wrote what. */
-export interface PageDescription extends PageLook {
+export interface PageDescription extends PageDisplay {
   readonly no: PageNo;
   /** It belongs to a table, and no other part of the database. */
   readonly hasRows: boolean;

@@ -3,7 +3,7 @@ import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import { outlineOf } from '../../../graphics/scene/world/page-rows.ts';
 import { boxAround } from '../../../graphics/scene/world/question-room.ts';
-import { drawSheet } from '../../../graphics/scene/world/sheet.ts';
+import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import type { PageDescription } from './page-lines.ts';
 
@@ -17,13 +17,13 @@ export function pagePlaces(
 ): Readonly<Record<string, Rect>> {
   const columns = Math.max(1, Math.ceil(Math.sqrt((pages.length * w) / h)));
   const cell = { w: w / columns, h: h / Math.max(1, Math.ceil(pages.length / columns)) };
-  const sheetW = Math.min(cell.w * 0.8, cell.h * 0.92);
+  const pageWidth = Math.min(cell.w * 0.8, cell.h * 0.92);
   const places = pages.map((no, i) => {
     const middle = {
       x: x + ((i % columns) + 0.5) * cell.w,
       y: y + (Math.floor(i / columns) + 0.5) * cell.h,
     };
-    return [placeOfPage(no), boxAround(middle, sheetW, cell.h * 0.86)] as const;
+    return [placeOfPage(no), boxAround(middle, pageWidth, cell.h * 0.86)] as const;
   });
   return Object.fromEntries(places);
 }
@@ -41,7 +41,7 @@ export function drawPages(
   pages: readonly PageDescription[],
   places: Readonly<Record<string, Rect>>,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   for (const { no, lines, is, changes } of pages) {
     const name = placeOfPage(no);
     const place = places[name];
@@ -58,13 +58,13 @@ export function drawPages(
     const older = lines.flatMap((_, at) => (newer.has(at) ? [] : row(at)));
     const width = Math.max(2, pitch * 0.6);
     pen.for(name, lines.length > 0 ? 1 : 0.45, () => {
-      drawSheet(pen, place, outlineOf(pen, is, 0.5));
-      const fill = is === 'stored' ? ink.muted : ink.pageText;
+      drawPageOutline(pen, place, outlineOf(pen, is, 0.5));
+      const fill = is === 'stored' ? colors.muted : colors.pageText;
       const face = sized('ui', 13, 600);
       if (hasNumber) pen.text('number', String(no), x + w * 0.12, y + 16, { face, fill });
       const thin = Math.min(2, pitch * 0.4);
-      pen.lines('older', 'detail', older, { stroke: ink.line, width: thin });
-      pen.lines('newer', 'mark', [...newer].flatMap(row), { stroke: ink.redo, width });
+      pen.lines('older', 'detail', older, { stroke: colors.line, width: thin });
+      pen.lines('newer', 'mark', [...newer].flatMap(row), { stroke: colors.redo, width });
     });
   }
 }

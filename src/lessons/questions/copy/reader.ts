@@ -1,6 +1,6 @@
 import { bottom, centre, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import type { SimpleLook } from '../../../graphics/scene/landing/simple-moment.ts';
+import type { LandingDisplayOptions } from '../../../graphics/scene/landing/simple-moment.ts';
 import { drawFlight } from '../../../graphics/scene/landing/travellers.ts';
 import { rebuildMoment } from '../../../graphics/scene/travel/rebuild-motion.ts';
 import { type Route, Tracer } from '../../../graphics/scene/travel/route.ts';
@@ -10,9 +10,9 @@ import type { Moment } from '../question.ts';
 import { type CopyLayout, drawRedoConnectors } from './layout.ts';
 
 /** From whoever asks to the page. */
-function requestRoute({ sheet, reader, frame }: CopyLayout): Route {
-  const x = reader ? centre(reader).x : right(sheet) + sheet.w * 0.1;
-  const end = { x: right(sheet) - sheet.w * 0.06, y: sheet.y + sheet.h * 0.09 };
+function requestRoute({ pageBox, reader, frame }: CopyLayout): Route {
+  const x = reader ? centre(reader).x : right(pageBox) + pageBox.w * 0.1;
+  const end = { x: right(pageBox) - pageBox.w * 0.06, y: pageBox.y + pageBox.h * 0.09 };
   const corner = { x, y: end.y };
   return new Tracer()
     .to(x, reader ? bottom(reader) : frame.y)
@@ -28,14 +28,14 @@ export function drawReader(pen: Pen, layout: CopyLayout): void {
   const writes = asks.role === 'writer';
   const role = writes ? 'writer' : 'replica';
   pen.for(asks.id, 1, () => {
-    const stroke = { stroke: pen.ink.wire, width: 1.5 };
+    const stroke = { stroke: pen.colors.wire, width: 1.5 };
     if (!dead) pen.poly('way', 'edge', requestRoute(layout).samples, stroke);
     drawInstance(pen, reader, { name: `${role} ${asks.id}`, writes, dead, strung: false });
   });
 }
 
 /** The next change, as far as it has come to its row. */
-function drawNext(pen: Pen, layout: CopyLayout, { shownUs }: SimpleLook): void {
+function drawNext(pen: Pen, layout: CopyLayout, { shownUs }: LandingDisplayOptions): void {
   const { rebuild, shown } = layout;
   const next = shown[0]?.changes.find(({ isApplied }) => !isApplied);
   if (!rebuild || !next) return;
@@ -44,13 +44,18 @@ function drawNext(pen: Pen, layout: CopyLayout, { shownUs }: SimpleLook): void {
 }
 
 /** The next change on its way to its row, the question for the page, and the page on its way to whoever asked. */
-export function drawMoving(pen: Pen, layout: CopyLayout, { view }: Moment, look: SimpleLook): void {
+export function drawMoving(
+  pen: Pen,
+  layout: CopyLayout,
+  { view }: Moment,
+  display: LandingDisplayOptions,
+): void {
   const { segment, page } = layout.focus;
-  drawNext(pen, layout, look);
+  drawNext(pen, layout, display);
   const route = requestRoute(layout);
   for (const flight of view.flights) {
     if (flight.page === null || flight.page !== page) continue;
     const back = flight.from === segment;
-    if (back || flight.to === segment) drawFlight(pen, flight, { route, back }, look, 1.6);
+    if (back || flight.to === segment) drawFlight(pen, flight, { route, back }, display, 1.6);
   }
 }

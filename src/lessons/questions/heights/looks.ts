@@ -53,9 +53,9 @@ function drawn(height: Height, measure: Measure): DrawMoment {
     case 'group': {
       const draw = own.picture(measure);
       let known: { readonly moment: Moment; readonly looked: Moment } | null = null;
-      return (moment, viewport, look) => {
+      return (moment, viewport, display) => {
         if (known?.moment !== moment) known = { moment, looked: inGroup(height.group, moment) };
-        return draw(known.looked, viewport, look);
+        return draw(known.looked, viewport, display);
       };
     }
     case 'copy':
@@ -66,7 +66,7 @@ function drawn(height: Height, measure: Measure): DrawMoment {
 }
 
 /** Any run, looked at from some height. */
-export const lookFrom = (height: Height): Question => ({
+export const questionForZoomLevel = (height: Height): Question => ({
   opening: () => null,
   caption: (moment) => {
     const { headline, why } = zoomCaption(height, moment);

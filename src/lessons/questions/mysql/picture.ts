@@ -62,20 +62,20 @@ function drawClock(
   { clock, race }: Stand,
   { widthPx, heightPx }: QuestionViewport,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { axisY: y, lengthUs, lettersPx } = clock;
-  pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: ink.band });
-  pen.lines('clock', 'ruler', [0, y, widthPx, y], { stroke: ink.text, width: 2 });
+  pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: colors.band });
+  pen.lines('clock', 'ruler', [0, y, widthPx, y], { stroke: colors.text, width: 2 });
   if (!race) return;
   const stepUs = lengthUs > LONG_US ? 10_000 : 1_000;
   const count = Math.floor(lengthUs / stepUs);
   const xs = Array.from({ length: count }, (_, i) => clock.xAt((i + 1) * stepUs));
   const ticks = xs.flatMap((x) => [x, y, x, y - 7]);
-  pen.lines('ticks', 'ruler', ticks, { stroke: ink.text, width: 1.75 });
+  pen.lines('ticks', 'ruler', ticks, { stroke: colors.text, width: 1.75 });
   // One of them says what they are: past the ways above.
   const named = Math.max(1, Math.round(count * 0.66));
   const face = sized('ui', Math.max(13, lettersPx - 2), 500);
-  const how = { face, fill: ink.muted, align: 'center' } as const;
+  const how = { face, fill: colors.muted, align: 'center' } as const;
   pen.text('time', `${(named * stepUs) / 1_000} ms`, xs[named - 1] ?? 0, y - 14, how);
 }
 
@@ -96,15 +96,15 @@ function drawArc(pen: Pen, clock: Clock, swing: Swing, nowUs: number, style: Arc
 
 /** The six ways of Aurora; what came after the fourth answer made no difference. */
 function drawTrips(pen: Pen, { clock, race }: Stand, nowUs: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   for (const [i, { host, backUs }] of (race?.aurora.trips ?? []).entries()) {
     const decides = i === ENOUGH - 1;
     const style: ArcStyle = {
       stroke:
         i < ENOUGH
-          ? { stroke: ink.ackStroke, width: decides ? 4 : 1.75 }
-          : { stroke: ink.lineStrong, width: 1.5, dash: [3, 6] },
-      ...(decides ? { area: { fill: ink.ack, alpha: 0.12 } } : {}),
+          ? { stroke: colors.ackStroke, width: decides ? 4 : 1.75 }
+          : { stroke: colors.lineStrong, width: 1.5, dash: [3, 6] },
+      ...(decides ? { area: { fill: colors.ack, alpha: 0.12 } } : {}),
     };
     const swing: Swing = { fromUs: 0, toUs: backUs, side: 'up' };
     pen.for(host, 1, () => drawArc(pen, clock, swing, nowUs, style));
@@ -113,13 +113,13 @@ function drawTrips(pen: Pen, { clock, race }: Stand, nowUs: number): void {
 
 /** The chain of MySQL: each step begins where the one before has ended. */
 function drawSteps(pen: Pen, { clock, race }: Stand, nowUs: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   for (const { block, step, fromUs, toUs } of race?.mysql.steps ?? []) {
     if (nowUs <= fromUs) break;
     const answers = step === 'ack';
     const style: ArcStyle = {
-      stroke: { stroke: ink.redoStroke, width: clock.narrow ? 2 : 2.75 },
-      ...(answers ? { answers } : { area: { fill: ink.redo, alpha: 0.16 } }),
+      stroke: { stroke: colors.redoStroke, width: clock.narrow ? 2 : 2.75 },
+      ...(answers ? { answers } : { area: { fill: colors.redo, alpha: 0.16 } }),
     };
     const swing: Swing = { fromUs, toUs, side: 'down' };
     pen.for(`${block} ${step}`, 1, () => {
@@ -131,22 +131,22 @@ function drawSteps(pen: Pen, { clock, race }: Stand, nowUs: number): void {
 
 /** What both logs need is said once: on phones in a line, for ways are too short there. */
 function drawAgain(pen: Pen, clock: Clock, fromUs: number, toUs: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { axisY, deepPx, lettersPx, narrow, startX } = clock;
   const y = axisY + deepPx + lettersPx * 1.3;
   const face = sized('ui', lettersPx, 600);
   if (narrow) {
     const names = '6 hops for the redo log, 6 for the binlog';
-    pen.text('names', names, startX, y, { face: sized('ui', 13, 500), fill: ink.redoText });
+    pen.text('names', names, startX, y, { face: sized('ui', 13, 500), fill: colors.redoText });
     return;
   }
   const [left, right] = [clock.xAt(fromUs) + 6, clock.xAt(toUs) - 6];
   const middle = (left + right) / 2;
-  const how = { face, fill: ink.redoText, align: 'center' } as const;
+  const how = { face, fill: colors.redoText, align: 'center' } as const;
   const half = pen.text('again', 'binlog', middle, y + lettersPx * 0.35, how) / 2 + 10;
   const ends = [left, y - 6, left, y, left, y, middle - half, y];
   const others = [middle + half, y, right, y, right, y, right, y - 6];
-  pen.lines('both', 'edge', [...ends, ...others], { stroke: ink.redoStroke, width: 1.25 });
+  pen.lines('both', 'edge', [...ends, ...others], { stroke: colors.redoStroke, width: 1.25 });
 }
 
 /** The name of a step, where its way has room for it; all of them are said once. */
@@ -155,18 +155,22 @@ function drawName(pen: Pen, clock: Clock, { fromUs, toUs }: Swing, name: string)
   const face = sized('ui', Math.max(13, clock.lettersPx - 2), 600);
   if (clock.narrow || pen.measure(name, face.font) + 6 > right - left) return;
   const y = clock.axisY + clock.lettersPx * 1.4;
-  pen.text('name', name, (left + right) / 2, y, { face, fill: pen.ink.redoText, align: 'center' });
+  pen.text('name', name, (left + right) / 2, y, {
+    face,
+    fill: pen.colors.redoText,
+    align: 'center',
+  });
 }
 
 /** What has to be asked, before anybody knows how long that takes. */
 function drawAhead(pen: Pen, { clock }: Stand): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const each = BEFORE_US / STEPS;
   const dash = [2, 6];
   for (let i = 0; i < 6; i++) {
     const swing: Swing = { fromUs: 0, toUs: each * (0.8 + i * 0.24), side: 'up' };
     pen.poly(`trip-${i}`, 'edge', arcPointsUpTo(clock, swing, BEFORE_US), {
-      stroke: ink.ackStroke,
+      stroke: colors.ackStroke,
       width: 1.75,
       dash,
     });
@@ -176,7 +180,7 @@ function drawAhead(pen: Pen, { clock }: Stand): void {
     const swing: Swing = { fromUs: each * i, toUs: each * (i + 1), side: 'down' };
     pen.for(`step-${i}`, 1, () => {
       pen.poly('way', 'edge', arcPointsUpTo(clock, swing, BEFORE_US), {
-        stroke: ink.redoStroke,
+        stroke: colors.redoStroke,
         width: 1.75,
         dash,
       });
@@ -194,19 +198,19 @@ function drawFigure(
   us: number | null,
   isOver: boolean,
 ): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { endX, figuresPx, lettersPx } = clock;
   const y = name === 'Aurora' ? clock.auroraY : clock.mysqlY;
-  const over = name === 'Aurora' ? ink.ackText : ink.redoText;
+  const over = name === 'Aurora' ? colors.ackText : colors.redoText;
   const text = us === null ? '' : `${(us / 1_000).toFixed(1)} ms`;
   const took = pen.text(name, text, endX, y, {
     face: sized('ui', figuresPx, 700),
-    fill: isOver ? over : ink.muted,
+    fill: isOver ? over : colors.muted,
     align: 'right',
   });
   pen.text(`${name}.name`, name, endX - took - (took > 0 ? lettersPx * 1.2 : 0), y, {
     face: sized('ui', lettersPx + 3, 600),
-    fill: ink.muted,
+    fill: colors.muted,
     align: 'right',
   });
 }
@@ -218,7 +222,13 @@ function drawSeal(pen: Pen, stand: Stand, { group }: Moment, nowUs: number): voi
   const first = race.aurora.trips.slice(0, ENOUGH).map(({ host }) => host);
   const copies = group.segments
     .slice(0, 6)
-    .map(({ slot, host }): Copy => ({ slot, host, look: first.includes(host) ? 'safe' : 'waits' }));
+    .map(
+      ({ slot, host }): Copy => ({
+        slot,
+        host,
+        appearance: first.includes(host) ? 'safe' : 'waits',
+      }),
+    );
   drawCopies(pen, sealOf(stand), copies, { big: '', sealed: true });
 }
 

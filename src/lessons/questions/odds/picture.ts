@@ -55,7 +55,7 @@ export const hasSix = ({ run }: Pick<Moment, 'run'>): boolean =>
   run.scenario.config.quorumModel !== '2/3';
 
 const copiesOf = (name: string, slots: string): readonly Copy[] =>
-  [...slots].map((slot) => ({ slot, host: `${name}:${slot}`, look: 'full' }));
+  [...slots].map((slot) => ({ slot, host: `${name}:${slot}`, appearance: 'full' }));
 
 function layout(moment: Moment, viewport: QuestionViewport): Years {
   const { narrow, k, at, widthPx } = viewport;
@@ -78,12 +78,12 @@ function layout(moment: Moment, viewport: QuestionViewport): Years {
 }
 
 function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: QuestionViewport): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { y, w } = ruler;
-  pen.rect('years', 'band', { x: 0, y: 0, w, h: heightPx }, 0, { fill: ink.band });
+  pen.rect('years', 'band', { x: 0, y: 0, w, h: heightPx }, 0, { fill: colors.band });
   const strokes = DECADES.flatMap((power) => [x(10 ** power), y, x(10 ** power), y - 14]);
-  pen.lines('decades', 'ruler', strokes, { stroke: ink.muted, width: 1.5 });
-  pen.lines('ruler', 'ruler', [0, y, w, y], { stroke: ink.text, width: 2 });
+  pen.lines('decades', 'ruler', strokes, { stroke: colors.muted, width: 1.5 });
+  pen.lines('ruler', 'ruler', [0, y, w, y], { stroke: colors.text, width: 2 });
   const size = narrow ? 13 : 16;
   const face = sized('ui', size, 500);
   let end = 0;
@@ -93,8 +93,12 @@ function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: Question
     // Where there is little room, a name goes without the next one.
     if (at - half < end) continue;
     end = at + half + size / 2;
-    pen.lines(name, 'ruler', [at, y + 3, at, y + 11], { stroke: ink.muted, width: 1.5 });
-    pen.text(`${name} text`, name, at, y + 16 + size, { face, fill: ink.muted, align: 'center' });
+    pen.lines(name, 'ruler', [at, y + 3, at, y + 11], { stroke: colors.muted, width: 1.5 });
+    pen.text(`${name} text`, name, at, y + 16 + size, {
+      face,
+      fill: colors.muted,
+      align: 'center',
+    });
   }
 }
 
@@ -112,16 +116,16 @@ function drawLosses(pen: Pen, { fates: [three, six], x, k }: Years): void {
     at = Math.max(x(count / three.perYear), at + MIN_TICK_GAP_PX);
     strokes.push(at, y - 1, at, top);
   }
-  pen.lines('losses', 'mark', strokes, { stroke: pen.ink.fail, width: 1.75 });
+  pen.lines('losses', 'mark', strokes, { stroke: pen.colors.fail, width: 1.75 });
   const label = 'losses with three copies';
   const face = sized('ui', 13, 600);
   if (pen.measure(label, face.font) + 16 > six.at.x - three.at.x) return;
-  const how = { face, fill: pen.ink.failText, align: 'center' } as const;
+  const how = { face, fill: pen.colors.failText, align: 'center' } as const;
   pen.text('losses.name', label, (three.at.x + six.at.x) / 2, top - 8, how);
 }
 
 function drawFate(pen: Pen, { hexagon, at, copies }: Fate): void {
-  const colour = copies.length === 6 ? pen.ink.ack : pen.ink.fail;
+  const colour = copies.length === 6 ? pen.colors.ack : pen.colors.fail;
   const stem = [hexagon.x, hexagon.y + hexagon.r, at.x, at.y];
   pen.lines('stem', 'edge', stem, { stroke: colour, width: 2.5 });
   pen.path('end', 'mark', outlinePath(7), [at.x, at.y, 1], { fill: colour });
@@ -150,7 +154,7 @@ function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionV
     const w = Math.max(...lines.map((line) => pen.measure(line, face.font)));
     const x = clamp(fate.hexagon.x, margin + w / 2, right - w / 2);
     right = x - w / 2 - margin;
-    const fill = fate.copies.length === 6 ? pen.ink.ackText : pen.ink.failText;
+    const fill = fate.copies.length === 6 ? pen.colors.ackText : pen.colors.failText;
     lines.forEach((line, i) => {
       const y = fate.hexagon.y - fate.hexagon.r - face.size * (0.6 + 1.1 * (lines.length - 1 - i));
       pen.for(fate.name, 1, () =>

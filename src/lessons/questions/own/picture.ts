@@ -1,15 +1,15 @@
 import type { Measure } from '../../../graphics/scene/drawing/display.ts';
 import {
   type Copy,
-  type CopyLook,
   copiesOf,
   type Middle,
+  type SegmentAppearance,
 } from '../../../graphics/scene/world/copies.ts';
 import { clientY } from '../../../graphics/scene/world/question-room.ts';
 import {
   actorsOf,
-  drawGround,
   drawStrung,
+  drawZoneBackground,
   hostsOf,
   placesOf,
   strungGroup,
@@ -24,7 +24,7 @@ import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 
 /** Who has answered: to whoever opens the volume, else for the newest change. */
-function lookOf({ view, group }: Moment, { id, host }: SegmentView): CopyLook {
+function segmentAppearance({ view, group }: Moment, { id, host }: SegmentView): SegmentAppearance {
   const opens = recoveringIn(view);
   if (opens) {
     const asked = opens.recovery?.groups.find((each) => each.id === group.id);
@@ -42,11 +42,11 @@ function lookOf({ view, group }: Moment, { id, host }: SegmentView): CopyLook {
 }
 
 const copiesAt = (moment: Moment): readonly Copy[] =>
-  copiesOf(moment, (segment) => lookOf(moment, segment));
+  copiesOf(moment, (segment) => segmentAppearance(moment, segment));
 
 function middleOf(moment: Moment): Middle {
   const { group, view } = moment;
-  const safe = copiesAt(moment).filter(({ look }) => look === 'safe').length;
+  const safe = copiesAt(moment).filter(({ appearance }) => appearance === 'safe').length;
   const recovery = recoveringIn(view)?.recovery;
   if (recovery) return { big: String(safe), small: plural(safe, 'reply', 'replies') };
   const { meter } = group;
@@ -75,14 +75,14 @@ export const ownPicture = (measure: Measure): DrawMoment =>
       ),
       clientsY: clientY(viewport),
     }),
-    ground: drawGround,
+    ground: drawZoneBackground,
     actors: (pen, group, moment, viewport) => {
       const [copies, middle] = [copiesAt(moment), middleOf(moment)];
       drawZoneNames(pen, moment.view.zones, zoneNamePlaces(viewport));
       actorsOf(pen, group, viewport, { copies, middle, power: true, types: true });
     },
-    front: (pen, strung, { view, group }, look) =>
-      drawStrung(pen, view, strung, hostsOf(group), look, 1.5),
+    front: (pen, strung, { view, group }, display) =>
+      drawStrung(pen, view, strung, hostsOf(group), display, 1.5),
     places: (group, moment) => placesOf(group, copiesAt(moment)),
     hitTargets: (group, moment, viewport) => {
       const places = { ...zoneNamePlaces(viewport), ...placesOf(group, copiesAt(moment)) };

@@ -28,12 +28,12 @@ const seen = new WeakMap<Moment, Seen>();
 
 /** The same for the same moment. */
 export function seenIn(moment: Moment): Seen {
-  const known = seen.get(moment) ?? look(moment);
+  const known = seen.get(moment) ?? computeState(moment);
   seen.set(moment, known);
   return known;
 }
 
-function look(moment: Moment): Seen {
+function computeState(moment: Moment): Seen {
   const read = readIn(moment);
   const next = nextIn(moment);
   const focus = chooseFocus(moment, read, next);

@@ -4,7 +4,7 @@ import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
 import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 
 /** Where the log lies, with those who stand on it above and the six copies below. */
-export interface LogGround {
+export interface ReplicaLagLayout {
   readonly hexagon: Hexagon;
   readonly rulerY: number;
   readonly capsuleY: number;
@@ -55,7 +55,7 @@ const PHONE = {
   bar: [8, 32],
 } as const;
 
-export function logGround({ narrow, k, at }: QuestionViewport): LogGround {
+export function layoutReplicaLag({ narrow, k, at }: QuestionViewport): ReplicaLagLayout {
   const drawn = narrow ? PHONE : WIDE;
   const [x, y, r] = drawn.hexagon;
   const { writes, reads } = drawn.capsuleW;
@@ -79,15 +79,18 @@ export function logGround({ narrow, k, at }: QuestionViewport): LogGround {
 }
 
 /** So many pixels are a microsecond when somebody stands so far behind. */
-export const pxPerUs = ({ msPx, reachPx }: LogGround, behindUs: number): number =>
+export const pxPerUs = ({ msPx, reachPx }: ReplicaLagLayout, behindUs: number): number =>
   Math.min(msPx / 1_000, reachPx / Math.max(1, behindUs));
 
 /** An instance above its place on the log. */
-export const capsuleAt = (ground: LogGround, x: number, does: 'writes' | 'reads'): Rect =>
-  boxAround({ x, y: ground.capsuleY }, ground.capsuleW[does], ground.capsuleH);
+export const capsuleAt = (layout: ReplicaLagLayout, x: number, does: 'writes' | 'reads'): Rect =>
+  boxAround({ x, y: layout.capsuleY }, layout.capsuleW[does], layout.capsuleH);
 
 /** From an instance down through the log to the copies. */
-export function routeToStorage({ capsuleY, capsuleH, rulerY, door }: LogGround, x: number): Route {
+export function routeToStorage(
+  { capsuleY, capsuleH, rulerY, door }: ReplicaLagLayout,
+  x: number,
+): Route {
   const drop = door.y - rulerY;
   return new Tracer()
     .to(x, capsuleY + capsuleH / 2)

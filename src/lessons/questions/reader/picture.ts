@@ -1,7 +1,7 @@
 import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import type { SimpleLook } from '../../../graphics/scene/landing/simple-moment.ts';
+import type { LandingDisplayOptions } from '../../../graphics/scene/landing/simple-moment.ts';
 import { type DirectedRoute, drawFlight } from '../../../graphics/scene/landing/travellers.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import { Tracer } from '../../../graphics/scene/travel/route.ts';
@@ -21,7 +21,13 @@ import { describeMachines } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
-import { capsuleAt, type LogGround, logGround, pxPerUs, routeToStorage } from './ground.ts';
+import {
+  capsuleAt,
+  layoutReplicaLag,
+  pxPerUs,
+  type ReplicaLagLayout,
+  routeToStorage,
+} from './ground.ts';
 import { behindUs, msText, type Pursuit, pursuitOf, seenBehindUs } from './pursuit.ts';
 
 /** Trails show where things were at this pace. */
@@ -30,7 +36,7 @@ const TRAIL_US = 500;
 const WORDY_R = 90;
 
 interface Stand {
-  readonly ground: LogGround;
+  readonly layout: ReplicaLagLayout;
   readonly pursuit: Pursuit | null;
   readonly writer: InstanceView | undefined;
   readonly widthPx: number;
@@ -43,13 +49,13 @@ interface Shown {
   readonly readerX: number;
 }
 
-function shownAt({ ground, pursuit }: Stand, nowUs: number): Shown {
+function shownAt({ layout, pursuit }: Stand, nowUs: number): Shown {
   const behind = pursuit ? seenBehindUs(pursuit, nowUs) : 0;
-  const usPx = pxPerUs(ground, behind);
-  return { nowUs, usPx, readerX: ground.endX - Math.max(ground.minGapPx, behind * usPx) };
+  const usPx = pxPerUs(layout, behind);
+  return { nowUs, usPx, readerX: layout.endX - Math.max(layout.minGapPx, behind * usPx) };
 }
 
-const lookOf = (instance: InstanceView, writes: boolean) => ({
+const instanceAppearance = (instance: InstanceView, writes: boolean) => ({
   name: instanceName(instance, writes),
   writes,
   dead: isOff(instance),
@@ -57,58 +63,65 @@ const lookOf = (instance: InstanceView, writes: boolean) => ({
 });
 
 function placesOf(stand: Stand, moment: Moment): Readonly<Record<string, Rect>> {
-  const { ground, pursuit, writer } = stand;
+  const { layout, pursuit, writer } = stand;
   const { readerX } = shownAt(stand, moment.view.timeUs);
   return {
-    group: hexagonRect(ground.hexagon),
+    group: hexagonRect(layout.hexagon),
     ...Object.fromEntries(
-      copiesOf(moment).map(({ host, slot }) => [host, copyRect(ground.hexagon, slot)]),
+      copiesOf(moment).map(({ host, slot }) => [host, copyRect(layout.hexagon, slot)]),
     ),
-    ...(pursuit ? { [pursuit.reader.id]: capsuleAt(ground, readerX, 'reads') } : {}),
-    ...(writer ? { [writer.id]: capsuleAt(ground, ground.endX, 'writes') } : {}),
+    ...(pursuit ? { [pursuit.reader.id]: capsuleAt(layout, readerX, 'reads') } : {}),
+    ...(writer ? { [writer.id]: capsuleAt(layout, layout.endX, 'writes') } : {}),
   };
 }
 
 /** The line from an instance to the copies, and what it does with them. */
-function drawStorageLink(pen: Pen, ground: LogGround, x: number, does: 'writes' | 'reads'): void {
-  const { ink } = pen;
-  const { capsuleY, rulerY, lettersPx } = ground;
+function drawStorageLink(
+  pen: Pen,
+  layout: ReplicaLagLayout,
+  x: number,
+  does: 'writes' | 'reads',
+): void {
+  const { colors } = pen;
+  const { capsuleY, rulerY, lettersPx } = layout;
   const isWriter = does === 'writes';
-  const stroke = isWriter ? { stroke: ink.text, width: 2 } : { stroke: ink.lineStrong, width: 1.5 };
-  pen.poly(does, 'edge', routeToStorage(ground, x).samples, stroke);
+  const stroke = isWriter
+    ? { stroke: colors.text, width: 2 }
+    : { stroke: colors.lineStrong, width: 1.5 };
+  pen.poly(does, 'edge', routeToStorage(layout, x).samples, stroke);
   const beside = lettersPx * (isWriter ? 0.7 : -0.7);
   pen.text(`${does}.word`, does, x + beside, (capsuleY + rulerY) / 2 + lettersPx * 0.35, {
     face: sized('ui', lettersPx, 600),
-    fill: ink.muted,
+    fill: colors.muted,
     align: isWriter ? 'left' : 'right',
   });
 }
 
 /** What never moves: whoever writes, and the copies that all share. */
-function drawActors(pen: Pen, { ground, writer }: Stand, moment: Moment): void {
+function drawActors(pen: Pen, { layout, writer }: Stand, moment: Moment): void {
   if (writer) {
-    if (!isOff(writer)) drawStorageLink(pen, ground, ground.endX, 'writes');
-    const box = capsuleAt(ground, ground.endX, 'writes');
-    pen.for(writer.id, 1, () => drawInstance(pen, box, lookOf(writer, true)));
+    if (!isOff(writer)) drawStorageLink(pen, layout, layout.endX, 'writes');
+    const box = capsuleAt(layout, layout.endX, 'writes');
+    pen.for(writer.id, 1, () => drawInstance(pen, box, instanceAppearance(writer, true)));
   }
   const { healthy } = moment.group;
   const big = String(healthy);
   const middle =
-    ground.hexagon.r < WORDY_R ? { big } : { big, small: plural(healthy, 'copy', 'copies') };
-  drawCopies(pen, ground.hexagon, copiesOf(moment), middle);
-  const { x, y, r } = ground.hexagon;
-  const how = { face: sized('ui', 13, 600), fill: pen.ink.muted };
+    layout.hexagon.r < WORDY_R ? { big } : { big, small: plural(healthy, 'copy', 'copies') };
+  drawCopies(pen, layout.hexagon, copiesOf(moment), middle);
+  const { x, y, r } = layout.hexagon;
+  const how = { face: sized('ui', 13, 600), fill: pen.colors.muted };
   pen.text('storage', 'shared storage', x + r * 0.87 + 10, y + 5, how);
-  pen.text('log', 'redo log', ground.endX + 14, ground.rulerY + 20, how);
+  pen.text('log', 'redo log', layout.endX + 14, layout.rulerY + 20, how);
 }
 
 /** The log: what the reader does not show yet stands out. */
 function drawLog(pen: Pen, stand: Stand, { nowUs, usPx }: Shown): void {
-  const { ink } = pen;
-  const { ground, pursuit, widthPx } = stand;
-  const { endX, rulerY: y, bar } = ground;
-  pen.lines('log', 'ruler', [0, y, endX, y], { stroke: ink.text, width: 2 });
-  pen.lines('ahead', 'ruler', [endX, y, widthPx, y], { stroke: ink.lineStrong, width: 1 }, 0.6);
+  const { colors } = pen;
+  const { layout, pursuit, widthPx } = stand;
+  const { endX, rulerY: y, bar } = layout;
+  pen.lines('log', 'ruler', [0, y, endX, y], { stroke: colors.text, width: 2 });
+  pen.lines('ahead', 'ruler', [endX, y, widthPx, y], { stroke: colors.lineStrong, width: 1 }, 0.6);
   const known: number[] = [];
   const { w, h } = bar;
   for (const { lsn, atUs } of pursuit?.changes ?? []) {
@@ -117,34 +130,34 @@ function drawLog(pen: Pen, stand: Stand, { nowUs, usPx }: Shown): void {
     if (lsn > (pursuit?.reader.readPoint ?? 0)) {
       const box = { x: x - w / 2, y: y - h, w, h };
       pen.rect(`change-${lsn}`, 'pip', box, 2.5, {
-        fill: ink.redo,
-        stroke: ink.redoStroke,
+        fill: colors.redo,
+        stroke: colors.redoStroke,
         width: 1.5,
       });
     } else known.push(x, y, x, y - h * 0.45);
   }
-  pen.lines('known', 'ruler', known, { stroke: ink.muted, width: 1.5 });
+  pen.lines('known', 'ruler', known, { stroke: colors.muted, width: 1.5 });
 }
 
 /** How far it is from one to the other. */
-function drawDistance(pen: Pen, ground: LogGround, pursuit: Pursuit, shown: Shown): void {
-  const { ink } = pen;
-  const { endX, capsuleY, rulerY, figuresPx: size } = ground;
+function drawDistance(pen: Pen, layout: ReplicaLagLayout, pursuit: Pursuit, shown: Shown): void {
+  const { colors } = pen;
+  const { endX, capsuleY, rulerY, figuresPx: size } = layout;
   const { nowUs, readerX } = shown;
   const y = (capsuleY + rulerY) / 2;
   const middle = (readerX + endX) / 2;
   const took = pen.text('behind', msText(behindUs(pursuit, nowUs)), middle, y + size * 0.35, {
     face: sized('ui', size, 700),
-    fill: ink.redoText,
+    fill: colors.redoText,
     align: 'center',
   });
   pen.text('behind.name', 'replica lag', middle, y - size * 0.6, {
     face: sized('ui', 13, 600),
-    fill: ink.redoText,
+    fill: colors.redoText,
     align: 'center',
   });
   const gap = size * 0.28;
-  const stroke = { stroke: ink.redoStroke, width: 1.75 };
+  const stroke = { stroke: colors.redoStroke, width: 1.75 };
   for (const side of [-1, 1]) {
     const from = middle + side * (took / 2 + gap);
     const to = (side < 0 ? readerX : endX) - side * gap;
@@ -168,13 +181,13 @@ function flightRouteOf(
   stand: Stand,
   readerX: number,
 ): DirectedRoute | null {
-  const { ground, writer, pursuit } = stand;
-  const { endX, capsuleY: y } = ground;
+  const { layout, writer, pursuit } = stand;
+  const { endX, capsuleY: y } = layout;
   if (kind === 'stream') {
-    const x = right(capsuleAt(ground, readerX, 'reads'));
+    const x = right(capsuleAt(layout, readerX, 'reads'));
     return {
       route: new Tracer()
-        .to(capsuleAt(ground, endX, 'writes').x, y)
+        .to(capsuleAt(layout, endX, 'writes').x, y)
         .to(x, y)
         .route(),
       back: false,
@@ -182,32 +195,32 @@ function flightRouteOf(
   }
   const who = DOWN.includes(kind) ? from : UP.includes(kind) ? to : null;
   const x = who === writer?.id ? endX : who === pursuit?.reader.id ? readerX : null;
-  return x === null ? null : { route: routeToStorage(ground, x), back: UP.includes(kind) };
+  return x === null ? null : { route: routeToStorage(layout, x), back: UP.includes(kind) };
 }
 
 /** The one that reads, where it stands now. */
 function drawReader(pen: Pen, stand: Stand, shown: Shown, pursuit: Pursuit): void {
   const { reader } = pursuit;
-  const { ground, writer } = stand;
-  const box = capsuleAt(ground, shown.readerX, 'reads');
+  const { layout, writer } = stand;
+  const box = capsuleAt(layout, shown.readerX, 'reads');
   if (!isOff(reader)) {
-    drawStorageLink(pen, ground, shown.readerX, 'reads');
+    drawStorageLink(pen, layout, shown.readerX, 'reads');
     if (writer && !isOff(writer)) {
-      const { x } = capsuleAt(ground, ground.endX, 'writes');
-      const wire = [right(box), ground.capsuleY, x, ground.capsuleY];
-      pen.lines('tells', 'edge', wire, { stroke: pen.ink.lineStrong, width: 1.25 });
-      drawDistance(pen, ground, pursuit, shown);
+      const { x } = capsuleAt(layout, layout.endX, 'writes');
+      const wire = [right(box), layout.capsuleY, x, layout.capsuleY];
+      pen.lines('tells', 'edge', wire, { stroke: pen.colors.lineStrong, width: 1.25 });
+      drawDistance(pen, layout, pursuit, shown);
     }
   }
-  pen.for(reader.id, 1, () => drawInstance(pen, box, lookOf(reader, false)));
+  pen.for(reader.id, 1, () => drawInstance(pen, box, instanceAppearance(reader, false)));
 }
 
-function drawFront(pen: Pen, stand: Stand, { view }: Moment, look: SimpleLook): void {
-  const shown = shownAt(stand, look.shownUs);
+function drawFront(pen: Pen, stand: Stand, { view }: Moment, display: LandingDisplayOptions): void {
+  const shown = shownAt(stand, display.shownUs);
   drawLog(pen, stand, shown);
   if (stand.pursuit) drawReader(pen, stand, shown, stand.pursuit);
   // Where time runs fast, a trail would be as long as the way.
-  const slow = { ...look, rateUs: Math.min(look.rateUs, TRAIL_US) };
+  const slow = { ...display, rateUs: Math.min(display.rateUs, TRAIL_US) };
   for (const flight of view.flights) {
     const route = flightRouteOf(flight, stand, shown.readerX);
     if (route) drawFlight(pen, flight, route, slow, 1.5);
@@ -218,13 +231,13 @@ const described = ({ view }: Moment): string =>
   `The writer and a read replica share six storage nodes. The replica trails the writer on the redo log. ${describeMachines(view.instances)}`;
 
 const drawBand = (pen: Pen, _: Stand, { widthPx, heightPx }: QuestionViewport): void =>
-  pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: pen.ink.band });
+  pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: pen.colors.band });
 
 /** Whoever reads stands on the writer's log, and it passes beneath them. */
 export const readerPicture = (measure: Measure): DrawMoment =>
   layered<Stand>(measure, {
     layout: (moment, viewport) => ({
-      ground: logGround(viewport),
+      layout: layoutReplicaLag(viewport),
       pursuit: pursuitOf(moment),
       writer: writerOf(moment.view),
       widthPx: viewport.widthPx,

@@ -17,7 +17,7 @@ function angleOf(slot: string): number {
 
 /** A labeled arrow from one segment to another. It passes above the hexagon, because a spare node stands below. */
 export function drawGossipArc(pen: Pen, { x, y, r }: Hexagon, from: string, to: string): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const [start, end] = [angleOf(from), angleOf(to)];
   const at = (angle: number, radius: number): Point => {
     const [dx, dy] = pointRadial(angle, radius);
@@ -33,7 +33,7 @@ export function drawGossipArc(pen: Pen, { x, y, r }: Hexagon, from: string, to: 
   );
   const flat = (all: readonly (Point | undefined)[]): readonly number[] =>
     all.flatMap((point) => (point ? [point.x, point.y] : []));
-  const stroke = { stroke: ink.redoStroke, width: 2 };
+  const stroke = { stroke: colors.redoStroke, width: 2 };
   // The spare nodes at the sides leave no room for a label there.
   const middle = (start + end) / 2;
   const isAtSide = Math.abs(Math.cos(middle)) < 0.1;
@@ -46,7 +46,7 @@ export function drawGossipArc(pen: Pen, { x, y, r }: Hexagon, from: string, to: 
     pen.poly('head', 'edge', flat([left, tip, right]), stroke);
     pen.text('name', 'gossip', label.x, label.y + 5, {
       face: sized('ui', 15, 650),
-      fill: ink.redoText,
+      fill: colors.redoText,
       align: 'center',
     });
   });

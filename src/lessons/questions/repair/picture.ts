@@ -1,7 +1,7 @@
 import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { drawThirds } from '../../../graphics/scene/landing/ground.ts';
-import type { SimpleLook } from '../../../graphics/scene/landing/simple-moment.ts';
+import type { LandingDisplayOptions } from '../../../graphics/scene/landing/simple-moment.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import {
   type Copy,
@@ -11,7 +11,7 @@ import {
   hexagonRect,
 } from '../../../graphics/scene/world/copies.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { drawRibbon, drawSheets } from '../../../graphics/scene/world/ribbon.ts';
+import { drawPagesAlongRoute, drawRibbon } from '../../../graphics/scene/world/ribbon.ts';
 import { hostIn, isOff } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
@@ -32,28 +32,28 @@ function copiesNext(moment: Moment): readonly Copy[] {
     const next = repairs.find(({ slot }) => slot === copy.slot)?.next;
     if (!next) return copy;
     const machine = hostIn(moment.view, next.host);
-    const look = machine && isOff(machine) ? 'dead' : next.percent / 100;
-    return { slot: copy.slot, host: next.host, look };
+    const appearance = machine && isOff(machine) ? 'dead' : next.percent / 100;
+    return { slot: copy.slot, host: next.host, appearance };
   });
 }
 
 /** Machines that have no copy. */
 function drawSpares(pen: Pen, { spares }: Sets): void {
-  const { ink } = pen;
+  const { colors } = pen;
   for (const { host, box } of spares) {
     const isDead = isOff(host);
-    const stroke = isDead ? ink.failStroke : ink.lineStrong;
+    const stroke = isDead ? colors.failStroke : colors.lineStrong;
     pen.for(host.id, 1, () => {
-      const outline = { fill: ink.surface, stroke, width: 1.5, dash: isDead ? [5, 4] : [1, 5] };
+      const outline = { fill: colors.surface, stroke, width: 1.5, dash: isDead ? [5, 4] : [1, 5] };
       pen.rect('plate', 'frame', box, 8, outline);
-      if (isDead) pen.hatch('down', box, 8, ink.fail, 0.4);
+      if (isDead) pen.hatch('down', box, 8, colors.fail, 0.4);
       pen.text('name', host.id, box.x + box.w / 2, box.y + box.h / 2 + 5, {
         face: sized('ui', 15, 650),
-        fill: isDead ? ink.failText : ink.muted,
+        fill: isDead ? colors.failText : colors.muted,
         align: 'center',
       });
       if (isDead) return;
-      const how = { face: sized('ui', 13, 500), fill: ink.muted, align: 'center' } as const;
+      const how = { face: sized('ui', 13, 500), fill: colors.muted, align: 'center' } as const;
       pen.text('kind', 'spare', box.x + box.w / 2, box.y + box.h + 16, how);
     });
   }
@@ -79,7 +79,7 @@ function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionView
   if (narrow) return;
   const face = sized('ui', Math.max(15, Math.round(20 * k)), 600);
   const y = now.y + now.r + 56 * k;
-  const { text, muted } = pen.ink;
+  const { text, muted } = pen.colors;
   const how = { face, fill: text, align: 'center' } as const;
   pen.text('needs-old', '4 of the old set', now.x, y, how);
   pen.text('needs-new', '4 of the new set', next.x, y, how);
@@ -116,11 +116,11 @@ function described(moment: Moment): string {
   return `A protection group of six segments. ${state}${repairs.join('')}${gossip}`;
 }
 
-function drawFilling(pen: Pen, { ribbon, k }: Sets, { shownUs }: SimpleLook): void {
+function drawFilling(pen: Pen, { ribbon, k }: Sets, { shownUs }: LandingDisplayOptions): void {
   if (!ribbon) return;
   const count = Math.max(2, Math.round(ribbon.length / (110 * k)));
   const moved = (shownUs % APART_US) / APART_US;
-  pen.for('fills', 1, () => drawSheets(pen, ribbon, { count, moved, scale: 2.7 * k }));
+  pen.for('fills', 1, () => drawPagesAlongRoute(pen, ribbon, { count, moved, scale: 2.7 * k }));
 }
 
 /** Two sets of six, which differ in one; a copy that they share fills it. */
@@ -128,7 +128,7 @@ export const repairPicture = (measure: Measure): DrawMoment =>
   layered(measure, {
     layout: setsOf,
     ground: (pen, { now, next }, { narrow, widthPx: w, heightPx: h }) => {
-      if (next) pen.rect('area', 'band', { x: 0, y: 0, w, h }, 0, { fill: pen.ink.band });
+      if (next) pen.rect('area', 'band', { x: 0, y: 0, w, h }, 0, { fill: pen.colors.band });
       else drawThirds(pen, { centre: now, narrow, zones: [], short: true });
     },
     actors: (pen, sets, moment, viewport) => {
@@ -137,7 +137,7 @@ export const repairPicture = (measure: Measure): DrawMoment =>
       if (ribbon) pen.for('fills', 1, () => drawRibbon(pen, ribbon, width));
       drawSets(pen, sets, moment, viewport);
     },
-    front: (pen, sets, _, look) => drawFilling(pen, sets, look),
+    front: (pen, sets, _, display) => drawFilling(pen, sets, display),
     places: placesOf,
     hitTargets: (sets, moment) => powerHitTargets(moment.view, placesOf(sets, moment)),
     describe: described,

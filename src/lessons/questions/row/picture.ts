@@ -51,25 +51,29 @@ function copiesAt({ view }: Moment, { group, holders }: FoundRow): readonly Copy
 }
 
 /** Nobody knows yet. */
-const UNKNOWN: readonly Copy[] = [...'abcdef'].map((slot) => ({ slot, host: '', look: 'waits' }));
+const UNKNOWN: readonly Copy[] = [...'abcdef'].map((slot) => ({
+  slot,
+  host: '',
+  appearance: 'waits',
+}));
 
 function drawCells(pen: Pen, { cells, row }: Layout, { view }: Moment): void {
-  const { ink } = pen;
+  const { colors } = pen;
   view.groups.forEach((group, i) => {
     const cell = cells[i];
     if (!cell) return;
     const { x, y, r } = cell;
     const isHit = group.id === row?.group.id;
-    const stroke = group.writesOk ? ink.lineStrong : ink.failStroke;
-    const look = isHit
-      ? { fill: ink.redo, stroke: ink.redoStroke, width: 2 }
-      : { fill: ink.surface, stroke, width: 1.25 };
+    const stroke = group.writesOk ? colors.lineStrong : colors.failStroke;
+    const style = isHit
+      ? { fill: colors.redo, stroke: colors.redoStroke, width: 2 }
+      : { fill: colors.surface, stroke, width: 1.25 };
     pen.for(groupName(group), 1, () => {
-      pen.path('cell', 'sector', outlinePath(r), [x, y, 1], look);
+      pen.path('cell', 'sector', outlinePath(r), [x, y, 1], style);
       const size = Math.max(13, Math.round(r * 0.5));
       pen.text('number', String(group.id), x, y + size * 0.36, {
         face: sized('ui', size, isHit ? 700 : 600),
-        fill: isHit ? ink.onRedo : ink.muted,
+        fill: isHit ? colors.onRedo : colors.muted,
         align: 'center',
       });
     });
@@ -77,26 +81,26 @@ function drawCells(pen: Pen, { cells, row }: Layout, { view }: Moment): void {
 }
 
 function drawRow(pen: Pen, layout: Layout, moment: Moment): void {
-  const { row, sheet, large, narrow } = layout;
+  const { row, pageBox, large, narrow } = layout;
   const cell = cellOf(layout, moment);
   if (row && cell) {
     beams(layout, cell, narrow).forEach((corners, i) => {
       const points = corners.flatMap(({ x, y }) => [x, y]);
       pen.for(`beam-${i}`, 0.4, () =>
-        pen.poly('beam', 'tail', points, { fill: pen.ink.redo }, true),
+        pen.poly('beam', 'tail', points, { fill: pen.colors.redo }, true),
       );
     });
   }
   drawCells(pen, layout, moment);
   if (!row) {
     const nothing = { title: 'page ?', lines: [], is: 'asked' } as const;
-    pen.for('page', 1, () => drawPage(pen, sheet, nothing));
+    pen.for('page', 1, () => drawPage(pen, pageBox, nothing));
     drawCopies(pen, large, UNKNOWN, { big: 'PG ?' });
     return;
   }
   const { leaf, group } = row;
   const page = { title: `page ${leaf.no}`, lines: linesOf(row), is: 'made' } as const;
-  pen.for(placeOfPage(leaf.no), 1, () => drawPage(pen, sheet, page));
+  pen.for(placeOfPage(leaf.no), 1, () => drawPage(pen, pageBox, page));
   drawCopies(pen, large, copiesAt(moment, row), { big: `PG ${group.id}` });
 }
 
@@ -104,7 +108,7 @@ const cellOf = ({ cells, row }: Layout, { view }: Moment): Hexagon | undefined =
   cells[view.groups.findIndex(({ id }) => id === row?.group.id)];
 
 function placesOf(layout: Layout, moment: Moment): Readonly<Record<string, Rect>> {
-  const { row, cells, large, sheet } = layout;
+  const { row, cells, large, pageBox } = layout;
   const groups = moment.view.groups.flatMap((group, i) => {
     const cell = cells[i];
     return cell ? [[groupName(group), hexagonRect(cell)] as const] : [];
@@ -113,7 +117,7 @@ function placesOf(layout: Layout, moment: Moment): Readonly<Record<string, Rect>
   return {
     ...Object.fromEntries(groups),
     group: hexagonRect(large),
-    ...(row ? { [placeOfPage(row.leaf.no)]: sheet } : {}),
+    ...(row ? { [placeOfPage(row.leaf.no)]: pageBox } : {}),
     ...Object.fromEntries(copies.map(({ host, slot }) => [host, copyRect(large, slot)])),
   };
 }
@@ -138,7 +142,7 @@ export const rowPicture = (measure: Measure): DrawMoment =>
     }),
     ground: (pen, _, { widthPx, heightPx }) => {
       const all = { x: 0, y: 0, w: widthPx, h: heightPx };
-      pen.rect('around', 'band', all, 0, { fill: pen.ink.band });
+      pen.rect('around', 'band', all, 0, { fill: pen.colors.band });
     },
     actors: drawRow,
     front: () => {},

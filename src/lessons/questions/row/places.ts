@@ -6,7 +6,7 @@ import type { GroupView } from '../../../sim/aurora/view/view.ts';
 
 /** From a page to its group, and on to the machines of that group: from left to right, on phones downwards. */
 export interface RowPlaces {
-  readonly sheet: Rect;
+  readonly pageBox: Rect;
   /** The groups of the volume, in their order. */
   readonly cells: readonly Hexagon[];
   readonly large: Hexagon;
@@ -14,12 +14,12 @@ export interface RowPlaces {
 
 /** As they were drawn: 1440 wide, and 390 on phones. */
 const WIDE = {
-  sheet: { x: 270, y: 344, w: 320, h: 356 },
+  pageBox: { x: 270, y: 344, w: 320, h: 356 },
   cells: { x: 720, y: 344, r: 40, maxSpan: 500 },
   large: { x: 1_150, y: 344, r: 178 },
 };
 const PHONE = {
-  sheet: { x: 195, y: 140, w: 204, h: 158 },
+  pageBox: { x: 195, y: 140, w: 204, h: 158 },
   cells: { x: 195, y: 245, r: 23, maxSpan: 370 },
   large: { x: 195, y: 353, r: 76 },
 };
@@ -27,7 +27,7 @@ const APOTHEM = Math.sqrt(3) / 2;
 
 export function rowPlaces(groups: readonly GroupView[], viewport: QuestionViewport): RowPlaces {
   const { narrow, k, at } = viewport;
-  const { sheet, cells, large } = narrow ? PHONE : WIDE;
+  const { pageBox, cells, large } = narrow ? PHONE : WIDE;
   // Side by side they are as far apart as they are wide, one below another they interlock.
   const step = narrow ? 2 * APOTHEM : 1.5;
   const r = Math.min(cells.r, cells.maxSpan / (step * groups.length + 0.5));
@@ -38,7 +38,7 @@ export function rowPlaces(groups: readonly GroupView[], viewport: QuestionViewpo
     return { ...middle, r: r * k * 0.93 };
   });
   return {
-    sheet: boxAround(at(sheet.x, sheet.y), sheet.w * k, sheet.h * k),
+    pageBox: boxAround(at(pageBox.x, pageBox.y), pageBox.w * k, pageBox.h * k),
     cells: places,
     large: { ...at(large.x, large.y), r: large.r * k },
   };
@@ -46,7 +46,7 @@ export function rowPlaces(groups: readonly GroupView[], viewport: QuestionViewpo
 
 /** What leads from the page to its group, and from there to the machines: two corners here, two there. */
 export function beams(
-  { sheet, large }: RowPlaces,
+  { pageBox, large }: RowPlaces,
   cell: Hexagon,
   narrow: boolean,
 ): readonly (readonly Point[])[] {
@@ -64,12 +64,12 @@ export function beams(
   };
   const page: readonly [Point, Point] = narrow
     ? [
-        { x: sheet.x, y: bottom(sheet) },
-        { x: right(sheet), y: bottom(sheet) },
+        { x: pageBox.x, y: bottom(pageBox) },
+        { x: right(pageBox), y: bottom(pageBox) },
       ]
     : [
-        { x: right(sheet), y: sheet.y + sheet.h * 0.18 },
-        { x: right(sheet), y: bottom(sheet) },
+        { x: right(pageBox), y: pageBox.y + pageBox.h * 0.18 },
+        { x: right(pageBox), y: bottom(pageBox) },
       ];
   const beam = ([a, b]: readonly [Point, Point], [c, d]: readonly [Point, Point]) => [a, b, d, c];
   return [beam(page, side(cell, -1)), beam(side(cell, 1), side(large, -1))];

@@ -94,12 +94,12 @@ const outlineOf = ({ hexagon: { x, y, r }, side }: Half): readonly number[] => [
 
 /** Half a hexagon with its copies; `count`: how many of them have the row. */
 export function drawHalf(pen: Pen, half: Half, copies: readonly Copy[], count: number): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { hexagon, side } = half;
   const { x, y, r } = hexagon;
   const has = count > 0;
-  const stroke = has ? ink.ackStroke : ink.lineStrong;
-  const outline = { fill: ink.surface, stroke, width: has ? 3 : 1.5 };
+  const stroke = has ? colors.ackStroke : colors.lineStrong;
+  const outline = { fill: colors.surface, stroke, width: has ? 3 : 1.5 };
   pen.poly('outline', 'seal', outlineOf(half), outline, true);
   for (const copy of copies) {
     const shape = shapeBeside(copy.slot, r);
@@ -108,7 +108,7 @@ export function drawHalf(pen: Pen, half: Half, copies: readonly Copy[], count: n
   const size = Math.round(r * 0.36);
   pen.text('count', String(count), x + side * r * 0.24, y + size * 0.36, {
     face: sized('ui', size, 700),
-    fill: has ? ink.ackText : ink.text,
+    fill: has ? colors.ackText : colors.text,
     align: 'center',
   });
 }

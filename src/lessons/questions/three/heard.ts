@@ -25,9 +25,9 @@ export function drawHeard(
   { side, sizePx }: { readonly side: 1 | -1; readonly sizePx: number },
 ): void {
   const [colour, sign, label] = REPLY_STYLES[heard];
-  const { fill, stroke, text, on } = tint(pen.ink, colour);
+  const { fill, stroke, text, on } = tint(pen.colors, colour);
   const isSuccess = colour === 'ack';
-  const inside = isSuccess ? fill : pen.ink.surface;
+  const inside = isSuccess ? fill : pen.colors.surface;
   pen.circle('client', 'port', x, y, DOT_PX, { fill: inside, stroke, width: 2.5 });
   if (sign) pen.path('sign', 'mark', sign, [x, y, 1], { stroke: isSuccess ? on : text, width: 2 });
   pen.text('heard', label, x + side * 18, y + sizePx * 0.36, {

@@ -63,21 +63,21 @@ function drawClient(
   const sizePx = narrow ? 13 : Math.max(15, Math.round(19 * k));
   pen.for('client-0', 1, () => {
     if (!isOff(instance))
-      pen.lines('way', 'edge', [x, y + 9, x, box.y], { stroke: pen.ink.wire, width: 1.25 });
+      pen.lines('way', 'edge', [x, y + 9, x, box.y], { stroke: pen.colors.wire, width: 1.25 });
     drawHeard(pen, { x, y }, heard, { side, sizePx });
   });
 }
 
 /** One half: the instance that reaches it, its strings, and its copies. */
 function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewport): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const { seats, strings, side, slots } = half;
   const copies = copiesAt(moment);
   for (const { instance, box } of seats) {
     const dead = isOff(instance);
-    copies.forEach(({ slot, look, host }, i) => {
+    copies.forEach(({ slot, appearance, host }, i) => {
       if (dead || !slots.includes(slot)) return;
-      const stroke = look === 'safe' ? ink.ackStroke : ink.lineStrong;
+      const stroke = appearance === 'safe' ? colors.ackStroke : colors.lineStrong;
       const samples = strings[i]?.samples ?? [];
       pen.for(host, 1, () => pen.poly('string', 'edge', samples, { stroke, width: 1.5 }));
     });
@@ -98,17 +98,23 @@ function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewpo
 
 /** The row that nobody knows any more falls between the halves. */
 function drawLost(pen: Pen, { at, narrow, k }: QuestionViewport): void {
-  const { ink } = pen;
+  const { colors } = pen;
   const [cx, top, bottom, r] = narrow ? [195, 232, 338, 10] : [720, 286, 452, 19];
   const [from, to] = [at(cx - 3, top), at(cx + 5, bottom)];
   const points = [to.x, to.y, (from.x + to.x) / 2, (from.y + to.y) / 2, from.x, from.y];
   const tail = { kind: 'tail', id: 'lost.tail', role: 'tail', points } as const;
-  pen.items.push({ ...tail, stroke: ink.redo, width: 1.4 * r * k });
+  pen.items.push({ ...tail, stroke: colors.redo, width: 1.4 * r * k });
   const turned = [114, 204, 294, 24].flatMap((degrees) => {
     const { x, y } = polar(degrees, r * k, to);
     return [x, y];
   });
-  pen.poly('lost', 'drama', turned, { fill: ink.redo, stroke: ink.redoStroke, width: 1.5 }, true);
+  pen.poly(
+    'lost',
+    'drama',
+    turned,
+    { fill: colors.redo, stroke: colors.redoStroke, width: 1.5 },
+    true,
+  );
 }
 
 function drawActors(
@@ -147,9 +153,9 @@ export const threePicture = (measure: Measure): DrawMoment =>
       drawThirds(pen, { centre, narrow, zones: [], short: true });
     },
     actors: drawActors,
-    front: (pen, { whole, halves }, { view, group }, look) => {
+    front: (pen, { whole, halves }, { view, group }, display) => {
       for (const each of whole ? [whole] : halves)
-        drawStrung(pen, view, each, hostsOf(group), look, 1.7);
+        drawStrung(pen, view, each, hostsOf(group), display, 1.7);
     },
     places: placesOf,
     hitTargets: (stage, moment) => powerHitTargets(moment.view, placesOf(stage, moment)),

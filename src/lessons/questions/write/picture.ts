@@ -5,8 +5,8 @@ import type { SimpleLayout } from '../../../graphics/scene/landing/layout.ts';
 import type { SimpleMoment } from '../../../graphics/scene/landing/simple-moment.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import { boxAround } from '../../../graphics/scene/world/question-room.ts';
-import { drawSheet } from '../../../graphics/scene/world/sheet.ts';
-import { platesMoment, platesPicture } from '../plates.ts';
+import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
+import { createSixNodeRenderer, toLandingMoment } from '../plates.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { ownWrite } from './own-write.ts';
 
@@ -14,14 +14,14 @@ import { ownWrite } from './own-write.ts';
 function shown(moment: Moment): SimpleMoment {
   const write = ownWrite(moment);
   const group = write ? moment.group : { ...moment.group, meter: null };
-  return { ...platesMoment({ ...moment, write, group }), stepping: write !== null };
+  return { ...toLandingMoment({ ...moment, write, group }), stepping: write !== null };
 }
 
 /** A low writer grows to this width when it shows the VDL beside its name. */
 const WIDEST_WRITER_PX = 172;
 
 /** The page stays beside the writer. On a phone there is room only below its right end. */
-function sheetOf({ writer, narrow }: SimpleLayout): Rect {
+function pageBoxOf({ writer, narrow }: SimpleLayout): Rect {
   const h = narrow ? 30 : writer.h;
   const size = { w: h * 0.78, h };
   return narrow
@@ -35,21 +35,21 @@ function sheetOf({ writer, narrow }: SimpleLayout): Rect {
 
 /** In colour the row that is changed. */
 function drawHome(pen: Pen, { write }: SimpleMoment, layout: SimpleLayout): void {
-  const { ink } = pen;
-  const box = sheetOf(layout);
+  const { colors } = pen;
+  const box = pageBoxOf(layout);
   const { x, y, w, h } = box;
   const row = (at: number, share: number): readonly number[] => [
     ...[x + w * 0.18, y + h * at],
     ...[x + w * share, y + h * at],
   ];
   pen.for('page', 1, () => {
-    drawSheet(pen, box);
+    drawPageOutline(pen, box);
     const rows = [...row(0.34, 0.56), ...row(0.82, 0.82)];
-    pen.lines('rows', 'drama', rows, { stroke: ink.lineStrong, width: 2 });
+    pen.lines('rows', 'drama', rows, { stroke: colors.lineStrong, width: 2 });
     const changed = { x: x + w * 0.16, y: y + h * 0.5, w: w * 0.68, h: h * 0.15 };
-    pen.rect('row', 'drama', changed, 1.5, { fill: write ? ink.redo : ink.lineStrong });
+    pen.rect('row', 'drama', changed, 1.5, { fill: write ? colors.redo : colors.lineStrong });
     if (layout.narrow) return;
-    const how = { face: sized('ui', 15, 600), fill: ink.pageText };
+    const how = { face: sized('ui', 15, 600), fill: colors.pageText };
     pen.text('name', 'page', x + w + 8, y + h * 0.5 + 5, how);
   });
 }
@@ -59,18 +59,18 @@ const CLIENT_LINE = { w: 380, h: 24 };
 
 /** The page with its label, and the line of text around the client. */
 function obstacles(layout: SimpleLayout): readonly Rect[] {
-  const sheet = sheetOf(layout);
+  const pageBox = pageBoxOf(layout);
   return [
-    { ...sheet, w: sheet.w + (layout.narrow ? 0 : PAGE_LABEL_PX) },
+    { ...pageBox, w: pageBox.w + (layout.narrow ? 0 : PAGE_LABEL_PX) },
     boxAround(layout.client, CLIENT_LINE.w, CLIENT_LINE.h),
   ];
 }
 
 /** One write among six machines, and the page that it leaves where it is. */
 export const writePicture = (measure: Measure): DrawMoment =>
-  platesPicture(measure, {
+  createSixNodeRenderer(measure, {
     shown,
     draw: drawHome,
-    places: (layout) => ({ page: sheetOf(layout) }),
+    places: (layout) => ({ page: pageBoxOf(layout) }),
     obstacles,
   });

@@ -6,8 +6,8 @@ import { type Copy, copiesOf, type Middle } from '../../../graphics/scene/world/
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import {
   actorsOf,
-  drawGround,
   drawStrung,
+  drawZoneBackground,
   hostsOf,
   placesOf,
   type StrungGroup,
@@ -46,7 +46,7 @@ function middleOf(moment: Moment): Middle {
 
 /** Labels each read replica, and each present or former writer with its epoch. */
 function drawRoles(pen: Pen, { seats }: StrungGroup, { narrow }: QuestionViewport): void {
-  const how = { face: sized('ui', narrow ? 13 : 15, 600), fill: pen.ink.muted } as const;
+  const how = { face: sized('ui', narrow ? 13 : 15, 600), fill: pen.colors.muted } as const;
   const centered = { ...how, align: 'center' } as const;
   const [lead, ...others] = seats;
   const epochOf = ({ recovery, epoch }: InstanceView): string =>
@@ -81,13 +81,13 @@ export const writerPicture = (measure: Measure): DrawMoment =>
   layered(measure, {
     layout: ({ view }, viewport) =>
       strungGroup(view, viewport, viewport.narrow ? PHONE : undefined),
-    ground: drawGround,
+    ground: drawZoneBackground,
     actors: (pen, group, moment, viewport) => {
       actorsOf(pen, group, viewport, { copies: copiesAt(moment), middle: middleOf(moment) });
       drawRoles(pen, group, viewport);
     },
-    front: (pen, strung, { view, group }, look) =>
-      drawStrung(pen, view, strung, hostsOf(group), look, 1.5),
+    front: (pen, strung, { view, group }, display) =>
+      drawStrung(pen, view, strung, hostsOf(group), display, 1.5),
     places: (group, moment) => placesOf(group, copiesAt(moment)),
     hitTargets: (group, moment) => powerHitTargets(moment.view, placesOf(group, copiesAt(moment))),
     describe: described,

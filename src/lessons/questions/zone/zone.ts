@@ -19,7 +19,7 @@ import {
 import { zonesDown } from '../../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { COMES_BACK } from '../outcome.ts';
-import { platesPicture } from '../plates.ts';
+import { createSixNodeRenderer } from '../plates.ts';
 import type {
   Moment,
   Opening,
@@ -198,4 +198,8 @@ function caption(moment: Moment): QuestionCaption | null {
 }
 
 /** What if an Availability Zone fails? */
-export const zone: Question = { opening, caption, picture: (measure) => platesPicture(measure) };
+export const zone: Question = {
+  opening,
+  caption,
+  picture: (measure) => createSixNodeRenderer(measure),
+};

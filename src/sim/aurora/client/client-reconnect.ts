@@ -10,7 +10,7 @@ import { CLUSTER, CONTROL } from '../volume/topology.ts';
 import { type Client, type Conversation, copyOf } from './client-connection.ts';
 
 /** Between two looks at where the cluster endpoint leads (protocol choice). */
-const LOOK_UP_EVERY = { fromUs: 100_000, toUs: 300_000 };
+const ENDPOINT_LOOKUP_INTERVAL = { fromUs: 100_000, toUs: 300_000 };
 /** A client that finds no writer for so long gives its statement up (protocol choice). */
 const HOPELESS_US = 60_000_000;
 
@@ -31,7 +31,9 @@ export function retryElsewhere(client: Client): Outcome<Client> {
   const { session, endpoint, tries, application, engine } = client;
   // A person who types after a failover is long over should not sit through a backoff.
   const isImmediate = tries === 0 && !application && playsBy(engine, 'console reconnects at once');
-  const effects: Effect[] = [arm('look up', isImmediate ? 0 : LOOK_UP_EVERY, signal('LOOK_UP'))];
+  const effects: Effect[] = [
+    arm('look up', isImmediate ? 0 : ENDPOINT_LOOKUP_INTERVAL, signal('LOOK_UP')),
+  ];
   if (tries === 0) effects.push(note({ type: 'reconnect', session, endpoint, state: 'lost' }));
   const next = copyOf(client);
   next.tries = tries + 1;
@@ -40,9 +42,9 @@ export function retryElsewhere(client: Client): Outcome<Client> {
 }
 
 /** Asks where the cluster endpoint leads; the answer may never come. */
-export const lookAgain = (client: Client): Outcome<Client> => [
+export const retryEndpointLookup = (client: Client): Outcome<Client> => [
   client,
-  [resolving(), arm('look up', LOOK_UP_EVERY, signal('LOOK_UP'))],
+  [resolving(), arm('look up', ENDPOINT_LOOKUP_INTERVAL, signal('LOOK_UP'))],
 ];
 
 function resolving(): Effect {
@@ -51,7 +53,7 @@ function resolving(): Effect {
 }
 
 /** An answer is long missing: perhaps the instance is cut off, and the endpoint leads elsewhere by now. */
-export function lookUp(
+export function onReplyTimeout(
   client: Client,
   { atUs }: Delivery<Signal<'PATIENCE_OVER'>>,
 ): Outcome<Client> {

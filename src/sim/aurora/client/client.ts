@@ -34,10 +34,10 @@ import {
   isToRetry,
   isWithoutHope,
   learnWriter,
-  lookAgain,
-  lookUp,
   loseHope,
+  onReplyTimeout,
   retryElsewhere,
+  retryEndpointLookup,
 } from './client-reconnect.ts';
 import { beginSimulation, endSimulation } from './client-simulation.ts';
 
@@ -183,7 +183,7 @@ export const clientMachine = setup({
       on: {
         SUBMIT: { target: 'waiting', actions: step(submit) },
         REPLY: { guard: 'isLate', actions: step(dropLateReply) },
-        PATIENCE_OVER: { actions: step(lookUp) },
+        PATIENCE_OVER: { actions: step(onReplyTimeout) },
         SIMULATION: { actions: step(endSimulation) },
       },
     },
@@ -197,7 +197,7 @@ export const clientMachine = setup({
           { guard: 'hasMore', actions: step(answered) },
           { target: 'idle', actions: step(answered) },
         ],
-        PATIENCE_OVER: { actions: step(lookUp) },
+        PATIENCE_OVER: { actions: step(onReplyTimeout) },
         SIMULATION: { actions: step(endSimulation) },
         ENDPOINT: { actions: step(found) },
         READ_TIMEOUT: { actions: step(timeOutRead) },
@@ -209,10 +209,10 @@ export const clientMachine = setup({
         REPLY: { guard: 'isLate', actions: step(dropLateReply) },
         LOOK_UP: [
           { guard: 'isHopeless', target: 'waiting', actions: step(loseHope) },
-          { actions: step(lookAgain) },
+          { actions: step(retryEndpointLookup) },
         ],
         ENDPOINT: { target: 'waiting', actions: step(askAt) },
-        PATIENCE_OVER: { actions: step(lookUp) },
+        PATIENCE_OVER: { actions: step(onReplyTimeout) },
         SIMULATION: { actions: step(endSimulation) },
       },
     },

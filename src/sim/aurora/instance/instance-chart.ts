@@ -161,8 +161,8 @@ const isQuiet = ({ context }: { context: Instance }): boolean =>
   lazyInstancePatching.module.isQuiet(context as Writer);
 const spool = (instance: Instance, delivery: Delivery) =>
   lazyInstancePatching.module.spool(instance as Writer, delivery);
-const lookAgain = asWriter((instance, delivery) =>
-  lazyInstancePatching.module.lookAgain(instance, delivery),
+const retryPatchLater = asWriter((instance, delivery) =>
+  lazyInstancePatching.module.retryPatchLater(instance, delivery),
 );
 
 /** What happens to an instance in every state in which its process runs. */
@@ -223,7 +223,7 @@ const OPEN = {
     STREAM: FENCED,
     PATCH: [
       { guard: isQuiet, target: 'restarting', actions: step(spool) },
-      { actions: step(lookAgain) },
+      { actions: step(retryPatchLater) },
     ],
   },
 } as const;

@@ -23,7 +23,7 @@ import { emptied, restart } from './instance-life.ts';
 import { withSurvivingCache } from './surviving-cache.ts';
 
 /** How often the instant is looked for, and for how long (protocol choice). */
-const LOOK_EVERY_US = 1_000;
+const POLL_INTERVAL_US = 1_000;
 const QUIESCE_TIMEOUT_US = 5_000_000;
 /** For so long a patch that was given up is part of how things stand. */
 const REMEMBERED_US = 1_000_000;
@@ -60,8 +60,8 @@ const waitedUs = ({ patch }: Writer, atUs: Micros): Micros =>
   patch?.phase === 'waiting' ? atUs - patch.sinceUs : 0;
 
 /** Not now. Nobody is held up to make such an instant: under enough load there is none. */
-export function lookAgain(writer: Writer, { atUs }: Delivery): Outcome<Writer> {
-  const again = arm('patch', LOOK_EVERY_US, signal('PATCH'));
+export function retryPatchLater(writer: Writer, { atUs }: Delivery): Outcome<Writer> {
+  const again = arm('patch', POLL_INTERVAL_US, signal('PATCH'));
   const forUs = waitedUs(writer, atUs);
   const isWaiting = writer.patch?.phase === 'waiting';
   if (isWaiting && forUs < QUIESCE_TIMEOUT_US) return [writer, [again]];

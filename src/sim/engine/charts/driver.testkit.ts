@@ -20,7 +20,7 @@ const add = (c: Context, e: EventObject): Outcome<Context> => [
   { n: c.n + 1, log: [...c.log, e.type] },
   [{ kind: 'disarm', timer: `${c.n}` }],
 ];
-const look = (c: Context): Outcome<Context> => [c, []];
+const noOp = (c: Context): Outcome<Context> => [c, []];
 const ask = (c: Context): Outcome<Context> => [c, [{ kind: 'disarm', timer: `asked ${c.n}` }]];
 const everyThird = ({ context }: { context: Context }): boolean => context.n % 3 === 0;
 
@@ -32,7 +32,7 @@ export const everything = setup({
   id: 'chart',
   context: begun,
   type: 'parallel',
-  on: { INHERITED: { actions: step(add) }, LOOK: { actions: step(look) }, MAYBE: {} },
+  on: { INHERITED: { actions: step(add) }, LOOK: { actions: step(noOp) }, MAYBE: {} },
   states: {
     left: {
       initial: 'one',
@@ -53,11 +53,11 @@ export const everything = setup({
         two: {
           initial: 'upper',
           entry: step(ask),
-          on: { BACK: 'one', INHERITED: { actions: step(ask) }, PLAIN: { actions: step(look) } },
+          on: { BACK: 'one', INHERITED: { actions: step(ask) }, PLAIN: { actions: step(noOp) } },
           states: {
             upper: {
               on: {
-                BOTH: [{ guard: everyThird, actions: step(add) }, { actions: step(look) }],
+                BOTH: [{ guard: everyThird, actions: step(add) }, { actions: step(noOp) }],
                 DOWN: { target: 'lower', actions: step(ask) },
                 AGAIN: { target: 'upper', reenter: true, actions: step(add) },
               },
@@ -77,9 +77,9 @@ export const everything = setup({
         p: {
           on: {
             OTHER: { actions: step(add) },
-            BOTH: { actions: step(look) },
+            BOTH: { actions: step(noOp) },
             GO: 'q',
-            MAYBE: { guard: everyThird, actions: step(look) },
+            MAYBE: { guard: everyThird, actions: step(noOp) },
           },
         },
         q: {
@@ -136,7 +136,7 @@ const guarded = setup({
   id: 'guarded',
   context: begun,
   initial: 'a',
-  on: { INHERITED: { guard: 'odd', actions: step(add) }, PLAIN: { actions: step(look) } },
+  on: { INHERITED: { guard: 'odd', actions: step(add) }, PLAIN: { actions: step(noOp) } },
   states: {
     a: {
       on: {
@@ -180,7 +180,7 @@ export const regions = setup({
         },
       },
     },
-    off: { on: { AGAIN: { target: 'on', actions: step(look) } } },
+    off: { on: { AGAIN: { target: 'on', actions: step(noOp) } } },
   },
 });
 

@@ -48,7 +48,7 @@ function blackout(rng: SeededRng): TimedActs {
   );
 }
 
-const LOOK: readonly Statement[] = [
+const OPEN_READ_STATEMENTS: readonly Statement[] = [
   { kind: 'begin' },
   {
     kind: 'select',
@@ -63,7 +63,13 @@ const LOOK: readonly Statement[] = [
 function oldLog(rng: SeededRng, cluster: ClusterConfig): TimedActs {
   const deaf: Act = { op: 'partition', from: f.hostsOf(cluster), to: [STORE], on: true };
   const endpoint = replicaId(0);
-  const open: Act = { op: 'sql', session: 105, endpoint, statements: LOOK, text: '' };
+  const open: Act = {
+    op: 'sql',
+    session: 105,
+    endpoint,
+    statements: OPEN_READ_STATEMENTS,
+    text: '',
+  };
   return [deaf, open].flatMap((act) =>
     rng.permille(500) ? allAt(rng.between(20, 600), [act]) : [],
   );

@@ -10,7 +10,7 @@ const table = { database: 'shop', table: 'orders' } as const;
 /** Few rows, so that sessions meet, and below those that others keep locked for ever. */
 const KEYS = [-3, -1] as const;
 
-const LOOK: Statement = {
+const READ_ROWS: Statement = {
   kind: 'select',
   table,
   columns: 'all',
@@ -37,7 +37,7 @@ function session(rng: SeededRng, replicas: number): readonly Act[] {
   const number = rng.below(6);
   const level = rng.pick(['eventual', 'session', 'global'] as const);
   const work = Array.from({ length: rng.between(1, 3) }, () =>
-    rng.permille(800) ? [change(rng), LOOK] : [LOOK],
+    rng.permille(800) ? [change(rng), READ_ROWS] : [READ_ROWS],
   ).flat();
   const begin: Statement = rng.permille(200)
     ? { kind: 'begin', snapshot: true }
@@ -53,7 +53,7 @@ function session(rng: SeededRng, replicas: number): readonly Act[] {
   return [
     ask(
       { kind: 'set-consistency', level },
-      ...(rng.permille(500) ? work : [begin, ...work, end, LOOK]),
+      ...(rng.permille(500) ? work : [begin, ...work, end, READ_ROWS]),
     ),
     ask({ kind: 'rollback' }),
   ];

@@ -10,7 +10,7 @@ import { QUESTIONS } from '../../../lessons/questions/words.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
 import { qrCode } from '../qr-code.ts';
 import simple from '../simple.module.css';
-import type { StageLook, Surrounding } from '../simple-stage.ts';
+import type { PageDisplayOptions, Surrounding } from '../simple-stage.ts';
 import styles from './answers-card.module.css';
 import { listenForClicker } from './clicker.ts';
 import { glyphOf } from './glyphs.ts';
@@ -89,7 +89,7 @@ export class AnswersCard {
   }
 
   /** For people who sit further away: the card alone. */
-  wear({ presents }: Pick<StageLook, 'presents'>): void {
+  wear({ presents }: Pick<PageDisplayOptions, 'presents'>): void {
     this.root.toggleAttribute('data-hall', presents);
   }
 

@@ -1,7 +1,11 @@
 import { easePolyOut, easeSinInOut } from 'd3-ease';
 import { themeNow } from '../../../graphics/host/theme-now.ts';
 import { paintItems } from '../../../graphics/render/canvas-painter.ts';
-import { createSheet, resizeSheet, type Sheet } from '../../../graphics/render/layers.ts';
+import {
+  type CanvasBuffer,
+  createCanvasBuffer,
+  resizeCanvasBuffer,
+} from '../../../graphics/render/layers.ts';
 import { createSprites } from '../../../graphics/render/sprites.ts';
 import { shades } from '../../../graphics/scene/theme/shades.ts';
 import { between, type DiagramFrame, type Passage } from '../../../graphics/scene/world/between.ts';
@@ -26,7 +30,7 @@ export class Camera {
   readonly #covers: (on: boolean) => void;
   readonly #sprites = createSprites();
   /** Kept between two moves: memory that is new costs several frames. */
-  #sheet: Sheet<HTMLCanvasElement> | null = null;
+  #buffer: CanvasBuffer<HTMLCanvasElement> | null = null;
   #frame = 0;
 
   /** `covers`: hears whether it hides what is drawn below. */
@@ -35,26 +39,30 @@ export class Camera {
     this.#covers = covers;
   }
 
-  #laid(): Sheet<HTMLCanvasElement> {
-    this.#sheet ??= createSheet(document.createElement('canvas'));
-    const { canvas } = this.#sheet;
+  #laid(): CanvasBuffer<HTMLCanvasElement> {
+    this.#buffer ??= createCanvasBuffer(document.createElement('canvas'));
+    const { canvas } = this.#buffer;
     // After a fault the picture below has a new canvas.
-    if (canvas === this.#drawing.lastChild) return this.#sheet;
+    if (canvas === this.#drawing.lastChild) return this.#buffer;
     canvas.style.cssText = 'position:absolute;inset:0;inline-size:100%;block-size:100%';
     canvas.setAttribute('aria-hidden', 'true');
     this.#drawing.append(canvas);
-    return this.#sheet;
+    return this.#buffer;
   }
 
   /** `to` may change on the way: time goes on meanwhile. */
   move(from: DiagramFrame, to: () => DiagramFrame): void {
     cancelAnimationFrame(this.#frame);
-    const sheet = this.#laid();
+    const buffer = this.#laid();
     const { clientWidth, clientHeight } = this.#drawing;
     const density = Math.min(MAX_PIXEL_RATIO, devicePixelRatio || 1) * SHARPNESS;
-    resizeSheet(sheet, Math.round(clientWidth * density), Math.round(clientHeight * density));
+    resizeCanvasBuffer(
+      buffer,
+      Math.round(clientWidth * density),
+      Math.round(clientHeight * density),
+    );
     const paint = (share: number): void =>
-      this.#paint(sheet, between(from, to(), eased(share)), density);
+      this.#paint(buffer, between(from, to(), eased(share)), density);
     const untilMs = performance.now() + MAX_START_DELAY_MS;
     let lastMs: number | null = null;
     let beganMs: number | null = null;
@@ -68,16 +76,16 @@ export class Camera {
         this.#frame = requestAnimationFrame(next);
         return;
       }
-      sheet.canvas.hidden = true;
+      buffer.canvas.hidden = true;
       this.#covers(false);
     };
     paint(0);
-    sheet.canvas.hidden = false;
+    buffer.canvas.hidden = false;
     this.#covers(true);
     this.#frame = requestAnimationFrame(next);
   }
 
-  #paint({ canvas, context }: Sheet, passages: readonly Passage[], density: number): void {
+  #paint({ canvas, context }: CanvasBuffer, passages: readonly Passage[], density: number): void {
     context.resetTransform();
     context.fillStyle = shades(themeNow()).stage;
     context.fillRect(0, 0, canvas.width, canvas.height);

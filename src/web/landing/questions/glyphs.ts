@@ -10,9 +10,9 @@ export function glyphOf(name: QuestionName): SVGSVGElement {
   drawn.classList.add(styles['glyph'] ?? '');
   // Where it stands above words it begins where they do.
   drawn.style.setProperty('--aside', `${(100 * (40 + left)) / 80}%`);
-  parts.forEach(([ink, , transform], i) => {
+  parts.forEach(([className, , transform], i) => {
     const path = drawn.children[i];
-    path?.setAttribute('class', styles[ink] ?? '');
+    path?.setAttribute('class', styles[className] ?? '');
     if (transform) path?.setAttribute('transform', transform);
   });
   return drawn;

@@ -26,7 +26,7 @@ import type {
 } from '../../../lessons/questions/question.ts';
 import { readPlace } from '../../../lessons/steps/place.ts';
 import simple from '../simple.module.css';
-import type { SimpleStage, StageLook, Surrounding } from '../simple-stage.ts';
+import type { PageDisplayOptions, SimpleStage, Surrounding } from '../simple-stage.ts';
 import { fallbackCaption } from './anything-told.ts';
 import { Camera } from './camera.ts';
 import { listenForClicker } from './clicker.ts';
@@ -143,7 +143,7 @@ export class QuestionStage {
   }
 
   /** For people who sit further away: the picture and its sentence alone. */
-  wear({ presents }: Pick<StageLook, 'presents'>): void {
+  wear({ presents }: Pick<PageDisplayOptions, 'presents'>): void {
     if (this.#isInHall === presents) return;
     this.#isInHall = presents;
     this.root.toggleAttribute('data-hall', presents);

@@ -121,8 +121,8 @@ export class QuestionCaptionBox {
     const typed = fields?.find((field) => field.kind === 'text');
     this.#keepInput(typed);
     // One button at a time is filled: once the answer is there, the way on.
-    const look = `${simple['button']} ${simple[answers ? 'line' : 'filled']} ${styles['deed']}`;
-    const does = action && button(look, () => this.#press(), action.label);
+    const className = `${simple['button']} ${simple[answers ? 'line' : 'filled']} ${styles['deed']}`;
+    const does = action && button(className, () => this.#press(), action.label);
     if (does) does.dataset['is'] = 'deed';
     this.#does.replaceChildren(
       ...(this.#input ? [this.#input] : []),

@@ -5,7 +5,11 @@ import type { SimpleLayout } from '../../../graphics/scene/landing/layout.ts';
 import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
 import { logRect } from '../../../graphics/scene/landing/plate.ts';
 import type { SimpleMoment } from '../../../graphics/scene/landing/simple-moment.ts';
-import { membersInSlots, newest, plateRect } from '../../../graphics/scene/landing/simple-scene.ts';
+import {
+  membersInSlots,
+  newest,
+  segmentCardRect,
+} from '../../../graphics/scene/landing/simple-scene.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
@@ -17,9 +21,9 @@ export interface Origin extends HitTarget {
 }
 
 function rows({ page, ...moment }: SimpleMoment, layout: SimpleLayout): readonly Origin[] {
-  const plate = page && plateRect(moment, layout, page.segment);
-  if (!page || !plate) return [];
-  const places = rowRects(layout, pageRect(layout, plate, page.rows.length), page.rows.length);
+  const card = page && segmentCardRect(moment, layout, page.segment);
+  if (!page || !card) return [];
+  const places = rowRects(layout, pageRect(layout, card, page.rows.length), page.rows.length);
   return page.rows.flatMap(({ key }, k) => {
     const [rect, lsn] = [places[k], page.wroteBy.get(key)];
     if (!rect || lsn === undefined) return [];
@@ -38,12 +42,12 @@ function logs(moment: SimpleMoment, layout: SimpleLayout): readonly Origin[] {
   const segments = membersInSlots(moment);
   const known = newest(segments);
   return segments.flatMap((holder) => {
-    const plate = plateRect(moment, layout, holder.id);
+    const card = segmentCardRect(moment, layout, holder.id);
     const lsn = newestOf(holder, known);
-    if (!plate || lsn === undefined) return [];
+    if (!card || lsn === undefined) return [];
     const { host } = holder;
     const name = `Show where ${host} got its latest redo record`;
-    return { id: `log-${host}`, name, entity: null, ...logRect(plate), lsn, holder };
+    return { id: `log-${host}`, name, entity: null, ...logRect(card), lsn, holder };
   });
 }
 

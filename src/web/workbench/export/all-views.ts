@@ -8,7 +8,7 @@ import { type ExportedPicture, pictureNow } from './picture.ts';
 const VIEW_TIMEOUT_MS = 5_000;
 /** The other system of a comparison may have a long way to the present moment. */
 const LOADING_VIEW_TIMEOUT_MS = 30_000;
-const LOOK_EVERY_MS = 30;
+const POLL_INTERVAL_MS = 30;
 
 interface Wanted {
   readonly theme: Theme;
@@ -81,6 +81,6 @@ async function shown({ showing, frames }: PageParts, view: ViewTab, theme: Theme
     const waitedMs = frames.now() - begunMs;
     const isLoading = showing.offers(view) && !showing.isReady(view);
     if (waitedMs > (isLoading ? LOADING_VIEW_TIMEOUT_MS : VIEW_TIMEOUT_MS)) return;
-    await new Promise<void>((resolve) => frames.after(LOOK_EVERY_MS, resolve));
+    await new Promise<void>((resolve) => frames.after(POLL_INTERVAL_MS, resolve));
   }
 }

@@ -1,5 +1,5 @@
 import type { ViewTab } from '../../../app/store/views.ts';
-import type { Ink } from '../../../graphics/scene/drawing/display.ts';
+import type { PaintStyle } from '../../../graphics/scene/drawing/display.ts';
 import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
 import { mixed } from '../../../graphics/scene/theme/colour.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
@@ -7,7 +7,7 @@ import { shades } from '../../../graphics/scene/theme/shades.ts';
 import { glyphShape } from '../kit/glyphs/glyph.tsx';
 import { DRAWN, MARKS, NOTES } from '../stage/legend-rows.ts';
 
-type Looks = Readonly<Record<string, Ink>>;
+type Looks = Readonly<Record<string, PaintStyle>>;
 
 /** The looks of the page's marks where there is no style sheet. */
 function looksOf(theme: Theme): Looks {
@@ -33,8 +33,8 @@ function marks(theme: Theme, glyphs?: readonly string[]): readonly LegendRow[] {
   return MARKS.filter(([glyph]) => glyphs?.includes(glyph) ?? true).map(
     ([glyph, name, description]) => {
       const shape = glyphShape(glyph);
-      const ink = shape && looks[shape.look];
-      return { mark: shape && ink ? { d: shape.d, ...ink } : null, name, description };
+      const style = shape && looks[shape.look];
+      return { mark: shape && style ? { d: shape.d, ...style } : null, name, description };
     },
   );
 }

@@ -1,7 +1,7 @@
 import { createRuler } from '../../../graphics/render/measure.ts';
 import { paintPng } from '../../../graphics/render/png.ts';
-import { paintPlate } from '../../../graphics/render/svg-painter.ts';
-import { type Plate, plateOf } from '../../../graphics/scene/drawing/plate.ts';
+import { renderFigureSvg } from '../../../graphics/render/svg-painter.ts';
+import { buildExportFigure, type ExportFigure } from '../../../graphics/scene/drawing/plate.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { PageParts } from '../hooks/page.ts';
 import { legendOf } from './legend-of.ts';
@@ -38,15 +38,20 @@ export function pictureNow(
     link,
     legend: legendOf(tab, theme, page.showing.own?.marks),
   };
-  const plate: Plate = plateOf(scene, annotations, { theme, transparent }, createRuler().measure);
+  const card: ExportFigure = buildExportFigure(
+    scene,
+    annotations,
+    { theme, transparent },
+    createRuler().measure,
+  );
   const description = `${caption} ${facts.join(', ')}.`;
   return {
     title: `${view} view, ${moment}`,
-    width: plate.width,
-    height: plate.height,
-    svg: () => paintPlate(plate, { title, description, source: link }),
+    width: card.width,
+    height: card.height,
+    svg: () => renderFigureSvg(card, { title, description, source: link }),
     png: (scale) =>
-      paintPng(plate, scale, {
+      paintPng(card, scale, {
         Title: title,
         Description: description,
         Source: link,

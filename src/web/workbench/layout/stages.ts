@@ -4,7 +4,11 @@ import type { Zoomable } from '../../../app/store/look.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display.ts';
 import type { AnswersCard } from '../../landing/questions/answers-card.ts';
 import type { QuestionStage } from '../../landing/questions/question-stage.ts';
-import { SimpleStage, type StageLook, type Surrounding } from '../../landing/simple-stage.ts';
+import {
+  type PageDisplayOptions,
+  SimpleStage,
+  type Surrounding,
+} from '../../landing/simple-stage.ts';
 
 /** What stands in place of the workbench. */
 export interface Stage extends Pick<SimpleStage, 'root' | 'says' | 'snapshot' | 'displayList'> {
@@ -12,7 +16,12 @@ export interface Stage extends Pick<SimpleStage, 'root' | 'says' | 'snapshot' | 
   show(on: boolean, from?: readonly DisplayItem[]): void;
 }
 
-const lookOf = ({ focusPinned, focusGroup, presenting, story }: AppState): StageLook => ({
+const stageDisplayOptions = ({
+  focusPinned,
+  focusGroup,
+  presenting,
+  story,
+}: AppState): PageDisplayOptions => ({
   reads: story !== null,
   presents: presenting,
   group: focusPinned && focusGroup !== 'all' ? focusGroup : null,
@@ -90,10 +99,10 @@ export class Stages {
     if (now.question === state.question && isSimple(now) === isSimple(state)) this.#turn(next);
     // Whoever sees that it is a lecture has its keys.
     if (now.presenting) await Promise.allSettled([this.#extrasLoaded]);
-    const look = lookOf(store.getState());
-    this.#simple?.wear(look);
-    this.#questions?.wear(look);
-    this.#answers?.wear(look);
+    const display = stageDisplayOptions(store.getState());
+    this.#simple?.wear(display);
+    this.#questions?.wear(display);
+    this.#answers?.wear(display);
     if (this.#simple?.goesOn()) now.keepSeen('copies');
   }
 

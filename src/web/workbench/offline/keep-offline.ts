@@ -36,7 +36,7 @@ export async function keepOffline(store: AppStore): Promise<void> {
 
 /** Where code that comes later is not there any more, the page may have been built anew. Returns what ends that. */
 export function watchBuild(store: AppStore): () => void {
-  const look = async (): Promise<void> => {
+  const checkBuild = async (): Promise<void> => {
     // Without a network it is the network's fault, and who could not be loaded says so.
     const page = await fetch('./', { cache: 'no-store' }).then(
       (answer) => answer.text(),
@@ -45,8 +45,8 @@ export function watchBuild(store: AppStore): () => void {
     const [, build] = /<meta name="build" content="([^"]+)"/.exec(page) ?? [];
     if (build !== undefined && build !== versionOnScreen()) store.getState().setNewer(true);
   };
-  addEventListener('vite:preloadError', look);
-  return () => removeEventListener('vite:preloadError', look);
+  addEventListener('vite:preloadError', checkBuild);
+  return () => removeEventListener('vite:preloadError', checkBuild);
 }
 
 /** Written into the page by the build. */

@@ -2,7 +2,7 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import { createCrossFade } from '../../../graphics/render/cross-fade.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
-import { DEFAULT_LOOK } from '../../../graphics/scene/drawing/look.ts';
+import { DEFAULT_DISPLAY_OPTIONS } from '../../../graphics/scene/drawing/look.ts';
 import type {
   HitTarget,
   Picture,
@@ -18,7 +18,7 @@ import {
 import { createSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
 import { messageAt } from '../../../graphics/scene/stage/message-at.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { type ChosenLook, LookReader } from './look-reader.ts';
+import { DisplayOptionsReader, type UserDisplayOptions } from './look-reader.ts';
 
 /** The drawing that lives before the page around it does. */
 export interface FirstPicture {
@@ -38,11 +38,11 @@ export class ClusterPicture {
   readonly #fade = createCrossFade();
   readonly #player: RunPlayer;
   readonly #builder;
-  readonly #looks: LookReader;
+  readonly #looks: DisplayOptionsReader;
   readonly #stop: () => void;
   #picture: Picture | null = null;
   #layout: ClusterLayout | null = null;
-  #chosen: Omit<ChosenLook, 'theme'> = DEFAULT_LOOK;
+  #chosen: Omit<UserDisplayOptions, 'theme'> = DEFAULT_DISPLAY_OPTIONS;
   /** The event that the last step back undid, once that has been painted. */
   #undid: number | null = null;
   /** The frame that was asked for to paint in; 0 without one. */
@@ -58,7 +58,7 @@ export class ClusterPicture {
     this.host = new PictureHost(this.frame, { changed, press: NOTHING, openMenu: NOTHING });
     this.host.drawing.ariaHidden = 'true';
     this.#player = player;
-    this.#looks = new LookReader(player);
+    this.#looks = new DisplayOptionsReader(player);
     this.#builder = createSceneBuilder(this.host.viewport.measure);
     this.#stop = player.subscribe(() => this.#changed());
   }
@@ -78,7 +78,7 @@ export class ClusterPicture {
     else this.#paint();
   }
 
-  look(chosen: Omit<ChosenLook, 'theme'>): void {
+  setDisplayOptions(chosen: Omit<UserDisplayOptions, 'theme'>): void {
     this.#chosen = chosen;
     this.#changed();
   }
@@ -107,9 +107,9 @@ export class ClusterPicture {
 
   #draw(layout: ClusterLayout, { theme }: Viewport): Picture {
     const view = this.#player.view();
-    const look = this.#looks.now({ ...this.#chosen, theme }, view, performance.now());
+    const display = this.#looks.now({ ...this.#chosen, theme }, view, performance.now());
     this.#fadeBack();
-    const frame = this.#builder.frame(view, this.#player.shownUs(), layout, look);
+    const frame = this.#builder.frame(view, this.#player.shownUs(), layout, display);
     const at = (px: number, py: number) => messageAt(frame.scene, view, px, py);
     // Its buttons are a grid of their own, which knows what each press would do.
     this.#picture = { ...frame, hitTargets: [], at };
@@ -135,9 +135,9 @@ export class ClusterPicture {
     if (!layout) return null;
     const view = this.#player.view();
     const chosen = { ...this.#chosen, theme, hover: null };
-    const look = this.#looks.now(chosen, view, performance.now());
+    const display = this.#looks.now(chosen, view, performance.now());
     const once = createSceneBuilder(this.host.viewport.measure);
-    return once.frame(view, this.#player.shownUs(), layout, look).scene;
+    return once.frame(view, this.#player.shownUs(), layout, display).scene;
   }
 
   /** Everything drawn last, bottom first. */

@@ -1,12 +1,16 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { changedBy } from '../../../graphics/scene/drawing/changed.ts';
-import { type Lod, type Look, levelOfDetail } from '../../../graphics/scene/drawing/look.ts';
+import {
+  type DisplayOptions,
+  type Lod,
+  levelOfDetail,
+} from '../../../graphics/scene/drawing/look.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { readAtHand, sameRead } from './read-at-hand.ts';
 
 /** The part of a look that people choose; the rest follows from the run. */
-export type ChosenLook = Pick<
-  Look,
+export type UserDisplayOptions = Pick<
+  DisplayOptions,
   | 'theme'
   | 'selection'
   | 'hover'
@@ -31,10 +35,10 @@ const DASH_PX_PER_MS = 0.06;
 const USUAL_HOP_US = 400;
 
 /** How to look at one moment after the other. */
-export class LookReader {
+export class DisplayOptionsReader {
   readonly #player: PlayedRun;
   #lod: Lod = 0;
-  #read: Look['followedRead'] = null;
+  #read: DisplayOptions['followedRead'] = null;
   #lit: { readonly count: number; readonly names: ReadonlySet<string> } = {
     count: -1,
     names: new Set(),
@@ -47,7 +51,7 @@ export class LookReader {
   }
 
   /** `nowMs`: the time of the frame, from any origin. */
-  now(chosen: ChosenLook, view: ClusterView, nowMs: number): Look {
+  now(chosen: UserDisplayOptions, view: ClusterView, nowMs: number): DisplayOptions {
     const playing = this.#player.state() === 'playing';
     if (playing) this.#dashPx += (nowMs - this.#paintedMs) * DASH_PX_PER_MS;
     this.#paintedMs = nowMs;

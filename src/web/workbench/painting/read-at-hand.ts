@@ -1,7 +1,7 @@
-import type { Look } from '../../../graphics/scene/drawing/look.ts';
+import type { DisplayOptions } from '../../../graphics/scene/drawing/look.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 
-type FollowedRead = Look['followedRead'];
+type FollowedRead = DisplayOptions['followedRead'];
 
 /**
  * The one page read that has the stage to itself, if there is one: then everything but its path can

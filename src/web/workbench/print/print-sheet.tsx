@@ -2,14 +2,14 @@ import { useEffect, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { usePage } from '../hooks/page.ts';
 import styles from './print-sheet.module.css';
-import { type PrintedSheet, printedNow } from './printed.ts';
-import { SheetParts } from './sheet-parts.tsx';
+import { type PrintContent, printedNow } from './printed.ts';
+import { PrintSections } from './sheet-parts.tsx';
 import { sheetIsThere } from './sheet-ready.ts';
 
 /** What is printed in place of the page: the moment as a document. There only while the browser prints. */
 export function PrintSheet() {
   const page = usePage();
-  const [printed, setPrinted] = useState<PrintedSheet | null>(null);
+  const [printed, setPrinted] = useState<PrintContent | null>(null);
   useEffect(() => {
     // The browser prints what is there when this event is over.
     const before = (): void => {
@@ -32,7 +32,7 @@ export function PrintSheet() {
   if (!printed) return null;
   return createPortal(
     <article className={styles['sheet']} aria-label="Printed sheet">
-      <SheetParts {...printed} />
+      <PrintSections {...printed} />
     </article>,
     document.body,
   );

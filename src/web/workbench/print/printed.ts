@@ -17,7 +17,7 @@ const SEARCHED_EVENTS = 3_000;
 const MAX_GROUPS = 12;
 
 /** Everything the sheet says, taken at one moment. */
-export interface PrintedSheet {
+export interface PrintContent {
   readonly title: string;
   readonly facts: readonly string[];
   readonly caption: string;
@@ -35,7 +35,7 @@ export interface PrintedSheet {
 }
 
 /** Takes down the present moment, drawn in light for the width of a page. */
-export function printedNow(page: PageParts): PrintedSheet {
+export function printedNow(page: PageParts): PrintContent {
   const { player, store, links, showing } = page;
   const { tab, title, caption, facts } = currentExportCaption(page);
   const theme = themeOf('light', store.getState().settings.palette);

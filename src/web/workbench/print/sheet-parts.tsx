@@ -10,10 +10,10 @@ import { formatCount } from '../../../text/format.ts';
 import { segmentStatusText } from '../actions/segments.ts';
 import { lsnText } from '../kit/format.ts';
 import styles from './print-sheet.module.css';
-import type { PrintedSheet } from './printed.ts';
+import type { PrintContent } from './printed.ts';
 
 /** The sheet from top to bottom. */
-export function SheetParts(printed: PrintedSheet) {
+export function PrintSections(printed: PrintContent) {
   const { title, facts, caption, link, picture, beats, legend } = printed;
   return (
     <>
@@ -57,7 +57,7 @@ function Drawing({ svg }: { readonly svg: string }) {
   return <div ref={host} />;
 }
 
-type QuorumsProps = Pick<PrintedSheet, 'view' | 'groups' | 'otherGroups'>;
+type QuorumsProps = Pick<PrintContent, 'view' | 'groups' | 'otherGroups'>;
 
 function Quorums({ view, groups, otherGroups: others }: QuorumsProps) {
   return (

@@ -4,7 +4,7 @@ import type { AppParts } from '../../../app/app.ts';
 import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
 import { name } from '../../../sim/database/statements/print-words.ts';
 import { sameName } from '../../../sim/database/statements/table.ts';
-import { importedSheet } from '../../../sql/import/csv.ts';
+import { importCsvRows } from '../../../sql/import/csv.ts';
 import { importedDump } from '../../../sql/import/dump.ts';
 import type { Imported } from '../../../sql/import/tables.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -25,7 +25,7 @@ const INTERRUPTED: Failure = { message: 'Another action interrupted the import.'
 const SILENT: Failure = { message: 'The database did not respond.', isFatal: true };
 
 /** Spreadsheets separate by what their language leaves free, and may say so in a first line. */
-function sheetOf(text: string): readonly (readonly string[])[] {
+function parseDelimited(text: string): readonly (readonly string[])[] {
   const [directive = '', separator] = /^sep=(.)\r?\n/i.exec(text) ?? [];
   const rest = text.slice(directive.length);
   const [head = ''] = rest.replace(/"[^"]*"/g, '').split(/[\r\n]/, 1);
@@ -41,7 +41,9 @@ const nameOf = (fileName: string): string =>
 
 /** What a `.sql` or `.csv` file has of tables that fit. */
 export const tablesIn = (fileName: string, text: string): Promise<Imported> =>
-  /\.sql$/i.test(fileName) ? importedDump(text) : importedSheet(nameOf(fileName), sheetOf(text));
+  /\.sql$/i.test(fileName)
+    ? importedDump(text)
+    : importCsvRows(nameOf(fileName), parseDelimited(text));
 
 const lastOutcome = ({ store }: Around, id: number) =>
   store

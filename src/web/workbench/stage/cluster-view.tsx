@@ -36,7 +36,7 @@ export function ClusterView() {
   const hasKilled = useSummary(({ interventions }) =>
     interventions.some(({ act }) => act.op === 'crash' || act.op === 'crash-zone'),
   );
-  useLook(picture);
+  useSyncDisplayOptions(picture);
   useLayoutEffect(() => {
     if (!picture || !layout) return;
     picture.place(layout);
@@ -118,7 +118,7 @@ function useZoom(
     moved(transform) {
       if (transform.k === 1 && !isClose.current) return;
       isClose.current = transform.k > 1;
-      picture?.host.look(transform);
+      picture?.host.setCamera(transform);
       setTransform(transform);
     },
   });
@@ -147,7 +147,7 @@ function useZoom(
   return { camera, transform };
 }
 
-function useLook(picture: ClusterPicture | null): void {
+function useSyncDisplayOptions(picture: ClusterPicture | null): void {
   const reducedMotion = useReducedMotion();
   const moreContrast = useMedia('(prefers-contrast: more)');
   const labels = useApp((state) => state.settings.labels);
@@ -158,7 +158,7 @@ function useLook(picture: ClusterPicture | null): void {
   const awaited = useSummary(({ status }) => status.awaited);
   useLayoutEffect(() => {
     const meant = { selection, hover, focusGroup, followedTxn, awaited };
-    picture?.look({ ...meant, reducedMotion, moreContrast, labels });
+    picture?.setDisplayOptions({ ...meant, reducedMotion, moreContrast, labels });
   }, [
     picture,
     selection,

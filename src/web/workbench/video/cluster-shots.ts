@@ -7,7 +7,7 @@ import {
 import { createSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { newestGroup } from '../../../status/components/groups.ts';
-import { type ChosenLook, LookReader } from '../painting/look-reader.ts';
+import { DisplayOptionsReader, type UserDisplayOptions } from '../painting/look-reader.ts';
 import { createLatestCaptionReader } from './last-said.ts';
 import type { Shoot, ShotSetting } from './shots.ts';
 
@@ -15,20 +15,23 @@ import type { Shoot, ShotSetting } from './shots.ts';
 const CAPTION_HEIGHT_PX = 116;
 
 /** What is chosen on the workbench; the group in focus is null where it goes with the newest write. */
-export type WorkbenchLook = Pick<ChosenLook, 'selection' | 'followedTxn' | 'labels'> & {
-  readonly focusGroup: ChosenLook['focusGroup'] | null;
+export type WorkbenchDisplayOptions = Pick<
+  UserDisplayOptions,
+  'selection' | 'followedTxn' | 'labels'
+> & {
+  readonly focusGroup: UserDisplayOptions['focusGroup'] | null;
 };
 
 /** The whole cluster, as the workbench has it, and what happened last. */
 export function clusterShots(
   player: RunPlayer,
-  choice: WorkbenchLook,
+  choice: WorkbenchDisplayOptions,
   setting: ShotSetting,
 ): Shoot {
   const { size, theme, rateUs, measure } = setting;
   const viewport = { widthPx: size.width, heightPx: size.height - CAPTION_HEIGHT_PX };
   const { count, eventAt } = player;
-  const looks = new LookReader({
+  const looks = new DisplayOptionsReader({
     state: () => 'playing',
     rateUs: () => rateUs,
     count,
@@ -47,8 +50,8 @@ export function clusterShots(
       reducedMotion: false,
       moreContrast: false,
     } as const;
-    const look = looks.now({ ...chosen, ...still }, view, timeS * 1_000);
-    const { scene, dirty } = frame(view, shownUs, layoutOf(view, focusGroup), look);
+    const display = looks.now({ ...chosen, ...still }, view, timeS * 1_000);
+    const { scene, dirty } = frame(view, shownUs, layoutOf(view, focusGroup), display);
     return { scene, dirty, sentence: latestCaption(), captionY: viewport.heightPx };
   };
 }
@@ -56,7 +59,7 @@ export function clusterShots(
 /** The same layout for as long as nobody comes or goes. */
 function layouts(viewport: ClusterLayout['viewport']) {
   let last: { readonly key: string; readonly layout: ClusterLayout } | null = null;
-  return (view: ClusterView, focusGroup: ChosenLook['focusGroup']): ClusterLayout => {
+  return (view: ClusterView, focusGroup: UserDisplayOptions['focusGroup']): ClusterLayout => {
     const topology = topologyOf(view);
     const key = JSON.stringify([topology, focusGroup]);
     if (last?.key !== key) {

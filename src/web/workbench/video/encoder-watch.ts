@@ -24,7 +24,7 @@ export class EncoderWatch {
   during(work: Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
       let [seen, silentS] = [this.#frames, 0];
-      const look = (): void => {
+      const checkProgress = (): void => {
         silentS = seen === this.#frames ? silentS + 1 : 0;
         seen = this.#frames;
         if (!this.#stop.aborted && silentS < STALL_TIMEOUT_S) return;
@@ -32,7 +32,7 @@ export class EncoderWatch {
         reject(this.#stop.reason ?? new Error(NO_FRAMES));
       };
       // Counted, and not read off a clock: a computer that has slept has not waited.
-      const timer = setInterval(look, 1_000);
+      const timer = setInterval(checkProgress, 1_000);
       work.finally(() => clearInterval(timer)).then(resolve, reject);
     });
   }

@@ -11,7 +11,7 @@ import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
 import { afterAll, type Micros } from '../../../sim/engine/time.ts';
 import type { Size } from '../hooks/use-element-size.ts';
 import { Captions, type Cue } from './captions.ts';
-import { clusterShots, type WorkbenchLook } from './cluster-shots.ts';
+import { clusterShots, type WorkbenchDisplayOptions } from './cluster-shots.ts';
 import type { Shoot, Shot } from './shots.ts';
 import { simpleShots } from './simple-shots.ts';
 
@@ -35,7 +35,7 @@ export interface FilmPlan {
   readonly burnInCaptions: boolean;
   /** Six copies around a quorum, or the whole cluster. */
   readonly simple: boolean;
-  readonly choice: WorkbenchLook;
+  readonly choice: WorkbenchDisplayOptions;
 }
 
 export const lengthS = ({ fromUs, toUs, rateUs }: Pick<FilmPlan, 'fromUs' | 'toUs' | 'rateUs'>) =>
@@ -100,9 +100,9 @@ export class Film {
     const { theme, form } = this.#plan;
     const { width, height } = form;
     const pen = new Pen(shades(theme), this.#surface.measure);
-    const { text, muted, stage } = pen.ink;
-    const ground = { x: 0, y: captionY, w: width, h: height - captionY };
-    pen.rect('words', 'frame', ground, 0, { fill: stage });
+    const { text, muted, stage } = pen.colors;
+    const captionBounds = { x: 0, y: captionY, w: width, h: height - captionY };
+    pen.rect('words', 'frame', captionBounds, 0, { fill: stage });
     const [middle, maxWidth, clockY] = [width / 2, width - 48, height - 20];
     const { measure } = this.#surface;
     const face = measure(sentence, faces.countLarge.font) <= maxWidth ? 'countLarge' : 'count';

@@ -20,10 +20,14 @@ export function simpleShots(player: RunPlayer, group: GroupId | null, setting: S
     const lifecycles = reader.now();
     if (read?.view !== view || read.lifecycles !== lifecycles)
       read = readMoment(view, lifecycles, group, { page: null, asked: null });
-    const look = { theme, shownUs, rateUs, reducedMotion: false };
+    const display = { theme, shownUs, rateUs, reducedMotion: false };
     const now = player.position();
     const done = interventionsUpTo(player.run(), now);
     const { headline } = sentenceOf({ ...read, done, lost: reader.lost() });
-    return { ...frame(read.moment, layout, look), sentence: headline, captionY: layout.sentenceY };
+    return {
+      ...frame(read.moment, layout, display),
+      sentence: headline,
+      captionY: layout.sentenceY,
+    };
   };
 }

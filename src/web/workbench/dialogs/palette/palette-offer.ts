@@ -37,16 +37,17 @@ function useDestinations(text: string): readonly PaletteLine[] {
       choose: () => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
     });
   }
-  const look = (selection: EntityRef): PaletteLine => ({
+  const inspectEntry = (selection: EntityRef): PaletteLine => ({
     item: `${selection.kind} ${selection.id}`,
     name: `Inspect ${selection.kind} ${selection.id}`,
     is: selection.kind,
     inTools: true,
     choose: () => store.getState().select(selection),
   });
-  if (lsn !== null && lsn <= allocated) lines.push(look({ kind: 'record', id: String(lsn) }));
+  if (lsn !== null && lsn <= allocated)
+    lines.push(inspectEntry({ kind: 'record', id: String(lsn) }));
   const numbered = numberedIn(text);
-  if (numbered !== null) lines.push(look(numbered));
+  if (numbered !== null) lines.push(inspectEntry(numbered));
   return lines;
 }
 

@@ -30,9 +30,9 @@ export function SharePicture() {
   const palette = useApp((state) => state.settings.palette);
   const [all, setAll] = useState(false);
   const [scale, setScale] = useState<Scale>(2);
-  const [ground, setGround] = useState({ light: false, transparent: false });
-  const theme = ground.light ? themeOf('light', palette) : shown;
-  const wanted = { theme, transparent: ground.transparent };
+  const [background, setBackground] = useState({ light: false, transparent: false });
+  const theme = background.light ? themeOf('light', palette) : shown;
+  const wanted = { theme, transparent: background.transparent };
   const picture = all ? null : pictureNow(page, { ...wanted, link: page.links.linkHere() });
   const sizes = SCALES.map((each) => [each, sizeText(picture, each)] as const);
   return (
@@ -44,9 +44,9 @@ export function SharePicture() {
           <Several
             label="Background"
             options={isDark(shown) ? GROUNDS : [TRANSPARENT]}
-            chosen={ground}
+            chosen={background}
             none="as on screen"
-            choose={setGround}
+            choose={setBackground}
           />
         </>
       ) : (

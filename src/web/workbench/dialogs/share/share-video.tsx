@@ -69,7 +69,7 @@ interface ChoicesProps {
 function Choices({ page, studio, first }: ChoicesProps) {
   const [asked, setAsked] = useState(first);
   const [form, setForm] = useState(FORMS[0]);
-  const [look, setLook] = useState({ words: true, light: false });
+  const [include, setInclude] = useState({ words: true, light: false });
   const shown = useTheme();
   const palette = useApp((state) => state.settings.palette);
   const stretch = stretchIn(asked);
@@ -77,7 +77,7 @@ function Choices({ page, studio, first }: ChoicesProps) {
   useEffect(() => {
     studio.asked = asked;
   }, [studio, asked]);
-  const theme = look.light ? themeOf('light', palette) : shown;
+  const theme = include.light ? themeOf('light', palette) : shown;
   const plan: FilmPlan | null =
     stretch.ok && form
       ? {
@@ -85,7 +85,7 @@ function Choices({ page, studio, first }: ChoicesProps) {
           rateUs: asked.rateUs,
           form,
           theme,
-          burnInCaptions: look.words,
+          burnInCaptions: include.words,
           ...seenNow(page),
         }
       : null;
@@ -103,9 +103,9 @@ function Choices({ page, studio, first }: ChoicesProps) {
       <Several
         label="Include"
         options={isDark(shown) ? [CAPTIONS_OPTION, ['light', 'light theme']] : [CAPTIONS_OPTION]}
-        chosen={look}
+        chosen={include}
         none="only the picture"
-        choose={setLook}
+        choose={setInclude}
       />
       {/* It stays open while a moment is typed that is none yet. */}
       <Fold label="Preview">

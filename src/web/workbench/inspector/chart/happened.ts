@@ -6,7 +6,7 @@ import { statesOf } from '../../../../sim/aurora/view/view-chart.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
 
 /** Events looked back at for the last one that came to an actor. */
-const LOOK_BACK = 600;
+const MAX_LOOKBACK_EVENTS = 600;
 
 /** What came to an actor last, and the arrow it took in the chart; no arrow where it stayed. */
 export interface Last {
@@ -17,7 +17,7 @@ export interface Last {
 /** The last event that an actor was sent and took, if that was not long ago. */
 export function lastOf(player: RunPlayer, actor: ActorId, view: ChartView): Last | null {
   const count = player.count();
-  const oldest = Math.max(player.kept().from, count - LOOK_BACK);
+  const oldest = Math.max(player.kept().from, count - MAX_LOOKBACK_EVENTS);
   for (let at = count; at >= oldest; at--) {
     const simEvent = player.eventAt(at);
     if (simEvent?.envelope.to === actor && simEvent.accepted)

@@ -10,7 +10,7 @@ interface CopyRulerProps {
   readonly isOneOfMany: boolean;
 }
 
-const GROUND_Y = 92;
+const BASELINE_Y = 92;
 const TALL_PX = 38;
 const TEXT_Y = { above: 16, below: 128 } as const;
 /** From the ruler to what is said of a place on it. */
@@ -33,14 +33,14 @@ export function CopyRuler({ view, copy, isOneOfMany }: CopyRulerProps) {
         <text
           key={after}
           x={`${marks.breaks[index]}%`}
-          y={GROUND_Y - 5}
+          y={BASELINE_Y - 5}
           textAnchor="middle"
           data-break={annuls ? 'annulled' : 'left out'}
         >
           {annuls ? '//' : '…'}
         </text>
       ))}
-      <line className={styles['ground']} x1="0" x2="100%" y1={GROUND_Y} y2={GROUND_Y} />
+      <line className={styles['ground']} x1="0" x2="100%" y1={BASELINE_Y} y2={BASELINE_Y} />
       {marks.labels.map(({ of, row, at, text, anchor }) => (
         <g key={`${of} ${at}`} data-of={of}>
           {of !== 'complete' && of !== 'safe' ? null : (
@@ -65,7 +65,7 @@ function Tick({ status, at }: TickProps) {
   const x = `${at}%`;
   if (status === 'safe' || status === 'missing') {
     const height = status === 'safe' ? 17 : 8;
-    return <line data-stands={status} x1={x} x2={x} y1={GROUND_Y - height} y2={GROUND_Y} />;
+    return <line data-stands={status} x1={x} x2={x} y1={BASELINE_Y - height} y2={BASELINE_Y} />;
   }
-  return <rect data-stands={status} x={x} y={GROUND_Y - TALL_PX} height={TALL_PX} />;
+  return <rect data-stands={status} x={x} y={BASELINE_Y - TALL_PX} height={TALL_PX} />;
 }

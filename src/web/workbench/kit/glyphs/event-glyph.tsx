@@ -24,7 +24,7 @@ import { memo } from 'react';
 import styles from './glyph.module.css';
 import { isDrawn, StageGlyph } from './glyph.tsx';
 
-const ICONS: Readonly<Record<string, readonly [icon: LucideIcon, look: string]>> = {
+const ICONS: Readonly<Record<string, readonly [icon: LucideIcon, className: string]>> = {
   sql: [SquareTerminal, 'plain'],
   store: [HardDrive, 'plain'],
   commit: [Check, 'ack-icon'],
@@ -36,7 +36,7 @@ const ICONS: Readonly<Record<string, readonly [icon: LucideIcon, look: string]>>
 };
 
 /** Moments that have a picture of their own, whatever family they belong to. */
-const BEATS: Readonly<Record<string, readonly [icon: LucideIcon, look: string]>> = {
+const BEATS: Readonly<Record<string, readonly [icon: LucideIcon, className: string]>> = {
   epoch: [Stamp, 'plain'],
   recovery: [LifeBuoy, 'warn-icon'],
   truncated: [Scissors, 'fail-icon'],
@@ -61,6 +61,6 @@ interface EventGlyphProps {
 export const EventGlyph = memo(function EventGlyph({ name, beat = null }: EventGlyphProps) {
   const own = beat === null ? undefined : BEATS[beat];
   if (!own && isDrawn(name)) return <StageGlyph name={name} />;
-  const [Icon, look] = own ?? ICONS[name] ?? [Settings2, 'plain'];
-  return <Icon className={`${styles['glyph']} ${styles[look]}`} aria-hidden="true" />;
+  const [Icon, className] = own ?? ICONS[name] ?? [Settings2, 'plain'];
+  return <Icon className={`${styles['glyph']} ${styles[className]}`} aria-hidden="true" />;
 });

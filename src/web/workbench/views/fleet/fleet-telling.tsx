@@ -51,7 +51,7 @@ export function FleetPanel({ sketch: { description, plan }, target, ...fields }:
         {scale ? <Note>Extrapolated from this run, not simulated in full.</Note> : null}
         <Figures facts={tallyFacts(fleet)} />
         <SeekBox {...fields} />
-        <Tools isMatrix={plan.look.form === 'matrix'} size={fleet.size} />
+        <Tools isMatrix={plan.options.form === 'matrix'} size={fleet.size} />
         <Fold name="What if">
           <WhatIf
             {...{ fleet, shown: target.shown, onPoint: target.point, onChoose: target.toggle }}

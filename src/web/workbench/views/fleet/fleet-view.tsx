@@ -13,9 +13,9 @@ import {
 import { describeGroup, describeSegment } from '../../../../graphics/scene/fleet/fleet-words.ts';
 import { MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import {
-  combFor,
   type FleetCursor,
   type FleetPlan,
+  fleetHexGrid,
   maxFleetZoom,
 } from '../../../../graphics/scene/fleet/plan.ts';
 import { partsOf, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
@@ -105,8 +105,8 @@ export function FleetView() {
       maxZoom={(viewport) => (form === 'matrix' ? 1 : maxFleetZoom(size, viewport))}
       draw={(viewport, transform) => {
         const hosts = shown?.hosts ?? hostsAt(fleetNow(), under ?? cursor);
-        const look = { theme: viewport.theme, form, camera: transform, cursor, hosts, selected };
-        drawn.current = fleetSketch(fleetNow(), look, viewport, viewport.measure);
+        const display = { theme: viewport.theme, form, camera: transform, cursor, hosts, selected };
+        drawn.current = fleetSketch(fleetNow(), display, viewport, viewport.measure);
         return drawn.current;
       }}
     >
@@ -159,8 +159,8 @@ const isZoomedIn = (camera: Camera | null): boolean => (camera?.transform.k ?? 1
 
 /** A group and those around it, before any camera. */
 function areaOf({ fleet, size }: FleetPlan, group: number) {
-  const comb = combFor(fleet.size, size);
-  const { x, y } = cellOf(comb, group);
-  const r = comb.r * 1.7;
+  const grid = fleetHexGrid(fleet.size, size);
+  const { x, y } = cellOf(grid, group);
+  const r = grid.r * 1.7;
   return { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
 }

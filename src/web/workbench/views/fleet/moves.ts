@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import { type Comb, groupAt } from '../../../../graphics/scene/fleet/comb.ts';
+import { groupAt, type HexGrid } from '../../../../graphics/scene/fleet/comb.ts';
 import type { FleetCursor, FleetPlan } from '../../../../graphics/scene/fleet/plan.ts';
 
 /** Rows down and columns across. */
@@ -11,15 +11,15 @@ const STEPS: Readonly<Record<string, readonly [number, number]>> = {
 };
 
 /** The next group that way, across the free middle and the end of a row; the same where there is none. */
-function beside(comb: Comb, group: number, [down, across]: readonly [number, number]): number {
-  const { columns, rows, seats } = comb;
+function beside(grid: HexGrid, group: number, [down, across]: readonly [number, number]): number {
+  const { columns, rows, seats } = grid;
   const step = down * columns + across;
   for (
     let cell = (seats?.cellOfGroup[group] ?? group) + step;
     cell >= 0 && cell < rows * columns;
     cell += step
   ) {
-    const found = groupAt(comb, Math.floor(cell / columns), cell % columns);
+    const found = groupAt(grid, Math.floor(cell / columns), cell % columns);
     if (found >= 0) return found;
   }
   return group;
@@ -38,14 +38,14 @@ const STOPS = 7;
 /** Where a key takes the cursor; null when it means nothing. The first key shows where one is. */
 export function movedCursor(
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
-  { comb, fleet: { size } }: FleetPlan,
+  { grid, fleet: { size } }: FleetPlan,
   cursor: FleetCursor | null,
 ): FleetCursor | null {
   const { group, place } = cursor ?? { group: 0, place: null };
   if (shiftKey) return turned({ group, place }, TURNS[key]);
   if (key === 'Home' || key === 'End') return { group: key === 'Home' ? 0 : size - 1, place };
   const step = STEPS[key];
-  return step ? { group: cursor ? beside(comb, group, step) : group, place } : null;
+  return step ? { group: cursor ? beside(grid, group, step) : group, place } : null;
 }
 
 function turned({ group, place }: FleetCursor, turn: number | undefined): FleetCursor | null {

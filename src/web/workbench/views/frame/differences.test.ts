@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { rect } from '../../../../graphics/scene/drawing/geometry.ts';
-import { sheetsFor } from '../../../../graphics/scene/drawing/sheets.ts';
+import { createSceneLayers } from '../../../../graphics/scene/drawing/sheets.ts';
 import { testViewport } from '../../../../graphics/scene/texts.testkit.ts';
 import { differences } from './differences.ts';
 
 function sceneOf({ groundX = 0, actorsX = 0, frontX = 0 }) {
-  const { ground, actors, front, scene } = sheetsFor(testViewport());
+  const { ground, actors, front, scene } = createSceneLayers(testViewport());
   ground.rect('band', 'band', rect(groundX, 0, 9, 9), 0, { fill: 'red' });
   actors.lines('line', 'mark', [0, 0, actorsX, 9], { stroke: 'red', dash: [2, 5] });
   front.text('name', 'A1', frontX, 9, { face: 'name', fill: 'red' });

@@ -8,7 +8,7 @@ import { ViewPanel } from '../frame/panel.tsx';
 import { BrokenQuestion } from './broken/broken-question.tsx';
 import { BrokenTable } from './broken/broken-table.tsx';
 import { SweepQuestion } from './curves/sweep-question.tsx';
-import { SWEEP_SHEETS } from './curves/sweep-sheets.ts';
+import { SWEEP_TABS } from './curves/sweep-sheets.ts';
 import { SweepTable } from './curves/sweep-table.tsx';
 import styles from './lab.module.css';
 import { QuorumQuestion } from './quorum/quorum-question.tsx';
@@ -27,7 +27,7 @@ const QUESTIONS: readonly [Question, ...Question[]] = [
   { id: 'rules', title: 'Compare rules', picture: <RulesQuestion />, table: <RulesTable /> },
   { id: 'quorum', title: 'Lose a quorum', picture: <QuorumQuestion />, table: <QuorumTable /> },
   { id: 'broken', title: 'Break a rule', picture: <BrokenQuestion />, table: <BrokenTable /> },
-  ...SWEEP_SHEETS.map((sheet) => ({
+  ...SWEEP_TABS.map((sheet) => ({
     id: sheet.sweep.id,
     title: sheet.title,
     picture: <SweepQuestion {...sheet} />,

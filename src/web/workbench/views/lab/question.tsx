@@ -11,7 +11,7 @@ import { StallLink } from '../frame/stall-link.tsx';
 import styles from './lab.module.css';
 import { useVerdict } from './use-answer.ts';
 
-interface QuestionSheetProps {
+interface ExperimentLayoutProps {
   /** The question, as a person would ask it. */
   readonly asks: string;
   /** The answer as a sentence, as far as it is known. */
@@ -41,7 +41,7 @@ const VERDICTS: Readonly<Record<CrossCheck['verdict'], string>> = {
 };
 
 /** One question: asked above its picture and answered below it; in the panel, what it can be asked about. */
-export function QuestionSheet(props: QuestionSheetProps) {
+export function ExperimentLayout(props: ExperimentLayoutProps) {
   const {
     asks,
     answer,

@@ -4,7 +4,7 @@ import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import { type LogPicture, logPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import { describeLogCursor } from '../../../../graphics/scene/log/log-words.ts';
 import {
-  type LogLook,
+  type LogDisplayOptions,
   type LogPlan,
   MAX_COLUMN_PX,
   MIN_COLUMN_PX,
@@ -19,7 +19,7 @@ const ZOOM = 1.25;
 const PAGE_COLUMNS = 10;
 const HINT = 'Arrow keys move between records, Enter selects one, and + and − zoom.';
 
-type Cursor = NonNullable<LogLook['cursor']>;
+type Cursor = NonNullable<LogDisplayOptions['cursor']>;
 
 const lsnOf = (selection: EntityRef | null): number | null =>
   selection?.kind === 'record' ? Number(selection.id) : null;
@@ -74,8 +74,8 @@ export function LogView() {
         setBack((now) => clamp(now - dxPx / shownPx.current, 0, columns.length - (to - from)))
       }
       draw={(viewport) => {
-        const look = { group, selected, hovered, columnPx, back: Math.round(back), cursor };
-        const picture = logPicture(player.view(), log().entries, look, viewport);
+        const display = { group, selected, hovered, columnPx, back: Math.round(back), cursor };
+        const picture = logPicture(player.view(), log().entries, display, viewport);
         shownPx.current = picture.plan.columnPx;
         return picture;
       }}

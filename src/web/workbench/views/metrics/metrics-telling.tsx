@@ -3,7 +3,10 @@ import type { KnownBill } from '../../../../app/reading/known-bill.ts';
 import type { ViewAction } from '../../../../app/store/look.ts';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
 import { dollarsText } from '../../../../graphics/scene/metrics/bill-words.ts';
-import type { Charted, MetricsLook } from '../../../../graphics/scene/metrics/metrics-picture.ts';
+import type {
+  Charted,
+  MetricsDisplayOptions,
+} from '../../../../graphics/scene/metrics/metrics-picture.ts';
 import {
   type RangeLength,
   SPANS,
@@ -26,9 +29,9 @@ interface MetricsPanelProps extends Charted {
   /** Nothing from before is known any more; 0 while all is. */
   readonly keptFromUs: number;
   readonly span: RangeLength;
-  readonly open: MetricsLook['open'];
+  readonly open: MetricsDisplayOptions['open'];
   setSpan(span: RangeLength): void;
-  setOpen(open: MetricsLook['open']): void;
+  setOpen(open: MetricsDisplayOptions['open']): void;
 }
 
 /** What the large chart finds, and the figure of each chart, which opens it. */

@@ -4,10 +4,10 @@ import { billFinding } from '../../../../graphics/scene/metrics/bill-words.ts';
 import { type ChartReading, indexAt } from '../../../../graphics/scene/metrics/chart.ts';
 import {
   type ChartHitTarget,
-  chartSheet,
   describeReadout,
-  type MetricsLook,
+  type MetricsDisplayOptions,
   metricsPicture,
+  renderChartGrid,
 } from '../../../../graphics/scene/metrics/metrics-picture.ts';
 import type { Plot } from '../../../../graphics/scene/metrics/plot.ts';
 import { plotsOf } from '../../../../graphics/scene/metrics/plots.ts';
@@ -29,7 +29,7 @@ const HINT = 'Arrow keys move between points; Enter jumps to that time.';
 /** Charts on one axis of time, one of them large. */
 export function MetricsView() {
   const [span, setSpan] = useState<RangeLength>('auto');
-  const [open, setOpen] = useState<MetricsLook['open']>('answers');
+  const [open, setOpen] = useState<MetricsDisplayOptions['open']>('answers');
   const isBillOpen = useApp((state) => state.bill);
   const selected = useApp(({ hover, selection }) => {
     const meant = [hover, selection].find((entity) => entity?.kind === 'transaction');
@@ -65,7 +65,7 @@ export function MetricsView() {
         draw={(viewport) =>
           metricsPicture({ ...charted, bill }, { open, reading, selected }, viewport)
         }
-        print={(viewport) => chartSheet({ ...charted, bill }, viewport)}
+        print={(viewport) => renderChartGrid({ ...charted, bill }, viewport)}
       />
       {isBillOpen ? <BillBar known={known} /> : null}
       <MetricsPanel

@@ -28,7 +28,7 @@ export function SpacetimePanel({
   const [motif, setMotif] = useState<Motif>('Quorum write');
   const help = useHelp();
   const isHalted = useSummary(({ status }) => status.awaited !== null);
-  const { write, look } = plan;
+  const { write, options } = plan;
   const next = (each: Motif): void => {
     setMotif(each);
     find(each, 1);
@@ -58,7 +58,7 @@ export function SpacetimePanel({
         <Fold name="More">
           <Buttons name="Time">
             <Button onClick={() => find(motif, -1)}>{`Previous: ${motif}`}</Button>
-            <Button aria-pressed={look.folds} onClick={() => onFolds(!look.folds)}>
+            <Button aria-pressed={options.folds} onClick={() => onFolds(!options.folds)}>
               Compress idle time
             </Button>
           </Buttons>

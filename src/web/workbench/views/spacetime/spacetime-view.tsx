@@ -60,8 +60,18 @@ export function SpacetimeView() {
       draw={(viewport) => {
         const cursor = at?.cursor ?? null;
         const now = { nowUs: player.shownUs(), group: at?.group ?? group };
-        const look = { ...now, labels, selected, pointed, cursor, pxPerMs, folds, endUs, opened };
-        const diagram = diagramOf(player.view(), history(), look, viewport);
+        const display = {
+          ...now,
+          labels,
+          selected,
+          pointed,
+          cursor,
+          pxPerMs,
+          folds,
+          endUs,
+          opened,
+        };
+        const diagram = diagramOf(player.view(), history(), display, viewport);
         shown.current = diagram.plan.axis.pxPerUs * 1_000;
         return diagram;
       }}

@@ -12,7 +12,7 @@ import { Buttons, Fold } from '../../frame/panel.tsx';
 import { ViewPicture } from '../../frame/view-picture.tsx';
 import styles from '../lab.module.css';
 import { nextChartTargetForKey } from '../next-spot.ts';
-import { QuestionSheet } from '../question.tsx';
+import { ExperimentLayout } from '../question.tsx';
 import { BrokenLines } from './broken-lines.tsx';
 import { BreakableRules } from './broken-rules.tsx';
 import { answerText, triedText } from './broken-words.ts';
@@ -68,7 +68,7 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
     if (!isOfThis) used.begin(rule);
   });
   return (
-    <QuestionSheet
+    <ExperimentLayout
       asks={`${rule.title}. ${rule.says}`}
       answer={story ? answerText(story) : awaitedText(used)}
       action={primaryAction(used)}
@@ -102,7 +102,7 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
       }
     >
       {children}
-    </QuestionSheet>
+    </ExperimentLayout>
   );
 }
 

@@ -4,13 +4,13 @@ import { formatCount } from '../../../../../text/format.ts';
 import { usePage } from '../../../hooks/page.ts';
 import { useStudy, whenOver } from '../../../hooks/use-study.ts';
 import { ChoiceField } from '../choice.tsx';
-import { QuestionSheet, studied } from '../question.tsx';
+import { ExperimentLayout, studied } from '../question.tsx';
 import { useAnswer } from '../use-answer.ts';
 import { useAsked } from '../use-asked.ts';
 import { curvesRows } from './curves-rows.ts';
-import { SETTING_LABELS, type SweepSheet, VALUE_LABELS } from './sweep-sheets.ts';
+import { SETTING_LABELS, type SweepTab, VALUE_LABELS } from './sweep-sheets.ts';
 
-interface SweepFrameProps extends SweepSheet {
+interface SweepFrameProps extends SweepTab {
   children(report: CurvesReport | null): ReactNode;
 }
 
@@ -39,7 +39,7 @@ export function SweepFrame({ sweep, asks, children }: SweepFrameProps) {
   // What grows is not set.
   const fields = Object.entries(sweep.choices).filter(([name]) => name !== asked['over']);
   return (
-    <QuestionSheet
+    <ExperimentLayout
       asks={asks}
       answer={
         report?.answer ??
@@ -69,6 +69,6 @@ export function SweepFrame({ sweep, asks, children }: SweepFrameProps) {
       ))}
     >
       {children(report)}
-    </QuestionSheet>
+    </ExperimentLayout>
   );
 }

@@ -5,17 +5,17 @@ import { ViewPicture } from '../../frame/view-picture.tsx';
 import styles from '../lab.module.css';
 import { nextChartTargetForKey } from '../next-spot.ts';
 import { SweepFrame } from './sweep-frame.tsx';
-import type { SweepSheet } from './sweep-sheets.ts';
+import type { SweepTab } from './sweep-sheets.ts';
 
 /** How a figure changes with one setting, as a chart. */
-export function SweepQuestion(sheet: SweepSheet) {
+export function SweepQuestion(tab: SweepTab) {
   const [cursor, setCursor] = useState<string | null>(null);
   return (
-    <SweepFrame {...sheet}>
+    <SweepFrame {...tab}>
       {(report) => (
         <div className={styles['room']}>
           <ViewPicture
-            label={report ? `${sheet.title}: ${report.yLabel}, by ${report.xLabel}` : sheet.title}
+            label={report ? `${tab.title}: ${report.yLabel}, by ${report.xLabel}` : tab.title}
             hint="Arrow keys move between points."
             reading={report && textOfPoint(report, cursor)}
             isReady={() => report !== null}

@@ -3,13 +3,13 @@ import { RECOVERY_EXPERIMENT } from '../../../../../analysis/experiments/recover
 import { THROUGHPUT_EXPERIMENT } from '../../../../../analysis/experiments/throughput/throughput-experiment.ts';
 
 /** A sweep, and the words that the page has around it. */
-export interface SweepSheet {
+export interface SweepTab {
   readonly sweep: Sweep;
   readonly title: string;
   readonly asks: string;
 }
 
-export const SWEEP_SHEETS: readonly SweepSheet[] = [
+export const SWEEP_TABS: readonly SweepTab[] = [
   { sweep: RECOVERY_EXPERIMENT, title: 'Recovery', asks: 'How long does recovery take?' },
   {
     sweep: THROUGHPUT_EXPERIMENT,

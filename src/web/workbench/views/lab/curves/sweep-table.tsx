@@ -5,15 +5,15 @@ import {
 } from '../../../../../graphics/scene/experiments/curves-words.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 import { SweepFrame } from './sweep-frame.tsx';
-import type { SweepSheet } from './sweep-sheets.ts';
+import type { SweepTab } from './sweep-sheets.ts';
 
 /** The figures behind the chart. */
-export const SweepTable = (sheet: SweepSheet) => (
-  <SweepFrame {...sheet}>
+export const SweepTable = (tab: SweepTab) => (
+  <SweepFrame {...tab}>
     {(report) =>
       report && (
         <DataTable
-          caption={`${sheet.title}: ${report.yLabel}.`}
+          caption={`${tab.title}: ${report.yLabel}.`}
           heads={[
             'Point',
             report.kind === 'calibrated' ? 'Calibrated' : 'Simulated',

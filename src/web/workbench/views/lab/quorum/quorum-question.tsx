@@ -8,7 +8,7 @@ import { ViewPicture } from '../../frame/view-picture.tsx';
 import { ChoiceField } from '../choice.tsx';
 import styles from '../lab.module.css';
 import { nextChartTargetForKey } from '../next-spot.ts';
-import { QuestionSheet } from '../question.tsx';
+import { ExperimentLayout } from '../question.tsx';
 import { useAnswer } from '../use-answer.ts';
 import { useAsked } from '../use-asked.ts';
 import { askedText, QuorumForm } from './quorum-form.tsx';
@@ -60,7 +60,7 @@ export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumF
   useAnswer(() => quorumRows(used.rows, askedText(used.asked)));
   const isMonthly = used.asked.node === MONTHLY;
   return (
-    <QuestionSheet
+    <ExperimentLayout
       asks="How often is a quorum lost?"
       answer={riskAnswer(used.rows, loss)}
       action={
@@ -88,6 +88,6 @@ export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumF
       }
     >
       {children}
-    </QuestionSheet>
+    </ExperimentLayout>
   );
 }

@@ -20,7 +20,7 @@ import { ViewPicture } from '../../frame/view-picture.tsx';
 import { ChoiceField } from '../choice.tsx';
 import styles from '../lab.module.css';
 import { nextChartTargetForKey } from '../next-spot.ts';
-import { QuestionSheet, studied } from '../question.tsx';
+import { ExperimentLayout, studied } from '../question.tsx';
 import { useAnswer } from '../use-answer.ts';
 import { useAsked } from '../use-asked.ts';
 import { RulesForm } from './rules-form.tsx';
@@ -115,7 +115,7 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
     ? 'Running the experiment…'
     : 'The experiment was stopped before it had a result.';
   return (
-    <QuestionSheet
+    <ExperimentLayout
       asks="Would another quorum do better?"
       answer={rows.length > 0 ? verdictOf(rows, isApart) : unknown}
       isAwaited={isAwaited}
@@ -130,7 +130,7 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
       settings={<RulesForm {...used}>{shown}</RulesForm>}
     >
       {children}
-    </QuestionSheet>
+    </ExperimentLayout>
   );
 }
 

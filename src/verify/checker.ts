@@ -131,17 +131,17 @@ export class Checker {
 
   /** The actor that the event happened to. What its chart did not accept has not changed it. */
   #actor({ to }: AuroraEnvelope, accepted: boolean): void {
-    const copy = this.#ledger.copyHere;
-    if (copy !== null) this.#segment(copy);
+    const disk = this.#ledger.currentDisk;
+    if (disk !== null) this.#segment(disk);
     else if (accepted) this.#instance(to);
   }
 
-  #segment(copy: SegmentDisk): void {
+  #segment(disk: SegmentDisk): void {
     const ledger = this.#ledger;
-    const segment = ledger.segmentIn(copy.id);
+    const segment = ledger.segmentIn(disk.id);
     if (segment === null) return;
     for (const [invariant, check] of SEGMENTS)
-      this.#report(invariant, check(segment, copy, ledger));
+      this.#report(invariant, check(segment, disk, ledger));
   }
 
   #instance(id: ActorId): void {

@@ -1,7 +1,7 @@
 import type { ClusterView, GroupView, MeterView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { servesReads } from '../../status/components/behind.ts';
-import { machineAnswers } from '../../status/components/machines.ts';
+import { isNodeReachable } from '../../status/components/machines.ts';
 import type { WriteLifecycle } from './write-tale.ts';
 
 /** How a protection group stands, as far as a write to it is concerned. */
@@ -23,7 +23,7 @@ export interface GroupQuorumStatus {
 const willAnswer = ({ hosts }: ClusterView, { slots }: MeterView): number =>
   slots.filter(({ host, state }) =>
     state === 'sent' || state === 'stored'
-      ? hosts.some((each) => each.id === host && machineAnswers(each))
+      ? hosts.some((each) => each.id === host && isNodeReachable(each))
       : state === 'acked',
   ).length;
 

@@ -4,7 +4,7 @@ import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 
 /** How a copy came by a record: from the writer, or from another copy that it asked. */
-export type CopyOrigin = { readonly from: 'writer' } | { readonly from: SegmentId };
+export type RecordSource = { readonly from: 'writer' } | { readonly from: SegmentId };
 
 const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
 
@@ -35,18 +35,18 @@ export function originOf(events: Iterable<AuroraEvent>, lsn: Lsn): string | null
 const holds = ({ first, last }: { first: Lsn; last: Lsn }, lsn: Lsn): boolean =>
   lsn >= first && lsn <= last;
 
-function cameBy(note: AuroraNote, segment: SegmentId, lsn: Lsn): readonly CopyOrigin[] {
+function cameBy(note: AuroraNote, segment: SegmentId, lsn: Lsn): readonly RecordSource[] {
   if (note.type !== 'persisted' && note.type !== 'gossip-filled') return [];
   if (note.segment !== segment || !holds(note, lsn)) return [];
   return [{ from: note.type === 'persisted' ? 'writer' : note.peer }];
 }
 
 /** Looks through events, the newest first, for how a copy came by a record. */
-export function copyOriginOf(
+export function findRecordSource(
   events: Iterable<AuroraEvent>,
   segment: SegmentId,
   lsn: Lsn,
-): CopyOrigin | null {
+): RecordSource | null {
   for (const event of events) {
     const [origin] = notesOf(event).flatMap((note) => cameBy(note, segment, lsn));
     if (origin) return origin;

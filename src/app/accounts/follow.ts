@@ -15,10 +15,10 @@ import type { Position } from '../../sim/engine/time.ts';
 import { openReplicas } from '../../status/components/machines.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import {
-  type CopyComplete,
   type Following,
   type FollowPoint,
   type FollowSubject,
+  type SegmentAck,
   type StageKind,
   TITLES,
   type TransactionFailure,
@@ -38,7 +38,7 @@ export class Follower {
   /** The newest record of the write in each protection group it touches. */
   readonly #tails = new Map<GroupId, Lsn>();
   readonly #records: LogRecord[] = [];
-  #answers: readonly CopyComplete[] = [];
+  #answers: readonly SegmentAck[] = [];
   readonly #sent = new Set<GroupId>();
   readonly #stored = new Set<SegmentId>();
   readonly #acked = new Set<SegmentId>();

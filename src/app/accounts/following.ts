@@ -35,7 +35,7 @@ export interface FollowStage {
 }
 
 /** That a copy has all that a write put into its protection group. */
-export interface CopyComplete {
+export interface SegmentAck {
   readonly segment: SegmentId;
   readonly host: HostId;
   readonly at: Position;
@@ -54,7 +54,7 @@ export interface Following {
   /** What it wrote, oldest first. */
   readonly records: readonly LogRecord[];
   /** Copies that the writer has heard of, in that order. */
-  readonly answers: readonly CopyComplete[];
+  readonly answers: readonly SegmentAck[];
   readonly stages: readonly FollowStage[];
   /** The first stage that is not done: where the eye belongs. Null when all is done. */
   readonly present: StageKind | null;

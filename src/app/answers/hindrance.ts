@@ -6,11 +6,11 @@ import { worstGroup } from '../../status/components/groups.ts';
 import {
   instanceIn,
   isComing,
+  isNodeReachable,
   isWriting,
-  machineAnswers,
   writerOf,
 } from '../../status/components/machines.ts';
-import { copiesText } from '../reading/cluster-words.ts';
+import { segmentAvailabilityText } from '../reading/cluster-words.ts';
 import { waitsForSomebody } from '../reading/standstill.ts';
 import { type SqlSession, sessionNumber } from '../store/sql-sessions.ts';
 
@@ -62,12 +62,12 @@ function workingFor(client: ClientView, view: ClusterView): InstanceView | undef
 function unwritable(instance: InstanceView | undefined, view: ClusterView): string | null {
   const worst = worstGroup(view);
   if (worst && waitsForSomebody(view))
-    return `${copiesText(worst)}, too few for a write quorum. Restart or reconnect a storage node, then resume playback.`;
+    return `${segmentAvailabilityText(worst)}, too few for a write quorum. Restart or reconnect a storage node, then resume playback.`;
   // Who asks at an old address finds the new writer by itself.
   if (view.instances.some(isWriting)) return null;
   const writer = writerOf(view);
   if (writer && isComing(writer)) return null;
-  if (!instance || !machineAnswers(instance))
+  if (!instance || !isNodeReachable(instance))
     return 'The writer is not responding. Restart or reconnect it, or resume playback to wait for a failover.';
   return null;
 }

@@ -9,7 +9,10 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
 
 /** The machine that a selection stands for: a segment is its node; a zone or a record is none. */
-export function machineOf(selection: EntityRef | null, view: ClusterView): ActorId | null {
+export function selectedNodeOrInstance(
+  selection: EntityRef | null,
+  view: ClusterView,
+): ActorId | null {
   switch (selection?.kind) {
     case 'node':
     case 'instance':
@@ -31,8 +34,8 @@ const instanceIn = (view: ClusterView, id: ActorId | null): InstanceView | undef
 /** The Availability Zone that a selection is, or lies in. */
 export function zoneOfSelected(selection: EntityRef | null, view: ClusterView): Az | null {
   if (selection?.kind === 'zone') return AZS.find((az) => az === selection.id) ?? null;
-  const machine = machineOf(selection, view);
-  return hostIn(view, machine)?.az ?? instanceIn(view, machine)?.az ?? null;
+  const actorId = selectedNodeOrInstance(selection, view);
+  return hostIn(view, actorId)?.az ?? instanceIn(view, actorId)?.az ?? null;
 }
 
 /** What an act brings about arrives within its own microsecond: while time stands, that passes. */

@@ -1,5 +1,5 @@
 import { OFFERS } from '../../scenario/acts/acts.ts';
-import { machineOf, perform, zoneOfSelected } from './acts.ts';
+import { perform, selectedNodeOrInstance, zoneOfSelected } from './acts.ts';
 import type { Command, CommandContext } from './command.ts';
 
 /** What is offered with a key, as commands that act on whatever is selected. */
@@ -10,7 +10,7 @@ export const offeredCommands = (
   OFFERS.flatMap((offer) => {
     if (offer.keys === undefined || offer.group !== group) return [];
     const { id, keys, others, to } = offer;
-    const target = to.includes('zone') ? zoneOfSelected : machineOf;
+    const target = to.includes('zone') ? zoneOfSelected : selectedNodeOrInstance;
     // What it would do depends on the moment, so it is asked for each time.
     const action = () =>
       offer.action(player.view(), target(store.getState().selection, player.view()));

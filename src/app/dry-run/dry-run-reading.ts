@@ -7,15 +7,15 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { behindIn } from '../../status/components/behind.ts';
 import {
   isComing,
-  type Machine,
-  machineAnswers,
+  isNodeReachable,
+  type NodeOrInstanceView,
   openReplicas,
 } from '../../status/components/machines.ts';
 import { isControlUp } from '../../status/components/services.ts';
 import type { Fork } from '../run/run-timeline.ts';
 
 /** How one group stands. */
-export interface Copies {
+export interface GroupHealthSample {
   readonly id: GroupId;
   readonly healthy: number;
   readonly copies: number;
@@ -33,7 +33,7 @@ export interface Copies {
 export interface DryRunReading {
   /** Since the moment from which it was played. */
   readonly afterUs: Micros;
-  readonly groups: readonly Copies[];
+  readonly groups: readonly GroupHealthSample[];
   /** Who has the volume open for writing and can be reached; null while nobody is. */
   readonly writer: string | null;
   /** Copies that are to take somebody's place, and when the last of them will be filled, as far as is known. */
@@ -150,12 +150,14 @@ function readingOf(view: ClusterView, afterUs: Micros): DryRunReading {
 }
 
 /** It does not run, or not as it should, or is not heard by all. */
-const isAway = (machine: Machine): boolean =>
-  !machineAnswers(machine) || machine.cutFrom.length > 0 || ('slow' in machine && machine.slow);
+const isAway = (nodeOrInstance: NodeOrInstanceView): boolean =>
+  !isNodeReachable(nodeOrInstance) ||
+  nodeOrInstance.cutFrom.length > 0 ||
+  ('slow' in nodeOrInstance && nodeOrInstance.slow);
 
 /** Whoever takes writes: it is open, it is heard, and nobody has opened the volume since. */
 const heardWriter = ({ instances }: ClusterView): string | null =>
-  instances.find((each) => each.role === 'writer' && machineAnswers(each))?.id ?? null;
+  instances.find((each) => each.role === 'writer' && isNodeReachable(each))?.id ?? null;
 
 function copyingIn(view: ClusterView, afterUs: Micros): DryRunReading['copying'] {
   const coming = view.groups.flatMap(({ places }) =>

@@ -2,7 +2,7 @@ import { span } from '../../sim/aurora/narration/words.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { soundness } from '../../status/components/groups.ts';
 import { formatCount, formatList, formatNumber, spellCount } from '../../text/format.ts';
-import type { Copies, DryRun, DryRunReading } from './dry-run-reading.ts';
+import type { DryRun, DryRunReading, GroupHealthSample } from './dry-run-reading.ts';
 
 /** Sentences at most: what is read in a moment, before one does it. */
 const MAX_SENTENCES = 2;
@@ -21,7 +21,7 @@ export interface Runs {
 
 /** What an act would do, in one or two sentences; none as long as nothing can be told. */
 export function sentencesOf(runs: Runs): readonly string[] {
-  const found = [copiesSentence, writerSentence, repairSentence, changeSentence].flatMap(
+  const found = [describeSegmentImpact, writerSentence, repairSentence, changeSentence].flatMap(
     (sentence) => sentence(runs) ?? [],
   );
   const commits = runs.over ? commitsSentence(runs, found.length === 0) : null;
@@ -31,7 +31,7 @@ export function sentencesOf(runs: Runs): readonly string[] {
 const beforeAct = ({ without }: Runs): DryRunReading => without.readings[0] ?? without.last;
 
 /** Of the groups that would be worse off for a while, or better off at the end, the worst. */
-function copiesSentence(runs: Runs): string | null {
+function describeSegmentImpact(runs: Runs): string | null {
   const { groups } = beforeAct(runs);
   const lowest = groups.map((before) => lowestOf(runs.done, before));
   const fallen = lowest.filter(
@@ -54,7 +54,7 @@ function copiesSentence(runs: Runs): string | null {
 }
 
 /** Until when it would have so few, where all that it had before came back. */
-function forHowLong(runs: Runs, { id }: Copies): string {
+function forHowLong(runs: Runs, { id }: GroupHealthSample): string {
   const before = beforeAct(runs).groups.find((group) => group.id === id);
   if (!before) return '';
   const { readings } = runs.done;
@@ -63,11 +63,11 @@ function forHowLong(runs: Runs, { id }: Copies): string {
   return back ? ` for ${spanWithoutZeros(back.afterUs)}` : '';
 }
 
-const worstOf = (groups: readonly Copies[]): Copies =>
+const worstOf = (groups: readonly GroupHealthSample[]): GroupHealthSample =>
   groups.reduce((a, b) => (soundness(b) < soundness(a) ? b : a));
 
 /** A group as it stands when it stands worst. */
-function lowestOf({ readings }: DryRun, before: Copies): Copies {
+function lowestOf({ readings }: DryRun, before: GroupHealthSample): GroupHealthSample {
   let lowest = before;
   for (const { groups } of readings) {
     const now = groups.find(({ id }) => id === before.id);
@@ -76,29 +76,35 @@ function lowestOf({ readings }: DryRun, before: Copies): Copies {
   return lowest;
 }
 
-const sameGroup = ({ groups }: DryRunReading, { id }: Copies): Copies | undefined =>
-  groups.find((group) => group.id === id);
+const sameGroup = (
+  { groups }: DryRunReading,
+  { id }: GroupHealthSample,
+): GroupHealthSample | undefined => groups.find((group) => group.id === id);
 
-const hasRisen = (reading: DryRunReading, to: Copies): boolean => {
+const hasRisen = (reading: DryRunReading, to: GroupHealthSample): boolean => {
   const now = sameGroup(reading, to);
   return now !== undefined && soundness(now) >= soundness(to);
 };
 
 /** It would come so far down without the act as well. */
-const isBoundTo = ({ without }: Runs, low: Copies): boolean =>
+const isBoundTo = ({ without }: Runs, low: GroupHealthSample): boolean =>
   soundness(lowestOf(without, sameGroup(without.last, low) ?? low)) <= soundness(low);
 
-const isHealedAnyway = ({ without, done }: Runs, now: Copies): boolean =>
+const isHealedAnyway = ({ without, done }: Runs, now: GroupHealthSample): boolean =>
   without.readings.some((reading) => hasRisen(reading, now) && reading.afterUs <= done.afterUs);
 
-function whoHave(runs: Runs, concerned: readonly Copies[], worst: Copies): string {
+function whoHave(
+  runs: Runs,
+  concerned: readonly GroupHealthSample[],
+  worst: GroupHealthSample,
+): string {
   const alike = concerned.filter((group) => soundness(group) === soundness(worst));
   const who = groupsText(alike, beforeAct(runs).groups.length);
   return `${who} would have ${worst.healthy} of ${worst.copies} segments`;
 }
 
 /** "PG 0", "PG 0 and PG 2", "PG 0 and 4 other PGs", "Every protection group". */
-function groupsText(groups: readonly Copies[], all: number): string {
+function groupsText(groups: readonly GroupHealthSample[], all: number): string {
   const [first] = groups;
   if (groups.length === all && all > 1) return 'Every protection group';
   if (groups.length === 2) return formatList(groups.map(({ id }) => `PG ${id}`));
@@ -107,7 +113,7 @@ function groupsText(groups: readonly Copies[], all: number): string {
     : `PG ${first?.id}`;
 }
 
-function consequence(runs: Runs, worst: Copies): string {
+function consequence(runs: Runs, worst: GroupHealthSample): string {
   if (!worst.readsOk) return `writes would be blocked${waitEnds(runs)}, with data at risk`;
   if (!worst.writesOk) return `writes would be blocked${waitEnds(runs)}`;
   return runs.done.last.writer === null || gapOf(runs) !== null

@@ -4,7 +4,12 @@ import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { groupStatus, worstGroup } from '../../status/components/groups.ts';
 import { isWriting } from '../../status/components/machines.ts';
 import { formatCount, formatList } from '../../text/format.ts';
-import { copiesText, lagSentence, slowestReplica, whatIsDown } from '../reading/cluster-words.ts';
+import {
+  lagSentence,
+  segmentAvailabilityText,
+  slowestReplica,
+  whatIsDown,
+} from '../reading/cluster-words.ts';
 import type { PlayerState } from '../run/contract.ts';
 import type { Verbosity } from '../store/app-store.ts';
 
@@ -43,7 +48,7 @@ function healthOf(view: ClusterView): string {
   const group = worstGroup(view);
   const down = whatIsDown(view);
   return [
-    ...(group ? [copiesText(group), groupStatus(view, group)] : []),
+    ...(group ? [segmentAvailabilityText(group), groupStatus(view, group)] : []),
     ...(down.length > 0 ? [down.join(', ')] : []),
   ].join('; ');
 }
@@ -74,7 +79,11 @@ function healthSentences(view: ClusterView, changed: boolean): readonly string[]
   const group = worstGroup(view);
   if (!group) return [];
   const includeStatus = changed && !(group.writesOk && view.instances.some(isWriting));
-  return [includeStatus ? `${copiesText(group)}: ${groupStatus(view, group)}` : copiesText(group)];
+  return [
+    includeStatus
+      ? `${segmentAvailabilityText(group)}: ${groupStatus(view, group)}`
+      : segmentAvailabilityText(group),
+  ];
 }
 
 /** Paused: a step is answered at once, since the person asked for it. */
@@ -138,7 +147,7 @@ export function statusNow(
       ? `Workload: ${formatCount(workload.perSecond, 'transaction')} per second`
       : 'Workload off',
     `Durable up to LSN ${view.volume.vdl}`,
-    ...(group ? [`${copiesText(group)}: ${groupStatus(view, group)}`] : []),
+    ...(group ? [`${segmentAvailabilityText(group)}: ${groupStatus(view, group)}`] : []),
     down.length > 0 ? `Down: ${formatList(down)}` : 'Nothing is down',
     ...(replica ? [lagSentence(replica)] : []),
     ...(waiting > 0 ? [`${formatCount(waiting, 'commit is', 'commits are')} waiting`] : []),

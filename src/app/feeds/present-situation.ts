@@ -46,9 +46,9 @@ function computeStatus(
   const status = describeClusterStatus(view, player.run().scenario.config.detection);
   if (status) {
     const { headline, action, awaits, isHalted } = status;
-    const lacksCopies = view.groups.some(({ healthy, copies }) => healthy < copies);
+    const hasUnhealthySegments = view.groups.some(({ healthy, copies }) => healthy < copies);
     // Writes that go on without some copies are worth watching: nobody waits for the others.
-    const why = isHalted || !lacksCopies ? status.why : '';
+    const why = isHalted || !hasUnhealthySegments ? status.why : '';
     return { headline, why, action, awaits, awaited: (isHalted && action?.target) || null };
   }
   const headline = isFast

@@ -4,7 +4,7 @@ import { encloses } from '../../graphics/scene/drawing/geometry.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
 import { illegibleIn } from '../../graphics/scene/texts.testkit.ts';
 import { createQuestionViewport } from '../../graphics/scene/world/question-room.ts';
-import { copyPicture } from '../../lessons/questions/copy/copy-picture.ts';
+import { createSegmentRenderer } from '../../lessons/questions/copy/copy-picture.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import { asked } from './asking.testkit.ts';
 
@@ -32,7 +32,7 @@ it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its page
   );
   for (const page of [null, ...pages])
     for (const room of ROOMS) {
-      const draw = copyPicture(measure, () => ({ segment: segment.id, page }));
+      const draw = createSegmentRenderer(measure, () => ({ segment: segment.id, page }));
       const { scene, places, description } = draw(moment, room, LOOK);
       expect(illegibleIn(scene)).toEqual([]);
       const texts = scene.actors.filter((item): item is TextItem => item.kind === 'text');

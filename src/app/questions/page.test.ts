@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Moment } from '../../lessons/questions/question.ts';
-import { copyView } from '../../sim/aurora/view/view-copy.ts';
+import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
 import { asked } from './asking.testkit.ts';
 
 const hostOf = ({ group }: Moment, segment: string): string | undefined =>
@@ -69,8 +69,10 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
     if (!isBuilt) continue;
     const { page } = base;
     const [made, others] = asking.moment().see((world) => {
-      const six = asking.moment().group.segments.map(({ id }) => copyView(world, id).page(page));
-      return [copyView(world, base.segment).page(page), six];
+      const six = asking
+        .moment()
+        .group.segments.map(({ id }) => segmentContentsView(world, id).page(page));
+      return [segmentContentsView(world, base.segment).page(page), six];
     });
     expect(made.later.length).toBeGreaterThan(0);
     // It was made here: the others have the same old page and the same changes, and nobody put theirs together.

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { foundRow } from '../../lessons/questions/row/found.ts';
-import { copyView } from '../../sim/aurora/view/view-copy.ts';
+import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
 import { rowIn } from '../../sim/database/reads/tree.ts';
 import { asked } from './asking.testkit.ts';
 
@@ -86,7 +86,9 @@ it.each([1, 2, 3])(
     const row = found();
     expect(row?.holders).toHaveLength(6);
     for (const { id } of row?.holders ?? []) {
-      const { later } = asking.moment().see((world) => copyView(world, id).page(row?.leaf.no ?? 0));
+      const { later } = asking
+        .moment()
+        .see((world) => segmentContentsView(world, id).page(row?.leaf.no ?? 0));
       const keys = later.map(({ delta }) => (delta.kind === 'put-row' ? delta.row.key : null));
       expect(keys).toContain(row?.key);
     }

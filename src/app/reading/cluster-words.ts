@@ -1,8 +1,8 @@
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { isOff, type Machine, openReplicas } from '../../status/components/machines.ts';
+import { isOff, type NodeOrInstanceView, openReplicas } from '../../status/components/machines.ts';
 import { zoneStatus } from '../../status/components/zones.ts';
 
-export const copiesText = ({ id, healthy, copies }: GroupView): string =>
+export const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): string =>
   `PG ${id} has ${healthy} of ${copies} segments available`;
 
 /** The open replica furthest behind the writer. */
@@ -25,7 +25,8 @@ export function whatIsDown(view: ClusterView): readonly string[] {
   const zones = view.zones
     .filter((zone) => zoneStatus(view, zone).name === 'down')
     .map(({ az }) => az);
-  const isAlone = (machine: Machine): boolean => isOff(machine) && !zones.includes(machine.az);
+  const isAlone = (nodeOrInstance: NodeOrInstanceView): boolean =>
+    isOff(nodeOrInstance) && !zones.includes(nodeOrInstance.az);
   return [
     ...zones.map((az) => `Availability Zone ${az}`),
     ...view.instances

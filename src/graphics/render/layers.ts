@@ -29,7 +29,7 @@ export function resizeCanvasBuffer(
 }
 
 /** Everything, pixel by pixel. */
-function copy(from: CanvasBuffer, { context }: CanvasBuffer): void {
+function blit(from: CanvasBuffer, { context }: CanvasBuffer): void {
   context.resetTransform();
   context.drawImage(from.canvas, 0, 0);
 }
@@ -62,7 +62,7 @@ export class Layers {
     } else {
       if (actors && patches && this.#keepsStill) this.#patch(scene, patches);
       else if (actors || !this.#keepsStill) this.#keepStill(scene);
-      copy(this.#still, this.#screen);
+      blit(this.#still, this.#screen);
     }
     if (front || !scene.scrolls) this.#put(this.#screen, scene.front);
   }
@@ -118,7 +118,7 @@ export class Layers {
   }
 
   #keepStill(scene: Scene): void {
-    if (this.#isBackgroundCached) copy(this.#backgroundCache, this.#still);
+    if (this.#isBackgroundCached) blit(this.#backgroundCache, this.#still);
     else this.#paintBackground(this.#still, scene);
     this.#put(this.#still, scene.actors);
     this.#keepsStill = true;
@@ -131,7 +131,7 @@ export class Layers {
     }
     for (const { area, items } of patches) {
       this.#clip(this.#still, area);
-      copy(this.#backgroundCache, this.#still);
+      blit(this.#backgroundCache, this.#still);
       this.#put(this.#still, items);
       this.#still.context.restore();
     }

@@ -205,9 +205,11 @@ export function membershipChange(): ClusterView {
     meter: group.meter && {
       ...group.meter,
       slots: [
-        ...group.meter.slots.map((copy) => ({
-          ...copy,
-          state: added.some(({ slot }) => slot === copy.slot) ? ('down' as const) : copy.state,
+        ...group.meter.slots.map((slotState) => ({
+          ...slotState,
+          state: added.some(({ slot }) => slot === slotState.slot)
+            ? ('down' as const)
+            : slotState.state,
         })),
         ...added.map(({ slot, member, host }) => ({
           slot,

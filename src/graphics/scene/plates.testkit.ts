@@ -18,7 +18,7 @@ import { membershipChange, promoting, recovering, troubles, zombie } from './fai
 import { flight, hostOf, NEWEST, restingView, SHAPE, segment } from './fixtures.testkit.ts';
 import { crowd, everyState } from './states.testkit.ts';
 
-interface Copy {
+interface SlotProgress {
   readonly slot: Slot;
   readonly state: 'acked' | 'stored' | 'sent' | 'down';
   /** Message in flight: its kind, and the share of its way at the view's time. */
@@ -28,8 +28,8 @@ interface Copy {
 const SENT = 12_400;
 const HOP: Readonly<Record<Az, number>> = { A: 250, B: 800, C: 860 };
 
-function inTheAir(view: ClusterView, copies: readonly Copy[]): readonly FlightView[] {
-  return copies.flatMap(({ slot, air }, k) => {
+function inTheAir(view: ClusterView, slots: readonly SlotProgress[]): readonly FlightView[] {
+  return slots.flatMap(({ slot, air }, k) => {
     if (!air) return [];
     const [kind, share] = air;
     // All six leave together; what differs is how long each takes.
@@ -55,18 +55,18 @@ function inTheAir(view: ClusterView, copies: readonly Copy[]): readonly FlightVi
 }
 
 /** Group 0 with a record (1040–1042) under way: who has it, who has said so. */
-function withRecord(view: ClusterView, copies: readonly Copy[]): ClusterView {
-  const acked = copies.filter(({ state }) => state === 'acked').length;
+function withRecord(view: ClusterView, slots: readonly SlotProgress[]): ClusterView {
+  const acked = slots.filter(({ state }) => state === 'acked').length;
   const groups = view.groups.map((each): GroupView => {
     if (each.id !== 0) return each;
     return {
       ...each,
       pgcl: acked >= 4 ? NEWEST : 1039,
       tail: NEWEST,
-      healthy: copies.filter(({ state }) => state !== 'down').length,
+      healthy: slots.filter(({ state }) => state !== 'down').length,
       segments: each.segments.map((one) => {
-        const copy = copies.find(({ slot }) => slot === one.slot);
-        const has = copy?.state === 'acked' || copy?.state === 'stored';
+        const progress = slots.find(({ slot }) => slot === one.slot);
+        const has = progress?.state === 'acked' || progress?.state === 'stored';
         return has ? one : segment(0, one.slot, SHAPE, 3);
       }),
       meter: {
@@ -75,7 +75,7 @@ function withRecord(view: ClusterView, copies: readonly Copy[]): ClusterView {
           slot,
           member,
           host,
-          state: copies.find((copy) => copy.slot === slot)?.state ?? 'missing',
+          state: slots.find((progress) => progress.slot === slot)?.state ?? 'missing',
         })),
         acked,
         needed: 4,
@@ -88,7 +88,7 @@ function withRecord(view: ClusterView, copies: readonly Copy[]): ClusterView {
     ...view,
     groups,
     volume: { ...view.volume, vcl: vdl, vdl },
-    flights: [...view.flights, ...inTheAir(view, copies)],
+    flights: [...view.flights, ...inTheAir(view, slots)],
   };
 }
 
@@ -177,12 +177,12 @@ function flightsWithoutC(): readonly FlightView[] {
 
 /** Plate 2: zone C is gone, four acknowledgements still make a quorum, commits return. */
 function zoneDown(): ClusterView {
-  const copies = [...'abcdef'].map((slot, k) => ({
+  const slots = [...'abcdef'].map((slot, k) => ({
     slot: slot as Slot,
     state: k < 4 ? ('acked' as const) : ('down' as const),
     air: null,
   }));
-  const view = withRecord(restingView(), copies);
+  const view = withRecord(restingView(), slots);
   const inC = <T extends { readonly az: Az }>(list: readonly T[], patch: Partial<T>) =>
     list.map((each) => (each.az === 'C' ? { ...each, ...patch } : each));
   return {

@@ -1,18 +1,22 @@
-import { type Machine, machineAnswers, nodeStatus } from '../../status/components/machines.ts';
+import {
+  isNodeReachable,
+  type NodeOrInstanceView,
+  nodeStatus,
+} from '../../status/components/machines.ts';
 import { capitalize, formatList } from '../../text/format.ts';
 
-export const machineName = (id: string): string => (id === 'W' ? 'the writer' : id);
+export const nodeDisplayName = (id: string): string => (id === 'W' ? 'the writer' : id);
 
 /** For screen readers: the state of each node or instance that is not responding, then the rest in one list. */
-export function describeMachines(machines: readonly Machine[]): string {
-  const isReplaced = machines.some(
+export function describeNodeStatuses(nodes: readonly NodeOrInstanceView[]): string {
+  const isReplaced = nodes.some(
     (each) => 'role' in each && each.role === 'writer' && each.id !== 'W',
   );
-  const nameOf = ({ id }: Machine): string =>
-    id === 'W' && isReplaced ? 'the old writer' : machineName(id);
-  const up = machines.filter(machineAnswers).map(nameOf);
-  const others = machines
-    .filter((machine) => !machineAnswers(machine))
-    .map((machine) => `${capitalize(nameOf(machine))}: ${nodeStatus(machine).label}.`);
+  const nameOf = ({ id }: NodeOrInstanceView): string =>
+    id === 'W' && isReplaced ? 'the old writer' : nodeDisplayName(id);
+  const up = nodes.filter(isNodeReachable).map(nameOf);
+  const others = nodes
+    .filter((node) => !isNodeReachable(node))
+    .map((node) => `${capitalize(nameOf(node))}: ${nodeStatus(node).label}.`);
   return [...others, ...(up.length > 0 ? [`Running: ${formatList(up)}.`] : [])].join(' ');
 }

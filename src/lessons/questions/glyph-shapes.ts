@@ -11,7 +11,7 @@ interface Glyph {
   readonly parts: readonly Part[];
 }
 
-export const copies = (slots: string, r = 31): string =>
+export const segmentSectorsPath = (slots: string, r = 31): string =>
   [...slots].map((slot) => sectorPath(slot, { r, hole: 0.46, gap: 2, pairGap: 3.6 })).join('');
 
 export const box = (x: number, y: number, w: number, h: number): string =>
@@ -41,8 +41,8 @@ export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
   copies: {
     left: -27,
     parts: [
-      ['full', copies('acdf')],
-      ['dead', copies('be')],
+      ['full', segmentSectorsPath('acdf')],
+      ['dead', segmentSectorsPath('be')],
     ],
   },
   write: {
@@ -70,23 +70,23 @@ export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
     left: -20,
     parts: [
       ['dead', 'M-11.5 -31h23a8.5 8.5 0 0 1 0 17h-23a8.5 8.5 0 0 1 0 -17z'],
-      ['full', copies('abcdef', 19), 'translate(0 13)'],
+      ['full', segmentSectorsPath('abcdef', 19), 'translate(0 13)'],
     ],
   },
   zone: {
     left: -27,
     parts: [
-      ['full', copies('abc')],
-      ['dead', copies('def')],
+      ['full', segmentSectorsPath('abc')],
+      ['dead', segmentSectorsPath('def')],
     ],
   },
   repair: {
     left: -35,
     parts: [
-      ['full', copies('abcdf', 18), 'translate(-19)'],
-      ['dead', copies('e', 18), 'translate(-19)'],
-      ['full', copies('acdef', 18), 'translate(19)'],
-      ['page', copies('b', 18), 'translate(19)'],
+      ['full', segmentSectorsPath('abcdf', 18), 'translate(-19)'],
+      ['dead', segmentSectorsPath('e', 18), 'translate(-19)'],
+      ['full', segmentSectorsPath('acdef', 18), 'translate(19)'],
+      ['page', segmentSectorsPath('b', 18), 'translate(19)'],
     ],
   },
   growth: {
@@ -118,8 +118,8 @@ export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
   three: {
     left: -37,
     parts: [
-      ['full', copies('abc'), 'translate(-7) rotate(-6)'],
-      ['empty', copies('def'), 'translate(7) rotate(6)'],
+      ['full', segmentSectorsPath('abc'), 'translate(-7) rotate(-6)'],
+      ['empty', segmentSectorsPath('def'), 'translate(7) rotate(6)'],
     ],
   },
 };

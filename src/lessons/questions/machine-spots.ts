@@ -4,7 +4,7 @@ import { press } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { hostIn, instanceIn, writerOf } from '../../status/components/machines.ts';
 import { zoneIn } from '../../status/components/zones.ts';
-import { machineName } from './describe-machines.ts';
+import { nodeDisplayName } from './describe-machines.ts';
 
 /** Fingers need so much. */
 const MIN_TOUCH_TARGET_PX = 44;
@@ -26,7 +26,7 @@ function kindOf(view: ClusterView, id: string): EntityKind | null {
 
 function nameOf(view: ClusterView, kind: EntityKind, id: string): string {
   if (kind === 'zone') return `Availability Zone ${id}`;
-  return id === 'W' && writerOf(view)?.id !== id ? 'the old writer' : machineName(id);
+  return id === 'W' && writerOf(view)?.id !== id ? 'the old writer' : nodeDisplayName(id);
 }
 
 /** Everything in a picture that has power can be killed and brought back where it stands. */

@@ -1,6 +1,6 @@
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import { copyView } from '../../sim/aurora/view/view-copy.ts';
+import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
 import { applyDelta } from '../../sim/database/pages/delta.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
 import type { Moment } from './question.ts';
@@ -15,10 +15,11 @@ export function newestPage(
   world: World,
   no: number,
 ): Page | undefined {
-  const copies = groupOfPage(moment, no)?.segments.filter(({ kind }) => kind === 'full') ?? [];
-  const [first, ...others] = copies;
+  const fullSegments =
+    groupOfPage(moment, no)?.segments.filter(({ kind }) => kind === 'full') ?? [];
+  const [first, ...others] = fullSegments;
   if (!first) return undefined;
   const best = others.reduce((highest, each) => (each.scl > highest.scl ? each : highest), first);
-  const { stored, later } = copyView(world, best.id).page(no);
+  const { stored, later } = segmentContentsView(world, best.id).page(no);
   return later.reduce<Page>((page, { lsn, delta }) => applyDelta(page, no, lsn, delta), stored);
 }

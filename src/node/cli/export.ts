@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { printPosition } from '../../scenario/position.ts';
 import type { Run } from '../../scenario/run.ts';
-import { type MachineEvent, machineEvents } from '../../scenario/tools/machine-events.ts';
+import { type NodeEvent, toNodeEvents } from '../../scenario/tools/machine-events.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { afterAll, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
@@ -42,10 +42,10 @@ function eventsOf(
   fromUs: Micros,
   toUs: Micros,
   maxEvents: number,
-): { readonly events: readonly MachineEvent[]; readonly cutAt: string | null } {
-  const events: MachineEvent[] = [];
+): { readonly events: readonly NodeEvent[]; readonly cutAt: string | null } {
+  const events: NodeEvent[] = [];
   const played = playedUntil(run, () => toUs);
-  for (const event of machineEvents(played, run.scenario, fromUs)) {
+  for (const event of toNodeEvents(played, run.scenario, fromUs)) {
     if (events.length === maxEvents)
       return { events, cutAt: printPosition(afterAll(event.event.timeUs)) };
     events.push(event);

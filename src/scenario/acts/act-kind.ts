@@ -1,7 +1,7 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { type Machine, nodeStatus } from '../../status/components/machines.ts';
+import { type NodeOrInstanceView, nodeStatus } from '../../status/components/machines.ts';
 import { isControlUp } from '../../status/components/services.ts';
 import { nameNow } from './name-now.ts';
 
@@ -79,8 +79,8 @@ export interface ActKind<A extends Act> {
 export type ActKinds = { readonly [O in Act['op']]: ActKind<Extract<Act, { readonly op: O }>> };
 
 /** Why nothing can be done to a machine that does not run. */
-export const notUp = (view: ClusterView, machine: Machine): string =>
-  `${nameNow(view, machine.id)} is ${nodeStatus(machine).label}.`;
+export const notUp = (view: ClusterView, node: NodeOrInstanceView): string =>
+  `${nameNow(view, node.id)} is ${nodeStatus(node).label}.`;
 
 export const can = (title: string, act: Act, on = false): Deed => ({
   title,
@@ -105,7 +105,7 @@ export const controlAway = (view: ClusterView): string | null =>
   isControlUp(view) ? null : 'This needs the control plane, which is down.';
 
 /** Storage nodes and instances. */
-export const MACHINE: readonly Aim[] = ['host', 'instance'];
+export const NODE_OR_INSTANCE: readonly Aim[] = ['host', 'instance'];
 
 export const NOTHING_SELECTED = 'Select a storage node or an instance first.';
 export const NO_ZONE = 'Select an Availability Zone, or a node in one, first.';

@@ -1,7 +1,13 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Az } from '../../sim/aurora/volume/topology.ts';
-import { hostIn, instanceIn, isOff, isUp, machineIn } from '../../status/components/machines.ts';
+import {
+  findNodeOrInstance,
+  hostIn,
+  instanceIn,
+  isOff,
+  isUp,
+} from '../../status/components/machines.ts';
 import { zoneIn } from '../../status/components/zones.ts';
 import { controlAway } from './act-kind.ts';
 import { nameNow } from './name-now.ts';
@@ -33,8 +39,8 @@ export function alreadySo(getView: () => ClusterView, act: Act): string | null {
   switch (act.op) {
     case 'crash': {
       const view = getView();
-      const machine = machineIn(view, act.target);
-      return machine && isOff(machine) ? `${nameNow(view, act.target)} is already down.` : null;
+      const node = findNodeOrInstance(view, act.target);
+      return node && isOff(node) ? `${nameNow(view, act.target)} is already down.` : null;
     }
     case 'crash-zone': {
       const { hosts, instances } = getView();
@@ -51,7 +57,7 @@ export function alreadySo(getView: () => ClusterView, act: Act): string | null {
         : null;
     case 'isolate': {
       const view = getView();
-      return act.on && machineIn(view, act.target)?.isolated
+      return act.on && findNodeOrInstance(view, act.target)?.isolated
         ? `${nameNow(view, act.target)} is already partitioned.`
         : null;
     }

@@ -2,7 +2,7 @@ import { percent } from '../../sim/aurora/narration/words.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { CONTROL } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { isOff, isUp, machineIn } from '../../status/components/machines.ts';
+import { findNodeOrInstance, isOff, isUp } from '../../status/components/machines.ts';
 import { hostsOfZone, zoneIn } from '../../status/components/zones.ts';
 import { formatList } from '../../text/format.ts';
 import {
@@ -11,8 +11,8 @@ import {
   cannot,
   type Deed,
   type Field,
-  MACHINE,
   NO_ZONE,
+  NODE_OR_INSTANCE,
   NOTHING_SELECTED,
   notUp,
 } from './act-kind.ts';
@@ -24,10 +24,10 @@ function dropNext(view: ClusterView, target: ActorId | null): Deed {
   if (target === null) return cannot(title, NOTHING_SELECTED);
   const name = nameNow(view, target);
   const toWhom = `${title} to ${name}`;
-  const machine = machineIn(view, target);
+  const node = findNodeOrInstance(view, target);
   const short = 'Drop a message';
-  if (machine && isOff(machine)) return { ...cannot(toWhom, notUp(view, machine)), short };
-  return machine && 'dropNext' in machine && machine.dropNext
+  if (node && isOff(node)) return { ...cannot(toWhom, notUp(view, node)), short };
+  return node && 'dropNext' in node && node.dropNext
     ? {
         ...cannot(toWhom, `The next message to ${name} is already marked to be dropped.`, true),
         short,
@@ -36,10 +36,10 @@ function dropNext(view: ClusterView, target: ActorId | null): Deed {
 }
 
 export function isolation(view: ClusterView, target: ActorId | null): Deed {
-  const machine = machineIn(view, target);
-  if (!machine) return cannot('Partition', NOTHING_SELECTED);
-  const { id, isolated } = machine;
-  if ('segments' in machine && !isUp(machine)) return cannot('Partition', notUp(view, machine));
+  const node = findNodeOrInstance(view, target);
+  if (!node) return cannot('Partition', NOTHING_SELECTED);
+  const { id, isolated } = node;
+  if ('segments' in node && !isUp(node)) return cannot('Partition', notUp(view, node));
   return {
     ...can(
       isolated ? `Reconnect ${id}` : `Partition ${id} from the network`,
@@ -119,7 +119,7 @@ export const NETWORK_ACTS = {
     ],
   },
   isolate: {
-    takes: { target: MACHINE, on: 'switch' },
+    takes: { target: NODE_OR_INSTANCE, on: 'switch' },
     done: ({ target, on }, nameOf) =>
       `${nameOf(target)} ${on ? 'partitioned from the network' : 'reconnected'}`,
     flag: ({ target, on }) => `${target} ${on ? 'partitioned' : 'reconnected'}`,

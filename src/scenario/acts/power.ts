@@ -1,10 +1,10 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import {
+  findNodeOrInstance,
   hostIn,
   isOff,
   isUp,
-  machineIn,
   nodeStatus,
   openReplicas,
 } from '../../status/components/machines.ts';
@@ -16,8 +16,8 @@ import {
   cannot,
   controlAway,
   type Deed,
-  MACHINE,
   NO_ZONE,
+  NODE_OR_INSTANCE,
   NOTHING_SELECTED,
   notUp,
   unless,
@@ -27,11 +27,11 @@ import { nameNow } from './name-now.ts';
 import { pressPower, pressZonePower } from './press.ts';
 
 export function power(view: ClusterView, target: ActorId | null): Deed {
-  const machine = machineIn(view, target);
-  if (!machine) return cannot('Kill', NOTHING_SELECTED);
-  const name = nameNow(view, machine.id);
-  const pressed = pressPower(view, machine);
-  const isEmpty = nodeStatus(machine).name === 'lost';
+  const node = findNodeOrInstance(view, target);
+  if (!node) return cannot('Kill', NOTHING_SELECTED);
+  const name = nameNow(view, node.id);
+  const pressed = pressPower(view, node);
+  const isEmpty = nodeStatus(node).name === 'lost';
   const short = pressed.on ? 'Restart' : 'Kill';
   return { title: `${short} ${name}${isEmpty ? ' with an empty disk' : ''}`, short, ...pressed };
 }
@@ -124,7 +124,7 @@ const noControl = (): string => 'it has no control plane';
 /** Who is up, how fast, and who writes. */
 export const POWER_ACTS = {
   crash: {
-    takes: { target: MACHINE },
+    takes: { target: NODE_OR_INSTANCE },
     done: ({ target }, nameOf) => `${nameOf(target)} killed`,
     flag: ({ target }) => `${target} killed`,
     breaks: () => true,
@@ -141,7 +141,7 @@ export const POWER_ACTS = {
     ],
   },
   restore: {
-    takes: { target: MACHINE },
+    takes: { target: NODE_OR_INSTANCE },
     done: ({ target }, nameOf) => `${nameOf(target)} restarted`,
     flag: ({ target }) => `${target} restarted`,
     alone: noTwin,
@@ -170,7 +170,7 @@ export const POWER_ACTS = {
     alone: noZoneC,
   },
   slow: {
-    takes: { target: MACHINE, on: 'switch' },
+    takes: { target: NODE_OR_INSTANCE, on: 'switch' },
     done: ({ target, on }, nameOf) =>
       `${nameOf(target)} ${on ? 'slowed down 10×' : 'restored to normal speed'}`,
     flag: ({ target, on }) => `${target} ${on ? 'slowed down' : 'speed restored'}`,

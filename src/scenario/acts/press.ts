@@ -1,10 +1,10 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, ZoneView } from '../../sim/aurora/view/view.ts';
 import {
+  findNodeOrInstance,
   isOff,
   isStarting,
-  type Machine,
-  machineIn,
+  type NodeOrInstanceView,
   nodeStatus,
 } from '../../status/components/machines.ts';
 import { outageOf, zoneIn, zoneStatus } from '../../status/components/zones.ts';
@@ -29,13 +29,13 @@ export function whyNoRestart(view: ClusterView, id: string): string | null {
 }
 
 /** Crash what is up, restore what is down. */
-export function pressPower(view: ClusterView, machine: Machine): Press {
-  const { id: target } = machine;
-  if (isStarting(machine))
-    return waits(nameNow(view, target), 'isNew' in machine ? 'starting' : undefined);
+export function pressPower(view: ClusterView, node: NodeOrInstanceView): Press {
+  const { id: target } = node;
+  if (isStarting(node))
+    return waits(nameNow(view, target), 'isNew' in node ? 'starting' : undefined);
   const reason = whyNoRestart(view, target);
   if (reason) return { act: null, reason, on: true };
-  return isOff(machine) ? repairAction({ op: 'restore', target }) : breaks({ op: 'crash', target });
+  return isOff(node) ? repairAction({ op: 'restore', target }) : breaks({ op: 'crash', target });
 }
 
 /** Take a zone down, or bring all of it back. */
@@ -58,9 +58,9 @@ export function press(view: ClusterView, id: string): Press {
     return zoneStatus(view, zone).name === 'isolated'
       ? repairAction({ op: 'isolate-zone', az: zone.az, on: false })
       : pressZonePower(view, zone);
-  const machine = machineIn(view, id);
-  if (!machine) return { act: null, reason: `${id} is not part of this cluster.`, on: false };
-  return nodeStatus(machine).name === 'isolated'
-    ? repairAction({ op: 'isolate', target: machine.id, on: false })
-    : pressPower(view, machine);
+  const node = findNodeOrInstance(view, id);
+  if (!node) return { act: null, reason: `${id} is not part of this cluster.`, on: false };
+  return nodeStatus(node).name === 'isolated'
+    ? repairAction({ op: 'isolate', target: node.id, on: false })
+    : pressPower(view, node);
 }

@@ -5,13 +5,13 @@ import { type ActKinds, can, cannot, controlAway, type Deed, unless } from './ac
 import { growsAlready, unpatchable } from './already.ts';
 
 /** A copy by its own name, or the first on the node with this name. */
-const copyAt = ({ groups }: ClusterView, id: string): SegmentView | undefined =>
+const findSegment = ({ groups }: ClusterView, id: string): SegmentView | undefined =>
   groups.flatMap(({ segments }) => segments).find((each) => each.id === id || each.host === id);
 
 function corruption(view: ClusterView, at: string): Deed | null {
-  const copy = copyAt(view, at);
-  if (!copy) return null;
-  const { id, group, host, pages } = copy;
+  const segment = findSegment(view, at);
+  if (!segment) return null;
+  const { id, group, host, pages } = segment;
   const title = 'Corrupt a page';
   const page = pages[0]?.page;
   const action =
@@ -30,15 +30,15 @@ const isEmpty = ({ hosts }: ClusterView, id: string): string | null =>
     : null;
 
 function replacement(view: ClusterView, id: string): Deed {
-  const copy = view.groups.flatMap(({ segments }) => segments).find((each) => each.id === id);
-  const title = copy ? `Replace this segment of PG ${copy.group}` : `Replace ${id} (repair)`;
+  const segment = view.groups.flatMap(({ segments }) => segments).find((each) => each.id === id);
+  const title = segment ? `Replace this segment of PG ${segment.group}` : `Replace ${id} (repair)`;
   return {
     ...unless(
       controlAway(view) ?? isEmpty(view, id),
       can(title, { op: 'replace', target: id, reason: 'suspected' }),
     ),
     short: 'Replace',
-    description: copy
+    description: segment
       ? 'A new segment joins the protection group. Both segments stay until the new one is complete or the old one returns.'
       : 'Each of its segments is rebuilt on another node from its peers, while writes continue.',
   };

@@ -103,10 +103,10 @@ function auroraSide(run: Run, untilUs: Micros, watch?: Watch): Side {
       if (note.type === 'volume-opened') tally.recoveryUs.push(note.tookUs);
     }
   }
-  return sideOf(tally, COPIES, AURORA_HOPS);
+  return sideOf(tally, SEGMENTS_PER_GROUP, AURORA_HOPS);
 }
 
-const COPIES = 6;
+const SEGMENTS_PER_GROUP = 6;
 /** There and back: the six copies of a batch travel side by side. */
 const AURORA_HOPS = 2;
 

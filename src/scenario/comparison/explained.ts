@@ -7,9 +7,11 @@ export const DECIDES =
   'A commit waits for one parallel round trip on Aurora, but for a chain of sequential hops on mirrored MySQL.';
 
 const PUBLISHED_SECONDS = 30 * 60;
-const COPIES = 6;
+const SEGMENTS_PER_GROUP = 6;
 const perSecond = PUBLISHED.aurora.transactions / PUBLISHED_SECONDS;
-const batchesPerSecond = Math.round((perSecond * PUBLISHED.aurora.iosPerTransaction) / COPIES);
+const batchesPerSecond = Math.round(
+  (perSecond * PUBLISHED.aurora.iosPerTransaction) / SEGMENTS_PER_GROUP,
+);
 
 /** What has to be said wherever simulated I/Os for a transaction stand beside the published ones. */
 export interface AboutIos {

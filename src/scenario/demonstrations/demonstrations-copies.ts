@@ -25,7 +25,7 @@ const ONE_GROUP: Partial<ClusterConfig> = {
 const SOON: Partial<ClusterConfig> = { ...ONE_GROUP, ...TENFOLD, copyMbps: 100_000 };
 
 /** Six copies: what may be lost, and how it is mended. */
-export const ON_COPIES: readonly Script[] = [
+export const SEGMENT_DEMO_SCRIPTS: readonly Script[] = [
   {
     id: 'zone-lost',
     title: 'An Availability Zone fails',

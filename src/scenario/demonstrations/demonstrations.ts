@@ -1,6 +1,6 @@
 import { QUIET } from './base-config.ts';
 import { type Demonstration, demonstration } from './demonstration.ts';
-import { ON_COPIES } from './demonstrations-copies.ts';
+import { SEGMENT_DEMO_SCRIPTS } from './demonstrations-copies.ts';
 import { ON_REPLICAS } from './demonstrations-replicas.ts';
 import { ON_THE_VOLUME } from './demonstrations-volume.ts';
 import { ON_WRITERS } from './demonstrations-writers.ts';
@@ -11,6 +11,6 @@ export const DEMONSTRATIONS: readonly Demonstration[] = [
   ...ON_WRITES,
   ...ON_WRITERS,
   ...ON_REPLICAS,
-  ...ON_COPIES,
+  ...SEGMENT_DEMO_SCRIPTS,
   ...ON_THE_VOLUME,
 ].map((script) => demonstration(QUIET, script));

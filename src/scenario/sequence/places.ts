@@ -26,7 +26,7 @@ export const isClient = (id: string): boolean =>
   !isHost(id) && !isInstance(id) && !SERVICES.includes(id);
 
 /** The machine that an actor runs on, which is what has a lifeline: segments share their host's. */
-export const machineOfActor = (hostsPerZone: number, id: ActorId): string =>
+export const nodeOfActor = (hostsPerZone: number, id: ActorId): string =>
   id.includes('/') ? hostOfSegment(hostsPerZone, id as SegmentId) : id;
 
 /** Who gets a lifeline, and under which name. */
@@ -66,12 +66,12 @@ function rankOf(place: string): number {
 export function declared(names: readonly string[]): readonly string[] {
   const line = (name: string): string => `participant ${name}`;
   const boxes = AZS.flatMap((az) => {
-    const inside = names.filter((name) => zoneOfMachine(name) === az).toSorted(compareMachines);
+    const inside = names.filter((name) => zoneOfNode(name) === az).toSorted(compareNodeNames);
     if (inside.length === 0) return [];
     // The first word would be taken for a colour.
     return [`box transparent Availability Zone ${az}`, ...inside.map(line), 'end'];
   });
-  const outside = names.filter((name) => zoneOfMachine(name) === null).toSorted(compareMachines);
+  const outside = names.filter((name) => zoneOfNode(name) === null).toSorted(compareNodeNames);
   return [
     ...outside.filter(isClient).map(line),
     ...boxes,
@@ -79,13 +79,13 @@ export function declared(names: readonly string[]): readonly string[] {
   ];
 }
 
-export function zoneOfMachine(place: string): Az | null {
+export function zoneOfNode(place: string): Az | null {
   if (isHost(place)) return zoneOfHost(place);
   return isInstance(place) ? zoneOfInstance(place) : null;
 }
 
 /** Instances before hosts, and 2 before 10. */
-export function compareMachines(a: string, b: string): number {
+export function compareNodeNames(a: string, b: string): number {
   const number = (name: string): number => Number(/\d+$/.exec(name)?.[0] ?? 0);
   return Number(isHost(a)) - Number(isHost(b)) || rankOf(a) - rankOf(b) || number(a) - number(b);
 }

@@ -10,7 +10,7 @@ import type { Run } from '../run.ts';
 import { spanText } from './arrows.ts';
 import { comment } from './escaped.ts';
 import { messagesOf, type Traces, tracesOf } from './ownership.ts';
-import { castOf, declared, type Lifelines, machineOfActor } from './places.ts';
+import { castOf, declared, type Lifelines, nodeOfActor } from './places.ts';
 import { type PrintedStep, Printer } from './printed.ts';
 import { type DiagramPart, type DiagramStep, type Steps, stepsOf } from './steps.ts';
 
@@ -91,7 +91,7 @@ class Diagram {
   of(events: readonly AuroraEvent[], without: readonly FlightKind[]): string {
     const { hostsPerZone, pgclRule } = this.#run.scenario.config;
     const choice = { traces: this.#traces, owned: this.#owned, without: new Set(without) };
-    const chosen = stepsOf(events, choice, (id) => machineOfActor(hostsPerZone, id));
+    const chosen = stepsOf(events, choice, (id) => nodeOfActor(hostsPerZone, id));
     const cast = castOf(chosen.steps.flatMap(placesIn));
     const printer = new Printer(cast, this.#traces?.tails ?? null, pgclRule);
     const printed = chosen.steps.flatMap((step) => printer.print(step) ?? []);

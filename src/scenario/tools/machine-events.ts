@@ -8,7 +8,7 @@ import { groupOf } from '../../sim/database/pages/layout.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Scenario } from '../run.ts';
-import { machineOfActor } from '../sequence/places.ts';
+import { nodeOfActor } from '../sequence/places.ts';
 
 /** Where messages end that the network lost, or that their receiver did not take. */
 const DROPPED = 'dropped';
@@ -22,9 +22,9 @@ export interface EventSentence {
 }
 
 /** One event of the run, as the machine would log it that it happened on. */
-export interface MachineEvent {
+export interface NodeEvent {
   readonly event: AuroraEvent;
-  readonly machine: string;
+  readonly node: string;
   readonly lines: readonly EventSentence[];
   /** The message from another machine that arrived with it; null when none did. */
   readonly received: AuroraEnvelope | null;
@@ -36,13 +36,13 @@ export interface MachineEvent {
  * What there is to tell of a run to somebody who watches its machines, from a time on: every report of a rule,
  * and every message between two of them. `writer` is who writes as the first of the events begins.
  */
-export function* machineEvents(
+export function* toNodeEvents(
   events: Iterable<AuroraEvent>,
   { config }: Scenario,
   fromUs: Micros = 0,
   writer: ActorId = WRITER,
-): Generator<MachineEvent> {
-  const at = (id: ActorId): string => machineOfActor(config.hostsPerZone, id);
+): Generator<NodeEvent> {
+  const at = (id: ActorId): string => nodeOfActor(config.hostsPerZone, id);
   const travels = ({ from, to }: AuroraEnvelope): boolean =>
     from !== OUTSIDE && at(from) !== at(to);
   const places: Omit<Lookups, 'writer'> = {
@@ -55,9 +55,9 @@ export function* machineEvents(
     const received = travels(envelope) ? envelope : null;
     const sent = event.sent.filter(travels);
     if (timeUs >= fromUs && (received !== null || sent.length > 0 || notes.length > 0)) {
-      const machine = received !== null && !accepted ? DROPPED : at(envelope.to);
+      const node = received !== null && !accepted ? DROPPED : at(envelope.to);
       const descriptions = narrate(event, { ...places, writer: writes });
-      yield { event, machine, lines: linesOf(descriptions, notes), received, sent };
+      yield { event, node, lines: linesOf(descriptions, notes), received, sent };
     }
     writes = writerFrom(event) ?? writes;
   }

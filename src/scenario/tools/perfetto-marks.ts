@@ -1,10 +1,10 @@
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { EventSentence, MachineEvent } from './machine-events.ts';
+import type { EventSentence, NodeEvent } from './machine-events.ts';
 
 /** What a track shows: a line of the story, as long as it took. */
 export interface TrackSlice {
-  readonly machine: string;
+  readonly node: string;
   readonly line: EventSentence;
   readonly fromNs: number;
   /** The same as `fromNs` for what takes no time. */
@@ -16,7 +16,7 @@ export interface TrackSlice {
 
 /** A figure from now on. */
 export interface TrackFigure {
-  readonly machine: string;
+  readonly node: string;
   readonly name: string;
   readonly unit: string;
   readonly atNs: number;
@@ -26,10 +26,10 @@ export interface TrackFigure {
 const NS_PER_US = 1_000;
 
 /** The marks of a run, in the order of its events. */
-export function marksOf(events: readonly MachineEvent[]): readonly TrackSlice[] {
+export function marksOf(events: readonly NodeEvent[]): readonly TrackSlice[] {
   let us: Micros = -1;
   let ns = 0;
-  return events.flatMap(({ event: { timeUs }, machine, lines, received, sent }) => {
+  return events.flatMap(({ event: { timeUs }, node, lines, received, sent }) => {
     if (timeUs !== us) ns = 0;
     us = timeUs;
     const sliceLines = received === null ? lines : withInstant(lines);
@@ -39,7 +39,7 @@ export function marksOf(events: readonly MachineEvent[]): readonly TrackSlice[] 
       const after = line.tookUs > 0 ? 0 : Math.min(ns++, NS_PER_US - 1);
       const toNs = timeUs * NS_PER_US + after;
       return {
-        machine,
+        node,
         line,
         fromNs: toNs - line.tookUs * NS_PER_US,
         toNs,
@@ -58,16 +58,16 @@ function withInstant(lines: readonly EventSentence[]): readonly EventSentence[] 
 }
 
 /** How far the durable point is behind the newest record, and each replica behind the writer. */
-export function levelsOf(events: readonly MachineEvent[]): readonly TrackFigure[] {
+export function levelsOf(events: readonly NodeEvent[]): readonly TrackFigure[] {
   const lags = new Map<string, DurableLag>();
-  return events.flatMap(({ event: { timeUs, notes }, machine }) =>
+  return events.flatMap(({ event: { timeUs, notes }, node }) =>
     notes.flatMap((note): readonly TrackFigure[] => {
-      const at = { machine, atNs: timeUs * NS_PER_US };
+      const at = { node, atNs: timeUs * NS_PER_US };
       if (note.type === 'read-view')
         return [{ ...at, name: 'replica lag', unit: 'µs', value: note.lagUs }];
       // A writer that was replaced goes on for a while, with a count of its own.
-      const lag = lags.get(machine) ?? new DurableLag();
-      lags.set(machine, lag);
+      const lag = lags.get(node) ?? new DurableLag();
+      lags.set(node, lag);
       const value = lag.after(note);
       return value === null
         ? []

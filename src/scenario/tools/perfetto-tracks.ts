@@ -1,10 +1,10 @@
-import { compareMachines, isClient, zoneOfMachine } from '../sequence/places.ts';
+import { compareNodeNames, isClient, zoneOfNode } from '../sequence/places.ts';
 import { BY_RANK, COUNTER, PACKET, TRACE, TRACK } from './perfetto-schema.ts';
 import type { ProtobufWriter } from './protobuf.ts';
 
 interface Track {
   readonly uuid: number;
-  readonly machine: string;
+  readonly node: string;
   readonly name: string;
   /** What its figures count; null for a track of events. */
   readonly unit: string | null;
@@ -15,12 +15,12 @@ export class Tracks {
   readonly #tracks = new Map<string, Track>();
 
   /** The track of a machine's events. What overlaps there needs several, and those are drawn as one. */
-  ofEvents(machine: string, lane: number): number {
-    return this.#of(`${machine} ${lane}`, { machine, name: machine, unit: null });
+  ofEvents(node: string, lane: number): number {
+    return this.#of(`${node} ${lane}`, { node, name: node, unit: null });
   }
 
-  ofFigures(machine: string, figure: string, unit: string): number {
-    return this.#of(`${machine} ${figure}`, { machine, name: `${machine}: ${figure}`, unit });
+  ofFigures(node: string, figure: string, unit: string): number {
+    return this.#of(`${node} ${figure}`, { node, name: `${node}: ${figure}`, unit });
   }
 
   #of(key: string, track: Omit<Track, 'uuid'>): number {
@@ -31,10 +31,8 @@ export class Tracks {
 
   /** Describes all of them, by groups; `about` says which run they show. */
   write(out: ProtobufWriter, about: string): void {
-    const tracks = [...this.#tracks.values()].toSorted((a, b) =>
-      compareMachines(a.machine, b.machine),
-    );
-    const groups = [...new Set(tracks.map(({ machine }) => groupOf(machine)))];
+    const tracks = [...this.#tracks.values()].toSorted((a, b) => compareNodeNames(a.node, b.node));
+    const groups = [...new Set(tracks.map(({ node }) => groupOf(node)))];
     const uuidOf = (group: string): number => this.#tracks.size + 1 + groups.indexOf(group);
     for (const group of groups)
       described(out, () => {
@@ -43,11 +41,11 @@ export class Tracks {
         out.text(TRACK.description, about);
         out.whole(TRACK.childOrdering, BY_RANK);
       });
-    for (const [rank, { uuid, machine, name, unit }] of tracks.entries())
+    for (const [rank, { uuid, node, name, unit }] of tracks.entries())
       described(out, () => {
         out.whole(TRACK.uuid, uuid);
         out.text(TRACK.name, name);
-        out.whole(TRACK.parent, uuidOf(groupOf(machine)));
+        out.whole(TRACK.parent, uuidOf(groupOf(node)));
         out.whole(TRACK.rank, rank);
         if (unit !== null) out.message(TRACK.counter, () => out.text(COUNTER.unitName, unit));
       });
@@ -57,8 +55,8 @@ export class Tracks {
 const described = (out: ProtobufWriter, write: () => void): void =>
   out.message(TRACE.packet, () => out.message(PACKET.trackDescriptor, write));
 
-function groupOf(machine: string): string {
-  const zone = zoneOfMachine(machine);
+function groupOf(node: string): string {
+  const zone = zoneOfNode(node);
   if (zone !== null) return `Availability Zone ${zone}`;
-  return isClient(machine) ? 'Clients' : 'Services';
+  return isClient(node) ? 'Clients' : 'Services';
 }

@@ -1,5 +1,5 @@
 import type { Run } from '../run.ts';
-import type { MachineEvent } from './machine-events.ts';
+import type { NodeEvent } from './machine-events.ts';
 import { levelsOf, marksOf, type TrackSlice } from './perfetto-marks.ts';
 import { ANNOTATION, EVENT, PACKET, TRACE, TYPE } from './perfetto-schema.ts';
 import { Tracks } from './perfetto-tracks.ts';
@@ -20,7 +20,7 @@ interface Entry {
  * each machine, with what took time, what was reported, and an arrow for each message.
  */
 export function perfettoTrace(
-  events: readonly MachineEvent[],
+  events: readonly NodeEvent[],
   { scenario, seed }: Run,
   link: string,
 ): Uint8Array<ArrayBuffer> {
@@ -40,15 +40,15 @@ function slices(marks: readonly TrackSlice[], tracks: Tracks): readonly Entry[] 
   const busyUntil = new Map<string, number[]>();
   const inTime = marks.toSorted((a, b) => a.fromNs - b.fromNs);
   return inTime.flatMap((mark): readonly Entry[] => {
-    const { machine, fromNs, toNs } = mark;
+    const { node, fromNs, toNs } = mark;
     if (fromNs === toNs)
-      return [{ atNs: toNs, type: TYPE.instant, track: tracks.ofEvents(machine, 0), mark }];
-    const lanes = busyUntil.get(machine) ?? [];
-    busyUntil.set(machine, lanes);
+      return [{ atNs: toNs, type: TYPE.instant, track: tracks.ofEvents(node, 0), mark }];
+    const lanes = busyUntil.get(node) ?? [];
+    busyUntil.set(node, lanes);
     const free = lanes.findIndex((endNs) => endNs <= fromNs);
     const lane = free < 0 ? lanes.length : free;
     lanes[lane] = toNs;
-    const track = tracks.ofEvents(machine, lane + 1);
+    const track = tracks.ofEvents(node, lane + 1);
     return [
       { atNs: fromNs, type: TYPE.begin, track, mark },
       { atNs: toNs, type: TYPE.end, track },
@@ -56,9 +56,9 @@ function slices(marks: readonly TrackSlice[], tracks: Tracks): readonly Entry[] 
   });
 }
 
-const figures = (events: readonly MachineEvent[], tracks: Tracks): readonly Entry[] =>
-  levelsOf(events).map(({ machine, name, unit, atNs, value }) => {
-    const track = tracks.ofFigures(machine, name, unit);
+const figures = (events: readonly NodeEvent[], tracks: Tracks): readonly Entry[] =>
+  levelsOf(events).map(({ node, name, unit, atNs, value }) => {
+    const track = tracks.ofFigures(node, name, unit);
     return { atNs, type: TYPE.counter, track, value };
   });
 

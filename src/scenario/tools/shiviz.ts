@@ -1,7 +1,7 @@
 import { printPosition } from '../position.ts';
 import type { Run } from '../run.ts';
 import { oneLine } from '../sequence/escaped.ts';
-import type { MachineEvent } from './machine-events.ts';
+import type { NodeEvent } from './machine-events.ts';
 
 /** How ShiViz finds its way in the log. In the first line of a file it is used without being asked for. */
 const SHIVIZ_LINE = '(?<host>\\S+) (?<clock>{\\S+}) (?<time>\\S+) (?<event>.+)';
@@ -13,7 +13,7 @@ type VectorClock = ReadonlyMap<string, number>;
  * A log with vector clocks, for ShiViz: its pattern, a line that is empty because there is one run, and each
  * event. A machine that restarts keeps its clock.
  */
-export function shivizLog(events: readonly MachineEvent[], run: Run, link: string): string {
+export function shivizLog(events: readonly NodeEvent[], run: Run, link: string): string {
   const { scenario, seed } = run;
   const head = [
     SHIVIZ_LINE,
@@ -24,24 +24,23 @@ export function shivizLog(events: readonly MachineEvent[], run: Run, link: strin
   return `${[...head, ...linesOf(events)].join('\n')}\n`;
 }
 
-function linesOf(events: readonly MachineEvent[]): readonly string[] {
+function linesOf(events: readonly NodeEvent[]): readonly string[] {
   const now = new Map<string, VectorClock>();
   /** What the sender knew, by the number of the message: it travels with it. */
   const carried = new Map<number, VectorClock>();
-  return events.map(({ event, machine, lines, received, sent }) => {
-    const own = now.get(machine) ?? new Map<string, number>();
+  return events.map(({ event, node, lines, received, sent }) => {
+    const own = now.get(node) ?? new Map<string, number>();
     const clock = joined(own, received === null ? undefined : carried.get(received.order));
-    clock.set(machine, (own.get(machine) ?? 0) + 1);
-    now.set(machine, clock);
+    clock.set(node, (own.get(node) ?? 0) + 1);
+    now.set(node, clock);
     for (const { order } of sent) carried.set(order, clock);
     const text = lines.map(({ sentence }) => oneLine(sentence)).join('; ');
-    return `${machine} ${JSON.stringify(Object.fromEntries(clock))} ${printPosition(event)} ${text}`;
+    return `${node} ${JSON.stringify(Object.fromEntries(clock))} ${printPosition(event)} ${text}`;
   });
 }
 
 function joined(own: VectorClock, other: VectorClock = new Map()): Map<string, number> {
   const clock = new Map(own);
-  for (const [machine, events] of other)
-    clock.set(machine, Math.max(events, clock.get(machine) ?? 0));
+  for (const [node, events] of other) clock.set(node, Math.max(events, clock.get(node) ?? 0));
   return clock;
 }

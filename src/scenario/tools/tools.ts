@@ -1,5 +1,5 @@
 import type { Run } from '../run.ts';
-import type { MachineEvent } from './machine-events.ts';
+import type { NodeEvent } from './machine-events.ts';
 import { perfettoTrace } from './perfetto.ts';
 import { shivizLog } from './shiviz.ts';
 
@@ -11,7 +11,7 @@ export interface Tool {
   /** How many events it takes: with more a browser is busy for long. */
   readonly maxEvents: number;
   readonly write: (
-    events: readonly MachineEvent[],
+    events: readonly NodeEvent[],
     run: Run,
     link: string,
   ) => Uint8Array<ArrayBuffer> | string;

@@ -3,7 +3,7 @@ import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { afterAll, type Micros, millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
-import { type MachineEvent, machineEvents } from './machine-events.ts';
+import { type NodeEvent, toNodeEvents } from './machine-events.ts';
 
 /** What a person breaks while clients write, and mends again. */
 const ACTS: readonly Act[] = [
@@ -31,8 +31,8 @@ export const troubled: fc.Arbitrary<Shown> = fc
     return new Shown('busy', { seed, interventions }).to(8);
   });
 
-export const eventsOf = ({ events, run }: Shown, fromUs: Micros = 0): readonly MachineEvent[] => [
-  ...machineEvents(events, run.scenario, fromUs),
+export const eventsOf = ({ events, run }: Shown, fromUs: Micros = 0): readonly NodeEvent[] => [
+  ...toNodeEvents(events, run.scenario, fromUs),
 ];
 
 /** The machine that a message arrives on, as the network sees it; null when it never left one. */

@@ -187,7 +187,7 @@ function island(
   { az, on }: Extract<Act, { readonly op: 'isolate-zone' }>,
   isThere: (actor: ActorId) => boolean,
 ): Reaction<Aurora> {
-  const all = machinesIn(network, az, isThere);
+  const all = nodesInZone(network, az, isThere);
   const isolated = [...new Set([...network.isolated, ...all, az])];
   const message = signal(on ? 'ISOLATE' : 'CONNECT');
   return posted(
@@ -248,7 +248,7 @@ function laterWriters(isThere: (actor: ActorId) => boolean): readonly ActorId[] 
 }
 
 /** Every host of a zone and every instance there, those made since the beginning among them. */
-function machinesIn(
+function nodesInZone(
   { cluster: { hosts, replicas } }: Network,
   az: string,
   isThere: (actor: ActorId) => boolean,
@@ -265,7 +265,7 @@ function zone(
   power: 'CRASH' | 'RESTORE',
   isThere: (actor: ActorId) => boolean,
 ): Reaction<Aurora> {
-  const all = machinesIn(network, az, isThere);
+  const all = nodesInZone(network, az, isThere);
   const state = power === 'CRASH' ? 'down' : 'restored';
   const note: AuroraNote = { type: 'zone', az, state };
   const next = power === 'CRASH' ? network : healed(network, all);

@@ -3,7 +3,7 @@ import type { Effect } from '../engine/effect.ts';
 import { guardLoop } from '../engine/stall.ts';
 import type { Micros } from '../engine/time.ts';
 import {
-  copyOf,
+  cloneDatabase,
   type Database,
   databaseWith,
   inPhase,
@@ -166,7 +166,7 @@ function settled(
   needed: readonly PageNo[],
 ): Progress {
   const cache = allTouched(progress.db.cache, used);
-  const db = copyOf(progress.db);
+  const db = cloneDatabase(progress.db);
   db.cache = cache;
   if (progress.kind === 'miss' && evictToFit(cache, 1, db.vdl, needed) === null) {
     return sleeps(db, id, { reason: 'cache-full', pages: 1, keep: needed });

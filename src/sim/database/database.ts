@@ -150,7 +150,7 @@ export function openSession(db: Database, id: SessionId, database: string | null
 }
 
 /** Written out: a spread costs V8 twenty times as much. */
-export const copyOf = (db: Database): Mutable<Database> => ({
+export const cloneDatabase = (db: Database): Mutable<Database> => ({
   layout: db.layout,
   maxGroups: db.maxGroups,
   undoEntries: db.undoEntries,
@@ -176,13 +176,13 @@ export const copyOf = (db: Database): Mutable<Database> => ({
   issuing: db.issuing,
 });
 
-/** The database with some of its parts replaced: shorter than `copyOf`, where it does not run for every row. */
+/** The database with some of its parts replaced: shorter than `cloneDatabase`, where it does not run for every row. */
 export const databaseWith = (db: Database, parts: Partial<Omit<Database, 'maxGroups'>>): Database =>
-  Object.assign(copyOf(db), parts);
+  Object.assign(cloneDatabase(db), parts);
 
 /** The database with one session changed. */
 export function withSession(db: Database, session: Session): Database {
-  const next = copyOf(db);
+  const next = cloneDatabase(db);
   next.sessions = put(db.sessions, session.id, session);
   return next;
 }

@@ -1,7 +1,7 @@
 import { InvariantError } from '../engine/assert.ts';
 import { Lazy } from '../engine/lazy.ts';
 import type { Mutable } from '../engine/mutable.ts';
-import { copyOf, type Database, databaseWith, sessionOf, withSession } from './database.ts';
+import { cloneDatabase, type Database, databaseWith, sessionOf, withSession } from './database.ts';
 import type { Lsn, SessionId } from './ids.ts';
 import { applyDelta, type Stamped } from './pages/delta.ts';
 import { CATALOGUE, groupOf } from './pages/layout.ts';
@@ -25,7 +25,7 @@ export const lazyCatalogEffects = new Lazy<
 export function install(start: Database, stamped: readonly Stamped[]): Database {
   let db = start;
   for (const record of stamped) db = installOne(db, record, start.issuing);
-  const next = copyOf(db);
+  const next = cloneDatabase(db);
   next.issuing = null;
   return next;
 }
@@ -37,7 +37,7 @@ function installOne(db: Database, record: Stamped, issuing: SessionId | null): D
     throw new InvariantError(`page ${no} is changed but not in the cache`);
   }
   const page = applyDelta(before, no, lsn, delta);
-  const installed = copyOf(db);
+  const installed = cloneDatabase(db);
   installed.history = observe(db.history, record);
   installed.cache = held(db.cache, page);
   let next: Database = installed;

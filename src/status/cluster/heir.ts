@@ -1,5 +1,5 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { instanceIn, isOff, machineAnswers, writerOf } from '../components/machines.ts';
+import { instanceIn, isNodeReachable, isOff, writerOf } from '../components/machines.ts';
 
 /** The instance that a failover would promote now. `lostZone`: if that zone went down as well. */
 export function findFailoverTarget(
@@ -26,5 +26,5 @@ export const FAILOVER_DELAY_TEXT =
 /** Somebody will take over from a writer that nobody hears, once that has lasted. */
 export function isFailoverPending(view: ClusterView): boolean {
   const writer = writerOf(view);
-  return writer !== undefined && !machineAnswers(writer) && findFailoverTarget(view) !== undefined;
+  return writer !== undefined && !isNodeReachable(writer) && findFailoverTarget(view) !== undefined;
 }

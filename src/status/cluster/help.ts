@@ -54,7 +54,7 @@ function zoneRestoreOptions(view: ClusterView): readonly RestoreOption[] {
 
 /** Every link that carries nothing although both ends are well. */
 export function suggestReconnectLinks({ hosts, instances }: ClusterView): Help {
-  const cut = [...hosts, ...instances].filter((machine) => machine.cutFrom.length > 0);
+  const cut = [...hosts, ...instances].filter((node) => node.cutFrom.length > 0);
   const ends = [...new Set(cut.flatMap(({ id, cutFrom: deaf }) => [id, ...deaf]))];
   return {
     label: 'Reconnect all links',
@@ -88,7 +88,7 @@ function allRestoreOptions(
 }
 
 /** Whom to bring back first, so that the fewest copies are missing; null where nobody can be. */
-export function copyToBringBack(view: ClusterView, asker?: InstanceView): Help | null {
+export function suggestSegmentRestore(view: ClusterView, asker?: InstanceView): Help | null {
   const sum = (count: (group: GroupView) => number): number =>
     view.groups.reduce((all, group) => all + count(group), 0);
   const lack = (back: readonly string[]): number =>

@@ -2,7 +2,7 @@ import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { isStarting, isWriting, writerOf } from '../components/machines.ts';
 import { isControlUp } from '../components/services.ts';
 import type { ClusterStatus, StatusContext } from './contract.ts';
-import { CONTROL_BACK, copyToBringBack } from './help.ts';
+import { CONTROL_BACK, suggestSegmentRestore } from './help.ts';
 import { filledPercent, replace, replaceable, restoreBackup } from './repair.ts';
 
 /** Something comes by itself: machines start, readers find the writer, copies are filled. */
@@ -28,7 +28,7 @@ type Remedy = Pick<ClusterStatus, 'action' | 'awaits'>;
 
 /** What brings a group the copies that are away, and whether they come by themselves. */
 export function findRemedy({ view, group, asker, detection }: StatusContext): Remedy {
-  const [action, awaits] = [copyToBringBack(view, asker), isChanging(view)];
+  const [action, awaits] = [suggestSegmentRestore(view, asker), isChanging(view)];
   // Too few know what was promised: nobody else can be told.
   if (action || awaits || !group.readsOk) return { action, awaits };
   const [lost] = replaceable(view, group);

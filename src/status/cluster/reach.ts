@@ -6,7 +6,7 @@ import type {
 } from '../../sim/aurora/view/view.ts';
 import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
 import { isBehind } from '../components/behind.ts';
-import { hostIn, isOff, machineAnswers } from '../components/machines.ts';
+import { hostIn, isNodeReachable, isOff } from '../components/machines.ts';
 
 /** So many more members a quorum takes, at least. */
 function lacking(quorum: Quorum, has: (member: string) => boolean): number {
@@ -23,10 +23,9 @@ export const cutFrom = ({ hosts }: ClusterView, { id, cutFrom: deaf }: InstanceV
 
 /** Whether its machine has it still: it is there again with the machine. */
 export const isKept = (view: ClusterView, { state, host }: SegmentView): boolean => {
-  const machine = hostIn(view, host);
-  if (!machine || machine.state === 'lost' || state === 'absent' || state === 'retired')
-    return false;
-  return state !== 'down' || isOff(machine) || machine.state === 'restarting';
+  const node = hostIn(view, host);
+  if (!node || node.state === 'lost' || state === 'absent' || state === 'retired') return false;
+  return state !== 'down' || isOff(node) || node.state === 'restarting';
 };
 
 /** Copies of a group that answer somebody; `back`: were these machines whole again. */
@@ -38,8 +37,8 @@ export function reached(
 ): readonly SegmentView[] {
   const cut = asker ? cutFrom(view, asker) : [];
   return segments.filter((segment) => {
-    const machine = hostIn(view, segment.host);
-    const isThere = machine !== undefined && machineAnswers(machine) && !cut.includes(machine.id);
+    const node = hostIn(view, segment.host);
+    const isThere = node !== undefined && isNodeReachable(node) && !cut.includes(node.id);
     if (segment.simulated === 'disk-failure') return false;
     return isKept(view, segment) && (isThere || back.includes(segment.host));
   });
@@ -63,10 +62,10 @@ export function lateIn(
   group: GroupView,
   asker: InstanceView | undefined,
 ): readonly string[] {
-  const copies = reached(view, group, asker);
-  const ready = copies.filter((copy) => !isBehind(copy)).map(({ member }) => member);
+  const segments = reached(view, group, asker);
+  const ready = segments.filter((segment) => !isBehind(segment)).map(({ member }) => member);
   const isSafe = lacking(group.write, (member) => ready.includes(member)) === 0;
-  return isSafe ? [] : copies.filter(isBehind).map(({ host }) => host);
+  return isSafe ? [] : segments.filter(isBehind).map(({ host }) => host);
 }
 
 /** Whether somebody can learn from a group all that it has promised. */

@@ -1,5 +1,5 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { hostIn, isUp, machineAnswers } from '../components/machines.ts';
+import { hostIn, isNodeReachable, isUp } from '../components/machines.ts';
 import type { Help } from './help.ts';
 import { isKept } from './reach.ts';
 
@@ -34,8 +34,8 @@ export const replace = ({ id, host }: SegmentView): Help => ({
 export function filledPercent(view: ClusterView, { places }: GroupView): number | null {
   const deaf = [...view.hosts, ...view.instances].flatMap(({ cutFrom }) => cutFrom);
   const percents = places.flatMap(({ replacement }) => {
-    const machine = hostIn(view, replacement?.host ?? null);
-    const hears = machine && machineAnswers(machine) && !deaf.includes(machine.id);
+    const node = hostIn(view, replacement?.host ?? null);
+    const hears = node && isNodeReachable(node) && !deaf.includes(node.id);
     return replacement && hears ? [replacement.percent] : [];
   });
   return percents.length > 0 ? Math.max(...percents) : null;

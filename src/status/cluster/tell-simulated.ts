@@ -1,5 +1,5 @@
 import type { ClusterStatus, StatusContext } from './contract.ts';
-import { copyToBringBack } from './help.ts';
+import { suggestSegmentRestore } from './help.ts';
 import { reachable } from './tell-copies.ts';
 
 const CALLED = {
@@ -19,11 +19,11 @@ export function describeInjectedFault({
   const fault = all.find(({ is }) => is === 'disk-failure') ?? (lack === 0 ? all[0] : undefined);
   if (!fault) return null;
   const seconds = Math.ceil((fault.untilUs - view.timeUs) / 1_000_000);
-  const copies = group.healthy < group.copies ? `${reachable(group)} ` : '';
+  const segmentsText = group.healthy < group.copies ? `${reachable(group)} ` : '';
   return {
     headline: `Writes ${lack > 0 ? 'are blocked' : 'continue'}. A query injected ${CALLED[fault.is]}.`,
-    why: `${copies}The fault ends within ${seconds} s.`,
-    action: copyToBringBack(view, asker),
+    why: `${segmentsText}The fault ends within ${seconds} s.`,
+    action: suggestSegmentRestore(view, asker),
     isHalted: lack > 0,
     awaits: true,
   };

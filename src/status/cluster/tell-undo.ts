@@ -1,4 +1,4 @@
-import { machineAnswers } from '../components/machines.ts';
+import { isNodeReachable } from '../components/machines.ts';
 import type { ClusterStatus, StatusContext } from './contract.ts';
 
 const AT_LIMIT: ClusterStatus = {
@@ -13,7 +13,7 @@ const AT_LIMIT: ClusterStatus = {
 export function describeUndoStall({ view, asker, lack }: StatusContext): ClusterStatus | null {
   if (lack === 0 && asker?.undoOverflow?.isAtLimit) return AT_LIMIT;
   const silent = asker?.undoHeldBy?.find((id) =>
-    view.instances.some((each) => each.id === id && (!machineAnswers(each) || each.simulated)),
+    view.instances.some((each) => each.id === id && (!isNodeReachable(each) || each.simulated)),
   );
   if (lack > 0 || silent === undefined) return null;
   return {

@@ -45,7 +45,7 @@ function goesOn({ view }: StatusContext, opens: InstanceView): boolean {
     return true;
   return recovery.groups.some(({ id, answered }) => {
     const group = view.groups[id];
-    return group && reached(view, group, opens).some((copy) => !answered.includes(copy.id));
+    return group && reached(view, group, opens).some((segment) => !answered.includes(segment.id));
   });
 }
 

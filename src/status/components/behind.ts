@@ -1,5 +1,5 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { hostIn, machineAnswers } from './machines.ts';
+import { hostIn, isNodeReachable } from './machines.ts';
 
 /** Whether a copy lacks records that others will bring. */
 export const isBehind = ({ state }: Pick<SegmentView, 'state'>): boolean => state === 'catching up';
@@ -11,6 +11,6 @@ export const behindIn = ({ segments }: GroupView): readonly SegmentView[] =>
 /** Whether any copy answers that has all that is safe: it makes every page of the group. */
 export const servesReads = (view: ClusterView, { pgcl, segments }: GroupView): boolean =>
   segments.some(({ scl, host }) => {
-    const machine = hostIn(view, host);
-    return scl >= pgcl && machine !== undefined && machineAnswers(machine);
+    const node = hostIn(view, host);
+    return scl >= pgcl && node !== undefined && isNodeReachable(node);
   });

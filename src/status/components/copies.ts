@@ -1,10 +1,10 @@
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { behindIn } from './behind.ts';
 import { type ComponentStatus, defineStatusTable } from './condition.ts';
-import { hostIn, type Machine, type NodeStatus, nodeStatus } from './machines.ts';
+import { hostIn, type NodeOrInstanceView, type NodeStatus, nodeStatus } from './machines.ts';
 
 /** The first that is true of a copy is how it stands. */
-export const COPY_CONDITIONS = defineStatusTable({
+export const SEGMENT_STATUSES = defineStatusTable({
   replaced: ['ban', 'well', 'replaced'],
   down: ['cross', 'fail', 'down'],
   isolated: ['unlink', 'fail', 'partitioned'],
@@ -16,20 +16,21 @@ export const COPY_CONDITIONS = defineStatusTable({
   well: [null, 'well', 'up to date'],
 });
 
-export type SegmentStatus = (typeof COPY_CONDITIONS)[keyof typeof COPY_CONDITIONS];
+export type SegmentStatus = (typeof SEGMENT_STATUSES)[keyof typeof SEGMENT_STATUSES];
 
 export function segmentStatus(
   view: ClusterView,
   { state, host, damage, simulated }: SegmentView,
 ): SegmentStatus {
-  if (state === 'retired') return COPY_CONDITIONS.replaced;
-  if (state === 'down') return COPY_CONDITIONS.down;
-  if (hostIn(view, host)?.isolated || simulated === 'disk-failure') return COPY_CONDITIONS.isolated;
-  if (state === 'absent') return COPY_CONDITIONS['to come'];
-  if (state === 'hydrating') return COPY_CONDITIONS.filling;
-  if (state === 'suspected') return COPY_CONDITIONS.suspected;
-  if (damage.length > 0) return COPY_CONDITIONS.damaged;
-  return state === 'catching up' ? COPY_CONDITIONS['catching up'] : COPY_CONDITIONS.well;
+  if (state === 'retired') return SEGMENT_STATUSES.replaced;
+  if (state === 'down') return SEGMENT_STATUSES.down;
+  if (hostIn(view, host)?.isolated || simulated === 'disk-failure')
+    return SEGMENT_STATUSES.isolated;
+  if (state === 'absent') return SEGMENT_STATUSES['to come'];
+  if (state === 'hydrating') return SEGMENT_STATUSES.filling;
+  if (state === 'suspected') return SEGMENT_STATUSES.suspected;
+  if (damage.length > 0) return SEGMENT_STATUSES.damaged;
+  return state === 'catching up' ? SEGMENT_STATUSES['catching up'] : SEGMENT_STATUSES.well;
 }
 
 /** Whether a copy is out of reach because its machine is. */
@@ -37,8 +38,8 @@ export const isAway = ({ name }: ComponentStatus): boolean =>
   name === 'down' || name === 'isolated';
 
 /** How a machine stands, with the copies on it. */
-export const nodeStatusWithSegments = (view: ClusterView, machine: Machine): NodeStatus =>
+export const nodeStatusWithSegments = (view: ClusterView, node: NodeOrInstanceView): NodeStatus =>
   nodeStatus(
-    machine,
-    view.groups.some((group) => behindIn(group).some(({ host }) => host === machine.id)),
+    node,
+    view.groups.some((group) => behindIn(group).some(({ host }) => host === node.id)),
   );

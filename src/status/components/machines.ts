@@ -8,9 +8,9 @@ import type {
 import { defineStatusTable } from './condition.ts';
 
 /** A storage node or an instance. */
-export type Machine = HostView | InstanceView;
+export type NodeOrInstanceView = HostView | InstanceView;
 
-const MACHINE = defineStatusTable({
+const NODE_STATUSES = defineStatusTable({
   lost: ['ban', 'fail', 'destroyed'],
   patching: ['wrench', 'warn', 'patching'],
   down: ['cross', 'fail', 'down'],
@@ -29,7 +29,7 @@ const MACHINE = defineStatusTable({
   well: [null, 'well', 'healthy'],
 });
 
-export type NodeStatus = (typeof MACHINE)[keyof typeof MACHINE];
+export type NodeStatus = (typeof NODE_STATUSES)[keyof typeof NODE_STATUSES];
 
 export const hostIn = ({ hosts }: ClusterView, id: string | null): HostView | undefined =>
   hosts.find((host) => host.id === id);
@@ -37,64 +37,67 @@ export const instanceIn = (
   { instances }: ClusterView,
   id: string | null,
 ): InstanceView | undefined => instances.find((instance) => instance.id === id);
-export const machineIn = (view: ClusterView, id: string | null): Machine | undefined =>
-  hostIn(view, id) ?? instanceIn(view, id);
+export const findNodeOrInstance = (
+  view: ClusterView,
+  id: string | null,
+): NodeOrInstanceView | undefined => hostIn(view, id) ?? instanceIn(view, id);
 
 /** What is known of any machine, and what only of a storage node or an instance. */
-type Known = Pick<Machine, 'state' | 'isolated' | 'cutFrom' | 'simulated'> &
+type Known = Pick<NodeOrInstanceView, 'state' | 'isolated' | 'cutFrom' | 'simulated'> &
   Partial<Pick<HostView, 'patching' | 'slow' | 'dropNext'>> &
   Partial<Pick<InstanceView, 'role' | 'isNew'>>;
 
 /** The first that is true of a machine is how it stands. */
 const INSTEAD_OF_WELL: readonly (readonly [
   condition: NodeStatus,
-  isTrue: (machine: Known, isBehind: boolean) => boolean,
+  isTrue: (node: Known, isBehind: boolean) => boolean,
 ])[] = [
-  [MACHINE.lost, ({ state }) => state === 'lost'],
-  [MACHINE.patching, ({ patching }) => patching === true],
-  [MACHINE.down, ({ state }) => state === 'down'],
-  [MACHINE.starting, ({ isNew }) => isNew === true],
-  [MACHINE.restarting, ({ state }) => state === 'restarting'],
-  [MACHINE.fenced, ({ state }) => state === 'fenced'],
+  [NODE_STATUSES.lost, ({ state }) => state === 'lost'],
+  [NODE_STATUSES.patching, ({ patching }) => patching === true],
+  [NODE_STATUSES.down, ({ state }) => state === 'down'],
+  [NODE_STATUSES.starting, ({ isNew }) => isNew === true],
+  [NODE_STATUSES.restarting, ({ state }) => state === 'restarting'],
+  [NODE_STATUSES.fenced, ({ state }) => state === 'fenced'],
   // Replaced, but storage has not rejected it yet.
-  [{ ...MACHINE.fenced, label: 'zombie' }, ({ role }) => role === 'zombie'],
-  [MACHINE.isolated, ({ isolated }) => isolated],
-  [MACHINE.failing, ({ simulated }) => simulated?.endsWith('failure') ?? false],
-  [MACHINE.recovering, ({ state }) => state === 'recovering'],
-  [MACHINE.attaching, ({ state }) => state === 'attaching'],
-  [MACHINE.congested, ({ simulated }) => simulated === 'disk-congestion'],
-  [MACHINE.slow, ({ slow }) => slow === true],
-  [MACHINE['partly cut off'], ({ cutFrom }) => cutFrom.length > 0],
-  [MACHINE['catching up'], (_, isBehind) => isBehind],
-  [MACHINE['drops next'], ({ dropNext }) => dropNext === true],
+  [{ ...NODE_STATUSES.fenced, label: 'zombie' }, ({ role }) => role === 'zombie'],
+  [NODE_STATUSES.isolated, ({ isolated }) => isolated],
+  [NODE_STATUSES.failing, ({ simulated }) => simulated?.endsWith('failure') ?? false],
+  [NODE_STATUSES.recovering, ({ state }) => state === 'recovering'],
+  [NODE_STATUSES.attaching, ({ state }) => state === 'attaching'],
+  [NODE_STATUSES.congested, ({ simulated }) => simulated === 'disk-congestion'],
+  [NODE_STATUSES.slow, ({ slow }) => slow === true],
+  [NODE_STATUSES['partly cut off'], ({ cutFrom }) => cutFrom.length > 0],
+  [NODE_STATUSES['catching up'], (_, isBehind) => isBehind],
+  [NODE_STATUSES['drops next'], ({ dropNext }) => dropNext === true],
 ];
 
 /** How a machine stands; `isBehind`: a copy on it lacks records. */
-export const nodeStatus = (machine: Machine, isBehind = false): NodeStatus =>
-  INSTEAD_OF_WELL.find(([, isTrue]) => isTrue(machine, isBehind))?.[0] ?? MACHINE.well;
+export const nodeStatus = (node: NodeOrInstanceView, isBehind = false): NodeStatus =>
+  INSTEAD_OF_WELL.find(([, isTrue]) => isTrue(node, isBehind))?.[0] ?? NODE_STATUSES.well;
 
 /** What is seen of a machine or of a copy on it, or noted of a machine or a zone. */
-export type SeenMachine = Pick<
-  Machine | SegmentView | NoteOf<'node' | 'instance' | 'zone'>,
+export type WithNodeState = Pick<
+  NodeOrInstanceView | SegmentView | NoteOf<'node' | 'instance' | 'zone'>,
   'state'
 >;
 
 /** Without power: nothing runs on it, and nothing will by itself. */
-export const isOff = ({ state }: SeenMachine): boolean => state === 'down' || state === 'lost';
+export const isOff = ({ state }: WithNodeState): boolean => state === 'down' || state === 'lost';
 
 /** On its way back after it had no power. */
-export const isStarting = ({ state }: Pick<Machine, 'state'>): boolean => state === 'restarting';
+export const isStarting = ({ state }: Pick<NodeOrInstanceView, 'state'>): boolean =>
+  state === 'restarting';
 
 /** On its way to serve, by itself: it starts, or opens the volume, or learns where that stands. */
-export const isComing = ({ state }: Pick<Machine, 'state'>): boolean =>
+export const isComing = ({ state }: Pick<NodeOrInstanceView, 'state'>): boolean =>
   state === 'restarting' || state === 'recovering' || state === 'attaching';
 
 /** It runs, as far as it knows itself. */
-export const isUp = ({ state }: SeenMachine): boolean => state === 'up' || state === 'open';
+export const isUp = ({ state }: WithNodeState): boolean => state === 'up' || state === 'open';
 
 /** It runs, and whoever asks it hears an answer. */
-export const machineAnswers = (machine: Pick<Machine, 'state' | 'isolated'>): boolean =>
-  isUp(machine) && !machine.isolated;
+export const isNodeReachable = (node: Pick<NodeOrInstanceView, 'state' | 'isolated'>): boolean =>
+  isUp(node) && !node.isolated;
 
 /** Who writes now; clients hear of a new one a little later. */
 export const writerOf = (view: ClusterView): InstanceView | undefined =>
@@ -103,7 +106,7 @@ export const writerOf = (view: ClusterView): InstanceView | undefined =>
 
 /** Whether an instance serves those who write, as far as it is up to that. */
 export const isWriting = (instance: InstanceView): boolean =>
-  machineAnswers(instance) && instance.role === 'writer';
+  isNodeReachable(instance) && instance.role === 'writer';
 
 /** Replicas that serve reads. */
 export const openReplicas = ({ instances }: ClusterView): readonly InstanceView[] =>

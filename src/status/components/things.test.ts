@@ -5,7 +5,7 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { HostView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { groupStatus } from './groups.ts';
-import { isOff, machineAnswers, nodeStatus } from './machines.ts';
+import { isNodeReachable, isOff, nodeStatus } from './machines.ts';
 
 const HOST = { id: 'A1', az: 'A', state: 'up', isolated: false, cutFrom: [], segments: [] };
 const host = (more: object) => ({ ...HOST, ...more }) as unknown as HostView;
@@ -83,5 +83,9 @@ it('a blocked failover is not labeled as choosing a writer', () => {
 
 it('what is cut off runs and answers nobody', () => {
   const cut = host({ isolated: true });
-  expect([isOff(cut), machineAnswers(cut), machineAnswers(host({}))]).toEqual([false, false, true]);
+  expect([isOff(cut), isNodeReachable(cut), isNodeReachable(host({}))]).toEqual([
+    false,
+    false,
+    true,
+  ]);
 });

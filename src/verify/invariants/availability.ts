@@ -28,11 +28,11 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Ledger } from '../ledger/books.ts';
 
 /** True for a storage node or instance that has power and a network. */
-export function isInService(world: World, machine: ActorId): boolean {
-  const { state } = nodeIn(world, machine);
+export function isInService(world: World, node: ActorId): boolean {
+  const { state } = nodeIn(world, node);
   // An instance whose launch crossed the start of an outage never finishes starting.
-  if (isInstance(machine) && world.network.outages.includes(zoneOfInstance(machine))) return false;
-  return state !== 'down' && state !== 'lost' && !world.network.isolated.includes(machine);
+  if (isInstance(node) && world.network.outages.includes(zoneOfInstance(node))) return false;
+  return state !== 'down' && state !== 'lost' && !world.network.isolated.includes(node);
 }
 
 /** True if every protection group has a read quorum and enough nodes for a write quorum, and an instance can run. */

@@ -36,7 +36,7 @@ export function notBackedUp(ledger: Ledger, segment: SegmentId, floor: Lsn): Bre
   if (known === undefined) return null;
   // Who is gone for good answers nobody, as part of no quorum.
   const lacks = (id: SegmentId): boolean =>
-    !ledger.copy(id).gone && (!isFull(known.membership, id) || ledger.copy(id).scl < tail);
+    !ledger.disk(id).gone && (!isFull(known.membership, id) || ledger.disk(id).scl < tail);
   if (!satisfies(readSetOf(known), lacks)) return null;
   return breach(
     `${segment} discarded redo records up to LSN ${floor}, but one read quorum has no full segment that holds them.`,
@@ -47,7 +47,7 @@ export function notBackedUp(ledger: Ledger, segment: SegmentId, floor: Lsn): Bre
 /** A page image that is handed on is what the log makes of it at its own LSN. */
 export function imageBreach(ledger: Ledger, from: ActorId, page: Page | null): Breach | null {
   if (page === null || !isSegment(from)) return null;
-  const { line } = ledger.copy(from);
+  const { line } = ledger.disk(from);
   const wrong = ledger.wrongPage(line, page, page.lsn);
   if (wrong === null) return null;
   return breach(`${from} sent ${wrong}.`, { segments: [from], pages: [page.no] });

@@ -28,11 +28,11 @@ function lackingIn(ledger: Ledger, group: WriterGroup, above: Lsn, upTo: Lsn): B
   let last = chain.indexAbove(upTo) - 1;
   if (last < first) return null;
   const newest = chain.at(last)?.lsn ?? 0;
-  if (isFound(ledger, group, (segment) => ledger.copy(segment).scl >= newest)) return null;
+  if (isFound(ledger, group, (segment) => ledger.disk(segment).scl >= newest)) return null;
   for (; last >= first; last--) {
     const lsn = chain.at(last)?.lsn ?? 0;
-    if (isFound(ledger, group, (segment) => ledger.copy(segment).holds(lsn))) continue;
-    const holders = group.members.filter((segment) => ledger.copy(segment).holds(lsn));
+    if (isFound(ledger, group, (segment) => ledger.disk(segment).holds(lsn))) continue;
+    const holders = group.members.filter((segment) => ledger.disk(segment).holds(lsn));
     return breach(
       `Redo record ${lsn} counts as durable, but a read quorum could miss it: it is held by ${holders.length > 0 ? `only ${formatList(holders)}` : 'no segment'}.`,
       { lsns: [lsn], segments: holders },
@@ -47,4 +47,4 @@ const isFound = (
   group: WriterGroup,
   holds: (segment: SegmentId) => boolean,
 ): boolean =>
-  !satisfies(readSetOf(group), (segment) => !ledger.copy(segment).gone && !holds(segment));
+  !satisfies(readSetOf(group), (segment) => !ledger.disk(segment).gone && !holds(segment));

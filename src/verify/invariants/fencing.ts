@@ -12,7 +12,7 @@ import { type Breach, breach } from './invariant.ts';
 export function storedForOld({ to, message }: Envelope<DiskDone>, ledger: Ledger): Breach | null {
   const { job } = message;
   if (job.kind !== 'write' || !isSegment(to)) return null;
-  const promised = ledger.copy(to).epochs.volume;
+  const promised = ledger.disk(to).epochs.volume;
   const { epochs, records } = job.write;
   const acknowledges = ledger.event?.sent.some(({ type }) => type === 'ACK');
   if (epochs.volume >= promised || !acknowledges) return null;

@@ -59,7 +59,7 @@ export interface Checks {
   /** Messages on their way, by type. */
   readonly sent?: ByMessage;
   /** After every event at one of them. */
-  readonly segment?: (segment: Segment, copy: SegmentDisk, ledger: Ledger) => Found;
+  readonly segment?: (segment: Segment, disk: SegmentDisk, ledger: Ledger) => Found;
   readonly writer?: (writer: Writer, incarnation: Incarnation, ledger: Ledger) => Found;
   readonly replica?: (replica: Replica, ledger: Ledger) => Found;
   /** Costly ones: every few hundred events, and at the end. */

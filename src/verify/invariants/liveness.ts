@@ -58,7 +58,7 @@ export const AFTER_HEALING: readonly Liveness[] = [
       for (const membership of membershipsIn(controlIn(ledger.world).context.repair)) {
         const { group } = membership;
         const { last } = ledger.line.chain(group);
-        const behind = membersOf(membership).filter((id) => !ledger.copy(id).isCompleteTo(last));
+        const behind = membersOf(membership).filter((id) => !ledger.disk(id).isCompleteTo(last));
         if (behind.length > 0)
           return breach(
             `In protection group ${group}, ${formatList(behind)} never caught up to LSN ${last}.`,

@@ -93,12 +93,12 @@ describe('the map of the volume (I32)', () => {
     const segment = trial.segment('1/a');
     const { epochs } = segment;
     const ahead = { ...segment, epochs: { ...epochs, geometry: 2 } };
-    expect(checks.segment!(segment, known.copy('1/a'), known)).toBeNull();
-    expect(checks.segment!(ahead, known.copy('1/a'), known)?.says).toContain(
+    expect(checks.segment!(segment, known.disk('1/a'), known)).toBeNull();
+    expect(checks.segment!(ahead, known.disk('1/a'), known)?.says).toContain(
       'epoch 2, but the volume is only at 1',
     );
     known.changes.geometry = 2;
-    expect(checks.segment!(ahead, known.copy('1/a'), known)).toBeNull();
+    expect(checks.segment!(ahead, known.disk('1/a'), known)).toBeNull();
 
     const { incarnation } = known;
     expect(checks.writer!(trial.writer, incarnation, known)).toBeNull();

@@ -80,7 +80,7 @@ function unfilled(ledger: Ledger, segment: SegmentId, does: string): Breach | nu
   const durable = ledger.changes.durableBefore(segment);
   if (durable === undefined) return null;
   const wanted: Lsn = ledger.line.tail(partsOf(segment).group, durable);
-  const { scl, wasCompleteTo } = ledger.copy(segment);
+  const { scl, wasCompleteTo } = ledger.disk(segment);
   // Its word may be older than the loss of its disk.
   if (Math.max(scl, wasCompleteTo) >= wanted) return null;
   return breach(

@@ -12,14 +12,14 @@ import { writeSetOf } from './quorums.ts';
 /** An acknowledgement says no more than is true (SIGMOD'18 §2.3: the writer's copies are lower bounds). */
 export function ackIsTrue({ message }: Envelope<Ack>, ledger: Ledger): Breach | null {
   const { segment, scl } = message;
-  const copy = ledger.copy(segment);
-  if (copy.line !== ledger.line || scl <= copy.scl || copy.isCompleteTo(scl)) return null;
-  if (scl <= copy.wasCompleteTo) return null;
+  const disk = ledger.disk(segment);
+  if (disk.line !== ledger.line || scl <= disk.scl || disk.isCompleteTo(scl)) return null;
+  if (scl <= disk.wasCompleteTo) return null;
   return breach(
-    `${segment} reported an SCL of ${scl}, but is complete only up to LSN ${copy.scl}.`,
+    `${segment} reported an SCL of ${scl}, but is complete only up to LSN ${disk.scl}.`,
     {
       segments: [segment],
-      lsns: [scl, copy.scl],
+      lsns: [scl, disk.scl],
     },
   );
 }
@@ -54,8 +54,8 @@ type Has = (segment: SegmentId) => boolean;
 const shortOf = (group: WriterGroup, has: Has): boolean => !satisfies(writeSetOf(group), has);
 
 function isCompleteTo(ledger: Ledger, segment: SegmentId, lsn: Lsn): boolean {
-  const copy = ledger.copy(segment);
-  return copy.scl >= lsn || copy.isCompleteTo(lsn) || copy.wasCompleteTo >= lsn;
+  const disk = ledger.disk(segment);
+  return disk.scl >= lsn || disk.isCompleteTo(lsn) || disk.wasCompleteTo >= lsn;
 }
 
 /** Counting single records: the first one above the old PGCL that too few hold. */
@@ -70,7 +70,7 @@ function firstShort(
     const lsn = chain.at(i)?.lsn;
     if (lsn === undefined || lsn > group.points.pgcl) return null;
     // A member that was erased meanwhile had it when it said so.
-    if (shortOf(group, (segment) => ledger.copy(segment).hasHeld(lsn))) return lsn;
+    if (shortOf(group, (segment) => ledger.disk(segment).hasHeld(lsn))) return lsn;
   }
 }
 

@@ -10,13 +10,13 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     title: 'SCL is exact',
     says: 'A segment has no gaps in its redo log between its garbage collection point and its SCL. It does not yet have the first record after its SCL.',
     checks: {
-      segment({ id, scl, floor, log, ahead }, copy) {
+      segment({ id, scl, floor, log, ahead }, disk) {
         const wrong =
-          (!copy.isCompleteTo(scl) &&
-            `its SCL is ${scl}, but its disk is complete only up to LSN ${copy.scl}`) ||
+          (!disk.isCompleteTo(scl) &&
+            `its SCL is ${scl}, but its disk is complete only up to LSN ${disk.scl}`) ||
           (floor > scl && `it garbage collected up to LSN ${floor}, above its SCL of ${scl}`) ||
-          (log.length !== copy.keptAbove(floor) &&
-            `it holds ${formatCount(log.length, 'redo record')} instead of ${copy.keptAbove(floor)}`) ||
+          (log.length !== disk.keptAbove(floor) &&
+            `it holds ${formatCount(log.length, 'redo record')} instead of ${disk.keptAbove(floor)}`) ||
           (ahead[0] !== undefined &&
             ahead[0].prevSegmentLsn <= scl &&
             `its SCL should have advanced to LSN ${ahead[0].lsn}`);
@@ -101,13 +101,13 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     says: 'A writer’s PGCL, VCL, VDL, and PGMRPL never decrease, nor does a segment’s garbage collection point. An SCL decreases only when recovery truncates records.',
     checks: {
       arrived: { ACK: pgclGrows },
-      segment({ id, scl, floor, pgmrpl, epochs }, copy) {
+      segment({ id, scl, floor, pgmrpl, epochs }, disk) {
         // A copy that was not begun yet, or whose disk is gone, holds nothing and promises nothing.
         if (scl === 0) return null;
-        const { volume, membership, geometry } = copy.epochs;
+        const { volume, membership, geometry } = disk.epochs;
         if (epochs.volume < volume || epochs.membership < membership || epochs.geometry < geometry)
           return breach(`${id} went back to an older epoch.`, { segments: [id] });
-        if (floor >= copy.floor && pgmrpl >= copy.pgmrpl) return null;
+        if (floor >= disk.floor && pgmrpl >= disk.pgmrpl) return null;
         return breach(
           `${id} moved backward, to garbage collection point ${floor} and PGMRPL ${pgmrpl}.`,
           {

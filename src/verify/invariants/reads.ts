@@ -41,12 +41,12 @@ export const READ_INVARIANTS: readonly Invariant[] = [
       arrived: { READ_PAGE: answersOld },
       notes: {
         'page-base'({ segment, readPoint, lsn }, ledger) {
-          const copy = ledger.copy(segment);
-          const tail = copy.line.tail(partsOf(segment).group, readPoint);
-          const { floor } = copy;
-          if (copy.scl >= tail && readPoint >= floor && lsn <= readPoint) return null;
+          const disk = ledger.disk(segment);
+          const tail = disk.line.tail(partsOf(segment).group, readPoint);
+          const { floor } = disk;
+          if (disk.scl >= tail && readPoint >= floor && lsn <= readPoint) return null;
           return breach(
-            `${segment} served a read as of LSN ${readPoint}, which needs records up to LSN ${tail}. Its SCL is ${copy.scl}, and it has garbage collected up to LSN ${floor}.`,
+            `${segment} served a read as of LSN ${readPoint}, which needs records up to LSN ${tail}. Its SCL is ${disk.scl}, and it has garbage collected up to LSN ${floor}.`,
             { segments: [segment], lsns: [readPoint, tail] },
           );
         },
@@ -115,17 +115,17 @@ export const READ_INVARIANTS: readonly Invariant[] = [
 
 /** What one segment would answer for one of its pages as of the newest VDL it has; others follow by turns. */
 function storedTruly(ledger: Ledger): Breach | null {
-  const { copy, turn } = ledger.nextCopy();
-  const segment = copy && ledger.segmentIn(copy.id);
-  if (copy === null || segment === null || segment.pages.length === 0) return null;
-  const readPoint = Math.min(ledger.incarnation.vdl, copy.scl);
-  if (copy.line !== ledger.line || readPoint < segment.floor) return null;
+  const { disk, turn } = ledger.nextDisk();
+  const segment = disk && ledger.segmentIn(disk.id);
+  if (disk === null || segment === null || segment.pages.length === 0) return null;
+  const readPoint = Math.min(ledger.incarnation.vdl, disk.scl);
+  if (disk.line !== ledger.line || readPoint < segment.floor) return null;
   const page = soundImage(segment, turn % segment.pages.length, readPoint);
   // A damaged version is never answered: whoever needs it mends it first.
-  const wrong = page && ledger.wrongPage(copy.line, page, readPoint);
+  const wrong = page && ledger.wrongPage(disk.line, page, readPoint);
   if (page === null || wrong === null) return null;
-  return breach(`${copy.id} would answer a read as of LSN ${readPoint} with ${wrong}.`, {
-    segments: [copy.id],
+  return breach(`${disk.id} would answer a read as of LSN ${readPoint} with ${wrong}.`, {
+    segments: [disk.id],
     pages: [page.no],
     lsns: [readPoint],
   });
@@ -134,7 +134,7 @@ function storedTruly(ledger: Ledger): Breach | null {
 /** A reader that knows less than the segment is told so, and not answered. */
 function answersOld({ to, from, message }: Envelope<ReadPage>, ledger: Ledger): Breach | null {
   const { epochs } = message;
-  const known = isSegment(to) ? ledger.copy(to).epochs.volume : 0;
+  const known = isSegment(to) ? ledger.disk(to).epochs.volume : 0;
   if (epochs.volume >= known) return null;
   const isRefused = ledger.event?.sent.some(({ type }) => type.endsWith('REFUSED'));
   if (isRefused) return null;

@@ -118,8 +118,8 @@ export class LedgerUpdater {
 
   /** After the event was judged. */
   after({ envelope, sent }: AuroraEvent): void {
-    const copy = this.#ledger.copyHere;
-    if (copy !== null) this.#seen(copy);
+    const disk = this.#ledger.currentDisk;
+    if (disk !== null) this.#seen(disk);
     else this.#claimed(envelope);
     for (const each of sent) if (each.type === 'REPLY') this.#answered(each);
   }
@@ -127,14 +127,14 @@ export class LedgerUpdater {
   /** What was annulled is learnt from whoever knows it first: the metadata service, as a rule. */
   #ranges({ notes }: AuroraEvent): void {
     for (const note of notes) if (note.type === 'range-recorded') this.#range(note);
-    const copy = this.#ledger.copyHere;
-    if (copy === null) return;
-    const segment = this.#ledger.segmentIn(copy.id);
-    if (segment === null || segment.ranges.length === copy.ranges.length) return;
+    const disk = this.#ledger.currentDisk;
+    if (disk === null) return;
+    const segment = this.#ledger.segmentIn(disk.id);
+    if (segment === null || segment.ranges.length === disk.ranges.length) return;
     for (const range of segment.ranges) this.#range(range);
     const last = segment.ranges[segment.ranges.length - 1];
     const line = last && this.#ledger.lineFrom(last.epoch);
-    if (line !== undefined) copy.truncated(line, segment.ranges);
+    if (line !== undefined) disk.truncated(line, segment.ranges);
   }
 
   #range(range: TruncationRange): void {
@@ -176,24 +176,24 @@ export class LedgerUpdater {
   /** Whatever a disk has finished for a segment that is up is held from then on. */
   #persisted(id: SegmentId, { message }: Envelope<DiskDone>, notes: readonly AuroraNote[]): void {
     const { job } = message;
-    const copy = this.#ledger.copy(id);
+    const disk = this.#ledger.disk(id);
     // A write that waited for the disk while a newer epoch was promised is refused, and not there.
     const isStored = notes.some(({ type }) => type === 'persisted');
-    if (job.kind === 'write' && isStored) copy.keep(job.write.records);
+    if (job.kind === 'write' && isStored) disk.keep(job.write.records);
     if (job.kind !== 'fill') return;
     const { blocks } = job.fill;
     // A full copy has no use for the floor of a peer that keeps no pages.
     const usable = blocks !== null && (blocks.pages.length > 0 || this.#isTail(id));
-    if (usable) copy.rebase(blocks.floor);
-    copy.keep(job.fill.records);
+    if (usable) disk.rebase(blocks.floor);
+    disk.keep(job.fill.records);
   }
 
   /** A copy that is emptied, or begins to be filled. */
   #filled({ segment, state }: NoteOf<'segment-state'>): void {
-    const copy = this.#ledger.copy(segment);
-    if (state === 'absent') copy.wiped();
-    else if (state === 'hydrating') copy.gone = false;
-    else if (state === 'complete' && copy.gone) copy.founded();
+    const disk = this.#ledger.disk(segment);
+    if (state === 'absent') disk.wiped();
+    else if (state === 'hydrating') disk.gone = false;
+    else if (state === 'complete' && disk.gone) disk.founded();
   }
 
   #isTail(id: SegmentId): boolean {
@@ -216,13 +216,13 @@ export class LedgerUpdater {
     this.#ledger.writing(instance)?.advance((group) => groups.at(group)?.points.pgcl ?? 0);
   }
 
-  #seen(copy: SegmentDisk): void {
-    const segment = this.#ledger.segmentIn(copy.id);
+  #seen(disk: SegmentDisk): void {
+    const segment = this.#ledger.segmentIn(disk.id);
     if (segment === null) return;
-    copy.pgmrpl = segment.pgmrpl;
-    copy.epochs = segment.epochs;
-    if (copy.floor === segment.floor) return;
-    copy.collected(segment.floor);
+    disk.pgmrpl = segment.pgmrpl;
+    disk.epochs = segment.epochs;
+    if (disk.floor === segment.floor) return;
+    disk.collected(segment.floor);
     const { folded } = this.#ledger;
     if (segment.kind === 'full')
       folded.set(segment.group, Math.max(folded.get(segment.group) ?? 0, segment.floor));

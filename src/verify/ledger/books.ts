@@ -62,7 +62,7 @@ export class Ledger {
   readonly #first: VolumeLine;
   /** One for each volume epoch that a recovery decided on, oldest first. */
   readonly #lines: VolumeLine[];
-  readonly #copies = new Map<SegmentId, SegmentDisk>();
+  readonly #disks = new Map<SegmentId, SegmentDisk>();
   /** One more after each recovery, newest last. */
   readonly #incarnations: Incarnation[];
   /** When the VDL got to each LSN that it stood at. */
@@ -86,7 +86,7 @@ export class Ledger {
   #here: ActorId = '';
   #instanceHere: Instance | null = null;
   /** Null when the event happened to no segment. */
-  copyHere: SegmentDisk | null = null;
+  currentDisk: SegmentDisk | null = null;
   world: World;
   event: AuroraEvent | null = null;
 
@@ -182,24 +182,24 @@ export class Ledger {
     return this.lineFrom(writer.epoch) ?? this.line;
   }
 
-  copy(id: SegmentId): SegmentDisk {
-    let copy = this.#copies.get(id);
-    if (copy === undefined) {
+  disk(id: SegmentId): SegmentDisk {
+    let disk = this.#disks.get(id);
+    if (disk === undefined) {
       const { group, member } = partsOf(id);
       // Members that are added later begin with nothing.
       const isFirst = SLOTS.some((slot) => slot === member);
-      copy = new SegmentDisk(id, group, this.#first, isFirst);
-      this.#copies.set(id, copy);
+      disk = new SegmentDisk(id, group, this.#first, isFirst);
+      this.#disks.set(id, disk);
     }
-    return copy;
+    return disk;
   }
 
   /** Copies by turns, and how often that was; null when there are none yet. */
-  nextCopy(): { readonly copy: SegmentDisk | null; readonly turn: number } {
-    const all = [...this.#copies.values()];
+  nextDisk(): { readonly disk: SegmentDisk | null; readonly turn: number } {
+    const all = [...this.#disks.values()];
     this.#turn++;
-    const copy = all[this.#turn % all.length] ?? null;
-    return { copy, turn: Math.floor(this.#turn / Math.max(all.length, 1)) };
+    const disk = all[this.#turn % all.length] ?? null;
+    return { disk, turn: Math.floor(this.#turn / Math.max(all.length, 1)) };
   }
 
   replica(id: ActorId): Following {
@@ -266,8 +266,8 @@ export class Ledger {
     this.world = world;
     const { to } = event.envelope;
     this.#here = to;
-    this.copyHere = isSegment(to) ? this.copy(to) : null;
-    this.#instanceHere = this.copyHere === null ? this.#lookUp(to) : null;
+    this.currentDisk = isSegment(to) ? this.disk(to) : null;
+    this.#instanceHere = this.currentDisk === null ? this.#lookUp(to) : null;
   }
 
   cacheOf(instance: ActorId): PageCache | null {

@@ -4,7 +4,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ComponentStatus } from '../../status/components/condition.ts';
 import { nodeStatusWithSegments, segmentStatus } from '../../status/components/copies.ts';
 import { groupStatus } from '../../status/components/groups.ts';
-import { machineAnswers, machineIn } from '../../status/components/machines.ts';
+import { findNodeOrInstance, isNodeReachable } from '../../status/components/machines.ts';
 import { serviceStatus } from '../../status/components/services.ts';
 import { zoneIn, zoneStatus } from '../../status/components/zones.ts';
 import { FACES, type Face, type Subject } from './faces.testkit.ts';
@@ -20,7 +20,7 @@ function truthOf({
   id,
   view,
 }: Subject): Pick<ComponentStatus, 'name'> & Partial<ComponentStatus> {
-  const machine = machineIn(view, id);
+  const machine = findNodeOrInstance(view, id);
   if (machine) return nodeStatusWithSegments(view, machine);
   const zone = zoneIn(view, id);
   if (zone) return zoneStatus(view, zone);
@@ -39,8 +39,8 @@ const TRIFLES = new Set(['catching up', 'damaged', 'suspected', 'partly down', '
 
 /** Whether a thing does its work: a face need not tell of what does not keep it from that. */
 function works({ id, view }: Subject, name: string): boolean {
-  const machine = machineIn(view, id);
-  return machine ? machineAnswers(machine) : TRIFLES.has(name);
+  const machine = findNodeOrInstance(view, id);
+  return machine ? isNodeReachable(machine) : TRIFLES.has(name);
 }
 
 function isTrue(says: string, { omits, usesLabel }: Face, subject: Subject): boolean {

@@ -192,7 +192,7 @@ export const FACES: readonly Face[] = [
     usesLabel: true,
     textFor: ({ view }) => {
       const fleet = liveFleet(view);
-      return describeSegmentState(fleet, 0, fleet.copy(0, 0)!);
+      return describeSegmentState(fleet, 0, fleet.segmentAt(0, 0)!);
     },
   },
   {

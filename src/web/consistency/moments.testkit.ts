@@ -41,8 +41,8 @@ const instance =
   (id: string, is: (instance: InstanceView) => boolean) =>
   ({ instances }: ClusterView): boolean =>
     instances.some((each) => each.id === id && is(each));
-const copy =
-  (is: (copy: GroupView['segments'][number]) => boolean) =>
+const segmentMatches =
+  (is: (segment: GroupView['segments'][number]) => boolean) =>
   ({ groups }: ClusterView): boolean =>
     groups[0]?.segments.some((each) => each.slot === 'a' && is(each)) ?? false;
 
@@ -109,7 +109,7 @@ const NODE: readonly StatusSetup[] = [
     ],
   },
   { is: 'partly cut off', done: [[5, partly('A1', 'W')]] },
-  { is: 'catching up', done: BEHIND, when: copy(({ state }) => state === 'catching up') },
+  { is: 'catching up', done: BEHIND, when: segmentMatches(({ state }) => state === 'catching up') },
   {
     is: 'about to miss a message',
     done: [[5, { op: 'drop-next', target: 'A1' }]],
@@ -192,16 +192,16 @@ const ZONE: readonly StatusSetup[] = [
   },
 ];
 
-const COPY: readonly StatusSetup[] = [
+const SEGMENT_SETUPS: readonly StatusSetup[] = [
   { is: 'well', done: [] },
   { is: 'down', done: [[5, crash('A1')]] },
   { is: 'cut off', done: [[5, cut('A1')]] },
-  { is: 'catching up', done: BEHIND, when: copy(({ state }) => state === 'catching up') },
+  { is: 'catching up', done: BEHIND, when: segmentMatches(({ state }) => state === 'catching up') },
   { is: 'damaged', done: [[5, { op: 'corrupt', target: '0/a', page: 4 }]] },
   {
     is: 'suspected',
     done: [[5, { op: 'replace', target: '0/a', reason: 'suspected' }]],
-    when: copy(({ state }) => state === 'suspected'),
+    when: segmentMatches(({ state }) => state === 'suspected'),
   },
 ];
 
@@ -255,7 +255,7 @@ export const CASES: readonly Case[] = [
   ...casesOf('instance', 'R1', REPLICA),
   ...casesOf('instance', 'R3', [ADDED]),
   ...casesOf('zone', 'A', ZONE),
-  ...casesOf('segment', '0/a', COPY),
+  ...casesOf('segment', '0/a', SEGMENT_SETUPS),
   ...casesOf('group', '0', GROUP),
   ...casesOf('service', 'control', CONTROL),
   ...casesOf('service', 'restored', RESTORED),

@@ -2,7 +2,7 @@ import { hostsInSlots } from '../../graphics/scene/landing/simple-scene.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
 import type { Deed } from '../../scenario/acts/act-kind.ts';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
-import { machines } from '../landing/machines.ts';
+import { powerToggleTargets } from '../landing/machines.ts';
 import { actionsFor } from '../workbench/actions/actions.ts';
 import { type Action, powerAction } from '../workbench/actions/power-action.ts';
 import { findPaletteActions } from '../workbench/dialogs/palette/palette-deeds.ts';
@@ -23,7 +23,7 @@ export interface Switch {
 }
 
 function simpleSwitch({ id, view }: Subject, group: GroupView): readonly Pressed[] {
-  const targets = machines(
+  const targets = powerToggleTargets(
     { ...simpleMoment(view), group },
     hostsInSlots({ group }),
     SIMPLE,

@@ -58,7 +58,7 @@ function verbOf({ on, act }: Press): string {
 }
 
 /** Everything that can be switched off and on. */
-export function machines(
+export function powerToggleTargets(
   moment: SimpleMoment,
   hosts: readonly string[],
   layout: SimpleLayout,

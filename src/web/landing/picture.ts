@@ -7,7 +7,7 @@ import type {
   SimpleMoment,
 } from '../../graphics/scene/landing/simple-moment.ts';
 import { createSimpleScene, hostsInSlots } from '../../graphics/scene/landing/simple-scene.ts';
-import { machines } from './machines.ts';
+import { powerToggleTargets } from './machines.ts';
 import type { Origin } from './stepping/origins.ts';
 import type { Stepping } from './stepping/stepping.ts';
 
@@ -27,7 +27,7 @@ export function createSimplePicture(measure: Measure) {
     if (drawn.dirty.actors) {
       const hosts = hostsInSlots(moment);
       const originHits = steps?.origins(moment, layout) ?? [];
-      const hitTargets = [...machines(moment, hosts, layout, measure), ...originHits];
+      const hitTargets = [...powerToggleTargets(moment, hosts, layout, measure), ...originHits];
       made = { hitTargets, description: described(moment, hosts) };
     }
     return { ...drawn, ...made };

@@ -6,9 +6,9 @@ import { classifyStorage, classifyWriter, startingIn } from '../../status/cluste
 import { findFailoverTarget } from '../../status/cluster/heir.ts';
 import { behindIn } from '../../status/components/behind.ts';
 import {
+  isNodeReachable,
   isStarting,
   isUp,
-  machineAnswers,
   nodeStatus,
   writerOf,
 } from '../../status/components/machines.ts';
@@ -132,7 +132,7 @@ function aboutWriter(facts: SentenceFacts): StageSentence | null {
   const { view, quorumStatus } = facts;
   const writer = writerOf(view);
   // While the old writer still answers, the caption describes storage, even if another instance is recovering.
-  if (!writer || machineAnswers(writer)) return null;
+  if (!writer || isNodeReachable(writer)) return null;
   const { state, instance } = classifyWriter(view);
   const failoverTarget = findFailoverTarget(view);
   if ((state === 'recovering' || failoverTarget) && !quorumStatus.writesOk) {
@@ -189,9 +189,8 @@ function aboutReturn(
 function aboutCut(facts: SentenceFacts): StageSentence | null {
   const { view, group, quorumStatus } = facts;
   const cut = view.hosts.filter(
-    (machine) =>
-      nodeStatus(machine).name === 'isolated' &&
-      group.segments.some(({ host }) => host === machine.id),
+    (node) =>
+      nodeStatus(node).name === 'isolated' && group.segments.some(({ host }) => host === node.id),
   );
   const [first] = cut;
   if (!first) return null;

@@ -1,5 +1,10 @@
 import type { GuideGlyph } from '../../lessons/papers/row.ts';
-import { box, copies, GLYPHS, type GlyphStyle } from '../../lessons/questions/glyph-shapes.ts';
+import {
+  box,
+  GLYPHS,
+  type GlyphStyle,
+  segmentSectorsPath,
+} from '../../lessons/questions/glyph-shapes.ts';
 import type { QuestionName } from '../../lessons/questions/names.ts';
 
 type Part = readonly [ink: GlyphStyle | 'ack' | 'gray', path: string, transform?: string];
@@ -16,7 +21,7 @@ const squares = (y: number, side: number, xs: readonly number[]): string =>
 const EXTRA: Readonly<Record<Exclude<GuideGlyph, QuestionName>, readonly Part[]>> = {
   tiers: [
     ['line', `${pill(-34, -31, 30)}${pill(4, -31, 30)}M-19 -15L-11 -5M19 -15L11 -5`],
-    ['full', copies('abcdef', 19), 'translate(0 14)'],
+    ['full', segmentSectorsPath('abcdef', 19), 'translate(0 14)'],
   ],
   bars: [
     ['gray', box(-32, -19, 64, 14)],
@@ -46,19 +51,19 @@ const EXTRA: Readonly<Record<Exclude<GuideGlyph, QuestionName>, readonly Part[]>
   fence: [
     ['dead', pill(-37, -8, 28)],
     ['line', 'M-3 -24v48'],
-    ['full', copies('abcdef', 19), 'translate(20)'],
+    ['full', segmentSectorsPath('abcdef', 19), 'translate(20)'],
   ],
   one: [
-    ['line', copies('acdef', 30)],
-    ['page', copies('b')],
+    ['line', segmentSectorsPath('acdef', 30)],
+    ['page', segmentSectorsPath('b')],
   ],
   rebuilt: [
-    ['full', copies('abcdf')],
-    ['page', copies('e')],
+    ['full', segmentSectorsPath('abcdf')],
+    ['page', segmentSectorsPath('e')],
   ],
   tails: [
-    ['full', copies('ace')],
-    ['change', copies('bdf', 30)],
+    ['full', segmentSectorsPath('ace')],
+    ['change', segmentSectorsPath('bdf', 30)],
   ],
   versions: [
     ['line', 'M-8 -21v-8h34v42h-8M-16 -13v-8h34v42h-8'],

@@ -1,4 +1,4 @@
-import { copiesText, whatIsDown } from '../../app/reading/cluster-words.ts';
+import { segmentAvailabilityText, whatIsDown } from '../../app/reading/cluster-words.ts';
 import { escaped } from '../../graphics/render/escaped.ts';
 import { anchorOf, isTerm } from '../../lessons/glossary/glossary.ts';
 import { type ProsePiece, prosePieces } from '../../lessons/glossary/prose.ts';
@@ -29,7 +29,9 @@ function pieceHtml(piece: ProsePiece, figures: ReadonlyMap<string, string>): str
 /** What a moment looks like, for whoever does not see its picture. */
 export function seenIn(view: ClusterView): string {
   const { groups, volume, flights, instances } = view;
-  const thin = groups.filter(({ healthy, copies }) => healthy < copies).map(copiesText);
+  const thin = groups
+    .filter(({ healthy, copies }) => healthy < copies)
+    .map(segmentAvailabilityText);
   const down = whatIsDown(view);
   const waiting = instances.reduce((sum, { waitingCommits }) => sum + waitingCommits.length, 0);
   const { vdl, allocated } = volume;

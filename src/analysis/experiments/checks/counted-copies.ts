@@ -42,7 +42,7 @@ interface Node {
   upAtMs: number;
 }
 
-interface Copy {
+interface Segment {
   readonly place: number;
   node: Node;
   isDestroyed: boolean;
@@ -55,7 +55,7 @@ class Count {
   readonly #fleet: CountedFleet;
   readonly #roll: Roll;
   readonly #nodes: readonly Node[];
-  readonly #groups: readonly (readonly Copy[])[];
+  readonly #groups: readonly (readonly Segment[])[];
   #nowMs = 0;
 
   constructor(fleet: CountedFleet, roll: Roll) {
@@ -81,18 +81,18 @@ class Count {
       ...this.#nodes.map((node) => ({ nodes: [node], everyMs: nodeMs, destroys: losesDisk })),
       ...[0, 1, 2].map((zone) => ({ nodes: inZone(zone), everyMs: zoneMs, destroys: false })),
     ].map((cause) => ({ cause, atMs: this.#after(cause.everyMs) }));
-    const copies = this.#groups.flat();
+    const segments = this.#groups.flat();
     let stoppedMs = 0;
     while (this.#nowMs < ms) {
       for (const due of causes.filter(({ atMs }) => atMs <= this.#nowMs)) {
-        this.#fail(due.cause.nodes, due.cause.destroys && rule !== 'mysql' ? copies : []);
+        this.#fail(due.cause.nodes, due.cause.destroys && rule !== 'mysql' ? segments : []);
         due.atMs = DOWN_MS + this.#after(due.cause.everyMs);
       }
       if (rule !== 'mysql') this.#repairAll();
       const nextMs = [
         ...causes.map(({ atMs }) => atMs),
         ...this.#nodes.map(({ upAtMs }) => upAtMs),
-        ...copies.map(({ repair }) => repair?.doneMs ?? NEVER),
+        ...segments.map(({ repair }) => repair?.doneMs ?? NEVER),
       ].reduce((first, atMs) => (atMs > this.#nowMs && atMs < first ? atMs : first), ms);
       if (!this.#groups.every((group) => this.#quorums(group).write))
         stoppedMs += nextMs - this.#nowMs;
@@ -105,19 +105,19 @@ class Count {
     return everyMs === 0 ? NEVER : this.#nowMs - everyMs * Math.log(this.#roll());
   }
 
-  #fail(nodes: readonly Node[], atRisk: readonly Copy[]): void {
+  #fail(nodes: readonly Node[], atRisk: readonly Segment[]): void {
     const restartMs = this.#fleet.rule === 'mysql' ? 0 : RESTART_MS;
     for (const node of nodes) node.upAtMs = this.#nowMs + DOWN_MS + restartMs;
-    for (const copy of atRisk) copy.isDestroyed ||= nodes.includes(copy.node);
+    for (const segment of atRisk) segment.isDestroyed ||= nodes.includes(segment.node);
   }
 
-  #answers({ node, isDestroyed }: Copy): boolean {
+  #answers({ node, isDestroyed }: Segment): boolean {
     return !isDestroyed && node.upAtMs <= this.#nowMs;
   }
 
-  #quorums(group: readonly Copy[]) {
+  #quorums(group: readonly Segment[]) {
     const { rule } = this.#fleet;
-    const there = group.filter((copy) => this.#answers(copy));
+    const there = group.filter((segment) => this.#answers(segment));
     const write = there.length >= RULES[rule].write;
     const read = there.length > group.length - RULES[rule].write;
     if (rule !== 'full-tail') return { write, read };
@@ -127,35 +127,35 @@ class Count {
 
   #repairAll(): void {
     for (const group of this.#groups) {
-      for (const copy of group)
-        if (copy.repair && copy.repair.doneMs <= this.#nowMs) {
-          copy.node = copy.repair.node;
-          copy.isDestroyed = false;
+      for (const segment of group)
+        if (segment.repair && segment.repair.doneMs <= this.#nowMs) {
+          segment.node = segment.repair.node;
+          segment.isDestroyed = false;
         }
-      for (const copy of group) this.#repair(copy, group);
+      for (const segment of group) this.#repair(segment, group);
     }
   }
 
-  #repair(copy: Copy, group: readonly Copy[]): void {
-    if (this.#answers(copy)) {
-      copy.noticedMs = null;
-      copy.repair = null;
+  #repair(segment: Segment, group: readonly Segment[]): void {
+    if (this.#answers(segment)) {
+      segment.noticedMs = null;
+      segment.repair = null;
       return;
     }
     // A lost machine is reported; one that is only down is missed when its group is written to.
     const idleMs = (1_000 * this.#fleet.groups) / this.#fleet.writesPerSecond;
-    copy.noticedMs ??= NOTICE_MS + (copy.isDestroyed ? this.#nowMs : this.#after(idleMs));
+    segment.noticedMs ??= NOTICE_MS + (segment.isDestroyed ? this.#nowMs : this.#after(idleMs));
     const { read } = this.#quorums(group);
-    if (read && copy.repair && copy.repair.node.upAtMs <= this.#nowMs) return;
+    if (read && segment.repair && segment.repair.node.upAtMs <= this.#nowMs) return;
     const free = this.#nodes.filter(
       (node) =>
-        node.zone === copy.node.zone &&
+        node.zone === segment.node.zone &&
         node.upAtMs <= this.#nowMs &&
         !group.some((other) => other.node === node || other.repair?.node === node),
     );
     const node = free[Math.floor(this.#roll() * free.length)];
-    const doneMs = Math.max(this.#nowMs, copy.noticedMs) + COPY_MS;
-    copy.repair = read && node ? { node, doneMs } : null;
+    const doneMs = Math.max(this.#nowMs, segment.noticedMs) + COPY_MS;
+    segment.repair = read && node ? { node, doneMs } : null;
   }
 }
 

@@ -46,19 +46,19 @@ function nextOf(group: Group, damage: Damage): readonly Next[] {
     const rate = has(down, zone) ? 'zoneBackPerYear' : 'zonePerYear';
     return [rate, { down: down ^ (1 << zone), destroyed }];
   });
-  const copies = group.copies.flatMap(({ zone }, copy): readonly Next[] => {
-    const after = { down, destroyed: destroyed ^ (1 << copy) };
-    if (!has(destroyed, copy)) return [['nodePerYear', after]];
+  const segments = group.segments.flatMap(({ zone }, segment): readonly Next[] => {
+    const after = { down, destroyed: destroyed ^ (1 << segment) };
+    if (!has(destroyed, segment)) return [['nodePerYear', after]];
     return rebuilds && !has(down, zone) ? [['repairPerYear', after]] : [];
   });
-  return [...zones, ...copies];
+  return [...zones, ...segments];
 }
 
 /** The same for states that are alike: what each zone has, whichever zone it is. */
 function nameOf(group: Group, { down, destroyed }: Damage): string {
   const zones = Array.from({ length: group.zones }, (_, zone) => {
-    const gone = group.copies.flatMap((copy, i) =>
-      copy.zone === zone && has(destroyed, i) ? [copy.kind] : [],
+    const gone = group.segments.flatMap((segment, i) =>
+      segment.zone === zone && has(destroyed, i) ? [segment.kind] : [],
     );
     return `${has(down, zone) ? 'down' : 'up'} ${gone.toSorted().join(' ')}`;
   });

@@ -23,7 +23,7 @@ export const byLoss = <T>(of: (loss: Loss) => T): Readonly<Record<Loss, T>> => (
   data: of('data'),
 });
 
-interface Copy {
+interface ModelSegment {
   /** Its zone, from 0. */
   readonly zone: number;
   readonly kind: SegmentKind;
@@ -31,7 +31,7 @@ interface Copy {
 
 /** A group under a rule. Sets of copies and of zones are numbers with a bit for each. */
 export interface Group {
-  readonly copies: readonly Copy[];
+  readonly segments: readonly ModelSegment[];
   readonly zones: number;
   /** The copies in any of these zones. */
   within(zones: number): number;
@@ -57,20 +57,20 @@ function quorumsOf(rule: RuleId) {
 
 function build(rule: RuleId): Group {
   const { members, write, read } = quorumsOf(rule);
-  const copies = members.map(({ slot, kind }) => ({ zone: AZS.indexOf(azOfSlot(slot)), kind }));
-  const zones = new Set(copies.map(({ zone }) => zone)).size;
+  const segments = members.map(({ slot, kind }) => ({ zone: AZS.indexOf(azOfSlot(slot)), kind }));
+  const zones = new Set(segments.map(({ zone }) => zone)).size;
   /** By the copies that do not answer: they are asked for millions of times. */
   const stops = (quorum: Quorum<number>): readonly boolean[] =>
     Array.from(
-      { length: 1 << copies.length },
+      { length: 1 << segments.length },
       (_, gone) => !satisfies(quorum, (i) => !has(gone, i)),
     );
   const lost = { writes: stops(write), reads: stops(read), data: stops(read) };
   const within = Array.from({ length: 1 << zones }, (_, down) =>
-    copies.reduce((set, { zone }, i) => (has(down, zone) ? set | (1 << i) : set), 0),
+    segments.reduce((set, { zone }, i) => (has(down, zone) ? set | (1 << i) : set), 0),
   );
   return {
-    copies,
+    segments,
     zones,
     within: (down) => within[down] ?? 0,
     isLost: (loss, down, destroyed) =>
@@ -100,7 +100,7 @@ export function enoughNodes(rule: RuleId, loss: Loss, zonesDown: number): number
   const group = groupUnder(rule);
   let min: number | null = null;
   for (let down = 0; down < 2 ** group.zones; down++)
-    for (let destroyed = 0; destroyed < 2 ** group.copies.length; destroyed++) {
+    for (let destroyed = 0; destroyed < 2 ** group.segments.length; destroyed++) {
       const nodes = sizeOfSet(destroyed);
       if (
         sizeOfSet(down) === zonesDown &&

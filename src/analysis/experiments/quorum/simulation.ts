@@ -53,7 +53,7 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 /** What can happen next to zones and copies, in one direction. */
 interface Possible {
   readonly zones: number;
-  readonly copies: number;
+  readonly segments: number;
   readonly perYear: number;
   readonly zoneShare: number;
 }
@@ -61,12 +61,12 @@ interface Possible {
 function possible(
   zones: number,
   zonePerYear: number,
-  copies: number,
-  copyPerYear: number,
+  segments: number,
+  segmentPerYear: number,
 ): Possible {
   const zonesPerYear = sizeOfSet(zones) * zonePerYear;
-  const perYear = zonesPerYear + sizeOfSet(copies) * copyPerYear;
-  return { zones, copies, perYear, zoneShare: zonesPerYear / perYear };
+  const perYear = zonesPerYear + sizeOfSet(segments) * segmentPerYear;
+  return { zones, segments, perYear, zoneShare: zonesPerYear / perYear };
 }
 
 class Play {
@@ -75,7 +75,7 @@ class Play {
   readonly #rates: Rates;
   readonly #key: number;
   readonly #allZones: number;
-  readonly #allCopies: number;
+  readonly #allSegments: number;
   #draws = 0;
   /** How much likelier than it is played all this would be. */
   #weight = 1;
@@ -88,7 +88,7 @@ class Play {
     this.#key = key;
     this.seen = seen;
     this.#allZones = 2 ** group.zones - 1;
-    this.#allCopies = 2 ** group.copies.length - 1;
+    this.#allSegments = 2 ** group.segments.length - 1;
   }
 
   cycle(): void {
@@ -104,8 +104,8 @@ class Play {
     const canRepair = isGone || !this.#group.isLost('reads', down, destroyed);
     const repairable = canRepair ? destroyed & ~this.#group.within(down) : 0;
     const coming = possible(down, zoneBackPerYear, repairable, repairPerYear);
-    const [zonesUp, copiesLeft] = [this.#allZones & ~down, this.#allCopies & ~destroyed];
-    const failing = possible(zonesUp, zonePerYear, copiesLeft, nodePerYear);
+    const [zonesUp, segmentsLeft] = [this.#allZones & ~down, this.#allSegments & ~destroyed];
+    const failing = possible(zonesUp, zonePerYear, segmentsLeft, nodePerYear);
     const perYear = failing.perYear + coming.perYear;
     this.#pass(1 / perYear);
 
@@ -119,10 +119,10 @@ class Play {
   }
 
   /** One of them fails, or comes back; when forced, zones as often as nodes. */
-  #toggle({ zones, copies, zoneShare }: Possible, isForced: boolean): void {
-    const alike = sizeOfSet(zones) / (sizeOfSet(zones) + sizeOfSet(copies));
+  #toggle({ zones, segments, zoneShare }: Possible, isForced: boolean): void {
+    const alike = sizeOfSet(zones) / (sizeOfSet(zones) + sizeOfSet(segments));
     if (this.#comes(zoneShare, isForced ? alike : zoneShare)) this.#down ^= this.#oneOf(zones);
-    else this.#destroyed ^= this.#oneOf(copies);
+    else this.#destroyed ^= this.#oneOf(segments);
   }
 
   #pass(years: number): void {

@@ -41,16 +41,16 @@ class Fleet {
   }
 
   year(rates: Rates, rng: Rng): number {
-    const { zones, copies } = this.#group;
+    const { zones, segments } = this.#group;
     for (let at = 0; ; ) {
       const repairable = [...this.#damaged].flatMap(([which, destroyed]) =>
-        membersOf(this.#repairableSegments(destroyed)).map((copy) => [which, copy] as const),
+        membersOf(this.#repairableSegments(destroyed)).map((segment) => [which, segment] as const),
       );
       const one = <T>(of: readonly T[]) => of[Math.floor(rng() * of.length)]!;
       const paces = [
         (zones - sizeOfSet(this.#down)) * rates.zonePerYear,
         sizeOfSet(this.#down) * rates.zoneBackPerYear,
-        this.#groups * copies.length * rates.nodePerYear,
+        this.#groups * segments.length * rates.nodePerYear,
         repairable.length * rates.repairPerYear,
       ];
       const sums = paces.map((_, i) => paces.slice(0, i + 1).reduce((a, b) => a + b, 0));
@@ -61,7 +61,7 @@ class Fleet {
       if (what === 0) this.#failZone(one(membersOf(~this.#down & (2 ** zones - 1))));
       else if (what === 1) this.#down ^= 1 << one(membersOf(this.#down));
       else if (what === 2)
-        this.#failCopy(Math.floor(rng() * this.#groups), Math.floor(rng() * copies.length));
+        this.#failSegment(Math.floor(rng() * this.#groups), Math.floor(rng() * segments.length));
       else this.#rebuild(one(repairable));
     }
   }
@@ -85,15 +85,15 @@ class Fleet {
     this.#down = next;
   }
 
-  #failCopy(which: number, copy: number): void {
+  #failSegment(which: number, segment: number): void {
     const before = this.#damaged.get(which) ?? 0;
-    const after = before | (1 << copy);
+    const after = before | (1 << segment);
     this.#damaged.set(which, after);
     if (!this.#isLost(this.#down, before) && this.#isLost(this.#down, after)) this.#times++;
   }
 
-  #rebuild([which, copy]: readonly [number, number]): void {
-    const left = (this.#damaged.get(which) ?? 0) & ~(1 << copy);
+  #rebuild([which, segment]: readonly [number, number]): void {
+    const left = (this.#damaged.get(which) ?? 0) & ~(1 << segment);
     if (left === 0) this.#damaged.delete(which);
     else this.#damaged.set(which, left);
   }

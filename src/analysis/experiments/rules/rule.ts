@@ -44,7 +44,7 @@ export const COMPARED_RULES: readonly Rule[] = [
 ];
 
 /** The places of a group that have a copy under a rule; none where there are no groups. */
-export const copiesOf = (id: RuleId): readonly Slot[] => (id === 'mysql' ? [] : slotsOf(id));
+export const slotsForRule = (id: RuleId): readonly Slot[] => (id === 'mysql' ? [] : slotsOf(id));
 
 export const comparedRule = (id: string): Rule | undefined =>
   COMPARED_RULES.find((rule) => rule.id === id);

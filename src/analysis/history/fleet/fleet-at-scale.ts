@@ -4,9 +4,9 @@ import { satisfies } from '../../../sim/aurora/volume/quorum.ts';
 import { kindOf, readOf, slotsOf, writeOf } from '../../../sim/aurora/volume/quorum-model.ts';
 import { AZS, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
 import {
+  isNodeReachable,
   isStarting,
   isUp,
-  machineAnswers,
   nodeStatus,
 } from '../../../status/components/machines.ts';
 import { zonesDown } from '../../../status/components/zones.ts';
@@ -135,7 +135,7 @@ function extrapolateHostStatus(
   host: HostView | undefined,
   isZoneGone: boolean,
 ): Pick<HostAt, 'away' | 'status'> {
-  if (host ? machineAnswers(host) : !isZoneGone) return { away: null, status: WELL };
+  if (host ? isNodeReachable(host) : !isZoneGone) return { away: null, status: WELL };
   if (host === undefined) return { away: DOWN.label, status: DOWN };
   return { away: nodeStatus(host).label, status: isUp(host) ? ISOLATED : DOWN };
 }

@@ -26,7 +26,7 @@ function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {
 function counted(fleet: Fleet, gone: (host: FleetHost) => boolean): readonly number[] {
   const tally = [0, 0, 0, 0, 0, 0, 0];
   for (let group = 0; group < fleet.size; group++) {
-    const copies = Array.from({ length: PLACES }, (_, k) => fleet.copy(group, k));
+    const copies = Array.from({ length: PLACES }, (_, k) => fleet.segmentAt(group, k));
     const left = copies.filter((copy) => copy?.status.name === 'well' && !gone(copy.host)).length;
     tally[left]!++;
   }
@@ -42,7 +42,7 @@ describe('the fleet of a run', () => {
     expect(fleet.size).toBe(view.groups.length);
     for (const group of view.groups)
       for (let k = 0; k < PLACES; k++) {
-        const copy = fleet.copy(group.id, k);
+        const copy = fleet.segmentAt(group.id, k);
         expect(copy?.host.id).toBe(group.segments[k]?.host);
         expect(copy?.status.name).toBe('well');
       }
@@ -60,7 +60,7 @@ describe('the fleet of a run', () => {
   it('shows an isolated host as out of reach and a copy on its way as being filled', () => {
     const cut = liveFleet(runWith([{ op: 'isolate', target: 'B2', on: true }]));
     const states = [...Array(cut.size).keys()].flatMap((g) =>
-      [0, 1, 2, 3, 4, 5].map((k) => cut.copy(g, k)).filter((copy) => copy?.host.id === 'B2'),
+      [0, 1, 2, 3, 4, 5].map((k) => cut.segmentAt(g, k)).filter((copy) => copy?.host.id === 'B2'),
     );
     expect(states.length).toBeGreaterThan(0);
     for (const copy of states) expect(copy?.status.name).toBe('isolated');
@@ -68,7 +68,7 @@ describe('the fleet of a run', () => {
     const filling = liveFleet(repaired);
     const coming = [...Array(filling.size).keys()].flatMap((g) =>
       [0, 1, 2, 3, 4, 5]
-        .map((k) => filling.copy(g, k))
+        .map((k) => filling.segmentAt(g, k))
         .filter((copy) => copy?.status.name === 'filling'),
     );
     expect(coming.length).toBeGreaterThan(0);
@@ -88,7 +88,7 @@ describe('the fleet at scale', () => {
       expect(fleet.size).toBe(groups);
       const wrong: number[] = [];
       for (let group = 0; group < groups; group++) {
-        const hosts = [0, 1, 2, 3, 4, 5].map((k) => fleet.copy(group, k)!.host);
+        const hosts = [0, 1, 2, 3, 4, 5].map((k) => fleet.segmentAt(group, k)!.host);
         const zones = hosts.map(({ az }) => az).join('');
         if (new Set(hosts).size !== PLACES || zones !== 'AABBCC') wrong.push(group);
       }
@@ -134,7 +134,7 @@ describe('the fleet at scale', () => {
     expect(view.groups[0]?.copies).toBe(4);
     const fleet = fleetAtScale(view, 64);
     expect(tallyOf(fleet)).toEqual([0, 0, 0, 0, 64, 0, 0]);
-    expect(fleet.copy(0, 4)?.status.name).toBe('not counted');
+    expect(fleet.segmentAt(0, 4)?.status.name).toBe('not counted');
   });
 });
 
@@ -153,7 +153,7 @@ describe('healing at scale', () => {
 
   const copiesOf = (fleet: Fleet, condition: string) =>
     Array.from({ length: fleet.size * PLACES }, (_, at) =>
-      fleet.copy(Math.floor(at / PLACES), at % PLACES),
+      fleet.segmentAt(Math.floor(at / PLACES), at % PLACES),
     ).filter((copy) => copy?.status.name === condition);
 
   it('goes through a zone that is back as it does in the run, the first groups first', () => {
@@ -196,7 +196,7 @@ describe('healing at scale', () => {
       expect(down[i] === 0).toBe(copiesOf(live, 'down').length === 0);
     const { large } = fleets.at(-1)!;
     for (let group = 0; group < large.size; group++)
-      expect(large.copy(group, 2)?.host).not.toBe(large.copy(group, 3)?.host);
+      expect(large.segmentAt(group, 2)?.host).not.toBe(large.segmentAt(group, 3)?.host);
     expect(tallyOf(large)).toEqual([0, 0, 0, 0, 0, 0, 1_024]);
   });
 });

@@ -3,8 +3,8 @@ import type { Az, HostId, Slot } from '../../../sim/aurora/volume/topology.ts';
 import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
 import type { PlaceView } from '../../../sim/aurora/volume/view-change.ts';
 import { defineStatusTable } from '../../../status/components/condition.ts';
-import { COPY_CONDITIONS, isAway, segmentStatus } from '../../../status/components/copies.ts';
-import { isStarting, machineAnswers, nodeStatus } from '../../../status/components/machines.ts';
+import { isAway, SEGMENT_STATUSES, segmentStatus } from '../../../status/components/copies.ts';
+import { isNodeReachable, isStarting, nodeStatus } from '../../../status/components/machines.ts';
 import type { GroupPages } from './page-owners.ts';
 
 /** How a place of a group stands: as the copy in it does, unless the place itself counts for nothing. */
@@ -13,7 +13,7 @@ export const PLACE_CONDITIONS = {
     none: [null, 'well', 'no segment'],
     'not counted': ['ban', 'well', 'excluded from the quorum'],
   }),
-  ...COPY_CONDITIONS,
+  ...SEGMENT_STATUSES,
 };
 export type SlotStatus = (typeof PLACE_CONDITIONS)[keyof typeof PLACE_CONDITIONS];
 const NUMBERED: readonly SlotStatus[] = Object.values(PLACE_CONDITIONS);
@@ -28,7 +28,7 @@ export interface FleetHost {
 }
 
 /** One place of one group, with all that is known of it. */
-export interface FleetCopy {
+export interface FleetSegment {
   readonly slot: Slot;
   readonly host: FleetHost;
   readonly status: SlotStatus;
@@ -59,7 +59,7 @@ export interface Fleet {
   /** For each group: an index into `HEALTHS`. */
   readonly health: Uint8Array;
   /** The copy in a place, 0 to 5, of a group; null where the model has none. */
-  copy(group: number, k: number): FleetCopy | null;
+  segmentAt(group: number, k: number): FleetSegment | null;
   /** What the run tells of a group; null where it is laid out by rule. */
   detail(group: number): GroupView | null;
   /** Whose the pages of a group are; null where that is not known. */
@@ -72,14 +72,20 @@ export const PLACES = SLOTS.length;
 const HEALTHS = ['at risk', 'waits', 'short', 'one short', 'whole'] as const;
 type Health = (typeof HEALTHS)[number];
 
-type Filled = Omit<Fleet, 'health' | 'answering' | 'healing' | 'copy'>;
+type Filled = Omit<Fleet, 'health' | 'answering' | 'healing' | 'segmentAt'>;
 
 /** A fleet of what was filled in. */
 export function fleetOf(filled: Filled): Fleet {
   const health = Uint8Array.from(filled.held, (_, g) => HEALTHS.indexOf(healthOf(filled, g)));
   const answering = filled.held.map((_, g) => answeringIn(filled.states, g));
   const healing = filled.held.map((_, g) => placesIn(filled.states, g, HEALS));
-  return { ...filled, health, answering, healing, copy: (group, k) => copyAt(filled, group, k) };
+  return {
+    ...filled,
+    health,
+    answering,
+    healing,
+    segmentAt: (group, k) => segmentAt(filled, group, k),
+  };
 }
 
 const ANSWERING: readonly SlotStatus['name'][] = ['well', 'catching up', 'suspected', 'damaged'];
@@ -110,7 +116,7 @@ function healthOf({ held, writesOk, readsOk, states }: Filled, group: number): H
 const UNCOUNTED: readonly SlotStatus['name'][] = ['none', 'not counted', 'replaced'];
 const COUNTED = NUMBERED.map(({ name }) => (UNCOUNTED.includes(name) ? 0 : 1));
 
-function copyAt(fleet: Filled, group: number, k: number): FleetCopy | null {
+function segmentAt(fleet: Filled, group: number, k: number): FleetSegment | null {
   const at = group * PLACES + k;
   const status = NUMBERED[fleet.states[at] ?? 0] ?? PLACE_CONDITIONS.none;
   const host = fleet.hosts[fleet.seats[at] ?? 0];
@@ -146,7 +152,7 @@ export function liveFleet(
     blank.readsOk[g] = group.readsOk ? 1 : 0;
     for (const place of group.places) {
       const at = g * PLACES + SLOTS.indexOf(place.slot);
-      const { host, status } = copyOf(view, group, place);
+      const { host, status } = slotHostAndStatus(view, group, place);
       blank.seats[at] = numbers.get(host) ?? 0;
       blank.states[at] = placeNumber(status);
     }
@@ -156,7 +162,7 @@ export function liveFleet(
       id: host.id,
       az: host.az,
       isRestarting: isStarting(host),
-      away: machineAnswers(host) ? null : nodeStatus(host).label,
+      away: isNodeReachable(host) ? null : nodeStatus(host).label,
       segments: host.segments.length,
     }),
   );
@@ -165,7 +171,11 @@ export function liveFleet(
 }
 
 /** Whose copy stands for a place: the member's, or its successor's where the member is gone. */
-function copyOf(view: ClusterView, group: GroupView, { segment, struck, replacement }: PlaceView) {
+function slotHostAndStatus(
+  view: ClusterView,
+  group: GroupView,
+  { segment, struck, replacement }: PlaceView,
+) {
   const member = group.segments.find(({ id }) => id === segment);
   const host = member?.host ?? '';
   const { 'not counted': notCounted, down, filling, well } = PLACE_CONDITIONS;

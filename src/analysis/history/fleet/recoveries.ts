@@ -2,7 +2,7 @@ import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, HostView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { AZS, type Az, type HostId, hostOfSegment } from '../../../sim/aurora/volume/topology.ts';
 import { segmentStatus } from '../../../status/components/copies.ts';
-import { machineAnswers } from '../../../status/components/machines.ts';
+import { isNodeReachable } from '../../../status/components/machines.ts';
 
 /** What has become of a copy, the furthest first. `moved`: a complete one on another node stands for it. */
 const FATES = ['well', 'moved', 'catching up', 'filling', 'away'] as const;
@@ -15,10 +15,10 @@ export interface Recoveries {
   readonly zones: Readonly<Partial<Record<Az, readonly Fate[]>>>;
 }
 
-function fateOf(view: ClusterView, host: HostView, copy: SegmentView): Fate {
-  if (machineAnswers(host))
-    return segmentStatus(view, copy).name === 'catching up' ? 'catching up' : 'well';
-  const place = view.groups[copy.group]?.places.find(({ segment }) => segment === copy.id);
+function fateOf(view: ClusterView, host: HostView, current: SegmentView): Fate {
+  if (isNodeReachable(host))
+    return segmentStatus(view, current).name === 'catching up' ? 'catching up' : 'well';
+  const place = view.groups[current.group]?.places.find(({ segment }) => segment === current.id);
   if (place === undefined || place.replacement?.hydrated) return 'moved';
   return place.replacement ? 'filling' : 'away';
 }
@@ -37,7 +37,7 @@ function isMetAsWhole(az: Az, done: readonly Intervention[]): boolean {
 /** `done`: what was done to the run up to this view. */
 export function recoveriesIn(view: ClusterView, done: readonly Intervention[]): Recoveries {
   // What is still on its way to a place has none of its own.
-  const copies = view.groups.flatMap(({ segments, places }) =>
+  const memberSegments = view.groups.flatMap(({ segments, places }) =>
     segments.filter(({ id }) => !places.some(({ replacement }) => replacement?.segment === id)),
   );
   // Where the places began whose copies are on another node by now.
@@ -48,13 +48,15 @@ export function recoveriesIn(view: ClusterView, done: readonly Intervention[]): 
     }),
   );
   const fatesOn = (host: HostView): readonly Fate[] => [
-    ...copies.filter((copy) => copy.host === host.id).map((copy) => fateOf(view, host, copy)),
-    ...left.filter((id) => id === host.id && !machineAnswers(host)).map((): Fate => 'moved'),
+    ...memberSegments
+      .filter((current) => current.host === host.id)
+      .map((current) => fateOf(view, host, current)),
+    ...left.filter((id) => id === host.id && !isNodeReachable(host)).map((): Fate => 'moved'),
   ];
   const hosts = Object.fromEntries(view.hosts.map((host) => [host.id, inOrder(fatesOn(host))]));
   const zones = AZS.flatMap((az) => {
     const here = view.hosts.filter((host) => host.az === az);
-    const isBack = here.every(machineAnswers) && isMetAsWhole(az, done);
+    const isBack = here.every(isNodeReachable) && isMetAsWhole(az, done);
     return isBack ? [[az, inOrder(here.flatMap(({ id }) => hosts[id] ?? []))] as const] : [];
   });
   return { hosts, zones: Object.fromEntries(zones) };

@@ -5,7 +5,7 @@ import { contentOf, flightKind } from '../../../sim/aurora/view/flight-content.t
 import type { TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { isOff, isUp, type SeenMachine } from '../../../status/components/machines.ts';
+import { isOff, isUp, type WithNodeState } from '../../../status/components/machines.ts';
 import { type CommitLife, Commits } from '../commits/commits.ts';
 import { type Cone, coneOf, coneOfMessage } from './causal-cone.ts';
 import { describeLocalEvent } from './deeds.ts';
@@ -189,11 +189,11 @@ export class MessageHistory {
     }
   }
 
-  #fault(id: ActorId, machine: SeenMachine, atUs: Micros): void {
+  #fault(id: ActorId, node: WithNodeState, atUs: Micros): void {
     const open = this.#outages.findIndex((each) => each.id === id && each.toUs === null);
     const found = this.#outages[open];
-    if (isOff(machine) && found === undefined) this.#outages.push({ id, fromUs: atUs, toUs: null });
-    if (isUp(machine) && found !== undefined) this.#outages[open] = { ...found, toUs: atUs };
+    if (isOff(node) && found === undefined) this.#outages.push({ id, fromUs: atUs, toUs: null });
+    if (isUp(node) && found !== undefined) this.#outages[open] = { ...found, toUs: atUs };
     if (this.#outages.length > SLACK * MAX_OUTAGES)
       this.#outages = this.#outages.slice(-MAX_OUTAGES);
   }

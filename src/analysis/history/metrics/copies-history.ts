@@ -15,7 +15,7 @@ import type { Position } from '../../../sim/engine/time.ts';
 import { isUp } from '../../../status/components/machines.ts';
 
 /** From a moment on: how many copies of the worst group could acknowledge or answer. */
-export interface CopiesSample {
+export interface SegmentHealthSample {
   readonly at: Position;
   readonly group: GroupId;
   readonly healthy: number;
@@ -37,7 +37,7 @@ type Shape = Pick<ClusterConfig, 'hostsPerZone' | 'groups' | 'quorumModel' | 'mu
 const MAX_SAMPLES = 1_000;
 
 /** How many copies of each group are well, told by what happens to their hosts and who takes their place. */
-export class CopiesHistory {
+export class SegmentHealthHistory {
   readonly #shape: Shape;
   readonly #groups = new Map<GroupId, Held[]>();
   readonly #down = new Set<HostId>();
@@ -46,7 +46,7 @@ export class CopiesHistory {
   readonly #lost = new Set<SegmentId>();
   #failing: ReadonlySet<string> = new Set();
   readonly #away = new Set<Az>();
-  #samples: CopiesSample[] = [];
+  #samples: SegmentHealthSample[] = [];
 
   constructor(shape: Shape) {
     this.#shape = shape;
@@ -54,7 +54,7 @@ export class CopiesHistory {
   }
 
   /** Only changes, oldest first. */
-  get samples(): readonly CopiesSample[] {
+  get samples(): readonly SegmentHealthSample[] {
     return this.#samples;
   }
 
@@ -159,7 +159,7 @@ export class CopiesHistory {
     if (this.#samples.length > 2 * MAX_SAMPLES) this.#samples = this.#samples.slice(-MAX_SAMPLES);
   }
 
-  #countOf(group: GroupId, places: readonly Held[]): Omit<CopiesSample, 'at'> {
+  #countOf(group: GroupId, places: readonly Held[]): Omit<SegmentHealthSample, 'at'> {
     const counted = places.filter(({ slot }) => !this.#away.has(azOfSlot(slot)));
     const healthy = counted.filter(
       ({ member, replacement, isFilled }) =>

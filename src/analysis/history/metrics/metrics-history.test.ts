@@ -114,9 +114,9 @@ describe('healthy copies of the worst group', () => {
   it.each(faults)('are as many as the cluster shows when %s is lost', (_, interventions) => {
     let looked = 0;
     played(600, interventions, (history, world) => {
-      if (looked++ % 20 > 0 || history.copies.length === 0) return;
+      if (looked++ % 20 > 0 || history.segmentHealth.length === 0) return;
       const worst = Math.min(...viewOf(world).groups.map(({ healthy }) => healthy));
-      expect(history.copies.at(-1)?.healthy).toBe(worst);
+      expect(history.segmentHealth.at(-1)?.healthy).toBe(worst);
     });
   });
 
@@ -129,14 +129,14 @@ describe('healthy copies of the worst group', () => {
     }
     expect(history.fromUs).toBeGreaterThan(millis(50));
     history.agree(viewOf(world), world.position);
-    expect(history.copies.map(({ healthy }) => healthy)).toEqual([5]);
-    expect(history.copies[0]!.at).toEqual(world.position);
+    expect(history.segmentHealth.map(({ healthy }) => healthy)).toEqual([5]);
+    expect(history.segmentHealth[0]!.at).toEqual(world.position);
   });
 
   it('come back when a copy is made anew elsewhere', () => {
     const { history, view } = played(14_000, [act(20, { op: 'lose', target: 'B2' })]);
     expect(Math.min(...view.groups.map(({ healthy }) => healthy))).toBe(6);
-    const counts = history.copies.map(({ healthy }) => healthy);
+    const counts = history.segmentHealth.map(({ healthy }) => healthy);
     expect(counts).toEqual([6, 5, 6]);
   });
 });

@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { AnsweredCommits, type CommitMetric, type Traffic } from '../commits/answered-commits.ts';
-import { CopiesHistory, type CopiesSample } from './copies-history.ts';
+import { SegmentHealthHistory, type SegmentHealthSample } from './copies-history.ts';
 import { FrontierHistory, type FrontierSample, type LagSample } from './frontier-history.ts';
 
 /** What the charts are drawn from. */
@@ -14,7 +14,7 @@ export interface Metrics {
   readonly commits: readonly CommitMetric[];
   readonly frontier: readonly FrontierSample[];
   readonly lags: readonly LagSample[];
-  readonly copies: readonly CopiesSample[];
+  readonly segmentHealth: readonly SegmentHealthSample[];
   readonly sent: Traffic;
 }
 
@@ -22,12 +22,12 @@ export interface Metrics {
 export class MetricsHistory implements Metrics {
   readonly #commits = new AnsweredCommits();
   readonly #frontier = new FrontierHistory();
-  readonly #copies: CopiesHistory;
+  readonly #segmentHealth: SegmentHealthHistory;
   #fromUs: Micros | null = null;
   #beganLate = false;
 
   constructor(config: ClusterConfig) {
-    this.#copies = new CopiesHistory(config);
+    this.#segmentHealth = new SegmentHealthHistory(config);
   }
 
   get fromUs(): Micros {
@@ -42,8 +42,8 @@ export class MetricsHistory implements Metrics {
   get lags(): readonly LagSample[] {
     return this.#frontier.lags;
   }
-  get copies(): readonly CopiesSample[] {
-    return this.#copies.samples;
+  get segmentHealth(): readonly SegmentHealthSample[] {
+    return this.#segmentHealth.samples;
   }
   get sent(): Traffic {
     return this.#commits.sent;
@@ -57,7 +57,7 @@ export class MetricsHistory implements Metrics {
     this.#commits.read(event);
     for (const note of notes) {
       this.#frontier.read(note, at);
-      this.#copies.read(note, at);
+      this.#segmentHealth.read(note, at);
     }
   }
 
@@ -65,6 +65,6 @@ export class MetricsHistory implements Metrics {
   agree(view: ClusterView, at: Position): void {
     if (!this.#beganLate) return;
     this.#beganLate = false;
-    this.#copies.agree(view, at);
+    this.#segmentHealth.agree(view, at);
   }
 }

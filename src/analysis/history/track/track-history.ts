@@ -3,7 +3,7 @@ import { beatOf } from '../../../sim/aurora/narration/beats.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { isOff, isUp, type SeenMachine } from '../../../status/components/machines.ts';
+import { isOff, isUp, type WithNodeState } from '../../../status/components/machines.ts';
 import { isZoneDown } from '../../../status/components/zones.ts';
 import { type Span, Spans } from './spans.ts';
 import {
@@ -17,7 +17,7 @@ import {
 } from './standing.ts';
 import { ThinnedTimes } from './thinned-times.ts';
 
-/** `machine` and `zone` are down; `recovery` and `failover` are under way. */
+/** `node` and `zone` are down; `recovery` and `failover` are under way. */
 export type StretchKind = 'machine' | 'zone' | 'recovery' | 'failover';
 /** A stretch of the timeline during which something was down or under way. */
 export type Stretch = Span<StretchKind>;
@@ -103,8 +103,7 @@ export class TrackHistory implements Track {
     const status = volumeStatusFromView(after, this.#shape);
     const { toUs: fromUs } = gap;
     this.#changes.push({ fromUs, status, ...availabilityOf(status, this.#shape) });
-    for (const machine of [...after.hosts, ...after.instances])
-      this.#machine(machine.id, machine, fromUs);
+    for (const node of [...after.hosts, ...after.instances]) this.#trackNode(node.id, node, fromUs);
     for (const { az } of after.zones) this.#zone(az, isZoneDown(after, az), fromUs);
   }
 
@@ -147,10 +146,10 @@ export class TrackHistory implements Track {
         this.commits.add(timeUs);
         break;
       case 'node':
-        this.#machine(note.host, note, timeUs);
+        this.#trackNode(note.host, note, timeUs);
         break;
       case 'instance':
-        this.#machine(note.instance, note, timeUs);
+        this.#trackNode(note.instance, note, timeUs);
         this.#spans.end('recovery', note.instance, timeUs);
         break;
       case 'zone':
@@ -161,9 +160,9 @@ export class TrackHistory implements Track {
     }
   }
 
-  #machine(id: string, machine: SeenMachine, timeUs: Micros): void {
-    if (isOff(machine)) this.#spans.begin('machine', id, timeUs);
-    if (isUp(machine)) this.#spans.end('machine', id, timeUs);
+  #trackNode(id: string, node: WithNodeState, timeUs: Micros): void {
+    if (isOff(node)) this.#spans.begin('machine', id, timeUs);
+    if (isUp(node)) this.#spans.end('machine', id, timeUs);
   }
 
   #zone(az: string, isDown: boolean, timeUs: Micros): void {

@@ -43,7 +43,7 @@ const between = (fromUs: Micros, toUs: Micros): string =>
 
 const ROUND_TRIP_HOPS = 2;
 
-interface Copy {
+interface SegmentAck {
   readonly id: string;
   readonly host: string;
   /** When the writer heard of it; null when it has not. */
@@ -51,17 +51,17 @@ interface Copy {
 }
 
 /** The group's members now, and, of those gone since, the ones that answered. */
-function copiesOf(
+function segmentAcks(
   { acks, queuedUs }: CommitMetric,
   segments: readonly SegmentView[],
-): readonly Copy[] {
+): readonly SegmentAck[] {
   const gone = acks.filter(({ segment }) => !segments.some(({ id }) => id === segment));
   return [
     ...segments.map(({ id, host }) => ({ id, host })),
     ...gone.map(({ segment, host }) => ({ id: segment, host })),
-  ].map((copy) => {
-    const ack = acks.find(({ segment }) => segment === copy.id);
-    return { ...copy, ackUs: ack ? ack.atUs - queuedUs : null };
+  ].map((member) => {
+    const ack = acks.find(({ segment }) => segment === member.id);
+    return { ...member, ackUs: ack ? ack.atUs - queuedUs : null };
   });
 }
 
@@ -73,16 +73,16 @@ export function auroraWaterfall(
   nowUs: Micros,
 ): Waterfall {
   const { queuedUs, quorumUs, waitedUs, acks } = commit;
-  const copies = copiesOf(commit, segments);
+  const members = segmentAcks(commit, segments);
   const deciding = acks.findIndex(({ seals }) => seals);
   const sealedUs = quorumUs === null ? null : quorumUs - queuedUs;
-  const bars = copies.flatMap((copy, lane): readonly Bar[] => {
-    const { ackUs, id, host } = copy;
+  const bars = members.flatMap((member, lane): readonly Bar[] => {
+    const { ackUs, id, host } = member;
     const isCritical = id === acks[deciding]?.segment;
     const since = (us: Micros | null | undefined): Micros | null =>
       us === null || us === undefined || us > nowUs ? null : Math.max(0, us - queuedUs);
     const sentUs = since(record?.sentUs) ?? 0;
-    const storedUs = since(record?.stored.get(copy.id as SegmentView['id'])?.atUs);
+    const storedUs = since(record?.stored.get(member.id as SegmentView['id'])?.atUs);
     const heardUs = ackUs !== null && queuedUs + ackUs <= nowUs ? ackUs : null;
     const there = storedUs ?? heardUs;
     const bar = (part: string, fromUs: Micros, toUs: Micros, description: string): Bar => ({
@@ -106,9 +106,9 @@ export function auroraWaterfall(
     );
     if (storedUs === null || heardUs === null) return [sent];
     const rank = acks.findIndex(({ segment }) => segment === id) + 1;
-    return [sent, bar('back', storedUs, heardUs, `ack ${rank} of ${copies.length}, from ${host}`)];
+    return [sent, bar('back', storedUs, heardUs, `ack ${rank} of ${members.length}, from ${host}`)];
   });
-  const lane = copies.findIndex(({ id }) => id === acks[deciding]?.segment);
+  const lane = members.findIndex(({ id }) => id === acks[deciding]?.segment);
   const early = sealedUs ?? waitedUs;
   return {
     counted: segments

@@ -8,7 +8,7 @@ import { dotText, type Judged, standstillText } from './rules-words.ts';
 export interface RuleRow extends Judged {
   readonly id: string;
   /** Places of a group that have a copy, by their letters; none for another system. */
-  readonly copies: readonly string[];
+  readonly slots: readonly string[];
   readonly standstills: readonly Standstill[];
   readonly dots: readonly Dot[];
   readonly worst: Example | null;

@@ -22,7 +22,7 @@ const risk = (perYear: number): Risk => ({
 const row = (id: string, name: string, [writes, reads, data]: readonly number[]): RiskRow => ({
   id,
   name,
-  copies: id === 'mysql' ? [] : ['a', 'c', 'e'],
+  slots: id === 'mysql' ? [] : ['a', 'c', 'e'],
   risks: { writes: risk(writes!), reads: risk(reads!), data: risk(data!) },
   nodesBesideZone: id === '2/3' ? 1 : 2,
 });

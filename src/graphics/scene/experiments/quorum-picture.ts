@@ -115,7 +115,7 @@ function drawRule(
 ): void {
   const { text, muted, ackText, band } = pen.colors;
   pen.circle('behind', 'mark', at.x, at.y, r, { fill: band });
-  drawRuleMark(pen, row.copies, at, r);
+  drawRuleMark(pen, row.slots, at, r);
   const [large, small] = r < 30 ? [faces.name, faces.dense] : [faces.plate, faces.client];
   const every = everyText(row.risks[loss]);
   const years = isLow

@@ -18,7 +18,7 @@ export interface RiskRow {
   readonly id: string;
   readonly name: string;
   /** Places of a group that have a copy, by their letters; none for another system. */
-  readonly copies: readonly string[];
+  readonly slots: readonly string[];
   readonly risks: Readonly<Record<Loss, Risk>>;
   /** How many nodes are enough to lose the read quorum while a zone is down. */
   readonly nodesBesideZone: number | null;

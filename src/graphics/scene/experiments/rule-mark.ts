@@ -6,14 +6,9 @@ import type { Pen } from '../drawing/pen.ts';
 const SHAPE = { r: 40, hole: 0.42, gap: 3, pairGap: 5 };
 
 /** A rule by the places of a group that have a copy; without any, as MySQL's two pairs of volumes. */
-export function drawRuleMark(
-  pen: Pen,
-  copies: readonly string[],
-  { x, y }: Point,
-  r: number,
-): void {
+export function drawRuleMark(pen: Pen, slots: readonly string[], { x, y }: Point, r: number): void {
   const { text, ghost } = pen.colors;
-  if (copies.length === 0) {
+  if (slots.length === 0) {
     for (const dx of [-0.8, 0.1])
       for (const dy of [-0.74, 0.04])
         pen.rect(
@@ -28,9 +23,7 @@ export function drawRuleMark(
     return;
   }
   for (const slot of 'abcdef') {
-    const style = copies.includes(slot)
-      ? { fill: text }
-      : { stroke: ghost, width: 1, dash: [2, 3] };
+    const style = slots.includes(slot) ? { fill: text } : { stroke: ghost, width: 1, dash: [2, 3] };
     pen.path(slot, 'sector', sectorPath(slot, SHAPE), [x, y, r / SHAPE.r], style);
   }
 }

@@ -133,7 +133,7 @@ function drawIcicle(
 /** The rule, and the figure that the verdict has of it. */
 function drawFoot(
   pen: Pen,
-  { name, copies, figures }: RuleRow,
+  { name, slots, figures }: RuleRow,
   hanging: Hanging,
   inside: Rect,
 ): void {
@@ -145,7 +145,7 @@ function drawFoot(
   const mark = isNarrow
     ? { x: inside.x + inside.w / 2, y: top + 26 }
     : { x: inside.x + r, y: top + FOOT_PX / 2 };
-  drawRuleMark(pen, copies, mark, r);
+  drawRuleMark(pen, slots, mark, r);
   const [x, y, pitch] = isNarrow ? [mark.x, top + 62, 17] : [mark.x + r + 14, mark.y - 6, 22];
   const maxWidth = isNarrow ? inside.w + 12 : inside.x + inside.w + 16 - x;
   const how = { maxWidth, align: isNarrow ? 'center' : 'left' } as const;

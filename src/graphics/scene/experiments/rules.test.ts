@@ -31,7 +31,7 @@ const rows = (changes: Partial<RuleRow> = {}): readonly RuleRow[] =>
   NAMES.map((name, i) => ({
     id: String(i),
     name,
-    copies: i === 3 ? [] : ['a', 'c', 'e'],
+    slots: i === 3 ? [] : ['a', 'c', 'e'],
     figures: figures({ lossyRuns: i }),
     dots: Array.from({ length: 100 }, (_, part) => ({
       part,

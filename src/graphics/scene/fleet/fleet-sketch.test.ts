@@ -160,7 +160,7 @@ describe('what a hexagon tells', () => {
   it('outlines exactly the sectors that a node carries', () => {
     const { scene } = fleetSketch(lost, lookAt({ hosts: new Set(['B1']) }), room, measure);
     const groups = [...Array(lost.size).keys()].filter((group) =>
-      [0, 1, 2, 3, 4, 5].some((k) => lost.copy(group, k)?.host.id === 'B1'),
+      [0, 1, 2, 3, 4, 5].some((k) => lost.segmentAt(group, k)?.host.id === 'B1'),
     );
     expect(named(scene.front, /^carried/)).toEqual(groups.map((group) => `carried ${group}`));
   });

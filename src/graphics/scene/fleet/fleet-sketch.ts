@@ -76,10 +76,10 @@ function gridCursorAt({ grid, detail }: FleetPlan, px: number, py: number): Flee
 /** What is told and selected by a place of the picture. */
 function cursorHitTarget(plan: FleetPlan, at: FleetCursor, px: number, py: number): HitTarget {
   const { fleet } = plan;
-  const copy = at.place === null ? null : fleet.copy(at.group, at.place);
+  const segment = at.place === null ? null : fleet.segmentAt(at.group, at.place);
   return {
     id: `${at.group}/${at.place ?? ''}`,
-    name: copy ? describeSegment(fleet, at.group, copy) : describeGroup(fleet, at.group),
+    name: segment ? describeSegment(fleet, at.group, segment) : describeGroup(fleet, at.group),
     entity: entityAtCursor(fleet, at),
     x: px,
     y: py,
@@ -98,7 +98,7 @@ export function cursorOf(id: string): FleetCursor {
 export function entityAtCursor(fleet: Fleet, { group, place }: FleetCursor): HitTarget['entity'] {
   const live = fleet.detail(group);
   if (live === null) return null;
-  const slot = place === null ? null : (fleet.copy(group, place)?.slot ?? null);
+  const slot = place === null ? null : (fleet.segmentAt(group, place)?.slot ?? null);
   const held = live.places.find((each) => each.slot === slot);
   return held ? { kind: 'segment', id: held.segment } : { kind: 'group', id: String(group) };
 }

@@ -1,4 +1,4 @@
-import type { Fleet, FleetCopy } from '../../../analysis/history/fleet/fleet.ts';
+import type { Fleet, FleetSegment } from '../../../analysis/history/fleet/fleet.ts';
 import {
   capitalize,
   formatCount,
@@ -45,20 +45,21 @@ function describeGroupProgress(fleet: Fleet, group: number): string {
 }
 
 function countedIn(fleet: Fleet, group: number): number {
-  const copies = [0, 1, 2, 3, 4, 5].map((k) => fleet.copy(group, k));
-  return copies.filter((copy) => copy !== null && copy.status.name !== 'not counted').length;
+  const segments = [0, 1, 2, 3, 4, 5].map((k) => fleet.segmentAt(group, k));
+  return segments.filter((segment) => segment !== null && segment.status.name !== 'not counted')
+    .length;
 }
 
 /** One copy of a group in a sentence. */
-export function describeSegment(fleet: Fleet, group: number, copy: FleetCopy): string {
-  return `PG ${group}, segment ${copy.slot} on ${copy.host.id}: ${describeSegmentState(fleet, group, copy)}. ${describeGroupHealth(fleet, group)} ${describeGroupProgress(fleet, group)}`;
+export function describeSegment(fleet: Fleet, group: number, segment: FleetSegment): string {
+  return `PG ${group}, segment ${segment.slot} on ${segment.host.id}: ${describeSegmentState(fleet, group, segment)}. ${describeGroupHealth(fleet, group)} ${describeGroupProgress(fleet, group)}`;
 }
 
 /** The state of a copy, and who is on the way to take its place. */
 export function describeSegmentState(
   fleet: Fleet,
   group: number,
-  { slot, status, host }: FleetCopy,
+  { slot, status, host }: FleetSegment,
 ): string {
   const place = fleet.detail(group)?.places.find((each) => each.slot === slot);
   const coming = place?.replacement;

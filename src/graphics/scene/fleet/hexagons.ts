@@ -1,4 +1,4 @@
-import type { FleetCopy, SlotStatus } from '../../../analysis/history/fleet/fleet.ts';
+import type { FleetSegment, SlotStatus } from '../../../analysis/history/fleet/fleet.ts';
 import { isAway } from '../../../status/components/copies.ts';
 import type { PaintStyle } from '../drawing/display.ts';
 import { type HexagonShape, sectorCentre, sectorPath } from '../drawing/hexagon.ts';
@@ -82,15 +82,15 @@ function drawOutline(pen: Pen, plan: FleetPlan, { at, x, y }: Cell, mask: number
 
 function drawNamed(pen: Pen, plan: FleetPlan, cell: Cell): void {
   for (let k = 0; k < 6; k++) {
-    const copy = plan.fleet.copy(cell.at, k);
-    if (copy) drawMember(pen, plan, cell, copy);
+    const segment = plan.fleet.segmentAt(cell.at, k);
+    if (segment) drawMember(pen, plan, cell, segment);
   }
   drawOutline(pen, plan, cell, plan.fleet.answering[cell.at] ?? 0);
   drawMiddle(pen, plan, cell);
 }
 
-function drawMember(pen: Pen, plan: FleetPlan, cell: Cell, copy: FleetCopy): void {
-  const { slot, status } = copy;
+function drawMember(pen: Pen, plan: FleetPlan, cell: Cell, segment: FleetSegment): void {
+  const { slot, status } = segment;
   const scale = plan.grid.r / UNIT;
   const at = [cell.x, cell.y, scale] as const;
   const percent = percentOf(plan, cell.at, slot);
@@ -105,7 +105,7 @@ function drawMember(pen: Pen, plan: FleetPlan, cell: Cell, copy: FleetCopy): voi
       stroke: pen.colors.failStroke,
       width: 1,
     });
-  drawName(pen, plan, cell, copy, percent);
+  drawName(pen, plan, cell, segment, percent);
 }
 
 /** What stands under a host's name in its sector; empty for a copy at rest. */
@@ -119,10 +119,10 @@ function drawName(
   pen: Pen,
   { grid, tones, fleet }: FleetPlan,
   cell: Cell,
-  copy: FleetCopy,
+  segment: FleetSegment,
   percent: number | null,
 ): void {
-  const { slot, status, host } = copy;
+  const { slot, status, host } = segment;
   const middle = middleOf(slot, NAMED, grid.r / UNIT);
   const label = grid.r >= FIGURES_R ? badgeOf(status, percent) : '';
   const badge = pen.measure(label, faces.micro.font) <= 0.6 * grid.r ? label : '';

@@ -1,4 +1,4 @@
-import { COPY_CONDITIONS, isAway, type SegmentStatus } from '../../../status/components/copies.ts';
+import { isAway, SEGMENT_STATUSES, type SegmentStatus } from '../../../status/components/copies.ts';
 import { sectorPath } from '../drawing/hexagon.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
@@ -33,32 +33,32 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Up to date',
     description: 'a healthy segment, labeled with its storage node',
-    draw: sector(COPY_CONDITIONS.well),
+    draw: sector(SEGMENT_STATUSES.well),
   },
   {
     name: 'Catching up',
     description: 'reachable, but missing redo records that gossip will fill in',
-    draw: sector(COPY_CONDITIONS['catching up']),
+    draw: sector(SEGMENT_STATUSES['catching up']),
   },
   {
     name: 'Being repaired',
     description: 'a replacement segment; it cannot serve reads until the copy is complete',
-    draw: sector(COPY_CONDITIONS.filling),
+    draw: sector(SEGMENT_STATUSES.filling),
   },
   {
     name: 'Suspect',
     description: 'may have failed, so a replacement is being prepared',
-    draw: sector(COPY_CONDITIONS.suspected),
+    draw: sector(SEGMENT_STATUSES.suspected),
   },
   {
     name: 'Down',
     description: 'its storage node or Availability Zone is down',
-    draw: sector(COPY_CONDITIONS.down),
+    draw: sector(SEGMENT_STATUSES.down),
   },
   {
     name: 'Partitioned',
     description: 'its storage node is running, but unreachable',
-    draw: sector(COPY_CONDITIONS.isolated),
+    draw: sector(SEGMENT_STATUSES.isolated),
   },
   {
     name: 'Closed outline',

@@ -67,8 +67,8 @@ function drawHeads(pen: Pen, { fleet, colors }: FleetPlan, { columnPx, left, top
 
 function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: number): void {
   const { fleet, tones, colors } = plan;
-  const copy = fleet.copy(group, k);
-  if (copy === null) return;
+  const segment = fleet.segmentAt(group, k);
+  if (segment === null) return;
   const { columnPx, rowPx, left, top } = grid;
   const row = fleet.seats[group * 6 + k] ?? 0;
   const gap = Math.min(3, columnPx * 0.15);
@@ -83,13 +83,19 @@ function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: numb
   const how = well
     ? { fill: tones.fill[health] ?? '', stroke: tones.outline[health] ?? '', width: 1 }
     : { fill: colors.stage, stroke: colors.failStroke, width: 1.25, dash: [3, 2] };
-  pen.rect(`copy ${group} ${copy.slot}`, 'chip', box, Math.min(4, columnPx / 6), how);
+  pen.rect(`copy ${group} ${segment.slot}`, 'chip', box, Math.min(4, columnPx / 6), how);
   if (columnPx < 14 || rowPx < 14) return;
-  pen.text(`slot ${group} ${copy.slot}`, copy.slot, box.x + box.w / 2, box.y + box.h / 2 + 4, {
-    face: 'caption',
-    fill: well ? colors.text : colors.failText,
-    align: 'center',
-  });
+  pen.text(
+    `slot ${group} ${segment.slot}`,
+    segment.slot,
+    box.x + box.w / 2,
+    box.y + box.h / 2 + 4,
+    {
+      face: 'caption',
+      fill: well ? colors.text : colors.failText,
+      align: 'center',
+    },
+  );
 }
 
 function drawMatrixCursor(pen: Pen, { options, fleet, colors }: FleetPlan, grid: Grid): void {

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { isOff, machineAnswers } from '../../../status/components/machines.ts';
+import { isNodeReachable, isOff } from '../../../status/components/machines.ts';
 import type { Rect } from '../drawing/display.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { SimpleLayout, ZoneName } from './layout.ts';
@@ -38,7 +38,7 @@ export const otherHosts = (
         const others = all.filter(({ id, az }) => az === zone.az && !hosts.includes(id));
         return others.map((host, k) => ({
           id: host.id,
-          away: !machineAnswers(host),
+          away: !isNodeReachable(host),
           off: isOff(host),
           box: boxOf(zone, k, others.length, narrow),
         }));

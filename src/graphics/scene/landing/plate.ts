@@ -71,9 +71,9 @@ function drawState(pen: Pen, { away }: NodeCard, box: Rect, pad: number): void {
 }
 
 /** Its log: a tick for each of the newest records that it holds, in colour those of the newest write. */
-function drawLog(pen: Pen, copy: NodeCard, box: Rect, pad: number): void {
+function drawLog(pen: Pen, card: NodeCard, box: Rect, pad: number): void {
   const { colors } = pen;
-  const { places, fresh, acked, away, segment, asked } = copy;
+  const { places, fresh, acked, away, segment, asked } = card;
   const base = bottom(box) - pad + 1;
   const [left, end] = [box.x + pad, right(box) - pad];
   const quiet = away ? colors.ghost : colors.tick;
@@ -139,20 +139,20 @@ function drawLabel(pen: Pen, { label, acked }: NodeCard, box: Rect, layout: Simp
 }
 
 /** A storage node with its copy: its name, its power, its log. */
-export function drawNodeCard(pen: Pen, copy: NodeCard, box: Rect, layout: SimpleLayout): void {
+export function drawNodeCard(pen: Pen, card: NodeCard, box: Rect, layout: SimpleLayout): void {
   const { colors } = pen;
   const small = box.w < 110;
   const low = box.h < 60;
   const pad = padOf(box);
-  const up = copy.away === null;
-  drawBody(pen, box, up, hatchOf(copy));
+  const up = card.away === null;
+  drawBody(pen, box, up, hatchOf(card));
   const face = small || low ? 'countSmall' : 'plate';
   const fill = up ? colors.text : colors.failText;
-  pen.text('name', copy.name, box.x + pad, box.y + pad + (face === 'plate' ? 15 : 12), {
+  pen.text('name', card.name, box.x + pad, box.y + pad + (face === 'plate' ? 15 : 12), {
     face,
     fill,
   });
-  drawState(pen, copy, box, pad);
-  drawLabel(pen, copy, box, layout);
-  drawLog(pen, copy, box, pad);
+  drawState(pen, card, box, pad);
+  drawLabel(pen, card, box, layout);
+  drawLog(pen, card, box, pad);
 }

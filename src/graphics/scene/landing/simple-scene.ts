@@ -1,5 +1,5 @@
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import { hostIn, isOff, machineAnswers, nodeStatus } from '../../../status/components/machines.ts';
+import { hostIn, isNodeReachable, isOff, nodeStatus } from '../../../status/components/machines.ts';
 import type { DisplayItem, Measure, Rect, Scene } from '../drawing/display.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
@@ -64,7 +64,7 @@ function labelsOf(moment: SimpleMoment): ReadonlyMap<string | undefined, NodeCar
   return labels;
 }
 
-function copiesOf(moment: SimpleMoment, { slots }: Tally): readonly NodeCard[] {
+function buildNodeCards(moment: SimpleMoment, { slots }: Tally): readonly NodeCard[] {
   const { view, write, page, asked } = moment;
   const labels = labelsOf(moment);
   const segments = membersInSlots(moment);
@@ -73,7 +73,7 @@ function copiesOf(moment: SimpleMoment, { slots }: Tally): readonly NodeCard[] {
   return segments.map((segment) => {
     const host = hostIn(view, segment.host);
     const seat = slots.find(({ host }) => host === segment.host);
-    const away = host && !machineAnswers(host) ? nodeStatus(host) : null;
+    const away = host && !isNodeReachable(host) ? nodeStatus(host) : null;
     const off = host !== undefined && isOff(host);
     const acked = seat?.state === 'acked';
     const label = labels.get(segment.host);
@@ -81,10 +81,10 @@ function copiesOf(moment: SimpleMoment, { slots }: Tally): readonly NodeCard[] {
   });
 }
 
-function seatState({ page }: SimpleMoment, { slots }: Tally, copy: NodeCard): Seat['state'] {
-  if (page?.segment === copy.segment.id) return 'read';
-  if (copy.away) return 'down';
-  return slots.find(({ host }) => host === copy.name)?.state ?? 'missing';
+function seatState({ page }: SimpleMoment, { slots }: Tally, card: NodeCard): Seat['state'] {
+  if (page?.segment === card.segment.id) return 'read';
+  if (card.away) return 'down';
+  return slots.find(({ host }) => host === card.name)?.state ?? 'missing';
 }
 
 /** Machines, client and quorum: what an event may change. */
@@ -95,27 +95,27 @@ export function actorItems(
   pen: Pen,
 ): readonly DisplayItem[] {
   const tally = tallyOf(moment);
-  const copies = copiesOf(moment, tally);
+  const cards = buildNodeCards(moment, tally);
   const places = hostsInSlots(moment);
-  for (const copy of copies) {
-    const k = places.indexOf(copy.name);
+  for (const card of cards) {
+    const k = places.indexOf(card.name);
     const box = layout.cards[k];
     const wire = routes.wires[k];
     if (!box || !wire) continue;
-    const up = copy.away === null;
+    const up = card.away === null;
     const stroke = { stroke: pen.colors.wire, width: 1.25, ...(up ? {} : { dash: [3, 5] }) };
-    pen.for(copy.name, 1, () => {
+    pen.for(card.name, 1, () => {
       pen.poly('wire', 'edge', wire.samples, stroke);
-      drawNodeCard(pen, copy, box, layout);
+      drawNodeCard(pen, card, box, layout);
     });
   }
   drawOthers(pen, otherHosts(moment.view, places, layout), layout);
   drawClient(pen, moment, layout);
-  const seats = copies.map((copy) => ({
-    slot: copy.segment.slot,
-    name: copy.name,
-    state: seatState(moment, tally, copy),
-    acked: copy.acked,
+  const seats = cards.map((card) => ({
+    slot: card.segment.slot,
+    name: card.name,
+    state: seatState(moment, tally, card),
+    acked: card.acked,
   }));
   drawQuorum(pen, layout, seats, tally);
   return pen.items;

@@ -1,5 +1,5 @@
 import type { MeterView } from '../../../sim/aurora/view/view.ts';
-import { hostIn, machineAnswers } from '../../../status/components/machines.ts';
+import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
 import type { SimpleMoment } from './simple-moment.ts';
 
 /** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
@@ -24,7 +24,7 @@ export function tallyOf(moment: SimpleMoment): Tally {
   if (meter.durable) return { ...meter, acked: healthy, durable: false, countsNodes: true };
   const slots = meter.slots.filter(({ host }) => {
     const node = hostIn(view, host);
-    return node && machineAnswers(node);
+    return node && isNodeReachable(node);
   });
   const acked = Math.min(healthy, slots.filter(({ state }) => state === 'acked').length);
   return { slots, acked, needed, durable: false };

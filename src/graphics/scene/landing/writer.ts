@@ -1,6 +1,6 @@
 import {
   instanceIn,
-  machineAnswers,
+  isNodeReachable,
   nodeStatus,
   recoveringIn,
   writerOf,
@@ -41,7 +41,7 @@ export function leadOf(
   const lead = page ? instanceIn(view, page.instance) : (recoveringIn(view) ?? writerOf(view));
   if (!lead) return null;
   const { id } = lead;
-  const away = !machineAnswers(lead);
+  const away = !isNodeReachable(lead);
   const isWriter = lead.role !== 'replica';
   const name = !isWriter ? id : id === 'W' ? 'Writer' : `Writer ${id}`;
   const vdl = stepping && write && write.passed.length > 3 ? `VDL ${view.volume.vdl}` : '';

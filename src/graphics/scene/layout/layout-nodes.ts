@@ -3,7 +3,7 @@ import type { Rect } from '../drawing/display.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import { spans } from '../drawing/spans.ts';
 import { FINGER_PX, type LayoutMetrics } from './layout-metrics.ts';
-import type { CopyPlace, HostPlace, LayoutOptions, Topology } from './layout-types.ts';
+import type { HostPlace, LayoutOptions, SegmentLayout, Topology } from './layout-types.ts';
 
 type Host = Topology['hosts'][number];
 
@@ -26,7 +26,11 @@ function shown(
 }
 
 /** One ruler below the other, down to the foot of the node. */
-function placeCopies({ segments }: Host, area: Rect, options: LayoutOptions): readonly CopyPlace[] {
+function layoutSegments(
+  { segments }: Host,
+  area: Rect,
+  options: LayoutOptions,
+): readonly SegmentLayout[] {
   const capacity = Math.floor(area.h / LOG_PX.min);
   const visible = shown(segments, capacity, options);
   const h = Math.min(LOG_PX.max, Math.floor(area.h / Math.max(1, visible.length)));
@@ -75,7 +79,7 @@ export function placeNodes(
     const { at, size } = across[col] ?? { at: band.x, size: band.w };
     const box = rect(at, m.nodesY + row * (m.node + m.rowGap), size, m.node);
     const power = powerIn(box);
-    const copies = placeCopies(host, logsIn(host, box, power, m), options);
+    const visibleSegments = layoutSegments(host, logsIn(host, box, power, m), options);
     const aside = col % 2 === 0 && across[col + 1] ? 1 : -1;
     return {
       id: host.id,
@@ -83,7 +87,7 @@ export function placeNodes(
       rect: box,
       power,
       segments: host.segments,
-      copies,
+      visibleSegments,
       col,
       row,
       ...inletOf(box, row, aside, m.gap),

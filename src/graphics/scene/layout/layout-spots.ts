@@ -78,13 +78,16 @@ function hostTargets({ zones, hosts }: Placed, m: LayoutMetrics, minSizePx: numb
   return [...hosts.values()].flatMap((host): readonly GridHitTarget[] => {
     const zone = zones.findIndex(({ az }) => az === host.az);
     const place = { row: 3 + host.row, col: zone * m.nodeCols + host.col };
-    const { id, rect: box, power, copies, segments } = host;
-    const logs = copies.length < 2 ? [] : copies.filter((copy) => copy.rect.h >= minSizePx);
-    const held = segments.filter((copy) => !logs.some((log) => log.id === copy));
+    const { id, rect: box, power, visibleSegments, segments } = host;
+    const logs =
+      visibleSegments.length < 2
+        ? []
+        : visibleSegments.filter((segment) => segment.rect.h >= minSizePx);
+    const held = segments.filter((segment) => !logs.some((log) => log.id === segment));
     return [
-      { ...entityTarget('node', id, box), power, copies: held, ...place },
-      ...logs.map((copy): GridHitTarget => {
-        return { ...entityTarget('segment', copy.id, copy.rect), power: null, ...place };
+      { ...entityTarget('node', id, box), power, segments: held, ...place },
+      ...logs.map((segment): GridHitTarget => {
+        return { ...entityTarget('segment', segment.id, segment.rect), power: null, ...place };
       }),
     ];
   });

@@ -63,7 +63,7 @@ export interface StackPlace {
 }
 
 /** The log of one copy, on its node. */
-export interface CopyPlace {
+export interface SegmentLayout {
   readonly id: SegmentId;
   readonly rect: Rect;
 }
@@ -75,7 +75,7 @@ export interface HostPlace {
   readonly power: Rect | null;
   readonly segments: readonly SegmentId[];
   /** Those of them that have room for their log. */
-  readonly copies: readonly CopyPlace[];
+  readonly visibleSegments: readonly SegmentLayout[];
   /** Column and row in its zone. */
   readonly col: number;
   readonly row: number;
@@ -106,7 +106,7 @@ export interface GridHitTarget extends Omit<HitTarget, 'name'> {
   readonly entity: EntityRef;
   readonly power: Rect | null;
   /** Copies that it stands for: those without a spot of their own. */
-  readonly copies?: readonly SegmentId[];
+  readonly segments?: readonly SegmentId[];
   /** Place in the grid: zones in row 0, instances below, then groups, then hosts. */
   readonly row: number;
   readonly col: number;
@@ -125,7 +125,7 @@ export interface ClusterLayout {
   readonly hexagon: HexagonPlace;
   readonly groups: readonly GroupPlace[];
   readonly hosts: ReadonlyMap<HostId, HostPlace>;
-  readonly copies: ReadonlyMap<SegmentId, CopyPlace>;
+  readonly segments: ReadonlyMap<SegmentId, SegmentLayout>;
   readonly later: Topology['later'];
   /** Top of the nodes: what flies stays above. */
   readonly nodesY: number;

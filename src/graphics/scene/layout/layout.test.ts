@@ -92,9 +92,11 @@ describe('a layout', () => {
 
   it('keeps the logs of a node inside it, and apart from one another', () => {
     hold((layout) =>
-      [...layout.hosts.values()].flatMap(({ rect: box, copies }) => [
-        ...copies.filter((copy) => !encloses(box, copy.rect)).map(({ id }) => `${id} is outside`),
-        ...pairs(copies)
+      [...layout.hosts.values()].flatMap(({ rect: box, visibleSegments }) => [
+        ...visibleSegments
+          .filter((copy) => !encloses(box, copy.rect))
+          .map(({ id }) => `${id} is outside`),
+        ...pairs(visibleSegments)
           .filter(([one, other]) => overlaps(one.rect, other.rect))
           .map(([one, other]) => `${one.id} and ${other.id}`),
       ]),
@@ -172,10 +174,12 @@ describe('a crowd', () => {
     const view = restingView({ hostsPerZone: 2, replicas: 0, groups: 40 });
     const options = { coarse: false, focusGroup: 33 };
     const layout = layoutCluster(topologyOf(view), { widthPx: 724, heightPx: 507 }, options);
-    expect(layout.copies.has('33/a')).toBe(true);
+    expect(layout.segments.has('33/a')).toBe(true);
     expect(layout.groups.map(({ id }) => id)).toContain(33);
     expect(
-      [...layout.hosts.values()].every(({ segments, copies }) => copies.length < segments.length),
+      [...layout.hosts.values()].every(
+        ({ segments, visibleSegments }) => visibleSegments.length < segments.length,
+      ),
     ).toBe(true);
   });
 });

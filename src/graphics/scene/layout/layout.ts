@@ -101,7 +101,7 @@ export function layoutCluster(
   const hexagon = placeHexagon(lead, zones, m);
   const client = placeClient(lead?.rect ?? rect(hexagon.x, m.rowY, 0, 0), m);
   const clientBox = expandToMinSize(rect(client.x, client.y, 0, 0), minTargetSizePx(m, options));
-  const copies = [...hosts.values()].flatMap((host) => host.copies);
+  const copies = [...hosts.values()].flatMap((host) => host.visibleSegments);
   const zone = zones.find(({ az }) => az === lead?.az);
   const placed = {
     viewport,
@@ -114,7 +114,7 @@ export function layoutCluster(
     hexagon,
     groups: placeGroups(topology.groups, hexagon, zone, zones, m, options),
     hosts,
-    copies: new Map(copies.map((copy) => [copy.id, copy])),
+    segments: new Map(copies.map((segment) => [segment.id, segment])),
     later: topology.later,
     nodesY: m.nodesY,
     rebuild: placeRebuilds(zones, hexagon, m),

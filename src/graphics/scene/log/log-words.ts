@@ -14,8 +14,8 @@ export function describeDurableLsn({ safe, groups, view, options }: LogPlan): st
     const id = recoveringIn(view)?.id;
     return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;
   }
-  const count = min(safe.copies, ({ length }) => length) ?? 0;
-  const isAlike = safe.copies.every(({ length }) => length === count);
+  const count = min(safe.completeSegments, ({ length }) => length) ?? 0;
+  const isAlike = safe.completeSegments.every(({ length }) => length === count);
   const segments = capitalize(`${isAlike ? '' : 'at least '}${spellCount(count, 'segment')}`);
   const which = groups.length === 1 ? ` of PG ${groups[0]?.id}` : ' of each PG';
   const subject = view.groups.length === 1 ? segments : segments + which;
@@ -27,9 +27,9 @@ export function describeRecord(entry: LogEntry, { view }: LogPlan): string {
   const { lsn, group, page, cpl, volumeUs, durableUs, annulled } = entry;
   const of = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
   if (annulled) return `${of}: truncated by crash recovery.`;
-  const copies = view.groups[group]?.segments ?? [];
-  const has = copies.filter((copy) =>
-    ['stored', 'acknowledged'].includes(cellStateOf(copy, entry)),
+  const segments = view.groups[group]?.segments ?? [];
+  const has = segments.filter((segment) =>
+    ['stored', 'acknowledged'].includes(cellStateOf(segment, entry)),
   );
   const durable =
     volumeUs !== null
@@ -37,7 +37,7 @@ export function describeRecord(entry: LogEntry, { view }: LogPlan): string {
       : durableUs !== null
         ? 'waiting for earlier records to become durable'
         : 'not durable yet';
-  return `${of}: stored on ${has.length} of ${copies.length} segments, ${durable}.`;
+  return `${of}: stored on ${has.length} of ${segments.length} segments, ${durable}.`;
 }
 
 /** What stands under the cursor, in words. */

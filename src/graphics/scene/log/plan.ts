@@ -48,7 +48,10 @@ export interface LogPlan extends PictureSize {
   readonly bottom: number;
   readonly rowPx: number;
   /** What is safe, and who has all of that in each group; null while a new writer has to find out. */
-  readonly safe: { readonly lsn: Lsn; readonly copies: readonly (readonly SegmentView[])[] } | null;
+  readonly safe: {
+    readonly lsn: Lsn;
+    readonly completeSegments: readonly (readonly SegmentView[])[];
+  } | null;
   /** Where a column begins. */
   xOf(column: number): number;
   /** Where the room of a ruler begins. */
@@ -80,7 +83,7 @@ export function logPlan(
   return {
     ...{ view, options, groups, rulers, columns, from, to, columnPx, narrow },
     ...{ widthPx, heightPx, left, right, top, bottom, rowPx },
-    safe: lsn === null ? null : { lsn, copies: completeTo(lsn, groups, entries) },
+    safe: lsn === null ? null : { lsn, completeSegments: completeTo(lsn, groups, entries) },
     xOf: (column) => left + (xs[column - from] ?? 0),
     yOf: (row) => top + row * rowPx + zones.indexOf(rulers[row]?.az ?? '') * ZONES_APART_PX,
   };

@@ -50,7 +50,7 @@ function drawSafe(pen: Pen, plan: LogPlan, x: number): void {
   pen.lines('safe', 'seal', [x, top - 2, x, bottom + 2], { stroke: colors.ackStroke, width: 3 });
   rulers.forEach(({ segmentOf }, row) => {
     const hasAll = groups.every(({ id }, i) =>
-      safe?.copies[i]?.some((copy) => copy === segmentOf(id)),
+      safe?.completeSegments[i]?.some((segment) => segment === segmentOf(id)),
     );
     const dot = { fill: colors.ack, stroke: colors.band, width: 2 };
     if (hasAll)

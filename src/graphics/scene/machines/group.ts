@@ -6,11 +6,11 @@ import { outlinePath, sectorPath, sideOf } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { GroupPlace, HexagonPlace } from '../layout/layout-types.ts';
 import {
-  type Copy,
-  copiesOf,
-  drawCopies,
+  drawGroupHexagon,
   type Middle,
   type SegmentAppearance,
+  type SegmentSector,
+  segmentSectorsOf,
   shapeOf,
 } from '../world/copies.ts';
 import { answersOf, type MemberSector, type QuorumReading, readingsOf } from './quorum-readings.ts';
@@ -40,8 +40,8 @@ const WORDED_PX = 84;
 const UNIT_PX = 100;
 
 /** Where a place changes hands the old member is dashed and the new one dotted, each with its letter beside it. */
-function drawChanges(pen: Pen, { x, y, r }: HexagonPlace, { copies }: QuorumReading): void {
-  for (const { slot, member, part } of copies) {
+function drawChanges(pen: Pen, { x, y, r }: HexagonPlace, { sectors }: QuorumReading): void {
+  for (const { slot, member, part } of sectors) {
     if (part === 'settled') continue;
     const tone = part === 'new' ? pen.colors.text : pen.colors.warnText;
     pen.path(`${part}-${member}`, 'mark', sectorPath(slot, shapeOf(r)), [x, y, 1], {
@@ -75,12 +75,12 @@ function drawReading(
   own: string,
 ): void {
   const hosts = new Map(group.segments.map((segment) => [segment.member, segment]));
-  const copies = reading.copies.map(({ slot, member, state }): Copy => {
+  const sectors = reading.sectors.map(({ slot, member, state }): SegmentSector => {
     const segment = hosts.get(member);
     const id = `${own}${segment?.id ?? member}`;
     return { id, slot, host: segment?.host ?? '', appearance: LOOKS[state] };
   });
-  drawCopies(pen, place, copies, fitting(middle, place));
+  drawGroupHexagon(pen, place, sectors, fitting(middle, place));
   drawChanges(pen, place, reading);
 }
 
@@ -107,11 +107,11 @@ function drawIdle(
 ): void {
   const idle = ({ state }: SegmentView): SegmentAppearance =>
     state === 'absent' ? 'empty' : 'rest';
-  const copies = copiesOf({ view, group }, idle).map((copy, k) => {
-    return { ...copy, id: group.segments[k]?.id ?? copy.host };
+  const sectors = segmentSectorsOf({ view, group }, idle).map((sector, k) => {
+    return { ...sector, id: group.segments[k]?.id ?? sector.host };
   });
   const small = isSmall ? {} : { small: plural(group.healthy, 'copy', 'copies') };
-  drawCopies(pen, place, copies, fitting({ big: String(group.healthy), ...small }, place));
+  drawGroupHexagon(pen, place, sectors, fitting({ big: String(group.healthy), ...small }, place));
 }
 
 /** What the hexagon tells: who has answered a recovery, or who has the newest record; nothing before the first. */

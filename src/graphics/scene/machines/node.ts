@@ -18,7 +18,7 @@ import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import { drawBody } from '../landing/plate.ts';
-import type { CopyPlace, HostPlace } from '../layout/layout-types.ts';
+import type { HostPlace, SegmentLayout } from '../layout/layout-types.ts';
 import { faces } from '../theme/fonts.ts';
 import type { Shades } from '../theme/shades.ts';
 import { drawNote } from './copy-note.ts';
@@ -91,7 +91,13 @@ function drawState(
   else drawIcon(pen, sign, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
 }
 
-function drawCopy(pen: Pen, place: CopyPlace, pad: number, scene: NodeScene, gone: boolean): void {
+function drawSegment(
+  pen: Pen,
+  place: SegmentLayout,
+  pad: number,
+  scene: NodeScene,
+  gone: boolean,
+): void {
   const { view, options, segments, logsOf } = scene;
   const segment = segments.get(place.id);
   const group = view.groups[segment?.group ?? -1];
@@ -118,15 +124,15 @@ const nameColor = ({ off, isNear }: NodeDisplayState, { failText, text, muted }:
 
 /** Its name, and how it stands: below where a single ruler leaves the room, else beside. */
 function drawName(pen: Pen, place: HostPlace, displayState: NodeDisplayState): void {
-  const { id, rect: box, power, copies, segments } = place;
-  const more = segments.length - copies.length;
+  const { id, rect: box, power, visibleSegments, segments } = place;
+  const more = segments.length - visibleSegments.length;
   const isSmall = box.w < SMALL_PX;
   const pad = padOf(place);
   const fill = nameColor(displayState, pen.colors);
   const y = box.y + Math.min(isSmall ? 21 : 28, box.h * 0.5 + 6);
   const face = isSmall || box.h < 60 ? 'countSmall' : 'plate';
   const took = pen.text('name', id, box.x + pad, y, { face, fill });
-  const isBelow = !isSmall && copies.length < 2 && box.h >= 80;
+  const isBelow = !isSmall && visibleSegments.length < 2 && box.h >= 80;
   const x = box.x + pad + (isBelow ? 0 : took + 7);
   const end = power && !isBelow && !isSmall ? power.x + 10 : right(box) - 4;
   drawState(pen, displayState.status, { x, y: isBelow ? y + 18 : y - 1, maxWidth: end - x });
@@ -144,7 +150,7 @@ const padOf = ({ rect: box }: HostPlace): number => (box.w < SMALL_PX ? 7 : 14);
 
 /** A storage node: its name, its power, and the logs of its copies. */
 export function drawNode(pen: Pen, place: HostPlace, host: HostView, scene: NodeScene): void {
-  const { power, copies } = place;
+  const { power, visibleSegments } = place;
   const mine = host.segments.flatMap((id) => scene.segments.get(id) ?? []);
   const displayState = {
     status: nodeStatus(host, mine.some(isBehind)),
@@ -160,7 +166,7 @@ export function drawNode(pen: Pen, place: HostPlace, host: HostView, scene: Node
     drawPower(pen, centre(power), sizePx, off);
     if (scene.options.awaited === host.id) drawAwaited(pen, centre(power), sizePx);
   });
-  for (const copy of copies) drawCopy(pen, copy, padOf(place), scene, off);
+  for (const segment of visibleSegments) drawSegment(pen, segment, padOf(place), scene, off);
 }
 
 /**
@@ -169,7 +175,7 @@ export function drawNode(pen: Pen, place: HostPlace, host: HostView, scene: Node
  */
 export function nodeInputs(place: HostPlace, host: HostView, scene: NodeScene): readonly unknown[] {
   const { view, segments, logsOf, options } = scene;
-  const logs = place.copies.flatMap(({ id }) => {
+  const logs = place.visibleSegments.flatMap(({ id }) => {
     const segment = segments.get(id);
     const group = view.groups[segment?.group ?? -1];
     return [segment, group && logsOf(group).key];

@@ -18,7 +18,7 @@ export interface QuorumReading {
   /** How it is joined to the one before. */
   readonly joiner: 'and' | 'or' | null;
   readonly members: readonly string[];
-  readonly copies: readonly MemberSector[];
+  readonly sectors: readonly MemberSector[];
   readonly acked: number;
   /** So many have to say so; null where the part is an expression itself. */
   readonly needed: number | null;
@@ -65,21 +65,23 @@ function readings(group: GroupView, quorum: Expression, all: readonly Known[]) {
     state === 'acked' && left.has(member) ? 'down' : state;
   return partsOf(quorum).map(([joiner, part]): QuorumReading => {
     const members = membersIn(part);
-    const copies = all.flatMap((copy): readonly MemberSector[] => {
-      const struck = group.places.some(({ member, struck }) => struck && member === copy.member);
-      if (!struck && !members.includes(copy.member)) return [];
+    const sectors = all.flatMap((ackState): readonly MemberSector[] => {
+      const struck = group.places.some(
+        ({ member, struck }) => struck && member === ackState.member,
+      );
+      if (!struck && !members.includes(ackState.member)) return [];
       return [
         {
-          ...copy,
-          state: struck ? 'struck' : stateNow(copy),
-          part: partOf(group, copy.member),
+          ...ackState,
+          state: struck ? 'struck' : stateNow(ackState),
+          part: partOf(group, ackState.member),
         },
       ];
     });
     return {
       joiner,
       members,
-      copies,
+      sectors,
       acked: members.filter((member) => has.has(member) && !left.has(member)).length,
       needed: 'k' in part ? part.k : null,
       sealed: isMet(part, has),
@@ -103,10 +105,10 @@ export const readingsOf = (group: GroupView, meter: MeterView): readonly QuorumR
 /** Who has answered the present question of a recovery, against the quorum that it needs. */
 export function answersOf(group: GroupView, recovery: RecoveryView): readonly QuorumReading[] {
   const asked = recovery.groups.find(({ id }) => id === group.id);
-  const copies = group.segments.map((segment): Known => {
+  const ackStates = group.segments.map((segment): Known => {
     const { id, slot, member } = segment;
     const answered = asked?.answered.includes(id) ?? false;
     return { slot, member, state: answered ? 'acked' : isOff(segment) ? 'down' : 'sent' };
   });
-  return readings(group, recovery.phase === 'polling' ? group.read : group.write, copies);
+  return readings(group, recovery.phase === 'polling' ? group.read : group.write, ackStates);
 }

@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { RangeView } from '../../../sim/aurora/volume/view-change.ts';
-import { hostIn, machineAnswers } from '../../../status/components/machines.ts';
+import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
 import type { Rect } from '../drawing/display.ts';
 import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -34,8 +34,8 @@ function knownLsns(group: GroupView): readonly Lsn[] {
 /** Up to here a group is at rest: a quorum has said so, and every copy that answers has it. */
 export function settledIn(view: ClusterView, { pgcl, segments }: GroupView): Lsn {
   const asked = segments.filter(({ state, host }) => {
-    const machine = hostIn(view, host);
-    return state === 'complete' && machine !== undefined && machineAnswers(machine);
+    const node = hostIn(view, host);
+    return state === 'complete' && node !== undefined && isNodeReachable(node);
   });
   return Math.min(pgcl, ...asked.map(({ scl }) => scl));
 }

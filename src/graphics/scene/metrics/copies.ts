@@ -1,4 +1,4 @@
-import type { CopiesSample } from '../../../analysis/history/metrics/copies-history.ts';
+import type { SegmentHealthSample } from '../../../analysis/history/metrics/copies-history.ts';
 import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import type { Mark2, Plot } from './plot.ts';
 import { samplesIn, type TimeRange } from './range.ts';
@@ -10,13 +10,13 @@ export interface Needs {
 }
 
 /** How many copies of the group that is worst off are well. */
-export function copiesPlot(
+export function segmentHealthPlot(
   metrics: Metrics,
   range: TimeRange,
   nowUs: number,
   { write, read }: Needs,
 ): Plot {
-  const shown = samplesIn(metrics.copies, range);
+  const shown = samplesIn(metrics.segmentHealth, range);
   const now = shown.findLast(({ at }) => at.timeUs <= nowUs) ?? shown[0];
   const maxSegments = Math.max(6, ...shown.map(({ copies }) => copies));
   const changes = shown.map(
@@ -65,7 +65,7 @@ export function copiesPlot(
   };
 }
 
-function findingOf({ group, healthy, copies }: CopiesSample, write: number): string {
+function findingOf({ group, healthy, copies }: SegmentHealthSample, write: number): string {
   if (healthy === copies) return `All ${copies} segments of every protection group are healthy`;
   const then = healthy >= write ? 'writes continue' : 'its writes are blocked';
   return `PG ${group} has ${healthy} of ${copies} healthy segments, so ${then}`;

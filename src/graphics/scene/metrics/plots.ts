@@ -1,6 +1,6 @@
 import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { answersPlot } from './answers.ts';
-import { copiesPlot, type Needs } from './copies.ts';
+import { type Needs, segmentHealthPlot } from './copies.ts';
 import { fanPlot } from './fan.ts';
 import { frontierPlot } from './frontier.ts';
 import { lagPlot } from './lag.ts';
@@ -27,6 +27,6 @@ export const plotsOf = (
   fanPlot(metrics, range, nowUs),
   frontierPlot(metrics, range, nowUs),
   lagPlot(metrics, range, nowUs),
-  copiesPlot(metrics, range, nowUs, needs),
+  segmentHealthPlot(metrics, range, nowUs, needs),
   trafficPlot(metrics, range, nowUs),
 ];

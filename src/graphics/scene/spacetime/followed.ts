@@ -44,8 +44,8 @@ export function followed(
   const { lsn, txn, instance, closedUs, acks } = commit;
   const first = bySending.left(messages, closedUs);
   const since = messages.slice(first);
-  const copies = groups[commit.group ?? -1]?.segments ?? [];
-  const trips = copies.flatMap(({ id, slot }): readonly Trip[] => {
+  const segments = groups[commit.group ?? -1]?.segments ?? [];
+  const trips = segments.flatMap(({ id, slot }): readonly Trip[] => {
     const heard = acks.find(({ segment }) => segment === id);
     const answers = since.filter(
       ({ kind, from, last }) => kind === 'ack' && from === id && (last ?? 0) >= lsn,

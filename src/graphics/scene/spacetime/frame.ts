@@ -67,7 +67,7 @@ function drawOutage(pen: Pen, plan: SpacetimePlan, { id, fromUs, toUs }: Outage)
 function olderOutages({ view, history, axis }: SpacetimePlan): readonly Outage[] {
   const known = new Set(history.outages.flatMap(({ id, toUs }) => (toUs === null ? id : [])));
   const down = [...view.hosts, ...view.instances].filter(
-    (machine) => isOff(machine) && !known.has(machine.id),
+    (node) => isOff(node) && !known.has(node.id),
   );
   const fromUs = beginOf(axis);
   return down.map(({ id }) => ({ id, fromUs, toUs: null }));

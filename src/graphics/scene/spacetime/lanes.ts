@@ -56,13 +56,16 @@ export function lanesOf(view: ClusterView, group: number | 'all', heightPx: numb
     (by) => view.zones.at((at + by) % view.zones.length)?.az ?? '',
   );
   const drafts = zones.flatMap((zone, i) => {
-    const copies = members.filter((lane) => lane.zone === zone);
+    const storageLanes = members.filter((lane) => lane.zone === zone);
     const instances = others
       .filter(({ az }) => az === zone)
       .map((each) => instanceLane(each, false));
-    if (i === 0) return [...instances, ...copies];
+    if (i === 0) return [...instances, ...storageLanes];
     const middle = i === 1 && writer ? [instanceLane(writer, true)] : [];
-    return [...copies.toSpliced(Math.ceil(copies.length / 2), 0, ...middle), ...instances];
+    return [
+      ...storageLanes.toSpliced(Math.ceil(storageLanes.length / 2), 0, ...middle),
+      ...instances,
+    ];
   });
   const stepPx = Math.max(1, (heightPx - 2 * ZONES_APART_PX) / (drafts.length + OTHERS));
   const placed = drafts.map((draft, i): Lane => {

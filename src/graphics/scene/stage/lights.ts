@@ -21,13 +21,14 @@ function lightAck(pen: Pen, view: ClusterView, layout: ClusterLayout, id: string
 }
 
 /** A node, by its own name or that of its only copy; of several, the copy's place in it. */
-function machineOutline({ hosts, copies }: ClusterLayout, id: string) {
-  const copy = copies.get(id as never);
+function nodeOutline({ hosts, segments }: ClusterLayout, id: string) {
+  const segment = segments.get(id as never);
   const node =
-    hosts.get(id) ?? [...hosts.values()].find((each) => each.copies.includes(copy as never));
+    hosts.get(id) ??
+    [...hosts.values()].find((each) => each.visibleSegments.includes(segment as never));
   if (!node) return null;
-  const isShared = copy !== undefined && node.copies.length > 1;
-  return isShared ? ([inset(copy.rect, 4, 1), 4] as const) : ([node.rect, 10] as const);
+  const isShared = segment !== undefined && node.visibleSegments.length > 1;
+  return isShared ? ([inset(segment.rect, 4, 1), 4] as const) : ([node.rect, 10] as const);
 }
 
 function lightOne(pen: Pen, view: ClusterView, layout: ClusterLayout, id: string): void {
@@ -38,7 +39,7 @@ function lightOne(pen: Pen, view: ClusterView, layout: ClusterLayout, id: string
   } else if (id.startsWith('acked:')) lightAck(pen, view, layout, id.slice('acked:'.length));
   else {
     const place = layout.instances.get(id);
-    const outline = place ? ([place.rect, place.rect.h / 2] as const) : machineOutline(layout, id);
+    const outline = place ? ([place.rect, place.rect.h / 2] as const) : nodeOutline(layout, id);
     if (!outline) return;
     const stroke = { stroke: colors.text, width: 1.5 };
     pen.for(id, 1, () => pen.rect('lit', 'light', ...outline, stroke));

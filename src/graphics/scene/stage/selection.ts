@@ -27,15 +27,15 @@ const instanceOf = (layout: ClusterLayout, id: string): readonly Outline[] => {
 };
 
 /** A copy that shares its node has a place of its own; all others are shown by their node. */
-function copyOf(view: ClusterView, layout: ClusterLayout, id: string): readonly Outline[] {
+function segmentOutlines(view: ClusterView, layout: ClusterLayout, id: string): readonly Outline[] {
   const host = view.hosts.find(({ segments }) => segments.includes(id as never));
-  const place = layout.copies.get(id as never);
-  const isShared = (layout.hosts.get(host?.id ?? ('' as never))?.copies.length ?? 0) > 1;
+  const place = layout.segments.get(id as never);
+  const isShared = (layout.hosts.get(host?.id ?? ('' as never))?.visibleSegments.length ?? 0) > 1;
   return place && isShared ? [[place.rect, 4]] : nodeOf(layout, host?.id ?? '');
 }
 
-const copiesOf = (view: ClusterView, layout: ClusterLayout, group: GroupView | undefined) =>
-  (group?.segments ?? []).flatMap(({ id }) => copyOf(view, layout, id));
+const groupOutlines = (view: ClusterView, layout: ClusterLayout, group: GroupView | undefined) =>
+  (group?.segments ?? []).flatMap(({ id }) => segmentOutlines(view, layout, id));
 
 /** The outlines of what is pointed at; a page has one for each copy of its group and for all who have it. */
 function outlinesOf(
@@ -50,9 +50,9 @@ function outlinesOf(
     case 'instance':
       return instanceOf(layout, id);
     case 'segment':
-      return copyOf(view, layout, id);
+      return segmentOutlines(view, layout, id);
     case 'group':
-      return copiesOf(view, layout, view.groups[Number(id)]);
+      return groupOutlines(view, layout, view.groups[Number(id)]);
     case 'page': {
       const page = Number(id);
       const group = view.groups.find((each) => each.firstPage <= page && page <= each.lastPage);
@@ -60,7 +60,7 @@ function outlinesOf(
         cache.some((held) => held.page === page),
       );
       return [
-        ...copiesOf(view, layout, group),
+        ...groupOutlines(view, layout, group),
         ...readers.flatMap((reader) => instanceOf(layout, reader.id)),
       ];
     }
@@ -86,16 +86,16 @@ function drawSeat(
   id: string,
 ): void {
   const group = meteredGroup(view, options.focusGroup);
-  const copy = group?.segments.find((each) => each.host === id || each.id === id);
+  const segment = group?.segments.find((each) => each.host === id || each.id === id);
   const lead = leadIn(layout);
-  if (!copy || !lead || !layout.hosts.has(copy.host)) return;
+  if (!segment || !lead || !layout.hosts.has(segment.host)) return;
   const stroke = { stroke: pen.colors.selected, width: 2 };
-  const { samples } = wireOf(layout, lead.id, copy.id, copy.host);
+  const { samples } = wireOf(layout, lead.id, segment.id, segment.host);
   pen.poly('selected-wire', 'mark', samples, stroke);
   const isOne = group !== null && 'k' in group.write;
   if (!isOne) return;
   const { x, y, r } = layout.hexagon;
-  const d = sectorPath(copy.slot, shapeOf(r));
+  const d = sectorPath(segment.slot, shapeOf(r));
   pen.path('selected-sector', 'mark', d, [x, y, 1], { stroke: pen.colors.selected, width: 3.5 });
 }
 

@@ -11,7 +11,7 @@ const answeredIn = ({ recovery }: InstanceView): ReadonlySet<string> =>
   new Set(recovery?.groups.flatMap(({ answered }) => answered));
 
 /** From the group at hand to each of its copies: green who has answered a recovery, dotted who cannot. */
-function drawCopyWires(
+function drawSegmentWires(
   pen: Pen,
   view: ClusterView,
   lead: InstanceView,
@@ -23,9 +23,9 @@ function drawCopyWires(
   for (const { id, host } of meteredGroup(view, options.focusGroup)?.segments ?? []) {
     if (!layout.hosts.has(host)) continue;
     const { samples } = wireOf(layout, lead.id, id, host);
-    const machine = hostIn(view, host);
+    const node = hostIn(view, host);
     const stroke =
-      !machine || isOff(machine)
+      !node || isOff(node)
         ? { stroke: colors.lineStrong, width: 1.25, dash: [2, 6] }
         : answered.has(id)
           ? { stroke: colors.ackStroke, width: 2 }
@@ -44,7 +44,7 @@ export function drawWires(
   const lead = leadIn(layout);
   const writer = instanceIn(view, lead?.id ?? null);
   if (!writer) return;
-  drawCopyWires(pen, view, writer, layout, options);
+  drawSegmentWires(pen, view, writer, layout, options);
   if (!isUp(writer)) return;
   for (const reader of view.instances) {
     const { id, role } = reader;

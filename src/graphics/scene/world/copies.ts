@@ -34,7 +34,7 @@ export type SegmentAppearance =
   | 'dead'
   | number;
 
-export interface Copy {
+export interface SegmentSector {
   /** Whose its marks are; its machine's where that is not drawn as well. */
   readonly id?: string;
   readonly slot: string;
@@ -44,14 +44,14 @@ export interface Copy {
 }
 
 /** The six copies of a group; those without power look dead, whatever they would look like. */
-export const copiesOf = (
+export const segmentSectorsOf = (
   { view, group }: { readonly view: ClusterView; readonly group: GroupView },
   appearanceOf: (segment: SegmentView) => SegmentAppearance = () => 'rest',
-): readonly Copy[] =>
+): readonly SegmentSector[] =>
   group.segments.slice(0, 6).map((segment) => {
     const { slot, host } = segment;
-    const machine = hostIn(view, host);
-    return { slot, host, appearance: machine && isOff(machine) ? 'dead' : appearanceOf(segment) };
+    const node = hostIn(view, host);
+    return { slot, host, appearance: node && isOff(node) ? 'dead' : appearanceOf(segment) };
   });
 
 /** The number that answers the question, and what it counts. */
@@ -122,10 +122,10 @@ function partOf(shape: HexagonShape, share: number): HexagonShape {
 }
 
 /** One copy in its place. */
-export function drawCopy(
+export function drawSegmentSector(
   pen: Pen,
   { x, y, r }: Hexagon,
-  { slot, host, appearance }: Copy,
+  { slot, host, appearance }: SegmentSector,
   power = false,
   shape = shapeOf(r),
 ): void {
@@ -159,10 +159,10 @@ export function drawCopy(
 }
 
 /** Six copies, each in its place: zone A at the left, B below, C at the right; in the middle the number that answers. */
-export function drawCopies(
+export function drawGroupHexagon(
   pen: Pen,
   place: Hexagon,
-  copies: readonly Copy[],
+  sectors: readonly SegmentSector[],
   { big, small, bigPx, sealed = false, power = false }: Middle,
 ): void {
   const { colors } = pen;
@@ -172,8 +172,8 @@ export function drawCopies(
     stroke: sealed ? colors.ackStroke : colors.lineStrong,
     width: sealed ? Math.max(2, r * 0.03) : 1.25,
   });
-  for (const copy of copies)
-    pen.for(copy.id ?? copy.host, 1, () => drawCopy(pen, place, copy, power));
+  for (const sector of sectors)
+    pen.for(sector.id ?? sector.host, 1, () => drawSegmentSector(pen, place, sector, power));
   const fill = sealed ? colors.ackText : colors.text;
   const size = bigPx ?? Math.round(r * (/%|.../.test(big) ? 0.29 : 0.46));
   const under = Math.max(13, Math.round(r * 0.115));
@@ -189,7 +189,7 @@ export function drawCopies(
 }
 
 /** The box around one copy. */
-export function copyRect({ x, y, r }: Hexagon, slot: string): Rect {
+export function segmentSectorRect({ x, y, r }: Hexagon, slot: string): Rect {
   const corners = sectorCorners(slot, shapeOf(r));
   const [xs, ys] = [corners.map((corner) => corner.x), corners.map((corner) => corner.y)];
   const [left, top] = [Math.min(...xs), Math.min(...ys)];

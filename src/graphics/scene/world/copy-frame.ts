@@ -6,7 +6,7 @@ import type { Hexagon } from './copies.ts';
 import { boxAround, type QuestionViewport } from './question-room.ts';
 
 /** Where the parts of one copy stand: the machine is the frame, its log lies below, its pages above. */
-export interface CopyFrame {
+export interface StorageNodeLayout {
   readonly frame: Rect;
   readonly radius: number;
   /** The machine's name, by which it is killed. */
@@ -44,7 +44,10 @@ const NUMBERS_PX = 58;
 const CHANGES_PX = 32;
 
 /** On a phone the reader takes the top right corner, and the small hexagon moves below the name. */
-export function copyFrame(viewport: QuestionViewport, hasReader: boolean): CopyFrame {
+export function layoutStorageNode(
+  viewport: QuestionViewport,
+  hasReader: boolean,
+): StorageNodeLayout {
   const { narrow, k, at, widthPx, heightPx, captionY } = viewport;
   const { edge, top, log, radius, name, group, sheet, pages } = narrow ? PHONE : WIDE;
   const { y } = at(0, top);
@@ -78,7 +81,7 @@ export function copyFrame(viewport: QuestionViewport, hasReader: boolean): CopyF
 /** The machine around its copy. */
 export function drawFrame(
   pen: Pen,
-  { frame, radius, name }: CopyFrame,
+  { frame, radius, name }: StorageNodeLayout,
   { widthPx, narrow }: QuestionViewport,
   host: string,
 ): void {
@@ -95,7 +98,7 @@ export function drawFrame(
 /** Its name, and that it can be switched off and on. */
 export function drawName(
   pen: Pen,
-  { frame, radius, name }: CopyFrame,
+  { frame, radius, name }: StorageNodeLayout,
   host: string,
   isDead: boolean,
 ): void {

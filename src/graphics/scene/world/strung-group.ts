@@ -5,8 +5,8 @@ import type {
   InstanceView,
 } from '../../../sim/aurora/view/view.ts';
 import {
+  isNodeReachable,
   isOff,
-  machineAnswers,
   recoveringIn,
   writerOf,
 } from '../../../status/components/machines.ts';
@@ -17,12 +17,12 @@ import type { LandingDisplayOptions } from '../landing/simple-moment.ts';
 import { type DirectedRoute, drawFlight } from '../landing/travellers.ts';
 import type { Route } from '../travel/route.ts';
 import {
-  type Copy,
-  copyRect,
-  drawCopies,
+  drawGroupHexagon,
   type Hexagon,
   hexagonRect,
   type Middle,
+  type SegmentSector,
+  segmentSectorRect,
 } from './copies.ts';
 import { drawInstance } from './instance.ts';
 import { boxAround, type QuestionViewport } from './question-room.ts';
@@ -84,10 +84,10 @@ export function strungGroup(
 /** Where its parts stand, for whoever moves between pictures. */
 export const placesOf = (
   { hexagon, seats }: StrungGroup,
-  copies: readonly Copy[],
+  sectors: readonly SegmentSector[],
 ): Readonly<Record<string, Rect>> => ({
   group: hexagonRect(hexagon),
-  ...Object.fromEntries(copies.map(({ host, slot }) => [host, copyRect(hexagon, slot)])),
+  ...Object.fromEntries(sectors.map(({ host, slot }) => [host, segmentSectorRect(hexagon, slot)])),
   ...Object.fromEntries(seats.map(({ instance, box }) => [instance.id, box])),
 });
 
@@ -111,7 +111,7 @@ function drawClients(
   if (!lead) return;
   const { instance, box } = lead;
   const x = box.x + box.w / 2;
-  const isServed = machineAnswers(instance);
+  const isServed = isNodeReachable(instance);
   const r = viewport.narrow ? 6 : 8;
   const apart = (viewport.narrow ? 26 : 44) * viewport.k;
   for (const i of types ? [0] : [-1, 0, 1]) {
@@ -139,7 +139,7 @@ export function instanceName({ id }: Pick<InstanceView, 'id'>, writes: boolean):
 
 /** What is to be seen of a group and its instances. */
 interface Strung {
-  readonly copies: readonly Copy[];
+  readonly sectors: readonly SegmentSector[];
   readonly middle: Middle;
   /** All that can be switched off has the sign of it. */
   readonly power?: boolean;
@@ -152,13 +152,13 @@ export function actorsOf(
   pen: Pen,
   group: StrungGroup,
   viewport: QuestionViewport,
-  { copies, middle, power = false, types = false }: Strung,
+  { sectors, middle, power = false, types = false }: Strung,
 ): readonly DisplayItem[] {
   const { colors } = pen;
   const { seats, strings, hexagon } = group;
   const [lead] = seats;
   if (lead && !isOff(lead.instance)) {
-    copies.forEach(({ appearance, host }, i) => {
+    sectors.forEach(({ appearance, host }, i) => {
       const samples = strings[i]?.samples ?? [];
       const stroke =
         appearance === 'safe'
@@ -180,7 +180,7 @@ export function actorsOf(
     };
     pen.for(instance.id, 1, () => drawInstance(pen, box, appearance));
   });
-  drawCopies(pen, hexagon, copies, { ...middle, power });
+  drawGroupHexagon(pen, hexagon, sectors, { ...middle, power });
   return pen.items;
 }
 

@@ -6,12 +6,12 @@ import type { Pen } from '../drawing/pen.ts';
 import { ROOT_3 } from '../fleet/comb.ts';
 import { CLOSED, COUNTED, sectorsPath, UNIT } from '../fleet/shapes.ts';
 import {
-  copiesOf,
-  copyRect,
-  drawCopies,
+  drawGroupHexagon,
   type Hexagon,
   hexagonRect,
   type SegmentAppearance,
+  segmentSectorRect,
+  segmentSectorsOf,
   segmentStyle,
 } from './copies.ts';
 import { type Honeycomb, honeycombIn } from './honeycomb.ts';
@@ -82,7 +82,7 @@ export function drawVolumeCapacity(pen: Pen, { grid }: Volume): void {
 }
 
 /** Smaller ones show no copies. */
-const COPIES_R = 11;
+const MIN_SECTORS_RADIUS_PX = 11;
 
 /** Whether all pages of a group are taken, or it has been added last, to be filled. */
 export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'change' | 'rest'>;
@@ -98,15 +98,15 @@ function drawSmall(
   const { x, y, r } = at;
   const well = segmentStyle(appearance, colors);
   clear(pen, at);
-  if (r < COPIES_R) {
+  if (r < MIN_SECTORS_RADIUS_PX) {
     const how = group.writesOk ? well : { fill: colors.fail };
     pen.path('all', 'sector', outlinePath(r * 0.9), [x, y, 1], how);
     return;
   }
   const place = [x, y, r / UNIT] as const;
-  const copies = copiesOf({ view, group }, () => appearance);
-  const alive = copies.reduce(
-    (bits, copy, i) => bits | (copy.appearance === 'dead' ? 0 : 1 << i),
+  const sectors = segmentSectorsOf({ view, group }, () => appearance);
+  const alive = sectors.reduce(
+    (bits, sector, i) => bits | (sector.appearance === 'dead' ? 0 : 1 << i),
     0,
   );
   const stroke = group.writesOk ? colors.lineStrong : colors.failStroke;
@@ -137,8 +137,8 @@ export function drawGroups(
   looks: readonly GroupAppearance[],
 ): void {
   const appearanceOf = ({ group }: Seated): GroupAppearance => looks[group.id] ?? 'rest';
-  const copies = copiesOf({ view, group: large.group }, () => appearanceOf(large));
-  drawCopies(pen, large.at, copies, { big: '10', small: 'GB' });
+  const sectors = segmentSectorsOf({ view, group: large.group }, () => appearanceOf(large));
+  drawGroupHexagon(pen, large.at, sectors, { big: '10', small: 'GB' });
   for (const each of others)
     pen.for(`group:${each.group.id}`, 1, () => drawSmall(pen, each, view, appearanceOf(each)));
   if (view.control.growing && next) drawComing(pen, next);
@@ -153,9 +153,9 @@ export const volumePlaces = (
   [`group:${large.group.id}`]: hexagonRect(large.at),
   group: hexagonRect(large.at),
   ...Object.fromEntries(
-    copiesOf({ view, group: large.group }, () => 'full').map(({ host, slot }) => [
+    segmentSectorsOf({ view, group: large.group }, () => 'full').map(({ host, slot }) => [
       host,
-      copyRect(large.at, slot),
+      segmentSectorRect(large.at, slot),
     ]),
   ),
 });

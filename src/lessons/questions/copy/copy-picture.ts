@@ -1,6 +1,10 @@
 import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { type Copy, drawCopies, hexagonRect } from '../../../graphics/scene/world/copies.ts';
+import {
+  drawGroupHexagon,
+  hexagonRect,
+  type SegmentSector,
+} from '../../../graphics/scene/world/copies.ts';
 import { drawFrame, drawName } from '../../../graphics/scene/world/copy-frame.ts';
 import { drawRecords, drawRuler } from '../../../graphics/scene/world/log-ruler.ts';
 import { drawPage, outlineOf } from '../../../graphics/scene/world/page-rows.ts';
@@ -10,14 +14,19 @@ import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
-import { type CopyLayout, drawRedoConnectors, layoutOf, type SegmentFocus } from './layout.ts';
+import {
+  drawRedoConnectors,
+  layoutOf,
+  type SegmentFocus,
+  type SegmentPictureLayout,
+} from './layout.ts';
 import { drawPages, pagePlaces, placeOfPage } from './pages.ts';
 import { drawMoving, drawReader } from './reader.ts';
 
 export type { SegmentFocus } from './layout.ts';
 
 /** One page as it is made of the old one and of the log. */
-function drawMade(pen: Pen, layout: CopyLayout): void {
+function drawMade(pen: Pen, layout: SegmentPictureLayout): void {
   const { shown, pageBox } = layout;
   for (const page of shown) {
     if (page.is === 'made') {
@@ -34,22 +43,25 @@ function drawMade(pen: Pen, layout: CopyLayout): void {
 }
 
 /** Which of the six it is, and how the others are. */
-const sixOf = ({ view }: Moment, { six, segment }: CopyLayout): readonly Copy[] =>
+const sixOf = (
+  { view }: Moment,
+  { six, segment }: SegmentPictureLayout,
+): readonly SegmentSector[] =>
   six.segments.slice(0, 6).map(({ id, slot, host }) => {
-    const machine = hostIn(view, host);
-    const isDead = machine !== undefined && isOff(machine);
+    const node = hostIn(view, host);
+    const isDead = node !== undefined && isOff(node);
     // They belong to the group here: the machine with this name is the frame around all.
     return { slot, host: slot, appearance: isDead ? 'dead' : id === segment.id ? 'page' : 'waits' };
   });
 
-function drawActors(pen: Pen, layout: CopyLayout, moment: Moment): void {
-  const { segment, ruler, copy, focus, group, pages, shown } = layout;
+function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: Moment): void {
+  const { segment, ruler, contents, focus, group, pages, shown } = layout;
   const host = hostIn(moment.view, segment.host);
   drawRuler(pen, ruler);
   drawName(pen, layout, segment.host, host !== undefined && isOff(host));
-  pen.for('group', 1, () => drawCopies(pen, group, sixOf(moment, layout), { big: '' }));
+  pen.for('group', 1, () => drawGroupHexagon(pen, group, sixOf(moment, layout), { big: '' }));
   drawReader(pen, layout);
-  if (focus.page === null) drawPages(pen, shown, pagePlaces(copy.pages, pages));
+  if (focus.page === null) drawPages(pen, shown, pagePlaces(contents.pages, pages));
   else drawMade(pen, layout);
   // Of all pages, those with rows are enough: each change of a row has others that serve it.
   const changes = shown.flatMap((page) =>
@@ -59,7 +71,7 @@ function drawActors(pen: Pen, layout: CopyLayout, moment: Moment): void {
   const isFinished = focus.page !== null && shown[0]?.is === 'made' && layout.rebuild === null;
   const placed = changes.map(({ lsn, isApplied }) => ({
     lsn,
-    at: copy.placeOf(lsn),
+    at: contents.placeOf(lsn),
     isUnused: isFinished && !isApplied,
   }));
   drawRecords(
@@ -70,24 +82,31 @@ function drawActors(pen: Pen, layout: CopyLayout, moment: Moment): void {
 }
 
 /** The reader, as far as it is shown. */
-const readerPlace = ({ asks, reader }: CopyLayout): Readonly<Record<string, Rect>> =>
+const readerPlace = ({ asks, reader }: SegmentPictureLayout): Readonly<Record<string, Rect>> =>
   asks && reader ? { [asks.id]: reader } : {};
 
-function placesOf(layout: CopyLayout): Readonly<Record<string, Rect>> {
-  const { segment, frame, group, pageBox, copy, focus, pages } = layout;
+function placesOf(layout: SegmentPictureLayout): Readonly<Record<string, Rect>> {
+  const { segment, frame, group, pageBox, contents, focus, pages } = layout;
   return {
     [segment.host]: frame,
     group: hexagonRect(group),
     ...(focus.page === null
-      ? pagePlaces(copy.pages, pages)
+      ? pagePlaces(contents.pages, pages)
       : { [placeOfPage(focus.page)]: pageBox }),
     ...readerPlace(layout),
   };
 }
 
-function described({ segment, copy, focus, asks, shown: [page] }: CopyLayout): string {
-  const log = `The segment on ${segment.host} has a log of ${formatCount(copy.records, 'redo record')}`;
-  if (focus.page === null || !page) return `${log} and ${formatCount(copy.pages.length, 'page')}.`;
+function described({
+  segment,
+  contents,
+  focus,
+  asks,
+  shown: [page],
+}: SegmentPictureLayout): string {
+  const log = `The segment on ${segment.host} has a log of ${formatCount(contents.records, 'redo record')}`;
+  if (focus.page === null || !page)
+    return `${log} and ${formatCount(contents.pages.length, 'page')}.`;
   const rows = page.lines.map(({ key, text, was }) =>
     was === null ? `${key} ${text}` : `${key} ${text} (was ${was})`,
   );
@@ -101,11 +120,11 @@ function described({ segment, copy, focus, asks, shown: [page] }: CopyLayout): s
  * One copy of any group: its log as a ruler, and above it one of its pages as it is made of that log, or all of them.
  * The changes that came after the stored page stand on the ruler; those that were applied lead to their rows.
  */
-export const copyPicture = (
+export const createSegmentRenderer = (
   measure: Measure,
   focusOf: (moment: Moment) => SegmentFocus,
 ): DrawMoment =>
-  layered<CopyLayout>(measure, {
+  layered<SegmentPictureLayout>(measure, {
     layout: (moment, viewport) => layoutOf(moment, viewport, focusOf(moment)),
     ground: (pen, layout, viewport) => drawFrame(pen, layout, viewport, layout.segment.host),
     actors: drawActors,

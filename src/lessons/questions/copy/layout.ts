@@ -1,7 +1,10 @@
 import { centre, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { drawChange, layoutRedoConnectors } from '../../../graphics/scene/world/change-way.ts';
-import { type CopyFrame, copyFrame } from '../../../graphics/scene/world/copy-frame.ts';
+import {
+  layoutStorageNode,
+  type StorageNodeLayout,
+} from '../../../graphics/scene/world/copy-frame.ts';
 import {
   barOf,
   type LogRuler,
@@ -16,7 +19,10 @@ import type {
   RebuildView,
   SegmentView,
 } from '../../../sim/aurora/view/view.ts';
-import { type CopyView, copyView } from '../../../sim/aurora/view/view-copy.ts';
+import {
+  type SegmentContentsView,
+  segmentContentsView,
+} from '../../../sim/aurora/view/view-copy.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
@@ -35,11 +41,11 @@ export interface SegmentFocus {
 }
 
 /** One copy, and where everything of it stands. */
-export interface CopyLayout extends CopyFrame {
+export interface SegmentPictureLayout extends StorageNodeLayout {
   readonly focus: SegmentFocus;
   readonly six: GroupView;
   readonly segment: SegmentView;
-  readonly copy: CopyView;
+  readonly contents: SegmentContentsView;
   readonly ruler: LogRuler;
   /** The page that is looked at, or all. */
   readonly shown: readonly PageDescription[];
@@ -51,35 +57,37 @@ export function layoutOf(
   moment: Moment,
   viewport: QuestionViewport,
   focus: SegmentFocus,
-): CopyLayout {
+): SegmentPictureLayout {
   const { view, see } = moment;
   const six = view.groups.find(({ segments }) => segments.some(({ id }) => id === focus.segment));
   const segment = six?.segments.find(({ id }) => id === focus.segment);
   if (!six || !segment) throw new Error(`no copy is called ${focus.segment}`);
-  const place = copyFrame(viewport, focus.reader !== undefined);
-  const copy = see((world) => copyView(world, focus.segment));
+  const place = layoutStorageNode(viewport, focus.reader !== undefined);
+  const contents = see((world) => segmentContentsView(world, focus.segment));
   const rebuild =
     view.rebuilds.find((each) => each.segment === focus.segment && each.page === focus.page) ??
     null;
   const maxLines = focus.page === null ? ROWS : linesIn(place.pageBox);
-  const pages = focus.page === null ? copy.pages : [focus.page];
-  const shown = pages.map((no) => describePageContents(copy.page(no), rebuild !== null, maxLines));
+  const pages = focus.page === null ? contents.pages : [focus.page];
+  const shown = pages.map((no) =>
+    describePageContents(contents.page(no), rebuild !== null, maxLines),
+  );
   const first = focus.page === null ? undefined : shown[0]?.changes[0];
   return {
     ...place,
     focus,
     six,
     segment,
-    copy,
+    contents,
     ruler: logRuler({
       y: place.logY,
       left: place.frame.x,
       right: right(place.frame),
-      records: copy.records,
-      ahead: copy.ahead,
+      records: contents.records,
+      ahead: contents.ahead,
       k: viewport.narrow ? viewport.k * 0.62 : viewport.k,
       fits: viewport.narrow ? 14 : 22,
-      since: first ? copy.placeOf(first.lsn) : copy.records,
+      since: first ? contents.placeOf(first.lsn) : contents.records,
     }),
     shown,
     rebuild,
@@ -90,7 +98,7 @@ export function layoutOf(
 /** Draws changes of the page on their way to their rows. */
 export function drawRedoConnectors(
   pen: Pen,
-  { ruler, pageBox, shown: [page], copy }: CopyLayout,
+  { ruler, pageBox, shown: [page], contents }: SegmentPictureLayout,
   isDrawn: (change: Change) => boolean,
   share = 1,
 ): void {
@@ -99,7 +107,7 @@ export function drawRedoConnectors(
   const { w, h } = barOf(ruler);
   const seen = page.changes.flatMap((change) => {
     const row = places[change.line ?? -1];
-    const from = { x: recordX(ruler, copy.placeOf(change.lsn)), y: ruler.y - h };
+    const from = { x: recordX(ruler, contents.placeOf(change.lsn)), y: ruler.y - h };
     return row ? [{ change, from, rowY: centre(row).y }] : [];
   });
   const size = { halfFrom: w / 2, halfRow: places[0] ? halfOf(places[0]) : 0 };

@@ -7,10 +7,10 @@ import { type Route, Tracer } from '../../../graphics/scene/travel/route.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
 import { isOff } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
-import { type CopyLayout, drawRedoConnectors } from './layout.ts';
+import { drawRedoConnectors, type SegmentPictureLayout } from './layout.ts';
 
 /** From whoever asks to the page. */
-function requestRoute({ pageBox, reader, frame }: CopyLayout): Route {
+function requestRoute({ pageBox, reader, frame }: SegmentPictureLayout): Route {
   const x = reader ? centre(reader).x : right(pageBox) + pageBox.w * 0.1;
   const end = { x: right(pageBox) - pageBox.w * 0.06, y: pageBox.y + pageBox.h * 0.09 };
   const corner = { x, y: end.y };
@@ -21,7 +21,7 @@ function requestRoute({ pageBox, reader, frame }: CopyLayout): Route {
 }
 
 /** Whoever reads the page, at the door of the machine that has it. */
-export function drawReader(pen: Pen, layout: CopyLayout): void {
+export function drawReader(pen: Pen, layout: SegmentPictureLayout): void {
   const { asks, reader } = layout;
   if (!asks || !reader) return;
   const dead = isOff(asks);
@@ -35,7 +35,11 @@ export function drawReader(pen: Pen, layout: CopyLayout): void {
 }
 
 /** The next change, as far as it has come to its row. */
-function drawNext(pen: Pen, layout: CopyLayout, { shownUs }: LandingDisplayOptions): void {
+function drawNext(
+  pen: Pen,
+  layout: SegmentPictureLayout,
+  { shownUs }: LandingDisplayOptions,
+): void {
   const { rebuild, shown } = layout;
   const next = shown[0]?.changes.find(({ isApplied }) => !isApplied);
   if (!rebuild || !next) return;
@@ -46,7 +50,7 @@ function drawNext(pen: Pen, layout: CopyLayout, { shownUs }: LandingDisplayOptio
 /** The next change on its way to its row, the question for the page, and the page on its way to whoever asked. */
 export function drawMoving(
   pen: Pen,
-  layout: CopyLayout,
+  layout: SegmentPictureLayout,
   { view }: Moment,
   display: LandingDisplayOptions,
 ): void {

@@ -4,7 +4,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { playsBy } from '../../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START, seconds } from '../../../sim/engine/time.ts';
-import { isOff, machineAnswers, writerOf } from '../../../status/components/machines.ts';
+import { isNodeReachable, isOff, writerOf } from '../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionAction, QuestionCaption } from '../question.ts';
 import { commits } from '../until.ts';
@@ -101,7 +101,7 @@ function growingCaption({ view, run }: Moment): QuestionCaption {
 function caption(moment: Moment): QuestionCaption | null {
   const { view } = moment;
   const writer = writerOf(view);
-  if (!writer || !machineAnswers(writer) || view.groups.some(({ writesOk }) => !writesOk))
+  if (!writer || !isNodeReachable(writer) || view.groups.some(({ writesOk }) => !writesOk))
     return null;
   if (view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null))
     return growingCaption(moment);

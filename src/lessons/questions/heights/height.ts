@@ -1,9 +1,9 @@
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { copyView } from '../../../sim/aurora/view/view-copy.ts';
+import { segmentContentsView } from '../../../sim/aurora/view/view-copy.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
-import { hostIn, machineAnswers } from '../../../status/components/machines.ts';
+import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
 import type { StopName } from '../names.ts';
 import type { Moment } from '../question.ts';
 
@@ -23,11 +23,15 @@ export const groupOf = ({ view, group }: Moment, id: GroupId): GroupView =>
   view.groups.find((each) => each.id === id) ?? group;
 
 /** The copy on a machine, or the first that answers. */
-function copyIn(moment: Moment, group: GroupView, host: string | null): SegmentView | undefined {
+function pickSegment(
+  moment: Moment,
+  group: GroupView,
+  host: string | null,
+): SegmentView | undefined {
   const { segments } = group;
   const answers = ({ host: id, kind }: SegmentView): boolean => {
-    const machine = hostIn(moment.view, id);
-    return kind === 'full' && machine !== undefined && machineAnswers(machine);
+    const node = hostIn(moment.view, id);
+    return kind === 'full' && node !== undefined && isNodeReachable(node);
   };
   return segments.find((each) => each.host === host) ?? segments.find(answers) ?? segments[0];
 }
@@ -36,16 +40,16 @@ function copyIn(moment: Moment, group: GroupView, host: string | null): SegmentV
 export function heightOf(name: StopName, moment: Moment): Height {
   if (ABOVE.includes(name)) return { is: 'volume' };
   const { group } = moment;
-  const segment = name === 'page' ? copyIn(moment, group, null) : undefined;
+  const segment = name === 'page' ? pickSegment(moment, group, null) : undefined;
   return segment ? { is: 'copy', segment: segment.id } : { is: 'group', group: group.id };
 }
 
 /** The page with most changes since it was stored; null in a copy that keeps the log alone. */
 const liveliestPage = (moment: Moment, segment: SegmentId): PageNo | null =>
   moment.see((world) => {
-    const copy = copyView(world, segment);
-    const changes = (no: PageNo): number => copy.page(no).later.length;
-    const [first = null, ...others] = copy.pages;
+    const contents = segmentContentsView(world, segment);
+    const changes = (no: PageNo): number => contents.page(no).later.length;
+    const [first = null, ...others] = contents.pages;
     return others.reduce(
       (busiest, no) => (busiest !== null && changes(no) > changes(busiest) ? no : busiest),
       first,
@@ -66,7 +70,7 @@ export function closer(height: Height, moment: Moment, name: string | null): Hei
       return { is: 'group', group: id ?? moment.group.id };
     }
     case 'group': {
-      const segment = copyIn(moment, groupOf(moment, height.group), name);
+      const segment = pickSegment(moment, groupOf(moment, height.group), name);
       return segment ? { is: 'copy', segment: segment.id } : null;
     }
     case 'copy': {

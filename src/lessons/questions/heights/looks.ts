@@ -1,6 +1,6 @@
 import type { Measure } from '../../../graphics/scene/drawing/display.ts';
 import { spellCount } from '../../../text/format.ts';
-import { copyPicture } from '../copy/copy-picture.ts';
+import { createSegmentRenderer } from '../copy/copy-picture.ts';
 import { clusterCaption, own } from '../own/own.ts';
 import type { DrawMoment, Moment, Question, QuestionCaption } from '../question.ts';
 import { volumePicture } from '../volume-picture.ts';
@@ -59,9 +59,9 @@ function drawn(height: Height, measure: Measure): DrawMoment {
       };
     }
     case 'copy':
-      return copyPicture(measure, () => ({ segment: height.segment, page: null }));
+      return createSegmentRenderer(measure, () => ({ segment: height.segment, page: null }));
     case 'page':
-      return copyPicture(measure, () => ({ segment: height.segment, page: height.page }));
+      return createSegmentRenderer(measure, () => ({ segment: height.segment, page: height.page }));
   }
 }
 

@@ -3,10 +3,10 @@ import { drawGlyph } from '../../../graphics/scene/drawing/glyphs.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import {
-  type Copy,
-  drawCopies,
+  drawGroupHexagon,
   type Hexagon,
   hexagonRect,
+  type SegmentSector,
 } from '../../../graphics/scene/world/copies.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { layered } from '../layered.ts';
@@ -220,16 +220,16 @@ function drawSeal(pen: Pen, stand: Stand, { group }: Moment, nowUs: number): voi
   const { race } = stand;
   if (!race || nowUs < race.aurora.waitedUs) return;
   const first = race.aurora.trips.slice(0, ENOUGH).map(({ host }) => host);
-  const copies = group.segments
+  const sectors = group.segments
     .slice(0, 6)
     .map(
-      ({ slot, host }): Copy => ({
+      ({ slot, host }): SegmentSector => ({
         slot,
         host,
         appearance: first.includes(host) ? 'safe' : 'waits',
       }),
     );
-  drawCopies(pen, sealOf(stand), copies, { big: '', sealed: true });
+  drawGroupHexagon(pen, sealOf(stand), sectors, { big: '', sealed: true });
 }
 
 /** It stands on the clock where the fourth answer came. */

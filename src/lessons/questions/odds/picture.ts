@@ -10,11 +10,11 @@ import {
 } from '../../../graphics/scene/experiments/quorum-words.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import {
-  type Copy,
-  copyRect,
-  drawCopies,
+  drawGroupHexagon,
   type Hexagon,
   hexagonRect,
+  type SegmentSector,
+  segmentSectorRect,
 } from '../../../graphics/scene/world/copies.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { layered } from '../layered.ts';
@@ -35,7 +35,7 @@ const DECADES = [-1, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
 /** So many copies, and when they are expected to lose something. */
 interface Fate {
   readonly name: string;
-  readonly copies: readonly Copy[];
+  readonly sectors: readonly SegmentSector[];
   readonly perYear: number;
   readonly hexagon: Hexagon;
   /** Where on the ruler. */
@@ -54,7 +54,7 @@ interface Years {
 export const hasSix = ({ run }: Pick<Moment, 'run'>): boolean =>
   run.scenario.config.quorumModel !== '2/3';
 
-const copiesOf = (name: string, slots: string): readonly Copy[] =>
+const sectorsForSlots = (name: string, slots: string): readonly SegmentSector[] =>
   [...slots].map((slot) => ({ slot, host: `${name}:${slot}`, appearance: 'full' }));
 
 function layout(moment: Moment, viewport: QuestionViewport): Years {
@@ -68,7 +68,13 @@ function layout(moment: Moment, viewport: QuestionViewport): Years {
     // What is rarer than the ruler is long stands just beyond its last name.
     const on = x(Math.min(1 / perYear, 1.4 * MAX_REPORTED_YEARS));
     const hexagon = { x: clamp(on, r + 16, widthPx - r - 16), y: at(0, top).y, r };
-    return { name, copies: copiesOf(name, slots), perYear, hexagon, at: { x: on, y: at(0, y).y } };
+    return {
+      name,
+      sectors: sectorsForSlots(name, slots),
+      perYear,
+      hexagon,
+      at: { x: on, y: at(0, y).y },
+    };
   };
   const { three, six } = risksFor(moment.chosen);
   const fates = hasSix(moment)
@@ -124,12 +130,12 @@ function drawLosses(pen: Pen, { fates: [three, six], x, k }: Years): void {
   pen.text('losses.name', label, (three.at.x + six.at.x) / 2, top - 8, how);
 }
 
-function drawFate(pen: Pen, { hexagon, at, copies }: Fate): void {
-  const colour = copies.length === 6 ? pen.colors.ack : pen.colors.fail;
+function drawFate(pen: Pen, { hexagon, at, sectors }: Fate): void {
+  const colour = sectors.length === 6 ? pen.colors.ack : pen.colors.fail;
   const stem = [hexagon.x, hexagon.y + hexagon.r, at.x, at.y];
   pen.lines('stem', 'edge', stem, { stroke: colour, width: 2.5 });
   pen.path('end', 'mark', outlinePath(7), [at.x, at.y, 1], { fill: colour });
-  drawCopies(pen, hexagon, copies, { big: String(copies.length) });
+  drawGroupHexagon(pen, hexagon, sectors, { big: String(sectors.length) });
 }
 
 const OVER = 'over 10 billion years';
@@ -154,7 +160,7 @@ function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionV
     const w = Math.max(...lines.map((line) => pen.measure(line, face.font)));
     const x = clamp(fate.hexagon.x, margin + w / 2, right - w / 2);
     right = x - w / 2 - margin;
-    const fill = fate.copies.length === 6 ? pen.colors.ackText : pen.colors.failText;
+    const fill = fate.sectors.length === 6 ? pen.colors.ackText : pen.colors.failText;
     lines.forEach((line, i) => {
       const y = fate.hexagon.y - fate.hexagon.r - face.size * (0.6 + 1.1 * (lines.length - 1 - i));
       pen.for(fate.name, 1, () =>
@@ -165,9 +171,9 @@ function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionV
 }
 
 function placesOf({ fates, ruler }: Years): Readonly<Record<string, Rect>> {
-  const placed = fates.flatMap(({ name, hexagon, copies }) => [
+  const placed = fates.flatMap(({ name, hexagon, sectors }) => [
     [name, hexagonRect(hexagon)] as const,
-    ...copies.map(({ host, slot }) => [host, copyRect(hexagon, slot)] as const),
+    ...sectors.map(({ host, slot }) => [host, segmentSectorRect(hexagon, slot)] as const),
   ]);
   return { ruler, ...Object.fromEntries(placed) };
 }

@@ -1,9 +1,9 @@
 import type { Measure } from '../../../graphics/scene/drawing/display.ts';
 import {
-  type Copy,
-  copiesOf,
   type Middle,
   type SegmentAppearance,
+  type SegmentSector,
+  segmentSectorsOf,
 } from '../../../graphics/scene/world/copies.ts';
 import { clientY } from '../../../graphics/scene/world/question-room.ts';
 import {
@@ -18,7 +18,7 @@ import { drawZoneNames, zoneNamePlaces } from '../../../graphics/scene/world/zon
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { recoveringIn } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
-import { describeMachines } from '../describe-machines.ts';
+import { describeNodeStatuses } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
@@ -41,12 +41,12 @@ function segmentAppearance({ view, group }: Moment, { id, host }: SegmentView): 
   return seat ? looks[seat.state] : 'rest';
 }
 
-const copiesAt = (moment: Moment): readonly Copy[] =>
-  copiesOf(moment, (segment) => segmentAppearance(moment, segment));
+const currentSectors = (moment: Moment): readonly SegmentSector[] =>
+  segmentSectorsOf(moment, (segment) => segmentAppearance(moment, segment));
 
 function middleOf(moment: Moment): Middle {
   const { group, view } = moment;
-  const safe = copiesAt(moment).filter(({ appearance }) => appearance === 'safe').length;
+  const safe = currentSectors(moment).filter(({ appearance }) => appearance === 'safe').length;
   const recovery = recoveringIn(view)?.recovery;
   if (recovery) return { big: String(safe), small: plural(safe, 'reply', 'replies') };
   const { meter } = group;
@@ -62,7 +62,7 @@ function middleOf(moment: Moment): Middle {
 }
 
 const described = ({ view, group }: Moment): string =>
-  `${group.healthy} of ${group.copies} segments are available. ${describeMachines([...view.instances, ...view.hosts])}`;
+  `${group.healthy} of ${group.copies} segments are available. ${describeNodeStatuses([...view.instances, ...view.hosts])}`;
 
 /** The same six copies as everywhere, and a sign of power on all that can be switched off. */
 export const ownPicture = (measure: Measure): DrawMoment =>
@@ -77,15 +77,15 @@ export const ownPicture = (measure: Measure): DrawMoment =>
     }),
     ground: drawZoneBackground,
     actors: (pen, group, moment, viewport) => {
-      const [copies, middle] = [copiesAt(moment), middleOf(moment)];
+      const [sectors, middle] = [currentSectors(moment), middleOf(moment)];
       drawZoneNames(pen, moment.view.zones, zoneNamePlaces(viewport));
-      actorsOf(pen, group, viewport, { copies, middle, power: true, types: true });
+      actorsOf(pen, group, viewport, { sectors, middle, power: true, types: true });
     },
     front: (pen, strung, { view, group }, display) =>
       drawStrung(pen, view, strung, hostsOf(group), display, 1.5),
-    places: (group, moment) => placesOf(group, copiesAt(moment)),
+    places: (group, moment) => placesOf(group, currentSectors(moment)),
     hitTargets: (group, moment, viewport) => {
-      const places = { ...zoneNamePlaces(viewport), ...placesOf(group, copiesAt(moment)) };
+      const places = { ...zoneNamePlaces(viewport), ...placesOf(group, currentSectors(moment)) };
       // All of it is there to be switched off: nobody has to turn to the picture first.
       return powerHitTargets(moment.view, places).map((target) => ({
         ...target,

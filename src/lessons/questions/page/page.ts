@@ -9,12 +9,12 @@ import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import {
   hostIn,
   instanceIn,
+  isNodeReachable,
   isOff,
   isUp,
-  machineAnswers,
 } from '../../../status/components/machines.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
-import { copyPicture } from '../copy/copy-picture.ts';
+import { createSegmentRenderer } from '../copy/copy-picture.ts';
 import { describePageContents } from '../copy/page-lines.ts';
 import { ROWS } from '../copy/pages.ts';
 import type { LackedRow } from '../lacked-rows.ts';
@@ -101,9 +101,9 @@ function aboutReader(reader: InstanceView): QuestionCaption | null {
 /** How many other copies could build the page: they run, and have all of its changes. */
 const othersIn = ({ view, group }: Moment, { focus, page }: Seen): number =>
   group.segments.filter(({ id, host, kind, scl }) => {
-    const machine = hostIn(view, host);
+    const node = hostIn(view, host);
     const isWhole = kind === 'full' && scl >= (page?.later.at(-1)?.lsn ?? 0);
-    return id !== focus.segment && isWhole && machine !== undefined && machineAnswers(machine);
+    return id !== focus.segment && isWhole && node !== undefined && isNodeReachable(node);
   }).length;
 
 const othersText = (count: number): string =>
@@ -176,17 +176,17 @@ const after = ({ changes }: PageReadLifecycle, { page }: Seen, host: string): Qu
       };
 
 /** What the copy that is shown has, or makes. */
-function aboutCopy(moment: Moment, seen: Seen, machine: HostView): QuestionCaption {
+function segmentCaption(moment: Moment, seen: Seen, node: HostView): QuestionCaption {
   const { read } = seen;
   const isPending = read !== null && read.passed.length < BUILT;
   const answers = read !== null && !isPending;
-  if (isOff(machine)) {
+  if (isOff(node)) {
     const others = othersIn(moment, seen);
     const action = isPending || others === 0 ? {} : reading(seen, true);
-    return { ...aboutDead(machine, others, isPending), answers, ...action };
+    return { ...aboutDead(node, others, isPending), answers, ...action };
   }
-  if (isPending) return pendingReadCaption(read, machine.id);
-  const baseCaption = read ? after(read, seen, machine.id) : before(seen, machine.id);
+  if (isPending) return pendingReadCaption(read, node.id);
+  const baseCaption = read ? after(read, seen, node.id) : before(seen, node.id);
   return { ...baseCaption, answers, ...reading(seen, false) };
 }
 
@@ -195,15 +195,15 @@ function caption(moment: Moment): QuestionCaption | null {
   const seen = seenIn(moment);
   const { focus, page } = seen;
   const reader = instanceIn(view, focus.reader ?? null);
-  const copy = group.segments.find(({ id }) => id === focus.segment);
-  const machine = hostIn(view, copy?.host ?? null);
-  if (!reader || !machine || !page) return null;
-  return aboutReader(reader) ?? aboutCopy(moment, seen, machine);
+  const segment = group.segments.find(({ id }) => id === focus.segment);
+  const node = hostIn(view, segment?.host ?? null);
+  if (!reader || !node || !page) return null;
+  return aboutReader(reader) ?? segmentCaption(moment, seen, node);
 }
 
 /** Where do pages come from? */
 export const page: Question = {
   opening,
   caption,
-  picture: (measure: Measure) => copyPicture(measure, (moment) => seenIn(moment).focus),
+  picture: (measure: Measure) => createSegmentRenderer(measure, (moment) => seenIn(moment).focus),
 };

@@ -1,7 +1,11 @@
 import { type PageReadLifecycle, pageAfterEvent } from '../../../analysis/history/page-tale.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { type CopiedPage, copyView, nearestCopy } from '../../../sim/aurora/view/view-copy.ts';
+import {
+  type CopiedPage,
+  nearestSegment,
+  segmentContentsView,
+} from '../../../sim/aurora/view/view-copy.ts';
 import { openReplicas } from '../../../status/components/machines.ts';
 import type { SegmentFocus } from '../copy/copy-picture.ts';
 import { type LackedRow, lackedRows } from '../lacked-rows.ts';
@@ -41,7 +45,7 @@ function computeState(moment: Moment): Seen {
 }
 
 const pageOf = ({ see }: Moment, { segment, page }: SegmentFocus): CopiedPage | null =>
-  page === null ? null : see((world) => copyView(world, segment).page(page));
+  page === null ? null : see((world) => segmentContentsView(world, segment).page(page));
 
 /** What came of the reader's own last read: the writer fetches pages, too. */
 function readIn({ run, view, back }: Moment): PageReadLifecycle | null {
@@ -76,7 +80,7 @@ const readerIn = (view: ClusterView): InstanceView | undefined =>
 function nextIn(moment: Moment): Next | null {
   const { view, group, back, see } = moment;
   const replica = readerIn(view);
-  const segment = replica && see((world) => nearestCopy(world, replica.id, group.id));
+  const segment = replica && see((world) => nearestSegment(world, replica.id, group.id));
   if (!replica || !segment) return null;
   // The row that was changed last stands for its page.
   const rows = new Map([...lackedRows(replica, back())].reverse().map((row) => [row.page, row]));
@@ -84,7 +88,7 @@ function nextIn(moment: Moment): Next | null {
   let maxPending = -1;
   for (const row of rows.values()) {
     if (row.page < group.firstPage || row.page > group.lastPage) continue;
-    const page = see((world) => copyView(world, segment).page(row.page));
+    const page = see((world) => segmentContentsView(world, segment).page(row.page));
     const count = rowsToCome(page);
     if (count > maxPending) [best, maxPending] = [{ row, changes: page.later.length }, count];
   }
@@ -97,7 +101,7 @@ function chooseFocus(
   next: Next | null,
 ): SegmentFocus {
   if (read) return { segment: read.segment, page: read.page, reader: read.instance };
-  const nearest = next && see((world) => nearestCopy(world, next.row.replica, group.id));
+  const nearest = next && see((world) => nearestSegment(world, next.row.replica, group.id));
   if (next && nearest) return { segment: nearest, page: next.row.page, reader: next.row.replica };
   const [first] = group.segments;
   if (!first) throw new Error('every group has copies');

@@ -6,10 +6,10 @@ import { type DirectedRoute, drawFlight } from '../../../graphics/scene/landing/
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import { Tracer } from '../../../graphics/scene/travel/route.ts';
 import {
-  copiesOf,
-  copyRect,
-  drawCopies,
+  drawGroupHexagon,
   hexagonRect,
+  segmentSectorRect,
+  segmentSectorsOf,
 } from '../../../graphics/scene/world/copies.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
@@ -17,7 +17,7 @@ import { instanceName } from '../../../graphics/scene/world/strung-group.ts';
 import type { FlightView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { isOff, writerOf } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
-import { describeMachines } from '../describe-machines.ts';
+import { describeNodeStatuses } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
@@ -68,7 +68,10 @@ function placesOf(stand: Stand, moment: Moment): Readonly<Record<string, Rect>> 
   return {
     group: hexagonRect(layout.hexagon),
     ...Object.fromEntries(
-      copiesOf(moment).map(({ host, slot }) => [host, copyRect(layout.hexagon, slot)]),
+      segmentSectorsOf(moment).map(({ host, slot }) => [
+        host,
+        segmentSectorRect(layout.hexagon, slot),
+      ]),
     ),
     ...(pursuit ? { [pursuit.reader.id]: capsuleAt(layout, readerX, 'reads') } : {}),
     ...(writer ? { [writer.id]: capsuleAt(layout, layout.endX, 'writes') } : {}),
@@ -108,7 +111,7 @@ function drawActors(pen: Pen, { layout, writer }: Stand, moment: Moment): void {
   const big = String(healthy);
   const middle =
     layout.hexagon.r < WORDY_R ? { big } : { big, small: plural(healthy, 'copy', 'copies') };
-  drawCopies(pen, layout.hexagon, copiesOf(moment), middle);
+  drawGroupHexagon(pen, layout.hexagon, segmentSectorsOf(moment), middle);
   const { x, y, r } = layout.hexagon;
   const how = { face: sized('ui', 13, 600), fill: pen.colors.muted };
   pen.text('storage', 'shared storage', x + r * 0.87 + 10, y + 5, how);
@@ -228,7 +231,7 @@ function drawFront(pen: Pen, stand: Stand, { view }: Moment, display: LandingDis
 }
 
 const described = ({ view }: Moment): string =>
-  `The writer and a read replica share six storage nodes. The replica trails the writer on the redo log. ${describeMachines(view.instances)}`;
+  `The writer and a read replica share six storage nodes. The replica trails the writer on the redo log. ${describeNodeStatuses(view.instances)}`;
 
 const drawBand = (pen: Pen, _: Stand, { widthPx, heightPx }: QuestionViewport): void =>
   pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: pen.colors.band });

@@ -3,10 +3,10 @@ import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import {
+  isNodeReachable,
   isOff,
   isStarting,
   isUp,
-  machineAnswers,
   writerOf,
 } from '../../../status/components/machines.ts';
 import type {
@@ -142,10 +142,10 @@ function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const writer = writerOf(view);
   const pursuit = pursuitOf(moment);
-  if (!pursuit || writer?.id !== 'W' || !machineAnswers(writer) || !group.writesOk) return null;
+  if (!pursuit || writer?.id !== 'W' || !isNodeReachable(writer) || !group.writesOk) return null;
   if (view.hosts.some((host) => isOff(host) || isStarting(host))) return null;
   const { reader } = pursuit;
-  if (machineAnswers(reader)) return follows(moment, pursuit);
+  if (isNodeReachable(reader)) return follows(moment, pursuit);
   if (isUp(reader)) return null;
   if (isOff(reader)) {
     return {

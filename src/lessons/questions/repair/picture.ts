@@ -4,11 +4,11 @@ import { drawThirds } from '../../../graphics/scene/landing/ground.ts';
 import type { LandingDisplayOptions } from '../../../graphics/scene/landing/simple-moment.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import {
-  type Copy,
-  copiesOf,
-  copyRect,
-  drawCopies,
+  drawGroupHexagon,
   hexagonRect,
+  type SegmentSector,
+  segmentSectorRect,
+  segmentSectorsOf,
 } from '../../../graphics/scene/world/copies.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { drawPagesAlongRoute, drawRibbon } from '../../../graphics/scene/world/ribbon.ts';
@@ -26,14 +26,14 @@ import { type Sets, setsOf } from './sets.ts';
 const APART_US = 2_000_000;
 
 /** The six that will count. */
-function copiesNext(moment: Moment): readonly Copy[] {
+function newSetSectors(moment: Moment): readonly SegmentSector[] {
   const repairs = repairsOf(moment.group);
-  return copiesOf(moment).map((copy) => {
-    const next = repairs.find(({ slot }) => slot === copy.slot)?.next;
-    if (!next) return copy;
-    const machine = hostIn(moment.view, next.host);
-    const appearance = machine && isOff(machine) ? 'dead' : next.percent / 100;
-    return { slot: copy.slot, host: next.host, appearance };
+  return segmentSectorsOf(moment).map((sector) => {
+    const next = repairs.find(({ slot }) => slot === sector.slot)?.next;
+    if (!next) return sector;
+    const node = hostIn(moment.view, next.host);
+    const appearance = node && isOff(node) ? 'dead' : next.percent / 100;
+    return { slot: sector.slot, host: next.host, appearance };
   });
 }
 
@@ -63,7 +63,7 @@ function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionView
   const { now, next, k } = sets;
   const left = 6 - deadIn(moment.view, moment.group).length;
   const small = left === 6 ? 'segments' : 'left';
-  drawCopies(pen, now, copiesOf(moment), { big: String(left), small });
+  drawGroupHexagon(pen, now, segmentSectorsOf(moment), { big: String(left), small });
   drawSpares(pen, sets);
   const last = lastRepair(moment);
   const [from, to] = [last?.gossipPeer, last?.host].map(
@@ -72,7 +72,7 @@ function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionView
   if (from && to) drawGossipArc(pen, now, from, to);
   if (!next) return;
   const [first] = repairsOf(moment.group);
-  drawCopies(pen, next, copiesNext(moment), {
+  drawGroupHexagon(pen, next, newSetSectors(moment), {
     big: `${first?.next.percent ?? 0}%`,
     small: 'copied',
   });
@@ -87,13 +87,15 @@ function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionView
 }
 
 function placesOf({ now, next, spares }: Sets, { group }: Moment): Readonly<Record<string, Rect>> {
-  const copies = group.segments.slice(0, 6).map(({ host, slot }) => [host, copyRect(now, slot)]);
+  const memberBoxes = group.segments
+    .slice(0, 6)
+    .map(({ host, slot }) => [host, segmentSectorRect(now, slot)]);
   const coming = next
-    ? repairsOf(group).map(({ slot, next: { host } }) => [host, copyRect(next, slot)])
+    ? repairsOf(group).map(({ slot, next: { host } }) => [host, segmentSectorRect(next, slot)])
     : [];
   return {
     group: hexagonRect(now),
-    ...Object.fromEntries([...copies, ...coming]),
+    ...Object.fromEntries([...memberBoxes, ...coming]),
     ...Object.fromEntries(spares.map(({ host, box }) => [host.id, box])),
   };
 }

@@ -5,9 +5,9 @@ import type { HostView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import {
   hostIn,
+  isNodeReachable,
   isOff,
   isStarting,
-  machineAnswers,
   writerOf,
 } from '../../../status/components/machines.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
@@ -167,7 +167,7 @@ function whole(moment: Moment): QuestionCaption {
 function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const writer = writerOf(view);
-  if (!writer || !machineAnswers(writer) || !group.writesOk) return null;
+  if (!writer || !isNodeReachable(writer) || !group.writesOk) return null;
   const [repair] = repairsOf(group);
   return repair ? repaired(repair, moment) : (missed(deadIn(view, group), moment) ?? whole(moment));
 }

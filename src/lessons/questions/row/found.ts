@@ -44,8 +44,8 @@ export function foundRow(moment: Moment): FoundRow | null {
     const group = groupOfPage(moment, leaf.no);
     if (!group) return null;
     const holders = group.segments.filter(({ scl, host }) => {
-      const machine = hostIn(moment.view, host);
-      return scl >= leaf.lsn && machine !== undefined && !isOff(machine);
+      const node = hostIn(moment.view, host);
+      return scl >= leaf.lsn && node !== undefined && !isOff(node);
     });
     return { key, leaf, group, holders };
   });

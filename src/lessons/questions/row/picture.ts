@@ -3,12 +3,12 @@ import { outlinePath } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import {
-  type Copy,
-  copiesOf,
-  copyRect,
-  drawCopies,
+  drawGroupHexagon,
   type Hexagon,
   hexagonRect,
+  type SegmentSector,
+  segmentSectorRect,
+  segmentSectorsOf,
 } from '../../../graphics/scene/world/copies.ts';
 import { drawPage, type PageLine } from '../../../graphics/scene/world/page-rows.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
@@ -39,19 +39,19 @@ function linesOf({ leaf, key }: FoundRow): readonly PageLine[] {
 }
 
 /** How far the row has come to each copy of its group. */
-function copiesAt({ view }: Moment, { group, holders }: FoundRow): readonly Copy[] {
+function sectorsAt({ view }: Moment, { group, holders }: FoundRow): readonly SegmentSector[] {
   const isInFlight = (host: string): boolean =>
     view.flights.some(
       ({ kind, toHost, group: to }) => kind === 'redo' && toHost === host && to === group.id,
     );
-  return copiesOf({ view, group }, (segment) => {
+  return segmentSectorsOf({ view, group }, (segment) => {
     if (holders.includes(segment)) return 'change';
     return isInFlight(segment.host) ? 'sent' : 'waits';
   });
 }
 
 /** Nobody knows yet. */
-const UNKNOWN: readonly Copy[] = [...'abcdef'].map((slot) => ({
+const UNKNOWN: readonly SegmentSector[] = [...'abcdef'].map((slot) => ({
   slot,
   host: '',
   appearance: 'waits',
@@ -95,13 +95,13 @@ function drawRow(pen: Pen, layout: Layout, moment: Moment): void {
   if (!row) {
     const nothing = { title: 'page ?', lines: [], is: 'asked' } as const;
     pen.for('page', 1, () => drawPage(pen, pageBox, nothing));
-    drawCopies(pen, large, UNKNOWN, { big: 'PG ?' });
+    drawGroupHexagon(pen, large, UNKNOWN, { big: 'PG ?' });
     return;
   }
   const { leaf, group } = row;
   const page = { title: `page ${leaf.no}`, lines: linesOf(row), is: 'made' } as const;
   pen.for(placeOfPage(leaf.no), 1, () => drawPage(pen, pageBox, page));
-  drawCopies(pen, large, copiesAt(moment, row), { big: `PG ${group.id}` });
+  drawGroupHexagon(pen, large, sectorsAt(moment, row), { big: `PG ${group.id}` });
 }
 
 const cellOf = ({ cells, row }: Layout, { view }: Moment): Hexagon | undefined =>
@@ -113,12 +113,12 @@ function placesOf(layout: Layout, moment: Moment): Readonly<Record<string, Rect>
     const cell = cells[i];
     return cell ? [[groupName(group), hexagonRect(cell)] as const] : [];
   });
-  const copies = row ? copiesAt(moment, row) : [];
+  const sectors = row ? sectorsAt(moment, row) : [];
   return {
     ...Object.fromEntries(groups),
     group: hexagonRect(large),
     ...(row ? { [placeOfPage(row.leaf.no)]: pageBox } : {}),
-    ...Object.fromEntries(copies.map(({ host, slot }) => [host, copyRect(large, slot)])),
+    ...Object.fromEntries(sectors.map(({ host, slot }) => [host, segmentSectorRect(large, slot)])),
   };
 }
 

@@ -2,7 +2,7 @@ import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START } from '../../../sim/engine/time.ts';
-import { isOff, machineAnswers, writerOf } from '../../../status/components/machines.ts';
+import { isNodeReachable, isOff, writerOf } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
 import type {
   Field,
@@ -91,7 +91,7 @@ function found({ leaf, group, holders }: FoundRow, { view }: Moment): QuestionCa
 function caption(moment: Moment): QuestionCaption | null {
   const { view } = moment;
   const writer = writerOf(view);
-  if (!writer || !machineAnswers(writer) || view.groups.some(({ writesOk }) => !writesOk))
+  if (!writer || !isNodeReachable(writer) || view.groups.some(({ writesOk }) => !writesOk))
     return null;
   const row = foundRow(moment);
   const isAsked = view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);

@@ -1,7 +1,11 @@
 import type { Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
-import { type Copy, drawCopy, shapeOf } from '../../../graphics/scene/world/copies.ts';
+import {
+  drawSegmentSector,
+  type SegmentSector,
+  shapeOf,
+} from '../../../graphics/scene/world/copies.ts';
 import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { stringsOf } from '../../../graphics/scene/world/strings.ts';
 import { placesOf, type StrungGroup } from '../../../graphics/scene/world/strung-group.ts';
@@ -93,7 +97,12 @@ const outlineOf = ({ hexagon: { x, y, r }, side }: Half): readonly number[] => [
 ];
 
 /** Half a hexagon with its copies; `count`: how many of them have the row. */
-export function drawHalf(pen: Pen, half: Half, copies: readonly Copy[], count: number): void {
+export function drawHalf(
+  pen: Pen,
+  half: Half,
+  sectors: readonly SegmentSector[],
+  count: number,
+): void {
   const { colors } = pen;
   const { hexagon, side } = half;
   const { x, y, r } = hexagon;
@@ -101,9 +110,9 @@ export function drawHalf(pen: Pen, half: Half, copies: readonly Copy[], count: n
   const stroke = has ? colors.ackStroke : colors.lineStrong;
   const outline = { fill: colors.surface, stroke, width: has ? 3 : 1.5 };
   pen.poly('outline', 'seal', outlineOf(half), outline, true);
-  for (const copy of copies) {
-    const shape = shapeBeside(copy.slot, r);
-    pen.for(copy.host, 1, () => drawCopy(pen, hexagon, copy, false, shape));
+  for (const sector of sectors) {
+    const shape = shapeBeside(sector.slot, r);
+    pen.for(sector.host, 1, () => drawSegmentSector(pen, hexagon, sector, false, shape));
   }
   const size = Math.round(r * 0.36);
   pen.text('count', String(count), x + side * r * 0.24, y + size * 0.36, {
@@ -116,12 +125,12 @@ export function drawHalf(pen: Pen, half: Half, copies: readonly Copy[], count: n
 /** Where both halves and all in them stand, for whoever moves between pictures. */
 export function placesOfHalves(
   halves: readonly Half[],
-  copies: readonly Copy[],
+  sectors: readonly SegmentSector[],
 ): Readonly<Record<string, Rect>> {
   const places = halves.map((half) =>
     placesOf(
       half,
-      copies.filter(({ slot }) => half.slots.includes(slot)),
+      sectors.filter(({ slot }) => half.slots.includes(slot)),
     ),
   );
   const [one, other] = places.map(({ group }) => group);

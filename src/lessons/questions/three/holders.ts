@@ -1,5 +1,5 @@
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { hostIn, machineAnswers } from '../../../status/components/machines.ts';
+import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
 
 /** It holds a change, and was not told that this was taken back. */
@@ -8,13 +8,13 @@ const holds = ({ scl, ranges }: SegmentView, lsn: number): boolean =>
 
 /** The copies that have the new row. */
 export const holdersOf = ({ group, write }: Moment): readonly SegmentView[] =>
-  group.segments.filter((copy) => write?.commit && holds(copy, write.commit));
+  group.segments.filter((segment) => write?.commit && holds(segment, write.commit));
 
 /** The copies that hear an instance, and that it hears. */
 export const reachedBy = (id: string, { view, group }: Moment): readonly SegmentView[] =>
   group.segments.filter(({ host }) => {
-    const machine = hostIn(view, host);
-    return machine && machineAnswers(machine) && !machine.cutFrom.includes(id);
+    const node = hostIn(view, host);
+    return node && isNodeReachable(node) && !node.cutFrom.includes(id);
   });
 
 /** How many copies have to answer before a change counts as safe. */

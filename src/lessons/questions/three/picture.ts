@@ -2,7 +2,7 @@ import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { polar } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { drawThirds } from '../../../graphics/scene/landing/ground.ts';
-import { type Copy, copiesOf } from '../../../graphics/scene/world/copies.ts';
+import { type SegmentSector, segmentSectorsOf } from '../../../graphics/scene/world/copies.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import {
@@ -35,9 +35,9 @@ const stageOf = (moment: Moment, viewport: QuestionViewport): Stage =>
     : { whole: strungGroup(moment.view, viewport), halves: [] };
 
 /** Who has the row, and who knows nothing of it. */
-function copiesAt(moment: Moment): readonly Copy[] {
+function sectorsAt(moment: Moment): readonly SegmentSector[] {
   const holders = holdersOf(moment);
-  return copiesOf(moment, (copy) => (holders.includes(copy) ? 'safe' : 'empty'));
+  return segmentSectorsOf(moment, (segment) => (holders.includes(segment) ? 'safe' : 'empty'));
 }
 
 /** What the client of an instance was told of the row; null for one that is not asked. */
@@ -45,7 +45,7 @@ function heardAt(id: string, moment: Moment): Heard | null {
   if (id === 'W') return moment.write?.passed.length === 5 ? 'committed' : 'waits';
   if (writerOf(moment.view)?.id !== id) return null;
   const reached = reachedBy(id, moment);
-  return holdersOf(moment).some((copy) => reached.includes(copy)) ? 'found' : 'missing';
+  return holdersOf(moment).some((segment) => reached.includes(segment)) ? 'found' : 'missing';
 }
 
 /** The client of whoever a group hangs from, and what it heard. */
@@ -72,10 +72,10 @@ function drawClient(
 function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewport): void {
   const { colors } = pen;
   const { seats, strings, side, slots } = half;
-  const copies = copiesAt(moment);
+  const sectors = sectorsAt(moment);
   for (const { instance, box } of seats) {
     const dead = isOff(instance);
-    copies.forEach(({ slot, appearance, host }, i) => {
+    sectors.forEach(({ slot, appearance, host }, i) => {
       if (dead || !slots.includes(slot)) return;
       const stroke = appearance === 'safe' ? colors.ackStroke : colors.lineStrong;
       const samples = strings[i]?.samples ?? [];
@@ -91,7 +91,7 @@ function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewpo
     ? ({ side: side < 0 ? 1 : -1, aside: 16 * side } as const)
     : { side, aside: 0 };
   drawClient(pen, half, moment, viewport, beside);
-  const mine = copies.filter(({ slot }) => slots.includes(slot));
+  const mine = sectors.filter(({ slot }) => slots.includes(slot));
   const { length } = holdersOf(moment).filter(({ slot }) => slots.includes(slot));
   pen.for('group', 1, () => drawHalf(pen, half, mine, length));
 }
@@ -129,12 +129,12 @@ function drawActors(
   const { length } = holdersOf(moment);
   const sealed = length >= neededIn(moment.group);
   const middle = { big: String(length), small: plural(length, 'copy', 'copies'), sealed };
-  actorsOf(pen, whole, viewport, { copies: copiesAt(moment), middle, types: true });
+  actorsOf(pen, whole, viewport, { sectors: sectorsAt(moment), middle, types: true });
   drawClient(pen, whole, moment, viewport, { side: viewport.narrow ? -1 : 1, aside: 0 });
 }
 
 const placesOf = ({ whole, halves }: Stage, moment: Moment): Readonly<Record<string, Rect>> =>
-  whole ? placesOfGroup(whole, copiesAt(moment)) : placesOfHalves(halves, copiesAt(moment));
+  whole ? placesOfGroup(whole, sectorsAt(moment)) : placesOfHalves(halves, sectorsAt(moment));
 
 function described(moment: Moment): string {
   const holders = holdersOf(moment).map(({ host }) => host);

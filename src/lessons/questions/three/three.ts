@@ -4,7 +4,7 @@ import { afterAll, millis, seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
 import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
-import { machineName } from '../describe-machines.ts';
+import { nodeDisplayName } from '../describe-machines.ts';
 import type {
   Moment,
   Opening,
@@ -161,7 +161,7 @@ function handedOver(newWriter: string, { lost, write, group }: Moment): Question
 function caption(moment: Moment): QuestionCaption | null {
   const { view, write } = moment;
   const opens = recoveringIn(view);
-  if (opens) return reaching(capitalize(machineName(opens.id)), opens.id, moment, opened);
+  if (opens) return reaching(capitalize(nodeDisplayName(opens.id)), opens.id, moment, opened);
   const writer = writerOf(view);
   if (!writer) return null;
   if (isOff(writer)) {

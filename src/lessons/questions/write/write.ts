@@ -2,7 +2,7 @@ import { groupQuorumStatus } from '../../../analysis/history/group-standing.ts';
 import type { WRITE_STAGES, WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { machineAnswers, writerOf } from '../../../status/components/machines.ts';
+import { isNodeReachable, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
 import type {
   Moment,
@@ -127,7 +127,7 @@ function caption(moment: Moment): QuestionCaption | null {
   const writer = writerOf(view);
   const write = ownWrite(moment);
   const { waits, writesOk } = groupQuorumStatus(view, group, write);
-  if (!writer || !machineAnswers(writer) || waits || !writesOk) return null;
+  if (!writer || !isNodeReachable(writer) || waits || !writesOk) return null;
   if (write) return writeStageCaption(write, moment);
   const isAsked = view.clients.some(
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,

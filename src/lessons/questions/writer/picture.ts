@@ -2,7 +2,11 @@ import type { Measure } from '../../../graphics/scene/drawing/display.ts';
 import { bottom, centre } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
-import { type Copy, copiesOf, type Middle } from '../../../graphics/scene/world/copies.ts';
+import {
+  type Middle,
+  type SegmentSector,
+  segmentSectorsOf,
+} from '../../../graphics/scene/world/copies.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import {
   actorsOf,
@@ -16,16 +20,16 @@ import {
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
-import { describeMachines } from '../describe-machines.ts';
+import { describeNodeStatuses } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { segmentsReportedToRecovery } from './told.ts';
 
 /** Those who told the one that takes over where the log ends have a say; the others are as they were. */
-function copiesAt(moment: Moment): readonly Copy[] {
+function sectorsAt(moment: Moment): readonly SegmentSector[] {
   const responders = segmentsReportedToRecovery(moment);
-  return copiesOf(moment, ({ id }) => (responders.includes(id) ? 'safe' : 'rest'));
+  return segmentSectorsOf(moment, ({ id }) => (responders.includes(id) ? 'safe' : 'rest'));
 }
 
 function middleOf(moment: Moment): Middle {
@@ -71,7 +75,7 @@ function drawRoles(pen: Pen, { seats }: StrungGroup, { narrow }: QuestionViewpor
 }
 
 const described = ({ view }: Moment): string =>
-  `A writer and its read replicas above the six storage nodes that they share. ${describeMachines(view.instances)}`;
+  `A writer and its read replicas above the six storage nodes that they share. ${describeNodeStatuses(view.instances)}`;
 
 /** The replicas stand higher than usual, so that their labels clear the writer's. */
 const PHONE = { cy: 352, r: 92, besideY: 118 };
@@ -83,12 +87,12 @@ export const writerPicture = (measure: Measure): DrawMoment =>
       strungGroup(view, viewport, viewport.narrow ? PHONE : undefined),
     ground: drawZoneBackground,
     actors: (pen, group, moment, viewport) => {
-      actorsOf(pen, group, viewport, { copies: copiesAt(moment), middle: middleOf(moment) });
+      actorsOf(pen, group, viewport, { sectors: sectorsAt(moment), middle: middleOf(moment) });
       drawRoles(pen, group, viewport);
     },
     front: (pen, strung, { view, group }, display) =>
       drawStrung(pen, view, strung, hostsOf(group), display, 1.5),
-    places: (group, moment) => placesOf(group, copiesAt(moment)),
-    hitTargets: (group, moment) => powerHitTargets(moment.view, placesOf(group, copiesAt(moment))),
+    places: (group, moment) => placesOf(group, sectorsAt(moment)),
+    hitTargets: (group, moment) => powerHitTargets(moment.view, placesOf(group, sectorsAt(moment))),
     describe: described,
   });

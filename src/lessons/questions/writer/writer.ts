@@ -3,15 +3,15 @@ import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
 import {
+  isNodeReachable,
   isOff,
   isStarting,
-  machineAnswers,
   openReplicas,
   recoveringIn,
   writerOf,
 } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, formatList, plural } from '../../../text/format.ts';
-import { machineName } from '../describe-machines.ts';
+import { nodeDisplayName } from '../describe-machines.ts';
 import type { Moment, Opening, Question, QuestionCaption, Until } from '../question.ts';
 import { commits, isOpened } from '../until.ts';
 import { writeAt } from '../write-at.ts';
@@ -53,7 +53,7 @@ function whole({ view }: Moment): QuestionCaption {
 }
 
 function recovering({ id, recovery }: InstanceView): QuestionCaption {
-  const name = capitalize(machineName(id));
+  const name = capitalize(nodeDisplayName(id));
   const vcl = recovery?.vcl ?? null;
   return {
     headline:
@@ -109,7 +109,7 @@ function caption(moment: Moment): QuestionCaption | null {
       why: FAILOVER_DELAY_TEXT,
     };
   }
-  if (!machineAnswers(writer) || view.hosts.some((host) => isOff(host) || isStarting(host))) {
+  if (!isNodeReachable(writer) || view.hosts.some((host) => isOff(host) || isStarting(host))) {
     return null;
   }
   return writer.id === 'W' ? whole(moment) : handedOver(writer, moment);

@@ -8,12 +8,12 @@ import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connecti
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
-import { copyToBringBack } from '../../../status/cluster/help.ts';
+import { suggestSegmentRestore } from '../../../status/cluster/help.ts';
 import { behindIn } from '../../../status/components/behind.ts';
 import {
   hostIn,
+  isNodeReachable,
   isStarting,
-  machineAnswers,
   writerOf,
 } from '../../../status/components/machines.ts';
 import { zonesDown } from '../../../status/components/zones.ts';
@@ -96,7 +96,7 @@ const breaks = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
 
 /** Brings back the one that everybody waits for. */
 function bringBack({ view, write }: Moment): Pick<QuestionCaption, 'action'> {
-  const help = copyToBringBack(view);
+  const help = suggestSegmentRestore(view);
   if (!help) return {};
   const until = { ...writePasses('answered', write, COMES_BACK.withinUs), ...COMES_BACK };
   return { action: { label: help.label, acts: [help.act], until } };
@@ -157,8 +157,8 @@ function surviving(
   if (last?.act.op === 'restore') return returned(moment, last.act.target, last.at.timeUs);
   const { view, group } = moment;
   const alive = group.segments.filter(({ host }) => {
-    const machine = hostIn(view, host);
-    return machine && machineAnswers(machine);
+    const node = hostIn(view, host);
+    return node && isNodeReachable(node);
   });
   const target = alive.at(-1)?.host;
   return {
@@ -179,7 +179,7 @@ function surviving(
 function caption(moment: Moment): QuestionCaption | null {
   const { view, group, write } = moment;
   const writer = writerOf(view);
-  if (!writer || !machineAnswers(writer)) return null;
+  if (!writer || !isNodeReachable(writer)) return null;
   const status = groupQuorumStatus(view, group, write);
   const { left, copies, needed, waits } = status;
   if (view.hosts.some(isStarting) || (waits && behindIn(group).length > 0)) return null;

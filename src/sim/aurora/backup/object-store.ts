@@ -75,7 +75,7 @@ export const newObjectStore = ({
   pagesPerGroup,
 });
 
-const copyOf = (store: ObjectStore): Mutable<ObjectStore> => ({
+const cloneStore = (store: ObjectStore): Mutable<ObjectStore> => ({
   id: store.id,
   groups: store.groups,
   snapshot: store.snapshot,
@@ -107,7 +107,7 @@ export const upToOf = (store: ObjectStore, group: GroupId): Lsn =>
  * before is not stored twice; a record whose predecessor in the group is missing is not taken.
  */
 export function taken(store: ObjectStore, stage: Stage): Mutable<ObjectStore> {
-  const next = copyOf(store);
+  const next = cloneStore(store);
   const known = get(store.groups, stage.group);
   let upTo = known?.upTo ?? 0;
   let log = known?.log ?? AppendLog.empty<LogRecord>();

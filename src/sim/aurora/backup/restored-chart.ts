@@ -15,7 +15,7 @@ import type { Restore, RestoredGroup } from '../messages/messages-upkeep.ts';
 import { answered, unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import {
-  copyOf,
+  cloneRestoredVolume,
   newRestoredVolume,
   pageIn,
   pointOf,
@@ -33,7 +33,7 @@ const NOT_READY = 'The volume is still being restored. Try again later.';
 /** Parts arrive: every group is copied from the object store at the speed of the network (§7.2). */
 function assemble(volume: RestoredVolume, { message }: Delivery<Restore>): Outcome<RestoredVolume> {
   const { mark, wantedUs, isLatest, groups } = message;
-  const next = copyOf(volume);
+  const next = cloneRestoredVolume(volume);
   next.mark = mark;
   next.wantedUs = wantedUs;
   next.isLatest = isLatest;
@@ -55,7 +55,7 @@ function assemble(volume: RestoredVolume, { message }: Delivery<Restore>): Outco
 /** One group's pages are built from snapshot and log; with the last of them the volume is ready. */
 function build(volume: RestoredVolume): Outcome<RestoredVolume> {
   const [group, ...left] = volume.left;
-  const next = copyOf(volume);
+  const next = cloneRestoredVolume(volume);
   const effects: Effect[] = [];
   if (group !== undefined) {
     next.left = left;
@@ -126,7 +126,7 @@ function query(
         : 'A page is missing from the restored volume. Restore it again.';
     return failed(volume, session, problem, asked);
   }
-  const next = copyOf(volume);
+  const next = cloneRestoredVolume(volume);
   const now = statement.kind === 'use' ? statement.database : database;
   next.sessions = [
     ...volume.sessions.filter(({ id }) => id !== session),

@@ -66,7 +66,7 @@ export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume =>
 });
 
 /** Written out: a spread costs V8 twenty times as much. */
-export const copyOf = (volume: RestoredVolume): Mutable<RestoredVolume> => ({
+export const cloneRestoredVolume = (volume: RestoredVolume): Mutable<RestoredVolume> => ({
   id: volume.id,
   mark: volume.mark,
   wantedUs: volume.wantedUs,

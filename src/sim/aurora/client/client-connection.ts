@@ -77,7 +77,7 @@ export const newClient = ({
 });
 
 /** Written out: a spread costs V8 twenty times as much. */
-export const copyOf = (client: Client): Mutable<Client> => ({
+export const cloneClient = (client: Client): Mutable<Client> => ({
   id: client.id,
   session: client.session,
   application: client.application,

@@ -4,7 +4,7 @@ import type { Reply } from '../messages/messages.ts';
 import { NOTHING } from '../messages/reply.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { CLUSTER } from '../volume/topology.ts';
-import { type Client, copyOf, type Waiting } from './client-connection.ts';
+import { type Client, cloneClient, type Waiting } from './client-connection.ts';
 
 /*
  * One connection of the built-in workload carries both writes and reads at replicas. A replica that is slow or
@@ -34,7 +34,7 @@ export function withReadTimer(outcome: Outcome<Client>): Outcome<Client> {
   const [client, effects] = outcome;
   const isBlocked = isBlockedByRead(client);
   if (isBlocked === client.hasReadTimer) return outcome;
-  const next = copyOf(client);
+  const next = cloneClient(client);
   next.hasReadTimer = isBlocked;
   const timer = isBlocked ? arm(TIMER, READ_TIMEOUT_US, signal('READ_TIMEOUT')) : disarm(TIMER);
   return [next, [...effects, timer]];
@@ -43,7 +43,7 @@ export function withReadTimer(outcome: Outcome<Client>): Outcome<Client> {
 /** Fails the read, sends the queued ones to the writer, and avoids the replica from now on. */
 export function timeOutRead(client: Client): Outcome<Client> {
   const { id, session, endpoint, unresponsive, queue } = client;
-  const next = copyOf(client);
+  const next = cloneClient(client);
   next.unresponsive = [...unresponsive, endpoint];
   next.queue = queue.map((waiting) => ({ ...waiting, endpoint: CLUSTER }));
   const reply: Reply = { ...NOTHING, session, problem: TIMED_OUT, lost: true };
@@ -59,7 +59,7 @@ export const routed = ({ application, unresponsive }: Client, waiting: Waiting):
 /** Drops a reply that is no longer awaited. Its sender is responsive again. */
 export function dropLateReply(client: Client, { from }: Delivery<Reply>): Outcome<Client> {
   if (!client.unresponsive.includes(from)) return [client, []];
-  const next = copyOf(client);
+  const next = cloneClient(client);
   next.unresponsive = client.unresponsive.filter((replica) => replica !== from);
   return [next, []];
 }

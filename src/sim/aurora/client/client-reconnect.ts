@@ -7,7 +7,7 @@ import { NOTHING } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { CLUSTER, CONTROL } from '../volume/topology.ts';
-import { type Client, type Conversation, copyOf } from './client-connection.ts';
+import { type Client, type Conversation, cloneClient } from './client-connection.ts';
 
 /** Between two looks at where the cluster endpoint leads (protocol choice). */
 const ENDPOINT_LOOKUP_INTERVAL = { fromUs: 100_000, toUs: 300_000 };
@@ -35,7 +35,7 @@ export function retryElsewhere(client: Client): Outcome<Client> {
     arm('look up', isImmediate ? 0 : ENDPOINT_LOOKUP_INTERVAL, signal('LOOK_UP')),
   ];
   if (tries === 0) effects.push(note({ type: 'reconnect', session, endpoint, state: 'lost' }));
-  const next = copyOf(client);
+  const next = cloneClient(client);
   next.tries = tries + 1;
   next.connected = null;
   return [next, effects];
@@ -58,7 +58,7 @@ export function onReplyTimeout(
   { atUs }: Delivery<Signal<'PATIENCE_OVER'>>,
 ): Outcome<Client> {
   const { current, sinceUs, replyTimeoutUs } = client;
-  const next = copyOf(client);
+  const next = cloneClient(client);
   next.patient = current !== null;
   if (!next.patient) return [next, []];
   const effects: Effect[] = [arm('patience', replyTimeoutUs, signal('PATIENCE_OVER'))];
@@ -70,7 +70,7 @@ export function onReplyTimeout(
 /** Records where the cluster endpoint leads. */
 export function learnWriter(client: Client, { message }: Delivery<Endpoint>): Outcome<Client> {
   if (message.writer === client.writer) return [client, []];
-  const next = copyOf(client);
+  const next = cloneClient(client);
   next.writer = message.writer;
   const { session } = client;
   return [next, [note({ type: 'reconnect', session, endpoint: message.writer, state: 'found' })]];

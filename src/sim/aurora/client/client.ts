@@ -22,7 +22,7 @@ import { CLUSTER } from '../volume/topology.ts';
 import {
   type Client,
   type ClientInput,
-  copyOf,
+  cloneClient,
   newClient,
   transactionAfter,
   type Waiting,
@@ -52,7 +52,7 @@ function enqueue(client: Client, message: Submit): Client {
   const batch = client.batches + 1;
   const { endpoint, statements, text } = message;
   const added = batchOf(statements, text, batch).map((queued) => ({ endpoint, ...queued }));
-  const next = copyOf(client);
+  const next = cloneClient(client);
   next.queue = [...client.queue, ...added];
   next.batches = batch;
   return next;
@@ -61,7 +61,7 @@ function enqueue(client: Client, message: Submit): Client {
 function next(client: Client, atUs: Micros): Outcome<Client> {
   const first = client.queue[0];
   const current = first === undefined ? null : routed(client, first);
-  const asking = copyOf(client);
+  const asking = cloneClient(client);
   asking.current = current;
   asking.sinceUs = null;
   asking.tries = 0;
@@ -109,7 +109,7 @@ const stillOwed = ({ session }: Client, instance: ActorId): Effect =>
 /** The answer is here: the next statement goes out, if there is one. */
 function answered(client: Client, delivery: Delivery<Reply>): Outcome<Client> {
   const { message, atUs } = delivery;
-  const heard = copyOf(client);
+  const heard = cloneClient(client);
   heard.queue = queueAfter(client, message);
   heard.inTransaction = transactionAfter(client, message);
   if (message.lost) heard.connected = null;
@@ -133,7 +133,7 @@ function queueAfter({ queue, current, application }: Client, reply: Reply): read
 /** The connection was gone before the statement came: a new one is opened for it. */
 function askAnew(client: Client): Outcome<Client> {
   if (client.current === null) return [client, NO_EFFECTS];
-  const again = copyOf(client);
+  const again = cloneClient(client);
   again.connected = null;
   return ask(again, client.current);
 }

@@ -10,7 +10,7 @@ import type { Forward } from '../messages/messages-forwarding.ts';
 import { answered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import type { Forwarder } from '../replica/forwarder-state.ts';
-import { copyOf, type Replica } from '../replica/replica.ts';
+import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { readHere } from '../replica/replica-sessions.ts';
 import { transactionStep } from '../replica/replica-transactions.ts';
 import { playsBy } from '../settings/engine-version.ts';
@@ -48,7 +48,7 @@ export function takeStatement(
   effects: Effect[],
 ): Outcome<Replica> {
   const { session: id, statement } = query.message;
-  const replica = copyOf(before);
+  const replica = cloneReplica(before);
   const forwarder = forwarderOf(replica, id);
   const ended = forwarder && whyEnded(replica, forwarder, query.atUs);
   if (ended) effects.push(...breakOff(replica, forwarder, ended));

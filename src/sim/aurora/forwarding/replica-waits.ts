@@ -5,7 +5,7 @@ import type { Micros } from '../../engine/time.ts';
 import type { ForwardDue, Forwarded, Ran } from '../messages/messages-forwarding.ts';
 import { note } from '../notes/note.ts';
 import type { Forwarder, Held } from '../replica/forwarder-state.ts';
-import { copyOf, type Replica } from '../replica/replica.ts';
+import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import {
   AGAIN_US,
@@ -54,7 +54,7 @@ export function hear(before: Replica, { message, atUs }: Delivery<Forwarded>): O
   const forwarder = forwarderOf(before, session);
   const held = forwarder?.held;
   if (!forwarder || !held || held.request?.askedUs !== askedUs) return [before, []];
-  const replica = copyOf(before);
+  const replica = cloneReplica(before);
   switch (answer.kind) {
     case 'working':
       keep(replica, { ...forwarder, held: { ...held, heardUs: atUs } });
@@ -110,7 +110,7 @@ function passOn(
 export function goOn(before: Replica, due: Delivery<ForwardDue>): Outcome<Replica> {
   const forwarder = forwarderOf(before, due.message.session);
   if (!forwarder?.held || !isReady(before, forwarder.held)) return waitOn(before, due);
-  const replica = copyOf(before);
+  const replica = cloneReplica(before);
   const ended = whyEnded(replica, forwarder, due.atUs);
   if (ended) return [replica, breakOff(replica, forwarder, ended)];
   return admit(replica, forwarder, forwarder.held.query, due.atUs, []);
@@ -122,7 +122,7 @@ export function waitOn(before: Replica, { message, atUs }: Delivery<ForwardDue>)
   const forwarder = forwarderOf(before, session);
   if (!forwarder?.held) return [before, []];
   const { query, request, heardUs } = forwarder.held;
-  const replica = copyOf(before);
+  const replica = cloneReplica(before);
   if (atUs - query.atUs >= LONGEST_US) return [replica, breakOff(replica, forwarder, TOO_LONG)];
   if (atUs - heardUs < GIVE_UP_US)
     return [before, [...(request ? [send(before.writer, request)] : []), dueIn(session, AGAIN_US)]];

@@ -26,7 +26,7 @@ import { unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { mutated } from '../settings/mutations.ts';
 import type { ForwardedSession } from '../writer/forwarded-state.ts';
-import { copyOf, type Writer } from '../writer/writer.ts';
+import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { startHere } from '../writer/writer-sessions.ts';
 import { dueIn, IDLE, notDue, replacing } from './forwarder.ts';
 
@@ -104,7 +104,7 @@ function run(
   delivery: Delivery<Forward>,
 ): Outcome<Writer> {
   const { id, begunUs } = asked;
-  const writer = copyOf(before);
+  const writer = cloneWriter(before);
   writer.forwarded = replacing(before.forwarded, asked);
   if (!get(writer.db.sessions, id))
     writer.db = openSession(writer.db, id, writer.settings.firstDatabase);
@@ -124,7 +124,7 @@ function end(writer: Writer, asked: ForwardedSession): Outcome<Writer> {
     return isMeant ? cancel(writer, known, 'given up') : [writer, []];
   }
   if (known && known.askedUs >= asked.askedUs) return [writer, []];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.forwarded = replacing(writer.forwarded, { ...asked, answer: lost(GIVEN_UP) });
   return [next, []];
 }
@@ -144,7 +144,7 @@ function cancel(
   const { id, replica } = known;
   const { work, txn } = sessionOf(writer.db, id);
   if (work === null ? txn === null : work.commit !== null) return [writer, []];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   const busy = work === null ? submit(writer.db, id, { kind: 'rollback' }) : writer.db;
   next.db = rollingBack(busy, id, cause === 'idle' ? IDLE : GIVEN_UP);
   next.forwarded = replacing(writer.forwarded, { ...known, answer: WORKING });
@@ -182,4 +182,4 @@ export function relay(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]):
 
 /** The writer stops: it is the replicas that see these connections end. */
 export const relayStop = (writer: Writer, effects: Effect[]): void =>
-  redirect(copyOf(writer), effects, () => RESTARTED);
+  redirect(cloneWriter(writer), effects, () => RESTARTED);

@@ -1,7 +1,7 @@
 import { type Delivery, NO_EFFECTS, type Outcome, send } from '../../engine/effect.ts';
 import { informed, isNews } from '../access/seats.ts';
 import type { AskMembership, MembershipIs } from '../messages/messages-membership.ts';
-import { copyOf, groupAt, type Replica } from '../replica/replica.ts';
+import { cloneReplica, groupAt, type Replica } from '../replica/replica.ts';
 import type { Instance } from './instance.ts';
 
 /** A reader learns who keeps a group: from now on it asks those for pages (SIGMOD'18 §4.1). */
@@ -12,7 +12,7 @@ export function followMembership(
   const { group: id } = message.membership;
   const group = replica.groups.at(id);
   if (group === undefined || !isNews(group, message)) return [replica, NO_EFFECTS];
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.groups = replica.groups.with(id, groupAt(informed(group, message, replica.id), group.tail));
   return [next, NO_EFFECTS];
 }

@@ -20,7 +20,7 @@ import { abandonReads } from '../replica/replica-sessions.ts';
 import { CONTROL } from '../volume/topology.ts';
 import { newRecovery, RECOVERY_AGAIN_US, recoveryOf } from '../writer/recovery.ts';
 import type { Warm } from '../writer/recovery-state.ts';
-import { copyOf, newGroup, newWriter, type Writer } from '../writer/writer.ts';
+import { cloneWriter, newGroup, newWriter, type Writer } from '../writer/writer.ts';
 import { heartbeatSoon } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
 import { cacheOf, cacheSurvives, snapshotPoint } from './surviving-cache.ts';
@@ -112,7 +112,7 @@ export function volumeOpened(writer: Writer, { message }: Delivery<VolumeOpened>
     const tail = writer.groups.at(membership.group)?.durableTail ?? 0;
     return newGroup({ ...seatsOf(membership, id, settings.hostsPerZone), epochs }, tail);
   });
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.epoch = epoch;
   next.ranges = ranges;
   next.groups = Vector.of(groups);

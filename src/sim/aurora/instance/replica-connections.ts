@@ -2,7 +2,7 @@ import type { SessionId } from '../../database/ids.ts';
 import type { Delivery, Effect, Outcome, Rule } from '../../engine/effect.ts';
 import type { Query } from '../messages/messages.ts';
 import { refusedAt } from '../messages/reply.ts';
-import { copyOf, type Replica } from '../replica/replica.ts';
+import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { lazyReplicaForwarding } from '../replica/replica-forwarding.ts';
 import { newSession } from '../replica/replica-transactions.ts';
 import { playsBy } from '../settings/engine-version.ts';
@@ -53,7 +53,7 @@ export function refuseAndClose(replica: Replica, query: Delivery<Query>): Outcom
 }
 
 function withNewSession(replica: Replica, id: SessionId): Replica {
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.sessions = [
     ...replica.sessions,
     newSession(id, replica.settings.firstDatabase, replica.vdl),
@@ -68,7 +68,7 @@ function withoutTransaction(
 ): readonly [Replica, readonly Effect[]] {
   const session = replica.sessions.find((each) => each.id === id);
   if (session === undefined || (session.txn === null && !session.lost)) return [replica, []];
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.sessions = replica.sessions.map((each) =>
     each === session ? { ...session, txn: null, lost: false } : each,
   );

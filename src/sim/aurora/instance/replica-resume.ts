@@ -3,7 +3,7 @@ import { AppendLog } from '../../engine/containers/append-log.ts';
 import { type Delivery, disarm, type Effect, type Outcome } from '../../engine/effect.ts';
 import type { FallenBehind, Resumed } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
-import { copyOf, type Replica } from '../replica/replica.ts';
+import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { abandonReads } from '../replica/replica-sessions.ts';
 import { takeUp } from '../replica/replica-stream.ts';
 import { cutOff } from '../replica/replica-transactions.ts';
@@ -20,7 +20,7 @@ const BEHIND =
  */
 export function resumed(replica: Replica, { message, atUs }: Delivery<Resumed>): Outcome<Replica> {
   const effects: Effect[] = [disarm('attach')];
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   if (!message.held) next.sessions = replica.sessions.map(cutOff);
   const missed = message.parts.filter(({ sequence }) => sequence > replica.sequence);
   effects.push(
@@ -41,7 +41,7 @@ export function fallBehind(
   { message }: Delivery<FallenBehind>,
 ): Outcome<Instance> {
   const [left, clientEffects] = abandonReads(replica, BEHIND);
-  const next = copyOf(left);
+  const next = cloneReplica(left);
   next.cache = emptyCache(replica.cache.capacity);
   next.queue = AppendLog.empty();
   next.arrivals = AppendLog.empty();

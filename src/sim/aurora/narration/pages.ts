@@ -61,17 +61,17 @@ function requested(note: NoteOf<'page-requested'>, setting: Setting): NoteDescri
 /** The writer hears every acknowledgement; a replica has to try, and takes a refusal for an answer. */
 function reasonToAsk(
   { instance, readPoint, hedged }: NoteOf<'page-requested'>,
-  copy: string,
+  segmentLabel: string,
   writer: string,
 ): Pick<NoteDescription, 'why' | 'rule'> {
   if (hedged) {
     return { why: 'The first segment is taking longer than expected to reply.', rule: RULES.hedge };
   }
   if (instance !== writer) {
-    const why = `A replica receives no acks, so it does not know which segments are complete. It tries ${copy}, which refuses if its SCL is below ${readPoint}.`;
+    const why = `A replica receives no acks, so it does not know which segments are complete. It tries ${segmentLabel}, which refuses if its SCL is below ${readPoint}.`;
     return { why, rule: RULES.acceptRead };
   }
-  const why = `The writer knows from acks that ${copy} is complete up to the read point, LSN ${readPoint}.`;
+  const why = `The writer knows from acks that ${segmentLabel} is complete up to the read point, LSN ${readPoint}.`;
   return { why, rule: RULES.oneSegment };
 }
 

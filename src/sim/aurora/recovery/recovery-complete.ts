@@ -5,7 +5,7 @@ import type { Truncated } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { mutated } from '../settings/mutations.ts';
 import { foundBy, isWriteQuorum, RECOVERY_AGAIN_US, recountsQuorums } from '../writer/recovery.ts';
-import { copyOf, type Writer } from '../writer/writer.ts';
+import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { completeTo, recorded } from './recovery-truncate.ts';
 
 /**
@@ -67,7 +67,7 @@ export function completeAgain(
 export function stored(writer: Writer, { message }: Delivery<Ack>): Outcome<Writer> {
   const group = writer.groups.at(message.group);
   if (group === undefined || message.epochs.volume !== writer.epoch) return [writer, []];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.groups = writer.groups.with(message.group, completeTo(group, message.segment, message.scl));
   return [next, isComplete(next) ? [done()] : []];
 }

@@ -26,7 +26,7 @@ import { mutated } from '../settings/mutations.ts';
 import { newVolumePoints } from '../volume/points.ts';
 import { CONTROL } from '../volume/topology.ts';
 import { foundBy, recoveryOf } from '../writer/recovery.ts';
-import { copyOf, type ReplicaLink, type Writer } from '../writer/writer.ts';
+import { cloneWriter, type ReplicaLink, type Writer } from '../writer/writer.ts';
 import { admission, fetchPage } from '../writer/writer-reads.ts';
 import { streamToAll } from '../writer/writer-stream.ts';
 import { durableMoved, POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
@@ -47,7 +47,7 @@ export function readUndo(writer: Writer, { atUs }: Delivery<Signal<'COMPLETED'>>
   const { range } = recoveryOf(writer);
   const cutsOff = range !== null && !mutated(settings.mutations, 'no-truncation');
   const end = cutsOff ? range.upTo : vdl;
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.volume = newVolumePoints(end);
   next.nextLsn = cutsOff ? end + 1 : Math.max(vdl, ...annulled.map(({ lsn }) => lsn)) + 1;
   next.prevVolumeLsn = Math.max(...found.map(({ tail }) => tail));
@@ -116,7 +116,7 @@ export function undoPageArrived(
   const read = writer.reads.find(({ request }) => request === message.request);
   const recovery = recoveryOf(writer);
   if (read === undefined || pageOf(recovery.pages, read.page) !== undefined) return [writer, []];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.reads = writer.reads.filter(({ request }) => request !== read.request);
   next.db = admit(writer.db, message.page, writer.volume.vdl);
   next.recovery = { ...recovery, pages: [...recovery.pages, message.page] };
@@ -148,7 +148,7 @@ export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): Ou
       tookUs: atUs - sinceUs,
     }),
   ];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.db = db;
   next.recovery = null;
   if (playsBy(writer.settings.engine, 'caches outlive the writer'))

@@ -23,7 +23,7 @@ import {
   recoveryOf,
 } from '../writer/recovery.ts';
 import type { GroupPoll, Heard } from '../writer/recovery-state.ts';
-import { copyOf, copyOfGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
+import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
 import { adoptInRecovery } from '../writer/writer-membership.ts';
 import { recordRange } from './recovery-truncate.ts';
 
@@ -67,7 +67,7 @@ export function pollAgain(writer: Writer, _: Delivery<Signal<'RECOVERY_AGAIN'>>)
     !everyGroup(writer, recovery.polls, hasReadQuorum)
   )
     return [writer, effects];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.recovery = { ...recovery, isEnough: true };
   return [next, [...effects, arm('grace', GRACE_US, signal('GRACE_OVER'))]];
 }
@@ -83,7 +83,7 @@ export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>
   if (recountsQuorums(writer) && !isCurrent(writer, group, message)) return [writer, []];
   const after = withAnswer(before, message);
   const polls = recovery.polls.with(message.group, after);
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   const effects: Effect[] = [
     note({
       type: 'recovery-answered',
@@ -142,7 +142,7 @@ function withoutEarlyReplies(before: Writer, after: Writer, id: GroupId): Writer
   const { recovery } = after;
   const [group, poll] = [before.groups.at(id), recovery?.polls[id]];
   if (!recovery || !group || !poll || recovery.found !== null) return after;
-  const next = copyOf(after);
+  const next = cloneWriter(after);
   next.recovery = {
     ...recovery,
     polls: recovery.polls.with(id, { ...poll, answers: countedAnswers(group, poll) }),
@@ -158,7 +158,7 @@ function pollIfQuorumLost(adopted: Writer): Outcome<Writer> {
     playsBy(adopted.settings.engine, 'the read quorum is of now') &&
     !everyGroup(adopted, recovery.polls, hasReadQuorum);
   if (!isLost) return [adopted, []];
-  const next = copyOf(adopted);
+  const next = cloneWriter(adopted);
   next.recovery = { ...recovery, isEnough: false };
   const effects = [disarm('grace')];
   poll(next, effects);
@@ -217,7 +217,7 @@ export function decide(writer: Writer, _: Delivery<Signal<'GRACE_OVER'>>): Outco
     }),
     note({ type: 'recovery', instance: writer.id, phase: 'truncating', epoch }),
   ];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   let { groups } = writer;
   found.groups.forEach(({ tail }, id) => {
     const group = groups.at(id);
@@ -231,7 +231,7 @@ export function decide(writer: Writer, _: Delivery<Signal<'GRACE_OVER'>>): Outco
 
 /** A group that ends where recovery cut it: whoever is complete to there is known by its answer. */
 function ended(group: WriterGroup, tail: number, answers: readonly Heard[]): WriterGroup {
-  const next = copyOfGroup(group);
+  const next = cloneWriterGroup(group);
   const sclOf = (member: string): number =>
     answers.find(({ segment }) => segment === member)?.scl ?? 0;
   const scl = group.members.map((member) => Math.min(sclOf(member), tail));

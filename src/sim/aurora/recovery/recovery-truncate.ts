@@ -17,7 +17,7 @@ import {
   recoveryOf,
 } from '../writer/recovery.ts';
 import type { GroupPoll } from '../writer/recovery-state.ts';
-import { copyOf, copyOfGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
+import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
 
 /**
  * The truncation range goes to the control plane first, then to the segments: a recovery that follows
@@ -53,7 +53,7 @@ export function rangeRecorded(
   if (message.epoch !== writer.epoch) return [writer, []];
   const recovery = recoveryOf(writer);
   const range = message.ranges.find(({ epoch }) => epoch === writer.epoch) ?? recovery.range;
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.ranges = message.ranges;
   next.recovery = { ...recovery, range, isRecorded: true };
   const effects: Effect[] = [];
@@ -81,7 +81,7 @@ export function truncateAgain(
 ): Outcome<Writer> {
   if (recountsQuorums(writer) && isTruncated(writer)) return [writer, [truncationDone()]];
   const effects: Effect[] = [];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   if (recoveryOf(writer).isRecorded) truncate(next, effects);
   else recordRange(next, effects);
   return [next, effects];
@@ -122,7 +122,7 @@ export function recorded(
     answers,
     truncated: known.includes(segment) ? known : [...known, segment],
   };
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.groups = writer.groups.with(id, completeTo(group, segment, scl));
   next.recovery = { ...recovery, polls: recovery.polls.with(id, after) };
   return next;
@@ -133,7 +133,7 @@ export function completeTo(group: WriterGroup, segment: SegmentId, scl: number):
   const at = group.members.indexOf(segment);
   const { points } = group;
   if (at < 0 || (points.scl[at] ?? 0) >= scl) return group;
-  const next = copyOfGroup(group);
+  const next = cloneWriterGroup(group);
   next.points = { scl: points.scl.with(at, scl), pgcl: points.pgcl, tail: points.tail, held: [] };
   return next;
 }

@@ -29,7 +29,7 @@ import { type Epochs, FIRST_EPOCHS } from '../volume/epochs.ts';
 import { isFull } from '../volume/membership.ts';
 import { partsOf, type SegmentId } from '../volume/topology.ts';
 import {
-  copyOf,
+  cloneReplica,
   type Replica,
   type ReplicaGroup,
   type ReplicaRead,
@@ -123,7 +123,7 @@ export function runRead(
 
 function withSession(replica: Replica, session: ReplicaSession): Mutable<Replica> {
   const others = replica.sessions.filter(({ id }) => id !== session.id);
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.sessions = [...others, session];
   return next;
 }
@@ -146,7 +146,7 @@ function progress(
   const { statement } = session.work;
   const step = advanceSelect(session.work, getPage, view);
   const cache = used.reduce(touched, replica.cache);
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.cache = cache;
   next.hits += used.length;
   switch (step.kind) {
@@ -208,7 +208,7 @@ function fetchPage(
     sessions: [session],
     meanwhile: [],
   };
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.nextRequest++;
   next.reads = [...replica.reads, read];
   next.misses++;
@@ -216,7 +216,7 @@ function fetchPage(
 }
 
 function withRead(replica: Replica, read: ReplicaRead): Replica {
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.reads = replica.reads.map((each) => (each.request === read.request ? read : each));
   return next;
 }
@@ -301,7 +301,7 @@ function admitted(replica: Replica, page: Page, effects: Effect[]): Replica {
         effects.push(
           note({ type: 'evicted', instance: replica.id, page: no, lsn, vdl: replica.vdl }),
         );
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.cache = held(roomy, page);
   return next;
 }
@@ -312,7 +312,7 @@ function measured(
   read: ReplicaRead,
   atUs: Micros,
 ): Mutable<Replica> {
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   const sentUs = askedAt(read, segment);
   const { group: id } = partsOf(segment);
   const group = replica.groups.at(id);
@@ -326,7 +326,7 @@ function measured(
 /** Every transaction is over, and clients whose statement was under way have to ask again. */
 export function abandonReads(replica: Replica, problem: string): Outcome<Replica> {
   const [interrupted, effects] = interruptReads(replica, problem);
-  const next = copyOf(interrupted);
+  const next = cloneReplica(interrupted);
   next.sessions = interrupted.sessions.map(cutOff);
   return [
     next,
@@ -345,7 +345,7 @@ export function interruptReads(replica: Replica, problem: string): Outcome<Repli
     effects.push(disarm(statusTimer(session)));
     failed(replica, session, problem, effects);
   }
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.statusQueries = [];
   next.sessions = replica.sessions.map((session) =>
     session.work === null ? session : { ...session, work: null },

@@ -24,7 +24,13 @@ import { playsBy } from '../settings/engine-version.ts';
 import { type MutationName, mutated } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { CONTROL } from '../volume/topology.ts';
-import { copyOf, groupAt, NO_STREAM_EPOCH, type Replica, type ReplicaGroup } from './replica.ts';
+import {
+  cloneReplica,
+  groupAt,
+  NO_STREAM_EPOCH,
+  type Replica,
+  type ReplicaGroup,
+} from './replica.ts';
 import { lazyReplicaForwarding } from './replica-forwarding.ts';
 import { learnGeometry } from './replica-growth.ts';
 import { lazyReplicaDdl } from './replica-tables.ts';
@@ -44,7 +50,7 @@ export function receiveStream(
 ): Outcome<Replica> {
   if (message.epoch < replica.epoch || message.sequence <= replica.sequence) return [replica, []];
   const effects: Effect[] = [];
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   if (message.sequence > replica.sequence + 1) {
     if (replica.early.length === 0) effects.push(gapTimer());
     next.early = [...replica.early, message];
@@ -208,7 +214,7 @@ export function sendFeedback(replica: Replica): Outcome<Replica> {
   const waits = feedback.readPoint < replica.vdl;
   const effects: Effect[] = [send(replica.writer, feedback)];
   if (waits) effects.push(arm('feedback', FEEDBACK_EVERY_US, signal('FEEDBACK_DUE')));
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.feedbackDue = waits;
   // Whoever still reads here sees these commits: they need not be told apart any more.
   next.history = forget(replica.history, feedback.readPoint);
@@ -284,7 +290,7 @@ export function attached(
   { message, atUs }: Delivery<Attached>,
 ): Outcome<Replica> {
   const effects: Effect[] = [disarm('attach')];
-  const next = copyOf(replica);
+  const next = cloneReplica(replica);
   next.epoch = message.epoch;
   next.streamEpoch = message.epoch;
   next.ranges = message.ranges;

@@ -182,7 +182,7 @@ export const groupAt = (
 ): ReplicaGroup => ({ membership, members, hosts, latencyUs, epochs, tail });
 
 /** Written out: a spread costs V8 twenty times as much. */
-export function copyOf(replica: Replica): Mutable<Replica> {
+export function cloneReplica(replica: Replica): Mutable<Replica> {
   return {
     role: 'replica',
     id: replica.id,

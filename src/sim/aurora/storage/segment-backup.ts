@@ -6,7 +6,7 @@ import type { Mark, Points, Stage, Staged } from '../messages/messages-upkeep.ts
 import { note } from '../notes/note.ts';
 import { STORE } from '../volume/topology.ts';
 import { isSound } from './rebuild-page.ts';
-import { copyOf, counted, type Segment, STEP } from './segment.ts';
+import { cloneSegment, counted, type Segment, STEP } from './segment.ts';
 import { ackOf, inBackground, stageable } from './segment-background.ts';
 import { asWriterBids } from './segment-epochs.ts';
 import { startBlockRepair } from './segment-scrub.ts';
@@ -24,7 +24,7 @@ const MAX_VDL_TIMESTAMPS = 256;
  */
 export function backUp(segment: Segment, { atUs }: Delivery<DiskDone>): Outcome<Segment> {
   const { id, group, log, backup } = segment;
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   const effects: Effect[] = [];
   next.backup = { ...backup, due: false };
   const to = stageable(segment);
@@ -75,7 +75,7 @@ function newBlocks(
 /** The object store has the group's log up to here: nobody needs to stage it again. */
 export function backedUp(segment: Segment, { message }: Delivery<Staged>): Outcome<Segment> {
   if (message.upTo <= segment.backup.upTo) return [segment, []];
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   const marks = segment.backup.marks.filter(({ vdl }) => vdl > message.upTo);
   next.backup = { ...segment.backup, upTo: message.upTo, marks };
   return [next, []];

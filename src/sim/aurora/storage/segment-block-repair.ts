@@ -16,7 +16,7 @@ import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import { lazyChecksums } from './block-check.ts';
 import { countAbove, indexAt, soundImage } from './rebuild-page.ts';
-import { type BadBlock, copyOf, isKnownBad, type Segment } from './segment.ts';
+import { type BadBlock, cloneSegment, isKnownBad, type Segment } from './segment.ts';
 import { inBackground } from './segment-background.ts';
 import type { StoredPage } from './stored-page.ts';
 
@@ -33,7 +33,7 @@ export function damage(segment: Segment, { message }: Delivery<Corrupt>): Outcom
   if (stored === undefined || newest === undefined) return [segment, []];
   const versions = stored.versions.with(-1, lazyChecksums.module.damaged(newest));
   const { written, head, chain } = stored;
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.pages = segment.pages.with(index, { versions, written, head, chain });
   next.scrub = { ...segment.scrub, soundAt: 0 };
   const { id, firstPage } = segment;
@@ -44,7 +44,7 @@ export function damage(segment: Segment, { message }: Delivery<Corrupt>): Outcom
 /** The same while the segment's host is up: the next scrub will look at it. */
 export function damageInService(segment: Segment, delivery: Delivery<Corrupt>): Outcome<Segment> {
   const [next, effects] = damage(segment, delivery);
-  return inBackground(copyOf(next), [...effects]);
+  return inBackground(cloneSegment(next), [...effects]);
 }
 
 /**
@@ -97,7 +97,7 @@ export function repairAgain(
   const bad = segment.scrub.bad
     .filter((each) => isStored(segment, each))
     .map((each) => ({ ...each, asked: each.asked + 1 }));
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.scrub = { ...segment.scrub, bad };
   if (bad.length === 0) return [next, []];
   return [next, [...bad.flatMap((each) => question(segment, each)), askAgainSoon()]];
@@ -134,7 +134,7 @@ export function takeBlock(segment: Segment, { message, atUs }: Delivery<Block>):
   if (!isStored(segment, bad)) return [segment, []];
   if (image.lsn < lsn || image.lsn > segment.scl) return [segment, []];
   const left = segment.scrub.bad.filter((each) => each !== bad);
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.pages = segment.pages.with(index, replaced(segment, stored, lsn, image));
   next.scrub = { ...segment.scrub, bad: left };
   const tookUs = atUs - bad.sinceUs;

@@ -10,7 +10,7 @@ import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
 import { isFull } from '../volume/membership.ts';
 import { countAbove, isOnlyNewer, soundImage, withVersion } from './rebuild-page.ts';
-import { copyOf, counted, type Segment, STEP } from './segment.ts';
+import { cloneSegment, counted, type Segment, STEP } from './segment.ts';
 import { COLLECT_EVERY_US } from './segment-background.ts';
 import { question } from './segment-gossip.ts';
 import { startBlockRepair } from './segment-scrub.ts';
@@ -34,7 +34,7 @@ export function coalesce(segment: Segment, { atUs }: Delivery<DiskDone>): Outcom
   const rest = segment.coalescing.slice(1);
   const effects: Effect[] =
     rest.length > 0 ? [arm('coalesce', COALESCE_PAUSE, signal('COALESCE'))] : [];
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.coalescing = rest;
   const stored = index === undefined ? undefined : segment.pages[index];
   if (index === undefined || stored === undefined || stored.chain === 0) return [next, effects];
@@ -79,7 +79,7 @@ export function collect(segment: Segment, { atUs, random }: Delivery<DiskDone>):
   const heldSinceUs = wanted > segment.allCompleteTo ? (segment.heldSinceUs ?? atUs) : null;
   const waitOver = heldSinceUs !== null && atUs - heldSinceUs >= KEEP_FOR_LAGGARDS_US;
   const target = waitOver ? wanted : Math.min(wanted, segment.allCompleteTo);
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.heldSinceUs = heldSinceUs;
   const mayDrop = foldedElsewhere(segment, target);
   const effects: Effect[] = mayDrop < target ? askFull(segment, random) : [];

@@ -15,7 +15,7 @@ import { mutated } from '../settings/mutations.ts';
 import type { Epochs, TruncationRange } from '../volume/epochs.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { isAnnulled } from '../volume/recovery-points.ts';
-import { copyOf, type Segment } from './segment.ts';
+import { cloneSegment, type Segment } from './segment.ts';
 import type { StoredPage } from './stored-page.ts';
 
 /** What a message presents of the volume's state: how new its sender's knowledge is. */
@@ -72,7 +72,7 @@ export function asWriterBids(
   const reason = staleness(segment, epochs);
   if (reason !== null) return refusal(segment, { from, what: type, reason, epochs });
   const effects: Effect[] = [];
-  const next = copyOf(learnt(segment, message, effects));
+  const next = cloneSegment(learnt(segment, message, effects));
   next.writer = from;
   return then(next, effects);
 }
@@ -113,7 +113,7 @@ export function learnt(segment: Segment, presented: Presented, effects: Effect[]
   const isNewer = epochs.volume > segment.epochs.volume;
   const learnsRanges = ranges.length > segment.ranges.length;
   if (!isNewer && !learnsRanges) return segment;
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   if (isNewer) {
     const { membership, geometry } = segment.epochs;
     next.epochs = { volume: epochs.volume, membership, geometry };

@@ -8,7 +8,7 @@ import { mutated } from '../settings/mutations.ts';
 import type { Epochs } from '../volume/epochs.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { soundAt } from './rebuild-page.ts';
-import { copyOf, counted, type Segment, STEP } from './segment.ts';
+import { cloneSegment, counted, type Segment, STEP } from './segment.ts';
 import { ackOf, diskJob, GOSSIP_PERIOD, inBackground, mayLack } from './segment-background.ts';
 import { knowsLess, learnt, liveOf, refusal, refusalNote, staleness } from './segment-epochs.ts';
 import { hold } from './segment-hold.ts';
@@ -41,7 +41,7 @@ export function gossipToCatchUp(
 }
 
 function turn(segment: Segment, random: number, ask: boolean): Outcome<Segment> {
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   if ((!ask && !mayLack(segment)) || mutated(segment.mutations, 'silent-gossip')) {
     next.gossiping = false;
     next.quietTicks = 0;
@@ -135,7 +135,7 @@ export function receiveFill(segment: Segment, { message }: Delivery<GossipFill>)
 /** A tail hears how far a full peer has made base pages: below that it may drop log. */
 function withFolded(segment: Segment, folded: Lsn): Segment {
   if (segment.kind === 'full' || folded <= segment.folded) return segment;
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.folded = folded;
   return next;
 }
@@ -199,7 +199,7 @@ function withBlocks(segment: Segment, { blocks }: GossipFill): Segment {
   if (blocks === null || blocks.tail <= segment.scl) return segment;
   if (segment.kind === 'full' && blocks.pages.length === 0) return segment;
   const log = segment.log.drop(segment.log.length);
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.scl = blocks.tail;
   next.floor = blocks.floor;
   next.pgmrpl = Math.max(segment.pgmrpl, blocks.floor);
@@ -216,7 +216,7 @@ function withPeerScl(segment: Segment, peer: SegmentId, scl: Lsn): Segment {
   if (index < 0 || (segment.peerScl[index] ?? 0) >= scl) return segment;
   const peerScl = segment.peerScl.with(index, scl);
   const allCompleteTo = Math.max(segment.allCompleteTo, Math.min(segment.scl, ...peerScl));
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.peerScl = peerScl;
   next.allCompleteTo = allCompleteTo;
   next.quietTicks = 0;

@@ -1,7 +1,7 @@
 import type { Mutable } from '../../engine/mutable.ts';
 import { mutated } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { copyOf, type Segment, STEP } from './segment.ts';
+import { cloneSegment, type Segment, STEP } from './segment.ts';
 import type { StoredPage } from './stored-page.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { StoredPage } from './stored-page.ts';
  * successor follows at once when its predecessor arrives.
  */
 export function hold(segment: Segment, records: readonly LogRecord[]): Mutable<Segment> {
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   const pages = segment.pages.slice();
   next.pages = pages;
   // Base pages may just have closed the gap that the first of them waited above.

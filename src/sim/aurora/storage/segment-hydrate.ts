@@ -13,7 +13,7 @@ import type { CopyAnswer, CopyPart, Join, Joined } from '../messages/messages-me
 import { note } from '../notes/note.ts';
 import type { SegmentKind } from '../volume/quorum-model.ts';
 import { CONTROL } from '../volume/topology.ts';
-import { copyOf, emptied, peersOf, type Segment } from './segment.ts';
+import { cloneSegment, emptied, peersOf, type Segment } from './segment.ts';
 
 /** A segment's pages come in so many parts, so that another peer can go on where one stopped. */
 const PARTS = 16;
@@ -28,7 +28,7 @@ const partsToCopy = (kind: SegmentKind): number => (kind === 'full' ? PARTS : 1)
 export function join(segment: Segment, { message }: Delivery<Join>): Outcome<Segment> {
   const { membership, kind, sources, copyUs } = message.order;
   const parts = partsToCopy(kind);
-  const next = copyOf(emptied(segment));
+  const next = cloneSegment(emptied(segment));
   next.kind = kind;
   next.membership = membership;
   next.peers = peersOf(membership, segment.id);
@@ -71,7 +71,7 @@ export function partComes(
   const { hydration } = segment;
   if (hydration === null || hydration.sinceUs !== null || message.part !== hydration.part)
     return [segment, NO_EFFECTS];
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.hydration = { ...hydration, sinceUs: atUs };
   return [next, [arm('copy', hydration.partUs, signal('PART_DONE'))]];
 }
@@ -83,7 +83,7 @@ export function partDone(segment: Segment): Outcome<Segment> {
   if (hydration === null || source === undefined) return [segment, NO_EFFECTS];
   const part = hydration.part + 1;
   const { parts } = hydration;
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   const progressNote = note({ type: 'copied', segment: id, source, part, parts });
   next.hydration = { ...hydration, part, sinceUs: null };
   if (part < parts) return [next, [progressNote, ...askPart(next)]];
@@ -100,7 +100,7 @@ export function copyAgain(segment: Segment): Outcome<Segment> {
     .map(({ member }) => member);
   const since = members.filter((member) => !hydration.sources.includes(member));
   const inTurn = [...others, ...since, ...(first === undefined ? [] : [first])];
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   const sources = inTurn.filter((source) => members.includes(source));
   next.hydration = { ...hydration, sources };
   return [next, askPart(next)];
@@ -110,7 +110,7 @@ export function copyAgain(segment: Segment): Outcome<Segment> {
 export function copied(segment: Segment): Outcome<Segment> {
   const { id, hydration, epochs, ranges, scl } = segment;
   const source = hydration?.sources[0];
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.hydration = null;
   next.gossiping = true;
   const effects: Effect[] = [
@@ -126,7 +126,7 @@ export function copied(segment: Segment): Outcome<Segment> {
 export function goOnCopying(segment: Segment): Outcome<Segment> {
   const { hydration, id } = segment;
   if (hydration === null) return [segment, NO_EFFECTS];
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.hydration = { ...hydration, sinceUs: null };
   return [
     next,

@@ -22,7 +22,7 @@ import { playsBy } from '../settings/engine-version.ts';
 import type { Epochs } from '../volume/epochs.ts';
 import { isNewer, type Membership, placeOf } from '../volume/membership.ts';
 import { CONTROL, type SegmentId } from '../volume/topology.ts';
-import { copyOf, emptied, peersOf, type Segment } from './segment.ts';
+import { cloneSegment, emptied, peersOf, type Segment } from './segment.ts';
 import { gossipIfNeeded } from './segment-background.ts';
 
 /** A replaced member asks again after this long whether it may erase what it holds. */
@@ -72,7 +72,7 @@ function adopted(
   const { id, group, epochs } = segment;
   const isOld = geometry <= epochs.geometry && volume <= epochs.volume;
   if (!isNewer(membership, segment.membership) && isOld) return segment;
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.epochs = {
     membership: epochs.membership,
     geometry: Math.max(geometry, epochs.geometry),

@@ -10,7 +10,7 @@ import { note } from '../notes/note.ts';
 import { mutated } from '../settings/mutations.ts';
 import { isAsWritten } from './block-check.ts';
 import { chainOf, indexAt, versionAt } from './rebuild-page.ts';
-import { copyOf, isKnownBad, type Rebuild, type Segment } from './segment.ts';
+import { cloneSegment, isKnownBad, type Rebuild, type Segment } from './segment.ts';
 import { diskJob } from './segment-background.ts';
 import { learnt, staleness } from './segment-epochs.ts';
 import { askIfNewer } from './segment-membership.ts';
@@ -73,7 +73,7 @@ function rebuild(segment: Segment, { message, from, atUs }: Delivery<ReadPage>):
     phase: hit ? 'applying' : 'reading base',
     startedUs: atUs,
   };
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.nextRead++;
   next.reads = [...segment.reads, read];
   if (hit) return proceed(next, read, [baseNote(next, read)]);
@@ -133,7 +133,7 @@ export function baseRead(
 }
 
 function refuseCorruptBase(segment: Segment, read: Rebuild, atUs: Micros): Outcome<Segment> {
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
   const effects: Effect[] = [];
   const index = read.base.no - segment.firstPage;
@@ -144,7 +144,7 @@ function refuseCorruptBase(segment: Segment, read: Rebuild, atUs: Micros): Outco
 
 /** What the read needs was collected while the disk was busy: its reader had been given up. */
 function goneMeanwhile(segment: Segment, read: Rebuild): Outcome<Segment> {
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
   const asked = { request: read.request, page: read.base.no };
   return [next, refusal(segment, asked, read.instance, 'below-floor')];
@@ -188,7 +188,7 @@ export function applyNext(segment: Segment, { message }: Delivery<ApplyNext>): O
 }
 
 function replaced(segment: Segment, read: Rebuild): Mutable<Segment> {
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.reads = segment.reads.map((each) => (each.id === read.id ? read : each));
   return next;
 }

@@ -3,7 +3,7 @@ import { Lazy } from '../../engine/lazy.ts';
 import type { DiskDone } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { isSound } from './rebuild-page.ts';
-import { copyOf, counted, type Segment, STEP } from './segment.ts';
+import { cloneSegment, counted, type Segment, STEP } from './segment.ts';
 import { inBackground } from './segment-background.ts';
 
 /** No block goes bad unless the user corrupts one, so the repair rules load after the first picture. */
@@ -13,7 +13,7 @@ export const startBlockRepair = lazyBlockRepair.forward('startBlockRepair');
 
 /** Step 8: every stored version is read and its sum computed and compared (SIGMOD'17 §3.3). */
 export function scrub(segment: Segment, { atUs }: Delivery<DiskDone>): Outcome<Segment> {
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   const effects: Effect[] = [];
   let blocks = 0;
   let bad = 0;

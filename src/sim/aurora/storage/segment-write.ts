@@ -12,7 +12,7 @@ import type { Ready } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { mutated } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { copyOf, counted, type Segment, STEP } from './segment.ts';
+import { cloneSegment, counted, type Segment, STEP } from './segment.ts';
 import { ackOf, diskJob, inBackground } from './segment-background.ts';
 import { hear } from './segment-backup.ts';
 import { learnt, refusal, staleness } from './segment-epochs.ts';
@@ -28,7 +28,7 @@ export function receive(segment: Segment, { message, from }: Delivery<Write>): O
   const reason = staleness(segment, epochs);
   if (reason !== null) return refusal(segment, { from, what: 'WRITE', reason, epochs });
   const learning: Effect[] = [...askIfNewer(segment, from, epochs)];
-  const next = copyOf(learnt(segment, message, learning));
+  const next = cloneSegment(learnt(segment, message, learning));
   next.writer = from;
   hear(next, message);
   next.steps = counted(segment.steps, STEP.receive);
@@ -102,7 +102,7 @@ const lastOf = (records: readonly LogRecord[]): number => records[records.length
 
 /** The host is gone: everything in memory with it; log and pages are on disk (SIGMOD'17 §3.3). */
 export function hostDown(segment: Segment): Outcome<Segment> {
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.built = [];
   next.reads = [];
   next.coalescing = [];
@@ -121,7 +121,7 @@ export function hostUp(segment: Segment): Outcome<Segment> {
     note({ type: 'segment-state', segment: segment.id, state: 'catching up' }),
     arm('gossip', { fromUs: 1_000, toUs: 5_000 }, signal('GOSSIP_TICK')),
   ];
-  const next = copyOf(segment);
+  const next = cloneSegment(segment);
   next.gossiping = true;
   return inBackground(next, effects);
 }

@@ -214,7 +214,7 @@ export function newSegment(input: SegmentInput): Segment {
 }
 
 /** Written out: a spread costs V8 twenty times as much. */
-export function copyOf(segment: Segment): Mutable<Segment> {
+export function cloneSegment(segment: Segment): Mutable<Segment> {
   return {
     id: segment.id,
     group: segment.group,

@@ -10,7 +10,7 @@ import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Disk, DiskDone } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
-import { copyOf, type StorageNode, type WaitingJob } from './storage-node.ts';
+import { cloneStorageNode, type StorageNode, type WaitingJob } from './storage-node.ts';
 
 const DISK_TIMER = 'disk';
 const BACKGROUND_TIMER = 'background';
@@ -29,7 +29,7 @@ export function enqueue(
   node: StorageNode,
   { message, atUs }: Delivery<Disk>,
 ): Outcome<StorageNode> {
-  const next = copyOf(node);
+  const next = cloneStorageNode(node);
   const waiting: WaitingJob = { disk: message, sinceUs: atUs };
   if (message.job.kind === 'background') {
     next.background = [...node.background, waiting];
@@ -55,7 +55,7 @@ export function finish(
   const head = node.queue[0];
   const following = node.queue[1];
   if (head === undefined) return [node, NO_EFFECTS];
-  const next = copyOf(node);
+  const next = cloneStorageNode(node);
   next.queue = node.queue.slice(1);
   if (following === undefined) return [next, [done(head, atUs)]];
   return [next, [done(head, atUs), timed(following.disk, node.throttling)]];
@@ -80,7 +80,7 @@ export function backgroundTurn(
   const busy = queue.length >= BUSY_QUEUE;
   const late = atUs - head.sinceUs >= MAX_DEFERRAL_US;
   const waiting = background.length;
-  const next = copyOf(node);
+  const next = cloneStorageNode(node);
   next.deferring = busy;
   const effects: Effect[] = [];
   if (busy && !node.deferring)

@@ -8,7 +8,7 @@ import type { Carry, Gone, Join, Patched, Ready } from '../messages/messages-mem
 import { note } from '../notes/note.ts';
 import { CONTROL, type SegmentId } from '../volume/topology.ts';
 import { backgroundTurn, enqueue, finish } from './storage-disk.ts';
-import { copyOf, type HostChange, newNode, type StorageNode } from './storage-node.ts';
+import { cloneStorageNode, type HostChange, newNode, type StorageNode } from './storage-node.ts';
 
 /** How long a node takes from power to serving, simulated. */
 const RESTART_US = 50_000;
@@ -104,7 +104,7 @@ const reportHealthy = (node: StorageNode): Outcome<StorageNode> => [
 function started(node: StorageNode): Outcome<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_UP')));
   const changes = node.onceUp.map((change) => send(node.id, signal(change)));
-  const next = copyOf(node);
+  const next = cloneStorageNode(node);
   next.onceUp = [];
   const [last, patched] = patchedIfAll(next);
   const up = note({ type: 'node', host: node.id, state: 'up' });
@@ -113,14 +113,14 @@ function started(node: StorageNode): Outcome<StorageNode> {
 
 const remember = <T extends HostChange>(change: T) =>
   step<StorageNode, Delivery<Signal<T>>>((node) => {
-    const next = copyOf(node);
+    const next = cloneStorageNode(node);
     next.onceUp = [...node.onceUp, change];
     return [next, NO_EFFECTS];
   });
 
 /** Brought back whole: what was done to it while it was starting is undone. */
 function forget(node: StorageNode): Outcome<StorageNode> {
-  const next = copyOf(node);
+  const next = cloneStorageNode(node);
   next.onceUp = [];
   return [next, NO_EFFECTS];
 }

@@ -42,7 +42,7 @@ export const newNode = (id: HostId, segments: readonly SegmentId[]): StorageNode
 });
 
 /** Written out: a spread costs V8 twenty times as much, and the disk is busy. */
-export const copyOf = (node: StorageNode): Mutable<StorageNode> => ({
+export const cloneStorageNode = (node: StorageNode): Mutable<StorageNode> => ({
   id: node.id,
   segments: node.segments,
   queue: node.queue,

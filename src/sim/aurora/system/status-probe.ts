@@ -7,7 +7,7 @@ import { type StatusQuery, statusTimer } from '../access/status-query.ts';
 import type { Query } from '../messages/messages.ts';
 import { sendFeedback } from '../replica/replica-stream.ts';
 import { playsBy } from '../settings/engine-version.ts';
-import { copyOf, type ReplicaLink } from '../writer/writer.ts';
+import { cloneWriter, type ReplicaLink } from '../writer/writer.ts';
 import { streamToAll } from '../writer/writer-stream.ts';
 import type { Server } from './server.ts';
 
@@ -52,7 +52,7 @@ export function awaitProbe(server: Server, query: Delivery<Query>): Outcome<Serv
 
 function probe(server: Server, atUs: number): Outcome<Server> {
   const [next, effects] =
-    server.role === 'writer' ? streamToAll(copyOf(server), atUs, []) : sendFeedback(server);
+    server.role === 'writer' ? streamToAll(cloneWriter(server), atUs, []) : sendFeedback(server);
   return [next, effects.map(askingForReply)];
 }
 

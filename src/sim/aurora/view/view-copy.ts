@@ -20,7 +20,7 @@ export interface CopiedPage {
 }
 
 /** What one copy holds: its log, and its pages, of which the view of a cluster tells only where they stand. */
-export interface CopyView {
+export interface SegmentContentsView {
   /** So many records in a row, without a gap. */
   readonly records: number;
   /** Records above the first gap. */
@@ -32,7 +32,7 @@ export interface CopyView {
   page(no: PageNo): CopiedPage;
 }
 
-export function copyView(world: World, id: SegmentId): CopyView {
+export function segmentContentsView(world: World, id: SegmentId): SegmentContentsView {
   const { context: segment } = segmentIn(world, id);
   const { log, ahead, pages, firstPage } = segment;
   return {
@@ -55,7 +55,7 @@ function copiedPage(segment: Segment, no: PageNo): CopiedPage {
 }
 
 /** The copy that a replica asks first for a page of a group. */
-export function nearestCopy(world: World, replica: ActorId, group: GroupId): SegmentId | null {
+export function nearestSegment(world: World, replica: ActorId, group: GroupId): SegmentId | null {
   const holders = pageHolders(replicaIn(world, replica).context.groups.at(group));
   return holders.toSorted((a, b) => a.latencyUs - b.latencyUs)[0]?.segment ?? null;
 }

@@ -3,7 +3,7 @@ import { type Delivery, type Effect, type Outcome, send } from '../../engine/eff
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Attach, FallenBehind, Resumed, Stream } from '../messages/messages.ts';
-import { copyOf, type ReplicaLink, type Writer } from './writer.ts';
+import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
 
 /**
  * Keeps a part of the stream for replicas that may have missed it, as the sender of a TCP connection
@@ -60,7 +60,7 @@ function goOn(writer: Writer, link: ReplicaLink, sequence: number): Outcome<Writ
     vdlAtUs,
     held: link.attached,
   };
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.replicas = writer.replicas.map((each) => (each === link ? again(link, volume.vdl) : each));
   const effects: Effect[] = [send(link.id, resumed)];
   return [next, effects];

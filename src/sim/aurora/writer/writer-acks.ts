@@ -15,8 +15,8 @@ import type { GroupId } from '../volume/record.ts';
 import { LOAD } from '../volume/topology.ts';
 import { heardOf } from './lost-quorum.ts';
 import {
-  copyOf,
-  copyOfGroup,
+  cloneWriter,
+  cloneWriterGroup,
   count,
   type WaitingCommit,
   type Writer,
@@ -42,12 +42,12 @@ export function acknowledge(writer: Writer, { message, atUs }: Delivery<Ack>): O
   if (at < 0) return [writer, NO_EFFECTS];
   const points = acknowledged(group.points, group.quorum, writer.settings.pgclRule, at, message);
   const effects: Effect[] = [ackNote(group, points.scl, message, at)];
-  const acked = copyOfGroup(group);
+  const acked = cloneWriterGroup(group);
   acked.points = points;
   acked.heard |= 1 << at;
   if (group.members.length > group.membership.places.length)
     effects.push(...isBack(group, at, points));
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.groups = writer.groups.with(group.id, acked);
   heardOf(next, group.id, message.segment);
   if (points.pgcl === group.points.pgcl) return [next, effects];
@@ -129,7 +129,7 @@ function withTails(
     if (record === undefined || record.lsn > vdl) return next;
     const group = next.at(record.group);
     if (group === undefined) continue;
-    const moved = copyOfGroup(group);
+    const moved = cloneWriterGroup(group);
     moved.durableTail = record.lsn;
     next = next.with(group.id, moved);
   }

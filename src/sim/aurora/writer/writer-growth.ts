@@ -15,7 +15,13 @@ import type { AskGeometry, GeometryIs } from '../messages/messages-growth.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { CONTROL } from '../volume/topology.ts';
-import { copyOf, copyOfGroup, newGroup, type Writer, type WriterGroup } from './writer.ts';
+import {
+  cloneWriter,
+  cloneWriterGroup,
+  newGroup,
+  type Writer,
+  type WriterGroup,
+} from './writer.ts';
 import { streamSoon } from './writer-stream.ts';
 import { wake } from './writer-wake.ts';
 
@@ -57,7 +63,7 @@ export function adoptGeometry(writer: Writer, { message }: Delivery<GeometryIs>)
   if (leavesOut && playsBy(writer.settings.engine, 'groups are taken in their order'))
     return [writer, [whatIsThere(writer, false)]];
   const effects: Effect[] = [disarm('grow')];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   const groups: WriterGroup[] = [...writer.groups];
   for (const { membership, lsn } of fresh)
     groups.push(newGroup(seatsOf(membership, writer.id, writer.settings.hostsPerZone), lsn));
@@ -74,7 +80,7 @@ export function adoptGeometry(writer: Writer, { message }: Delivery<GeometryIs>)
 }
 
 function inGeometry(group: WriterGroup, volume: number, geometry: number): WriterGroup {
-  const next = copyOfGroup(group);
+  const next = cloneWriterGroup(group);
   next.epochs = { volume, membership: group.epochs.membership, geometry };
   return next;
 }

@@ -12,7 +12,7 @@ import { issued } from '../volume/points.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { recordBytes } from '../volume/record-bytes.ts';
 import { lowestReadPoint } from './read-floor.ts';
-import { allocationCeiling, copyOf, copyOfGroup, count, type Writer } from './writer.ts';
+import { allocationCeiling, cloneWriter, cloneWriterGroup, count, type Writer } from './writer.ts';
 import { type Flush, scheduleFlush } from './writer-sender.ts';
 import { streamSoon } from './writer-stream.ts';
 import { watchSoon } from './writer-suspects.ts';
@@ -89,7 +89,7 @@ function board(writer: Mutable<Writer>, record: LogRecord, atUs: Micros, effects
   const group = writer.groups.at(record.group);
   if (group === undefined) return;
   if (group.boxcar.length === 0) effects.push(scheduleFlush(writer, group.id, atUs));
-  const next = copyOfGroup(group);
+  const next = cloneWriterGroup(group);
   next.points = issued(group.points, record.lsn, writer.settings.pgclRule);
   next.boxcar = [...group.boxcar, record];
   writer.groups = writer.groups.with(record.group, next);
@@ -106,7 +106,7 @@ export function boardAgain(
   const group = writer.groups.at(id);
   if (group === undefined) return;
   if (group.boxcar.length === 0) effects.push(scheduleFlush(writer, id, atUs));
-  const next = copyOfGroup(group);
+  const next = cloneWriterGroup(group);
   next.boxcar = [...records, ...group.boxcar];
   writer.groups = writer.groups.with(id, next);
 }
@@ -141,11 +141,11 @@ export function flush(writer: Writer, { message, atUs }: Delivery<Flush>): Outco
       bytes: boxcar.reduce((sum, record) => sum + recordBytes(record), 0),
     }),
   );
-  const emptied = copyOfGroup(group);
+  const emptied = cloneWriterGroup(group);
   emptied.boxcar = [];
   emptied.batch = batch;
   emptied.sentAtUs = atUs;
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.groups = writer.groups.with(group.id, emptied);
   count(next, 'batches', 1);
   pointsLater(next, group.id, effects);

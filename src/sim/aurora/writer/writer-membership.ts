@@ -7,7 +7,7 @@ import { note } from '../notes/note.ts';
 import { writeSetByIndex } from '../volume/membership.ts';
 import { remembered } from '../volume/points.ts';
 import { CONTROL } from '../volume/topology.ts';
-import { copyOf, copyOfGroup, type Writer, type WriterGroup } from './writer.ts';
+import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
 import { moveVolume } from './writer-acks.ts';
 import { boardAgain } from './writer-issue.ts';
 import { pointsTo } from './writer-points.ts';
@@ -36,7 +36,7 @@ export function adoptMembership(
         epoch: membership.epoch,
       }),
     );
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   const changed = regrouped(writer, group, message);
   const { pgcl } = changed.points;
   next.groups = writer.groups.with(group.id, changed);
@@ -61,7 +61,7 @@ function regrouped(
   const seats = informed(group, message, id);
   const quorum = writeSetByIndex(seats.membership);
   const from = seats.members.map((member) => group.members.indexOf(member));
-  const next = copyOfGroup(group);
+  const next = cloneWriterGroup(group);
   next.membership = seats.membership;
   next.members = seats.members;
   next.hosts = seats.hosts;
@@ -81,7 +81,7 @@ export function adoptInRecovery(
   const group = writer.groups.at(message.membership.group);
   if (group === undefined || message.volume > writer.epoch || !isNews(group, message))
     return [writer, []];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.groups = writer.groups.with(group.id, regrouped(writer, group, message));
   return [next, []];
 }

@@ -4,7 +4,7 @@ import type { Points } from '../messages/messages-upkeep.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { lowestReadPoint } from './read-floor.ts';
-import { copyOf, type Writer, type WriterGroup } from './writer.ts';
+import { cloneWriter, type Writer, type WriterGroup } from './writer.ts';
 import { POINTS_UPDATE_DELAY_US } from './writer-wake.ts';
 
 /**
@@ -17,7 +17,7 @@ export function sendPointsToIdleGroups(
   { atUs }: Delivery<Signal<'TELL_POINTS'>>,
 ): Outcome<Writer> {
   const effects: Effect[] = [];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   const unread = new Set(writer.unread);
   const floor = lowestReadPoint(writer);
   next.untold = writer.untold.filter((id) => {

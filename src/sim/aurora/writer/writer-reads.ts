@@ -19,7 +19,7 @@ import { note } from '../notes/note.ts';
 import { FIRST_EPOCHS } from '../volume/epochs.ts';
 import { isFull } from '../volume/membership.ts';
 import { partsOf, type SegmentId } from '../volume/topology.ts';
-import { copyOf, copyOfGroup, count, type Writer } from './writer.ts';
+import { cloneWriter, cloneWriterGroup, count, type Writer } from './writer.ts';
 import { admitPage } from './writer-cache.ts';
 
 /**
@@ -88,7 +88,7 @@ export function askAnother(
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
   const effects: Effect[] = [...askIfStale(writer.groups.at(read.group), message)];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   for (const segment of silentIn(read, message, writer.settings.engine))
     measure(next, segment, read, atUs);
   ask(next, read, atUs, effects);
@@ -118,7 +118,7 @@ export function pageArrived(
 ): Outcome<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   measure(next, message.segment, read, atUs);
   const effects = admission(writer, read, { message, atUs });
   next.reads = writer.reads.filter(({ request }) => request !== read.request);
@@ -139,7 +139,7 @@ function measure(
   const group = writer.groups.at(id);
   const at = group?.members.indexOf(segment) ?? -1;
   if (sentUs === null || group === undefined || at < 0) return;
-  const measured = copyOfGroup(group);
+  const measured = cloneWriterGroup(group);
   measured.latencyUs = group.latencyUs.with(at, smoothed(group.latencyUs[at] ?? 0, atUs - sentUs));
   writer.groups = writer.groups.with(id, measured);
 }

@@ -3,7 +3,7 @@ import type { Signal } from '../../engine/signal.ts';
 import { mutated } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { watchQuorums } from './lost-quorum.ts';
-import { copyOf, type Writer } from './writer.ts';
+import { cloneWriter, type Writer } from './writer.ts';
 import { boardAgain } from './writer-issue.ts';
 import { resendSoon } from './writer-wake.ts';
 
@@ -18,7 +18,7 @@ const RESEND_LIMIT = 512;
  */
 export function resend(writer: Writer, { atUs }: Delivery<Signal<'RESEND'>>): Outcome<Writer> {
   const { pending } = writer.volume;
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.resending = false;
   const effects: Effect[] = [];
   const late = overdue(writer);

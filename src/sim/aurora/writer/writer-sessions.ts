@@ -31,7 +31,13 @@ import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { lowestReadPoint } from './read-floor.ts';
-import { allocationCeiling, copyOf, count, type WaitingCommit, type Writer } from './writer.ts';
+import {
+  allocationCeiling,
+  cloneWriter,
+  count,
+  type WaitingCommit,
+  type Writer,
+} from './writer.ts';
 import { answer } from './writer-acks.ts';
 import { evictions } from './writer-cache.ts';
 import { lazyWriterForwarding } from './writer-forwarding.ts';
@@ -67,7 +73,7 @@ export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): O
   if (begins && known?.txn && ownsTransactions(writer)) return closeAbandoned(writer, session);
   const db = known ? writer.db : openSession(writer.db, session, writer.settings.firstDatabase);
   const effects: Effect[] = [note({ type: 'statement', instance: writer.id, session, text })];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.db = submit(db, session, statement);
   const waitUs = reserveVcpu(next, statement, atUs);
   if (waitUs > 0) effects.push(runIn(session, waitUs));
@@ -80,7 +86,7 @@ const ownsTransactions = ({ settings }: Writer): boolean =>
 
 /** The client gave up its previous connection inside a transaction. The new connection must not inherit that. */
 function closeAbandoned(writer: Writer, session: SessionId): Outcome<Writer> {
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.db = rollingBack(submit(writer.db, session, { kind: 'rollback' }), session, ABANDONED);
   return [next, [runSoon(session)]];
 }
@@ -92,7 +98,7 @@ export function runStatement(
 ): Outcome<Writer> {
   if (!hasWork(writer.db, message.session)) return [writer, []];
   const effects: Effect[] = [];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   progress(next, message.session, atUs, effects);
   return [next, effects];
 }
@@ -273,7 +279,7 @@ export function issueRaw(writer: Writer, { message, atUs }: Delivery<Raw>): Outc
   const delta = { kind: 'touch' } as const;
   const effects: Effect[] = [];
   const drafts = pages.map((page) => ({ page, kind: 'commit', txn, delta }) as const);
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   const missing = pages.find((page) => cached(next.db.cache, page) === undefined);
   if (missing !== undefined) {
     fetchPage(next, missing, null, atUs, effects);
@@ -304,7 +310,7 @@ export function purge(writer: Writer, { atUs }: Delivery<Signal<'PURGE'>>): Outc
   const isBlind = mutated(writer.settings.mutations, 'purge-ignores-views');
   const step = purgeStep(writer.db, isBlind ? vdl : lowestReadPoint(writer), vdl);
   const effects: Effect[] = [];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   if (step.kind === 'idle') {
     next.db = step.db;
     next.purging = false;

@@ -9,7 +9,7 @@ import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { keepPart, resume } from './stream-resume.ts';
-import { copyOf, type ReplicaLink, type Writer } from './writer.ts';
+import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
 import { readViewEnded } from './writer-wake.ts';
 
 /** A replica that leaves the stream unanswered this long no longer holds back collection (protocol choice). */
@@ -33,7 +33,7 @@ export function sendStream(
 ): Outcome<Writer> {
   const replicas = writer.replicas.map((link) => (isForgotten(link, atUs) ? detached(link) : link));
   const listening = replicas.filter(({ attached }) => attached);
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.replicas = replicas;
   next.streaming = false;
   return streamTo(next, listening, atUs);
@@ -114,7 +114,7 @@ const detached = (link: ReplicaLink): ReplicaLink => ({ ...link, attached: false
  */
 export function probe(writer: Writer, { atUs }: Delivery<Signal<'PROBE'>>): Outcome<Writer> {
   const replicas = writer.replicas.map((link) => (isForgotten(link, atUs) ? detached(link) : link));
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.probing = false;
   next.replicas = replicas;
   // Who waits for undo to be emptied may wait for a read view on a replica that is gone: ask.
@@ -150,7 +150,7 @@ function silentSince(
 /** A replica says how old a version its reads may still need (SIGMOD'17 §4.2.3). */
 export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): Outcome<Writer> {
   const { replica, readPoint, sequence, lagUs } = message;
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   const feedback = { lagUs, sequence, atUs };
   next.replicas = writer.replicas.map((link) => {
     if (link.id !== replica) return link;
@@ -207,7 +207,7 @@ function joined(writer: Writer, { message }: Delivery<Attach>): Outcome<Writer> 
     records: isKnown ? [...durableSince(writer), ...sent] : sent,
   };
   const others = writer.replicas.filter(({ id }) => id !== link.id);
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.replicas = [...others, link];
   return [next, [send(link.id, attached)]];
 }

@@ -14,7 +14,7 @@ import type { Answers, Suspect } from '../messages/messages-membership.ts';
 import type { Epochs } from '../volume/epochs.ts';
 import type { GroupPoints } from '../volume/points.ts';
 import { CONTROL, type SegmentId } from '../volume/topology.ts';
-import { copyOf, copyOfGroup, type Writer, type WriterGroup } from './writer.ts';
+import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
 
 /** Sets the time of the next look at members that leave writes unanswered. */
 export function watchSoon(writer: Mutable<Writer>, effects: Effect[]): void {
@@ -31,7 +31,7 @@ export function watchSoon(writer: Mutable<Writer>, effects: Effect[]): void {
  */
 export function watch(writer: Writer, _: Delivery<Signal<'WATCH'>>): Outcome<Writer> {
   const effects: Effect[] = [];
-  const next = copyOf(writer);
+  const next = cloneWriter(writer);
   next.watching = false;
   let anyBehind = false;
   for (const group of writer.groups) {
@@ -60,7 +60,7 @@ function lookedAt(
   top: number,
 ): Vector<WriterGroup> {
   if (group.due === top && group.heard === 0) return groups;
-  const next = copyOfGroup(group);
+  const next = cloneWriterGroup(group);
   next.due = top;
   next.heard = 0;
   return groups.with(group.id, next);

@@ -248,7 +248,7 @@ export function newGroup(
 }
 
 /** Written out: a spread costs V8 twenty times as much. */
-export function copyOf(writer: Writer): Mutable<Writer> {
+export function cloneWriter(writer: Writer): Mutable<Writer> {
   return {
     role: 'writer',
     id: writer.id,
@@ -294,7 +294,7 @@ export function copyOf(writer: Writer): Mutable<Writer> {
 }
 
 /** The same for a group. */
-export const copyOfGroup = (group: WriterGroup): Mutable<WriterGroup> => ({
+export const cloneWriterGroup = (group: WriterGroup): Mutable<WriterGroup> => ({
   id: group.id,
   membership: group.membership,
   members: group.members,

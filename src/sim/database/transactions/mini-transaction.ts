@@ -1,4 +1,4 @@
-import { copyOf, type Database, sessionOf } from '../database.ts';
+import { cloneDatabase, type Database, sessionOf } from '../database.ts';
 import type { PageNo, SessionId } from '../ids.ts';
 import type { Draft } from '../pages/delta.ts';
 import { cached, evictToFit } from '../pages/page-cache.ts';
@@ -74,7 +74,7 @@ export function miniTransaction(
 ): Progress {
   const pages = drafts.map(({ page }) => page);
   const fresh = new Set(pages.filter((page) => cached(before.cache, page) === undefined));
-  const db = copyOf(after);
+  const db = cloneDatabase(after);
   db.issuing = session.id;
   if (fresh.size > 0) {
     const cache = evictToFit(after.cache, fresh.size, after.vdl, pages);

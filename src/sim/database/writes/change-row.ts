@@ -1,4 +1,4 @@
-import { copyOf, type Database, inPhase } from '../database.ts';
+import { cloneDatabase, type Database, inPhase } from '../database.ts';
 import type { Row, TxnId, UndoPointer, Value } from '../ids.ts';
 import type { Delta, Draft } from '../pages/delta.ts';
 import { groupOf } from '../pages/layout.ts';
@@ -64,7 +64,7 @@ export function changeRow(
   const written = sessionWith(moved, {
     txn: transactionWith(txn, { id, home, last, changes: txn.changes + 1 }),
   });
-  const next = copyOf(db);
+  const next = cloneDatabase(db);
   next.sessions = put(db.sessions, session.id, written);
   if (txn.id === null) next.nextTxn++;
   next.undoPages = put(db.undoPages, group, last.page);

@@ -6,7 +6,7 @@ import { type Delivery, type Effect, type Outcome, send } from '../../engine/eff
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { PageRead, Reading, ReadVolume } from '../messages.ts';
-import { copyOf, count, type Mysql } from './mysql.ts';
+import { cloneInstance, count, type Mysql } from './mysql.ts';
 import { flushSoon } from './mysql-flush.ts';
 import { wake } from './mysql-wake.ts';
 
@@ -39,7 +39,7 @@ export function pageRead(mysql: Mysql, { message }: Delivery<PageRead>): Outcome
   const { page } = message;
   const pending = mysql.reads.find((each) => each.page === page.no);
   if (pending === undefined) return [mysql, []];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.reads = mysql.reads.filter((each) => each !== pending);
   next.db = admit(mysql.db, page, mysql.checkpoint);
   const effects: Effect[] = [];

@@ -21,7 +21,7 @@ import type { LogRead, PageRead, Query, Written } from '../messages.ts';
 import { note } from '../notes.ts';
 import { unanswered } from '../reply.ts';
 import {
-  copyOf,
+  cloneInstance,
   type Mysql,
   newMemory,
   type Recovery,
@@ -77,7 +77,7 @@ export const refuse = (mysql: Mysql, { message }: Delivery<Query>): Outcome<Mysq
  * before it has been replayed (SIGMOD'17 §4.3).
  */
 export function beginRecovery(mysql: Mysql, { atUs }: Delivery): Outcome<Mysql> {
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.standby = 'lost';
   next.recovery = {
     beganUs: atUs,
@@ -92,7 +92,7 @@ export function beginRecovery(mysql: Mysql, { atUs }: Delivery): Outcome<Mysql> 
 
 /** The standby has heard nothing for too long: it becomes the active instance, with its own volumes. */
 export function takeOver(mysql: Mysql, delivery: Delivery<Signal<'SILENCE'>>): Outcome<Mysql> {
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.role = 'active';
   next.term = mysql.term + 1;
   next.ios = null;
@@ -105,7 +105,7 @@ export function logRead(mysql: Mysql, { message }: Delivery<LogRead>): Outcome<M
   const { recovery } = mysql;
   if (recovery === null || recovery.checkpoint > 0) return [mysql, []];
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.recovery = { ...recovery, checkpoint, records };
   goOn(next, effects);
   return [next, effects];
@@ -141,7 +141,7 @@ export function pageForReplay(mysql: Mysql, { message }: Delivery<PageRead>): Ou
   if (recovery === null || !recovery.awaited.includes(page.no)) return [mysql, []];
   const awaited = recovery.awaited.filter((no) => no !== page.no);
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.recovery = { ...recovery, awaited, pages: put(recovery.pages, page.no, page) };
   if (awaited.length === 0) goOn(next, effects);
   return [next, effects];
@@ -153,7 +153,7 @@ export function replay(mysql: Mysql, { atUs }: Delivery<Signal<'REPLAY'>>): Outc
   if (recovery === null) return [mysql, []];
   const run = runOf(recovery);
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   if (run.length === 0) {
     if (undoPages(mysql, recovery).some((no) => get(recovery.pages, no) === undefined))
       goOn(next, effects);
@@ -201,7 +201,7 @@ export function writtenInRecovery(
   { message, atUs }: Delivery<Written>,
 ): Outcome<Mysql> {
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   const io = writtenHere(next, message, atUs, effects);
   const { recovery } = mysql;
   if (io === null || recovery === null) return [next, effects];

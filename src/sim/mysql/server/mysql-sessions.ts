@@ -14,7 +14,7 @@ import type { Micros } from '../../engine/time.ts';
 import type { Query, Raw } from '../messages.ts';
 import { note } from '../notes.ts';
 import { answered, unanswered } from '../reply.ts';
-import { copyOf, count, type Mysql } from './mysql.ts';
+import { cloneInstance, count, type Mysql } from './mysql.ts';
 import { flushSoon } from './mysql-flush.ts';
 import { commitSoon, hasLogSpace, stamp } from './mysql-log.ts';
 import { fetchPage } from './mysql-reads.ts';
@@ -32,7 +32,7 @@ export function startStatement(mysql: Mysql, { message, atUs }: Delivery<Query>)
   const known = get(mysql.db.sessions, session) !== undefined;
   const db = known ? mysql.db : openSession(mysql.db, session, firstDatabase);
   const effects: Effect[] = [note({ type: 'statement', instance: id, session, text })];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.db = submit(db, session, statement);
   progress(next, session, atUs, effects);
   return [next, effects];
@@ -45,7 +45,7 @@ export function runStatement(
 ): Outcome<Mysql> {
   if (!hasWork(mysql.db, message.session)) return [mysql, []];
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   progress(next, message.session, atUs, effects);
   return [next, effects];
 }
@@ -129,7 +129,7 @@ function done(
 /** A transaction of one log record, without statements: for measuring the five steps alone. */
 export function writeRaw(mysql: Mysql, { message, atUs }: Delivery<Raw>): Outcome<Mysql> {
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   if (cached(mysql.db.cache, message.page) === undefined) {
     fetchPage(next, message.page, null, effects);
     return [next, effects];
@@ -157,7 +157,7 @@ export function purge(mysql: Mysql): Outcome<Mysql> {
   const oldest = Math.min(oldestReadPoint(mysql.db) ?? mysql.committed, mysql.committed);
   const step = purgeStep(mysql.db, oldest, mysql.committed);
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.purging = false;
   if (step.kind === 'idle') {
     next.db = step.db;

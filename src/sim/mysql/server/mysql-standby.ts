@@ -11,7 +11,7 @@ import {
 import { type Signal, signal } from '../../engine/signal.ts';
 import { sizeOf } from '../blocks.ts';
 import type { AllRead, Hello, Role, Stage, Staged, Sync, Written } from '../messages.ts';
-import { copyOf, type Io, type Mysql } from './mysql.ts';
+import { cloneInstance, type Io, type Mysql } from './mysql.ts';
 import { toVolume, writeBlock } from './mysql-io.ts';
 import { askVolume } from './mysql-reads.ts';
 import { letGo } from './mysql-writes.ts';
@@ -26,7 +26,7 @@ const COPY_PAGE_US = 500;
 export function stage(mysql: Mysql, { message, atUs }: Delivery<Stage>): Outcome<Mysql> {
   const { io, block } = message;
   const effects = [...listening(mysql)];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   writeBlock(next, block, atUs, effects, io);
   return [next, effects];
 }
@@ -35,7 +35,7 @@ export function stage(mysql: Mysql, { message, atUs }: Delivery<Stage>): Outcome
 export function stored(mysql: Mysql, { message }: Delivery<Written>): Outcome<Mysql> {
   const io = get(mysql.ios, message.io);
   if (io === undefined) return [mysql, NO_EFFECTS];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.ios = remove(mysql.ios, io.id);
   return [next, [send(mysql.setup.peer, answerTo(io, message))]];
 }
@@ -85,7 +85,7 @@ export function greet(mysql: Mysql, { message }: Delivery<Hello>): Outcome<Mysql
 /** The same, while open: the standby has missed something, so it gets everything anew. */
 export function readmit(mysql: Mysql, delivery: Delivery<Hello>): Outcome<Mysql> {
   const [, effects] = greet(mysql, delivery);
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   const more: Effect[] = [...effects, send(mysql.setup.peer, signal('PREPARE'))];
   letGo(next, 'lost', delivery.atUs, more);
   return [next, more];
@@ -94,7 +94,7 @@ export function readmit(mysql: Mysql, delivery: Delivery<Hello>): Outcome<Mysql>
 /** What is on the standby's volumes is out of date: it says so there before anything newer arrives. */
 export function prepare(mysql: Mysql, { atUs }: Delivery<Signal<'PREPARE'>>): Outcome<Mysql> {
   const effects: Effect[] = [disarm('*')];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.role = 'standby';
   next.ios = null;
   writeBlock(next, { kind: 'erase' }, atUs, effects, 0);
@@ -104,7 +104,7 @@ export function prepare(mysql: Mysql, { atUs }: Delivery<Signal<'PREPARE'>>): Ou
 /** The standby is ready: every new block goes to it as well, and the volume as it is now follows. */
 export function startSync(mysql: Mysql, { atUs }: Delivery<Signal<'READY'>>): Outcome<Mysql> {
   const effects: Effect[] = [askVolume(mysql, { kind: 'all' })];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   letGo(next, 'resyncing', atUs, effects);
   next.unconfirmed = [];
   return [next, effects];
@@ -129,7 +129,7 @@ export function writeCopy(
 ): Outcome<Mysql> {
   const { store } = message;
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   writeBlock(next, { kind: 'copy', store }, atUs, effects, 0);
   return [next, effects];
 }
@@ -137,7 +137,7 @@ export function writeCopy(
 /** From now on a write is complete only when the standby has it, too. */
 export function inSync(mysql: Mysql): Outcome<Mysql> {
   if (mysql.standby !== 'resyncing') return [mysql, NO_EFFECTS];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.standby = 'in sync';
   const effects: Effect[] = [];
   if (mysql.unconfirmed.length === 0) effects.push(send(mysql.setup.peer, signal('IN_SYNC')));
@@ -151,7 +151,7 @@ export function inSync(mysql: Mysql): Outcome<Mysql> {
 export function confirmed(mysql: Mysql, { message }: Delivery<Staged>): Outcome<Mysql> {
   const left = mysql.unconfirmed.filter((io) => io !== message.io);
   if (left.length === mysql.unconfirmed.length) return [mysql, NO_EFFECTS];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   next.unconfirmed = left;
   const last = left.length === 0 && mysql.standby === 'in sync';
   return [next, last ? [send(mysql.setup.peer, signal('IN_SYNC'))] : NO_EFFECTS];

@@ -3,7 +3,7 @@ import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Staged, Written } from '../messages.ts';
-import { copyOf, type Io, type Mysql } from './mysql.ts';
+import { cloneInstance, type Io, type Mysql } from './mysql.ts';
 import {
   checkpointMoved,
   pageWritten,
@@ -19,7 +19,7 @@ import { wake } from './mysql-wake.ts';
 /** Steps 1 and 2 of a write are done at the active instance. */
 export function written(mysql: Mysql, { message, atUs }: Delivery<Written>): Outcome<Mysql> {
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   const io = writtenHere(next, message, atUs, effects);
   if (io !== null) completed(next, io, atUs, effects);
   return [next, effects];
@@ -28,7 +28,7 @@ export function written(mysql: Mysql, { message, atUs }: Delivery<Written>): Out
 /** All five are. */
 export function staged(mysql: Mysql, { message, atUs }: Delivery<Staged>): Outcome<Mysql> {
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   const io = stagedThere(next, message, atUs, effects);
   if (io === null) return [mysql, NO_EFFECTS];
   completed(next, io, atUs, effects);
@@ -41,7 +41,7 @@ export function giveUp(mysql: Mysql, { atUs }: Delivery<Signal<'GIVE_UP'>>): Out
     // If it lives after all it must not take over without what is written from here on.
     send(mysql.setup.peer, signal('PREPARE')),
   ];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   letGo(next, 'lost', atUs, effects);
   return [next, effects];
 }
@@ -85,7 +85,7 @@ function completed(mysql: Mutable<Mysql>, { block }: Io, atUs: Micros, effects: 
 /** A look at dirty pages is due. */
 export function flushDue(mysql: Mysql, { atUs }: Delivery<Signal<'FLUSH'>>): Outcome<Mysql> {
   const effects: Effect[] = [];
-  const next = copyOf(mysql);
+  const next = cloneInstance(mysql);
   startFlush(next, atUs, effects);
   return [next, effects];
 }

@@ -160,7 +160,7 @@ export const newMemory = (db: Database, lsn: Lsn): InstanceMemory => ({
 });
 
 /** A copy to change. Written out: a spread costs V8 twenty times as much. */
-export function copyOf(mysql: Mysql): Mutable<Mysql> {
+export function cloneInstance(mysql: Mysql): Mutable<Mysql> {
   return {
     setup: mysql.setup,
     role: mysql.role,
@@ -190,7 +190,7 @@ export function copyOf(mysql: Mysql): Mutable<Mysql> {
 
 /** The instance with a new memory, as after a crash. */
 export const withMemory = (mysql: Mysql, memory: InstanceMemory): Mutable<Mysql> => ({
-  ...copyOf(mysql),
+  ...cloneInstance(mysql),
   ...memory,
 });
 

@@ -5,7 +5,7 @@ import type { AppStore } from '../../../app/store/app-store.ts';
 import { openStoryList } from '../../../app/story/story-list.ts';
 import { entityIdAt } from '../../../graphics/scene/world/between.ts';
 import { landingDiagramFrame } from '../../../graphics/scene/world/first-sight.ts';
-import { machineAnswers } from '../../../status/components/machines.ts';
+import { isNodeReachable } from '../../../status/components/machines.ts';
 import { type SimpleStage, STORY_ID } from '../simple-stage.ts';
 import { listenForClicker } from './clicker.ts';
 import { QuestionList } from './question-list.ts';
@@ -56,7 +56,7 @@ export function lectureOn(first: SimpleStage, { player, store, goOn }: Hall): vo
       return presenting && story === null && first.root.isConnected;
     },
     onward: () => {
-      const next = player.view().hosts.find(machineAnswers);
+      const next = player.view().hosts.find(isNodeReachable);
       if (first.goesOn() || !next) goOn();
       else player.carryOut({ op: 'crash', target: next.id });
     },

@@ -9,13 +9,13 @@ import {
   count,
   dead,
   type Fact,
+  findNode,
   hasMade,
   holders,
   hostOf,
   keepsAll,
   last,
   living,
-  machine,
   named,
   namesIn,
   notes,
@@ -84,7 +84,10 @@ const FACTS: readonly Fact[] = [
   ],
   [/^(\w+) applies the redo records to its old page\.$/, (m, [, id]) => alive(m, id)],
   [/^(\w+) does not respond\.$/, (m, [, id]) => !alive(m, id)],
-  [/^(\w+) was destroyed, along with its disk\.$/, (m, [, id]) => machine(m, id)?.state === 'lost'],
+  [
+    /^(\w+) was destroyed, along with its disk\.$/,
+    (m, [, id]) => findNode(m, id)?.state === 'lost',
+  ],
   [/^(\w+) reconstructed this page from its redo log\.$/, (m, [, id]) => hasMade(m, id, true)],
   [/^(\w+) already had the latest version of this page\.$/, (m, [, id]) => hasMade(m, id, false)],
 
@@ -98,12 +101,12 @@ const FACTS: readonly Fact[] = [
 
   [
     /^(The writer|\w+) asks the storage nodes where the log ends\.$/,
-    (m, [, id]) => machine(m, named(id))?.state === 'recovering',
+    (m, [, id]) => findNode(m, named(id))?.state === 'recovering',
   ],
   [
     /^(The writer|\w+) finds the end of the log: the volume complete LSN \(VCL\)\.$/,
     (m, [, id]) =>
-      machine(m, named(id))?.state === 'recovering' &&
+      findNode(m, named(id))?.state === 'recovering' &&
       last(m, 'recovery-points')?.instance === named(id),
   ],
   [

@@ -1,4 +1,4 @@
-import { copyOriginOf, originOf } from '../../../analysis/history/record-origin.ts';
+import { findRecordSource, originOf } from '../../../analysis/history/record-origin.ts';
 import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
 import type { SimpleLayout } from '../../../graphics/scene/landing/layout.ts';
@@ -74,7 +74,7 @@ export function askedOf(
   const statement =
     originOf(reader.back(), lsn) ?? 'The statement that wrote it is no longer in the history.';
   if (!holder) return { lsn, headline: `Redo record ${lsn} wrote this row.`, statement };
-  const from = copyOriginOf(reader.back(), holder.id, lsn)?.from ?? 'writer';
+  const from = findRecordSource(reader.back(), holder.id, lsn)?.from ?? 'writer';
   const other = group.segments.find(({ id }) => id === from)?.host ?? from;
   const by = from === 'writer' ? 'the writer' : `${other}, by gossip`;
   return { lsn, headline: `${holder.host} received redo record ${lsn} from ${by}.`, statement };

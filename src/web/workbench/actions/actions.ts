@@ -53,12 +53,12 @@ function actionsOf(view: ClusterView, { kind, id }: EntityRef): readonly Action[
     case 'node': {
       const host = hostIn(view, id);
       if (!host) return [];
-      const [copy, ...others] = segmentsOf(view, host.segments);
+      const [segment, ...others] = segmentsOf(view, host.segments);
       return [
         ...acts(view, id, 'node'),
         selects('zone', host.az, `AZ ${host.az}`),
         // Of several each has its place in the picture.
-        ...(copy && others.length === 0 ? [selects('segment', copy.id, 'its segment')] : []),
+        ...(segment && others.length === 0 ? [selects('segment', segment.id, 'its segment')] : []),
       ];
     }
     case 'instance': {

@@ -1,6 +1,6 @@
 import { firstFrom } from '../../../app/run/first-from.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { machineEvents } from '../../../scenario/tools/machine-events.ts';
+import { toNodeEvents } from '../../../scenario/tools/machine-events.ts';
 import { TOOLS, type ToolId } from '../../../scenario/tools/tools.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
@@ -29,7 +29,7 @@ export function toolFile(player: Shown, link: string, id: ToolId): ToolFile | nu
   const simEvents = shown(player, maxEvents);
   const [first] = simEvents;
   const writer = player.writerAt(first ? { ...first, n: first.n - 1 } : player.position());
-  const events = [...machineEvents(simEvents, run.scenario, 0, writer)].slice(-maxEvents);
+  const events = [...toNodeEvents(simEvents, run.scenario, 0, writer)].slice(-maxEvents);
   const [from, to] = [events[0], events.at(-1)];
   if (from === undefined || to === undefined) return null;
   const [begins, ends] = [from, to].map(({ event }) => clockText(event.timeUs));

@@ -19,7 +19,7 @@ import { factsOf } from './facts/facts.ts';
 import { Figures } from './facts/figures.tsx';
 import { lastWriteUs } from './facts/last-write.ts';
 import styles from './inspector.module.css';
-import { CopyRuler } from './log/copy-ruler.tsx';
+import { SegmentLogRuler } from './log/copy-ruler.tsx';
 import { PageSchema } from './page-schema.tsx';
 import { QuorumMeter } from './quorum/quorum-meter.tsx';
 import { RestoreForm } from './restore-form.tsx';
@@ -95,14 +95,14 @@ interface AboutProps extends SelectionProps {
 function About({ view, selection, facts }: AboutProps) {
   const { player } = usePage();
   const focus = useApp((state) => state.focusGroup);
-  const copy = copyOf(view, selection, focus);
-  const diskUs = copy ? lastWriteUs(player, copy.host) : null;
+  const segment = selectedSegment(view, selection, focus);
+  const diskUs = segment ? lastWriteUs(player, segment.host) : null;
   const disk =
     diskUs === null ? [] : [{ label: 'Last disk write time', value: durationText(diskUs) }];
-  const isOneOfMany = selection.kind === 'node' && copiesOn(view, selection.id).length > 1;
+  const isOneOfMany = selection.kind === 'node' && segmentsOnHost(view, selection.id).length > 1;
   return (
     <>
-      {copy ? <CopyRuler {...{ view, copy, isOneOfMany }} /> : null}
+      {segment ? <SegmentLogRuler {...{ view, segment, isOneOfMany }} /> : null}
       <Acts view={view} selection={selection} />
       <div className={styles['told']}>
         <EntityExplanation {...{ view, selection, facts }} />
@@ -131,17 +131,17 @@ function EntityExplanation({ view, selection: { kind, id }, facts }: AboutProps)
   );
 }
 
-const copiesOn = (view: ClusterView, host: string): readonly SegmentView[] =>
+const segmentsOnHost = (view: ClusterView, host: string): readonly SegmentView[] =>
   segmentsOf(view, hostIn(view, host)?.segments ?? []);
 
 /** The copy whose log is shown: of a node with several, that of the group in focus. */
-function copyOf(
+function selectedSegment(
   view: ClusterView,
   { kind, id }: EntityRef,
   focus: number | 'all',
 ): SegmentView | undefined {
   if (kind === 'segment') return segmentOf(view, id);
   if (kind !== 'node') return undefined;
-  const copies = copiesOn(view, id);
-  return copies.find(({ group }) => group === focus) ?? copies[0];
+  const segments = segmentsOnHost(view, id);
+  return segments.find(({ group }) => group === focus) ?? segments[0];
 }

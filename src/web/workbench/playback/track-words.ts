@@ -9,17 +9,20 @@ import { isInstance, zoneOfHost, zoneOfInstance } from '../../../sim/aurora/volu
 
 /** What the bands mean, in as few words as it takes; empty while all is well and all copies are there. */
 export function describeAvailability({ writes, reads, worst, why }: Availability): string {
-  const copies = worst && `PG ${worst.group} has ${worst.healthy} of ${worst.copies} segments`;
-  if (reads === 'lost') return `reads and writes unavailable: ${copies ?? 'no segment responds'}`;
-  if (writes === 'lost') return `writes unavailable, data at risk: ${copies ?? 'too few segments'}`;
+  const segmentsText =
+    worst && `PG ${worst.group} has ${worst.healthy} of ${worst.copies} segments`;
+  if (reads === 'lost')
+    return `reads and writes unavailable: ${segmentsText ?? 'no segment responds'}`;
+  if (writes === 'lost')
+    return `writes unavailable, data at risk: ${segmentsText ?? 'too few segments'}`;
   const reasons = {
     'no writer': 'no writer is available',
     'not heard': 'too few segments respond',
   };
-  const because = why === null ? (copies ?? '') : reasons[why];
+  const because = why === null ? (segmentsText ?? '') : reasons[why];
   if (reads === 'waits') return 'reads and writes blocked: no instance is available';
   if (writes === 'waits') return `writes blocked: ${because}`;
-  return copies === null ? '' : `writes continue: ${copies}`;
+  return segmentsText === null ? '' : `writes continue: ${segmentsText}`;
 }
 
 /** How available the volume was at a moment; null where that is not known. */
@@ -38,8 +41,8 @@ const NAMES: { readonly [K in Stretch['kind']]: (id: string) => string } = {
 const stretchName = ({ kind, id }: Pick<Stretch, 'kind' | 'id'>): string => NAMES[kind](id);
 
 /** Whether a machine stands in a zone. */
-const isHostInZone = (machine: string, az: string): boolean =>
-  (isInstance(machine) ? zoneOfInstance(machine) : zoneOfHost(machine)) === az;
+const isHostInZone = (host: string, az: string): boolean =>
+  (isInstance(host) ? zoneOfInstance(host) : zoneOfHost(host)) === az;
 
 const covers = (us: number, { fromUs, toUs }: Stretch): boolean =>
   fromUs <= us && (toUs === null || us < toUs);
@@ -51,14 +54,14 @@ const MAX_NAMED_HOSTS = 3;
 export function describeIncidentsAt(track: Track, us: number): string {
   const there = track.stretches.filter((stretch) => covers(us, stretch));
   const zones = there.filter(({ kind }) => kind === 'zone').map(({ id }) => id);
-  const machines = there.filter(
+  const hosts = there.filter(
     ({ kind, id }) => kind === 'machine' && !zones.some((az) => isHostInZone(id, az)),
   );
   const others = there.filter(({ kind }) => kind !== 'machine').map(stretchName);
   const named =
-    machines.length > MAX_NAMED_HOSTS
-      ? [`${machines.length} nodes and instances down`]
-      : machines.map(stretchName);
+    hosts.length > MAX_NAMED_HOSTS
+      ? [`${hosts.length} nodes and instances down`]
+      : hosts.map(stretchName);
   return [...others, ...named].join(', ');
 }
 

@@ -89,7 +89,7 @@ function Quorums({ view, groups, otherGroups: others }: QuorumsProps) {
               <td>{groupStatus(view, group)}</td>
               <td>{lsnText(group.pgcl)}</td>
               {SLOTS.map((slot) => (
-                <td key={slot}>{copyText(view, group, slot)}</td>
+                <td key={slot}>{segmentCellText(view, group, slot)}</td>
               ))}
             </tr>
           ))}
@@ -105,9 +105,11 @@ function Quorums({ view, groups, otherGroups: others }: QuorumsProps) {
   );
 }
 
-function copyText(view: ClusterView, { segments }: GroupView, slot: string): string {
-  const copy = segments.find((segment) => segment.slot === slot);
-  return copy ? `${copy.host} ${segmentStatusText(view, copy)}, SCL ${lsnText(copy.scl)}` : 'none';
+function segmentCellText(view: ClusterView, { segments }: GroupView, slot: string): string {
+  const segment = segments.find((segment) => segment.slot === slot);
+  return segment
+    ? `${segment.host} ${segmentStatusText(view, segment)}, SCL ${lsnText(segment.scl)}`
+    : 'none';
 }
 
 function Legend({ rows }: { readonly rows: readonly LegendRow[] }) {

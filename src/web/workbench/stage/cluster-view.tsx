@@ -124,7 +124,9 @@ function useZoom(
   });
   const { store } = usePage();
   const findHitTarget = (id: string | undefined) =>
-    layout?.hitTargets.find((each) => each.id === id || each.copies?.some((copy) => copy === id));
+    layout?.hitTargets.find(
+      (each) => each.id === id || each.segments?.some((segmentId) => segmentId === id),
+    );
   useZoomable({
     zoomIn: () => {
       const target = findHitTarget(store.getState().selection?.id);

@@ -148,7 +148,7 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
     ({ focusPinned, focusGroup }) => isGroup && focusPinned && String(focusGroup) === hitTarget.id,
   );
   const killable = !isGroup && subject.kind !== 'client' && subject.kind !== 'service';
-  const kills = usePower(killMode && killable ? (view) => machineId(view, subject) : null);
+  const kills = usePower(killMode && killable ? (view) => killTargetId(view, subject) : null);
   const { onPointerEnter, onPointerLeave, ...asking } = useForesight(
     kills && foreseeable(kills),
     place,
@@ -196,7 +196,7 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
 });
 
 /** In kill mode a segment stands for the node it is on. */
-function machineId(view: ClusterView, { kind, id }: EntityRef): string {
+function killTargetId(view: ClusterView, { kind, id }: EntityRef): string {
   if (kind !== 'segment') return id;
   const segments = view.groups.flatMap((group) => group.segments);
   return segments.find((segment) => segment.id === id)?.host ?? id;

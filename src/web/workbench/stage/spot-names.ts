@@ -18,10 +18,10 @@ import { segmentOf, segmentsOf } from '../actions/segments.ts';
 /** What a spot is called where things are pointed out: by itself, and by the copies that it stands for. */
 export const namesOf = ({
   entity: { kind, id },
-  copies = [],
+  segments = [],
 }: GridHitTarget): readonly string[] => [
   `${kind}:${id}`,
-  ...copies.map((copy) => `segment:${copy}`),
+  ...segments.map((segmentId) => `segment:${segmentId}`),
 ];
 
 /** What a spot is called, with its state in words. */
@@ -42,7 +42,7 @@ export function entityAccessibleName(view: ClusterView, { kind, id }: EntityRef)
     case 'instance':
       return instanceName(instanceIn(view, id));
     case 'segment':
-      return copyName(view, segmentOf(view, id));
+      return describeSegment(view, segmentOf(view, id));
     default: {
       const host = hostIn(view, id);
       return host ? hostName(view, host) : id;
@@ -71,7 +71,7 @@ function instanceName(instance: InstanceView | undefined): string {
   return `${PARTS[role]}${own}, ${nodeStatus(instance).label}, ${point} ${readPoint}`;
 }
 
-function copyName(view: ClusterView, segment: SegmentView | undefined): string {
+function describeSegment(view: ClusterView, segment: SegmentView | undefined): string {
   if (!segment) return '';
   const { group, slot, host, scl, ahead } = segment;
   const gap = ahead.length > 0 ? ', records missing' : '';

@@ -1,8 +1,8 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import {
-  type CopyComplete,
   type Following,
+  type SegmentAck,
   type StageKind,
   TITLES,
   type TransactionFailure,
@@ -64,7 +64,7 @@ function TimelineStages({ following }: { readonly following: Following }) {
       </Stage>
       <Stage kind="acknowledged" of={following}>
         {groups.map((group) => (
-          <Copies
+          <GroupAcks
             key={group}
             group={group}
             answers={answers.filter(({ segment }) => partsOf(segment).group === group)}
@@ -104,14 +104,14 @@ function Stage({ kind, of: { stages, failure }, children }: StageProps) {
   );
 }
 
-interface CopiesProps {
+interface GroupAcksProps {
   readonly group: GroupId;
-  readonly answers: readonly CopyComplete[];
+  readonly answers: readonly SegmentAck[];
   readonly startUs: number | null;
 }
 
 /** Who answered and when, the first of them first. */
-const Copies = ({ group, answers, startUs }: CopiesProps) => (
+const GroupAcks = ({ group, answers, startUs }: GroupAcksProps) => (
   <div className={styles['group']}>
     <To kind="group" id={group}>
       PG {group}

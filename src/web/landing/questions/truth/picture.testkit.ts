@@ -8,7 +8,7 @@ import type {
   QuestionCaption,
   WorldPicture,
 } from '../../../../lessons/questions/question.ts';
-import { count, dead, last, machine, namesIn, starts } from './run-facts.testkit.ts';
+import { count, dead, findNode, last, namesIn, starts } from './run-facts.testkit.ts';
 
 interface Drawn {
   readonly moment: Moment;
@@ -103,7 +103,7 @@ function wronglyHatched(
   places: WorldPicture['places'],
 ): readonly string[] {
   return Object.keys(places).filter((id) => {
-    if (!machine(moment, id) || starts(moment, id)) return false;
+    if (!findNode(moment, id) || starts(moment, id)) return false;
     // In the picture of one node, the hatch covers its frame and has no owner.
     const isFrame = items.some((item) => item.id === `${id}.frame`);
     // The writer above six storage nodes is labeled instead of hatched.

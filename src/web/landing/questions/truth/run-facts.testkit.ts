@@ -16,14 +16,14 @@ export const count = (word = ''): number =>
 /** The id of an instance that a caption may name by its role. */
 export const named = (who = ''): string => (who === 'The writer' ? 'W' : who);
 
-export const machine = ({ view }: Moment, id = '') =>
+export const findNode = ({ view }: Moment, id = '') =>
   [...view.hosts, ...view.instances].find((each) => each.id === (id === 'writer' ? 'W' : id));
 export const dead = (moment: Moment, id?: string): boolean =>
-  ['down', 'lost'].includes(machine(moment, id)?.state ?? '');
+  ['down', 'lost'].includes(findNode(moment, id)?.state ?? '');
 export const starts = (moment: Moment, id?: string): boolean =>
-  ['restarting', 'recovering', 'attaching'].includes(machine(moment, id)?.state ?? '');
+  ['restarting', 'recovering', 'attaching'].includes(findNode(moment, id)?.state ?? '');
 export const alive = (moment: Moment, id?: string): boolean => {
-  const found = machine(moment, id);
+  const found = findNode(moment, id);
   return found !== undefined && ['up', 'open'].includes(found.state) && !found.isolated;
 };
 
@@ -78,8 +78,8 @@ export const hasMade = (moment: Moment, id = '', isBuilt: boolean): boolean =>
 export const reachedBy = (moment: Moment, id: string): number =>
   six(moment).filter(({ host }) => {
     const cut = [
-      ...(machine(moment, id)?.cutFrom ?? []),
-      ...(machine(moment, host)?.cutFrom ?? []),
+      ...(findNode(moment, id)?.cutFrom ?? []),
+      ...(findNode(moment, host)?.cutFrom ?? []),
     ];
     return alive(moment, host) && !cut.includes(id) && !cut.includes(host);
   }).length;

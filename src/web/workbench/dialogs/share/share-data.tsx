@@ -87,7 +87,7 @@ export function ShareData() {
           </Files>
         ))}
         <Sequence />
-        <Machines />
+        <TraceExport />
       </dl>
       {isLong ? (
         <p className={styles['note']}>
@@ -156,7 +156,7 @@ function Sequence() {
 }
 
 /** What each machine did and heard, for programs that others wrote to show such things. */
-function Machines() {
+function TraceExport() {
   const { player, links, store } = usePage();
   const save = async (tool: ToolId): Promise<void> => {
     const { toolFile } = await import('../../export/tool-file.ts');

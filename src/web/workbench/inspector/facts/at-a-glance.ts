@@ -18,7 +18,7 @@ export function atAGlance(view: ClusterView, { kind, id }: EntityRef): Glance {
     case 'node':
       return ofNode(view, id);
     case 'segment':
-      return ofCopies([segmentOf(view, id)].flatMap((copy) => copy ?? []));
+      return segmentKeyFacts([segmentOf(view, id)].flatMap((segment) => segment ?? []));
     case 'instance':
       return ofInstance(view, instanceIn(view, id));
     case 'group':
@@ -42,23 +42,23 @@ export function atAGlance(view: ClusterView, { kind, id }: EntityRef): Glance {
 const sum = <T>(of: readonly T[], amount: (each: T) => number): string =>
   formatNumber(of.reduce((total, each) => total + amount(each), 0));
 
-const ofCopies = (copies: readonly SegmentView[]): Glance => [
+const segmentKeyFacts = (segments: readonly SegmentView[]): Glance => [
   {
     label: 'Gaps in log',
     term: 'gap',
-    value: copies.some(({ ahead }) => ahead.length > 0)
-      ? sum(copies, ({ ahead }) => ahead.length)
+    value: segments.some(({ ahead }) => ahead.length > 0)
+      ? sum(segments, ({ ahead }) => ahead.length)
       : 'none',
   },
   {
     label: 'Pages with pending redo',
     term: 'coalescing',
-    value: sum(copies, ({ pages }) => pages.filter(({ chain }) => chain > 0).length),
+    value: sum(segments, ({ pages }) => pages.filter(({ chain }) => chain > 0).length),
   },
   {
     label: 'Redo records in log',
     term: 'redo record',
-    value: sum(copies, ({ hotRecords }) => hotRecords),
+    value: sum(segments, ({ hotRecords }) => hotRecords),
   },
 ];
 
@@ -67,7 +67,7 @@ function ofNode(view: ClusterView, id: string): Glance {
   if (!host) return [];
   return [
     { label: 'Disk queue depth', value: formatNumber(host.diskQueue) },
-    ...ofCopies(segmentsOf(view, host.segments)).slice(0, 2),
+    ...segmentKeyFacts(segmentsOf(view, host.segments)).slice(0, 2),
   ];
 }
 

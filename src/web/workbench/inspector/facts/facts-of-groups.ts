@@ -47,11 +47,11 @@ export function groupFacts(
       ...group.places.flatMap(replacementFact),
       { label: 'Pages', value: `${group.firstPage}–${group.lastPage} (representing 10 GB)` },
     ],
-    tables: [copiesTable(view, group), ...(pages ? [ownersTable(pages)] : [])],
+    tables: [segmentsTable(view, group), ...(pages ? [ownersTable(pages)] : [])],
   };
 }
 
-const copiesTable = (view: ClusterView, group: GroupView) => ({
+const segmentsTable = (view: ClusterView, group: GroupView) => ({
   caption: 'Segments',
   columns: ['Member', 'Node', 'SCL', 'State'],
   rows: group.segments.map((segment) => [

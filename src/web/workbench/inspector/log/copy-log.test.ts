@@ -6,7 +6,7 @@ import {
   segment,
 } from '../../../../graphics/scene/fixtures.testkit.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import { copyLog } from './copy-log.ts';
+import { segmentLogWindow } from './copy-log.ts';
 import { logMarks, logSentence } from './log-marks.ts';
 
 const view = restingView();
@@ -49,7 +49,7 @@ const CASES: readonly (readonly [
 ];
 
 describe.each(CASES)('the log of a copy that is %s', (_, moment, copy, says) => {
-  const log = copyLog(moment, copy);
+  const log = segmentLogWindow(moment, copy);
   const marks = logMarks(log, 'group 0');
 
   it('is told in words', () => expect(logSentence(log)).toBe(says));
@@ -71,7 +71,7 @@ describe.each(CASES)('the log of a copy that is %s', (_, moment, copy, says) => 
 
 it('a change that only its disk has is told from one that the writer knows of', () => {
   const copy = { ...whole, ackedScl: 1_040 };
-  const { ticks } = copyLog(durableTo(1_039), copy);
+  const { ticks } = segmentLogWindow(durableTo(1_039), copy);
   expect(ticks.slice(-4).map(({ status }) => status)).toEqual([
     ...['safe', 'answered', 'stored', 'stored'],
   ]);

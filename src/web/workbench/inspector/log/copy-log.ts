@@ -15,7 +15,7 @@ interface LogBreak {
 }
 
 /** The newest stretch of one copy's log, earlier to later. */
-export interface CopyLog {
+export interface SegmentLogWindow {
   readonly ticks: readonly LogTick[];
   readonly breaks: readonly LogBreak[];
   /** The newest record that it has everything up to, and the newest that can no longer be lost, by their ticks; -1 for none. */
@@ -29,29 +29,29 @@ const FITS = 13;
 const OWN = 4;
 
 /** Records of the copy’s group that any copy still names, without those that were annulled. */
-function recordsOf({ groups, volume }: ClusterView, copy: SegmentView): readonly Lsn[] {
-  const { segments = [], tail = 0 } = groups[copy.group] ?? {};
+function recordsOf({ groups, volume }: ClusterView, segment: SegmentView): readonly Lsn[] {
+  const { segments = [], tail = 0 } = groups[segment.group] ?? {};
   const named = segments.flatMap(({ recent, ahead }) => [
     ...recent,
     ...ahead.flatMap(({ first, last }) => [first, last]),
   ]);
   const isAnnulled = (lsn: Lsn): boolean =>
     volume.ranges.some(({ above, upTo }) => above < lsn && lsn <= upTo);
-  return [...new Set([...named, copy.scl, tail])]
+  return [...new Set([...named, segment.scl, tail])]
     .filter((lsn) => lsn > 0 && !isAnnulled(lsn))
     .toSorted((a, b) => a - b);
 }
 
-function recordStatus({ volume }: ClusterView, copy: SegmentView, lsn: Lsn): LogTick['status'] {
-  if (copy.ahead.some(({ first, last }) => first <= lsn && lsn <= last)) return 'ahead';
-  if (copy.scl < lsn) return 'missing';
+function recordStatus({ volume }: ClusterView, segment: SegmentView, lsn: Lsn): LogTick['status'] {
+  if (segment.ahead.some(({ first, last }) => first <= lsn && lsn <= last)) return 'ahead';
+  if (segment.scl < lsn) return 'missing';
   if (lsn <= volume.vdl) return 'safe';
-  return copy.ackedScl >= lsn ? 'answered' : 'stored';
+  return segment.ackedScl >= lsn ? 'answered' : 'stored';
 }
 
-export function copyLog(view: ClusterView, copy: SegmentView): CopyLog {
-  const all = recordsOf(view, copy);
-  const own = all.filter((lsn) => lsn <= copy.scl);
+export function segmentLogWindow(view: ClusterView, segment: SegmentView): SegmentLogWindow {
+  const all = recordsOf(view, segment);
+  const own = all.filter((lsn) => lsn <= segment.scl);
   const isFar = own.length > 0 && all.length - own.length > FITS - OWN;
   const shown = isFar ? [...own.slice(-OWN), ...all.slice(OWN - FITS)] : all.slice(-FITS);
   const last = (upTo: Lsn): number => shown.findLastIndex((lsn) => lsn <= upTo);
@@ -59,14 +59,14 @@ export function copyLog(view: ClusterView, copy: SegmentView): CopyLog {
     const after = last(above);
     return after < 0 ? [] : [{ after, annuls: { first: above + 1, last: upTo } }];
   });
-  const leftOut = isFar ? [{ after: last(copy.scl), annuls: null }] : [];
+  const leftOut = isFar ? [{ after: last(segment.scl), annuls: null }] : [];
   return {
-    ticks: shown.map((lsn) => ({ lsn, status: recordStatus(view, copy, lsn) })),
+    ticks: shown.map((lsn) => ({ lsn, status: recordStatus(view, segment, lsn) })),
     breaks: [
       ...annulled,
       ...leftOut.filter(({ after }) => annulled.every((each) => each.after !== after)),
     ],
-    complete: last(copy.scl),
+    complete: last(segment.scl),
     safe: last(view.volume.vdl),
   };
 }

@@ -1,11 +1,11 @@
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import { copyLog } from './copy-log.ts';
+import { segmentLogWindow } from './copy-log.ts';
 import styles from './copy-ruler.module.css';
 import { logMarks, logSentence } from './log-marks.ts';
 
-interface CopyRulerProps {
+interface SegmentLogRulerProps {
   readonly view: ClusterView;
-  readonly copy: SegmentView;
+  readonly segment: SegmentView;
   /** Its machine has several. */
   readonly isOneOfMany: boolean;
 }
@@ -17,14 +17,14 @@ const TEXT_Y = { above: 16, below: 128 } as const;
 const POINTER_Y = { above: [26, 46], below: [97, 111] } as const;
 
 /** The log of one copy, as wide as the panel: places are shares of its width, so that type keeps its size. */
-export function CopyRuler({ view, copy, isOneOfMany }: CopyRulerProps) {
-  const log = copyLog(view, copy);
-  const marks = logMarks(log, isOneOfMany ? `PG ${copy.group}` : '');
+export function SegmentLogRuler({ view, segment, isOneOfMany }: SegmentLogRulerProps) {
+  const log = segmentLogWindow(view, segment);
+  const marks = logMarks(log, isOneOfMany ? `PG ${segment.group}` : '');
   return (
     <svg
       className={styles['ruler']}
       role="img"
-      aria-label={`Redo log of PG ${copy.group} on ${copy.host}: ${logSentence(log)}`}
+      aria-label={`Redo log of PG ${segment.group} on ${segment.host}: ${logSentence(log)}`}
     >
       {log.ticks.map(({ lsn, status }, index) => (
         <Tick key={lsn} status={status} at={marks.ticks[index] ?? 0} />
@@ -56,7 +56,7 @@ export function CopyRuler({ view, copy, isOneOfMany }: CopyRulerProps) {
 }
 
 interface TickProps {
-  readonly status: ReturnType<typeof copyLog>['ticks'][number]['status'];
+  readonly status: ReturnType<typeof segmentLogWindow>['ticks'][number]['status'];
   readonly at: number;
 }
 

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../../text/format.ts';
-import type { CopyLog } from './copy-log.ts';
+import type { SegmentLogWindow } from './copy-log.ts';
 
 /** Words above or below the ruler, at a place in hundredths of its width. */
 interface RulerLabel {
@@ -40,7 +40,10 @@ const isApart = (a: RulerLabel, b: RulerLabel): boolean => {
 };
 
 /** `title`: whose log it is, where that is not plain. */
-export function logMarks({ ticks, breaks, complete, safe }: CopyLog, title = ''): LogMarks {
+export function logMarks(
+  { ticks, breaks, complete, safe }: SegmentLogWindow,
+  title = '',
+): LogMarks {
   const endsAnnulled = breaks.some(({ after, annuls }) => annuls && after === ticks.length - 1);
   const ahead = endsAnnulled ? ANNULLED : NEXT;
   const places = Math.max(MIN_SLOTS, ticks.length + breaks.length + ahead);
@@ -75,7 +78,7 @@ export function logMarks({ ticks, breaks, complete, safe }: CopyLog, title = '')
 }
 
 /** The same for whoever cannot see it. */
-export function logSentence({ ticks, breaks, complete, safe }: CopyLog): string {
+export function logSentence({ ticks, breaks, complete, safe }: SegmentLogWindow): string {
   const ahead = ticks.filter(({ status }) => status === 'ahead').length;
   const isLate = ticks.some(({ status }) => status === 'missing');
   return [

@@ -10,8 +10,8 @@ import { DataTable } from '../frame/data-table.tsx';
 const SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
 
 function describeMember(fleet: Fleet, group: number, k: number): string {
-  const copy = fleet.copy(group, k);
-  return copy ? `${copy.host.id}: ${describeSegmentState(fleet, group, copy)}` : 'none';
+  const segment = fleet.segmentAt(group, k);
+  return segment ? `${segment.host.id}: ${describeSegmentState(fleet, group, segment)}` : 'none';
 }
 
 /** The fleet as a table: one row a protection group. */

@@ -31,8 +31,8 @@ import { useTarget } from './use-target.ts';
 const HINT = 'Arrow keys move between protection groups, or between segments with Shift';
 
 const describeCursor = (fleet: Fleet, { group, place }: FleetCursor): string => {
-  const copy = place === null ? null : fleet.copy(group, place);
-  return copy ? describeSegment(fleet, group, copy) : describeGroup(fleet, group);
+  const segment = place === null ? null : fleet.segmentAt(group, place);
+  return segment ? describeSegment(fleet, group, segment) : describeGroup(fleet, group);
 };
 
 /** The whole volume: a honeycomb of groups, or nodes against groups, with what losses would leave of it. */
@@ -119,8 +119,8 @@ const NONE: ReadonlySet<string> = new Set();
 
 /** The node that carries a sector, if it is one that is meant. */
 function hostsAt(fleet: Fleet, at: FleetCursor | null): ReadonlySet<string> {
-  const copy = at === null || at.place === null ? null : fleet.copy(at.group, at.place);
-  return copy ? new Set([copy.host.id]) : NONE;
+  const segment = at === null || at.place === null ? null : fleet.segmentAt(at.group, at.place);
+  return segment ? new Set([segment.host.id]) : NONE;
 }
 
 /** Looks closer through the camera, which the honeycomb has. */

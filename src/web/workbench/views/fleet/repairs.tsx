@@ -9,7 +9,7 @@ interface SegmentRepair {
   readonly label: string;
 }
 
-function copiesIn({ groups, timeUs }: ClusterView): readonly SegmentRepair[] {
+function activeRepairs({ groups, timeUs }: ClusterView): readonly SegmentRepair[] {
   return groups.flatMap(({ id, places, segments }) =>
     places.flatMap(({ slot, replacement }) => {
       if (replacement === null || replacement.hydrated) return [];
@@ -31,11 +31,11 @@ function copiesIn({ groups, timeUs }: ClusterView): readonly SegmentRepair[] {
 
 /** Copies of segments on their way, with their sources. */
 export function Repairs({ view }: { readonly view: ClusterView }) {
-  const copies = copiesIn(view);
-  if (copies.length === 0) return null;
+  const repairs = activeRepairs(view);
+  if (repairs.length === 0) return null;
   return (
     <section aria-label="Repairs in progress">
-      {copies.map(({ id, percent, from, label }) => (
+      {repairs.map(({ id, percent, from, label }) => (
         <Note key={id}>
           <progress max={100} value={percent} aria-label={label} />
           {`${label} (${from})`}

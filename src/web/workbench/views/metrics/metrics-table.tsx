@@ -15,7 +15,7 @@ import { useMetrics } from './use-metrics.ts';
 import { useSeeds } from './use-seeds.ts';
 
 const MAX_ROWS = 200;
-const COPIES = [1, 2, 3, 4, 5, 6] as const;
+const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;
 
 /** What the charts draw, at every commit up to the present moment: newest first. */
 export function MetricsTable() {
@@ -35,11 +35,11 @@ export function MetricsTable() {
       clockText(timeUs),
       figure(msOf(waitedUs)),
       quorumUs === null ? '–' : figure(msOf(quorumUs - queuedUs)),
-      ...COPIES.map((_, i) => ackText(acks[i], queuedUs)),
+      ...ACK_NUMBERS.map((_, i) => ackText(acks[i], queuedUs)),
       ...points(frontier),
       ...replicas.map((id) => frontier?.reads.get(id) ?? '–'),
       ...replicas.map((id) => lagText(metrics, id, timeUs)),
-      last(metrics.copies, timeUs)?.healthy ?? '–',
+      last(metrics.segmentHealth, timeUs)?.healthy ?? '–',
       figure(messageCount(cost)),
       bytesText(cost.bytes),
     ];
@@ -62,7 +62,7 @@ export function MetricsTable() {
           'Committed at',
           'Latency',
           'Quorum latency',
-          ...COPIES.map((n) => `Ack ${n}`),
+          ...ACK_NUMBERS.map((n) => `Ack ${n}`),
           'Latest LSN',
           'VCL',
           'VDL',

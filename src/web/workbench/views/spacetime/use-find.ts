@@ -83,6 +83,6 @@ function endedBy(motif: Motif, event: AuroraEvent) {
 
 /** The group whose copy completes a pattern, or has sent what does. */
 function groupOf({ envelope }: AuroraEvent, actor: string): number | null {
-  const copy = [actor, envelope.from].find((id) => id.includes('/'));
-  return copy === undefined ? null : Number.parseInt(copy, 10);
+  const segmentId = [actor, envelope.from].find((id) => id.includes('/'));
+  return segmentId === undefined ? null : Number.parseInt(segmentId, 10);
 }

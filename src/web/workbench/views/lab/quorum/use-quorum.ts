@@ -11,7 +11,7 @@ import {
   type QuorumAsked,
   readQuorum,
 } from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
-import { comparedRule, copiesOf } from '../../../../../analysis/experiments/rules/rule.ts';
+import { comparedRule, slotsForRule } from '../../../../../analysis/experiments/rules/rule.ts';
 import type { StudyState } from '../../../../../analysis/experiments/study.ts';
 import type { RiskRow } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { useStudy } from '../../../hooks/use-study.ts';
@@ -51,7 +51,7 @@ export function useQuorum(): UsedQuorum {
         ({ rule, risks }): RiskRow => ({
           id: rule,
           name: comparedRule(rule)?.name ?? rule,
-          copies: copiesOf(rule),
+          slots: slotsForRule(rule),
           risks,
           nodesBesideZone: enoughNodes(rule, 'reads', 1),
         }),

@@ -3,8 +3,8 @@ import { dotsOf } from '../../../../../analysis/experiments/rules/dots.ts';
 import { ruleFigures } from '../../../../../analysis/experiments/rules/figures.ts';
 import {
   comparedRule,
-  copiesOf,
   type RuleId,
+  slotsForRule,
 } from '../../../../../analysis/experiments/rules/rule.ts';
 import {
   type Example,
@@ -107,6 +107,8 @@ function rowsOf(setup: RulesSetup | null, result: RulesResult | null): readonly 
     if (!known || !figures) return [];
     const { worst, standstills } = known;
     const name = comparedRule(id)?.name ?? id;
-    return [{ id, name, copies: copiesOf(id), figures, dots: dotsOf(known), worst, standstills }];
+    return [
+      { id, name, slots: slotsForRule(id), figures, dots: dotsOf(known), worst, standstills },
+    ];
   });
 }

@@ -53,9 +53,9 @@ export const rest = (page: Page): Promise<void> =>
   });
 
 /** What a question to the page is answered once it has come to rest: whatever a test asks after a key or a click. */
-export async function atRest<T>(page: Page, ask: () => T): Promise<Awaited<T>> {
+export async function atRest<T>(page: Page, pageFunction: () => T): Promise<Awaited<T>> {
   await rest(page);
-  return page.evaluate(ask) as Promise<Awaited<T>>;
+  return page.evaluate(pageFunction) as Promise<Awaited<T>>;
 }
 
 /** Presses keys one after another, each when the page has come to rest from the one before. */

@@ -7,7 +7,7 @@ export const box = (page: Page): Locator => page.getByRole('textbox', { name: 'S
 export const runButton = (page: Page): Locator =>
   page.getByRole('button', { name: 'Run', exact: true });
 /** What the console has to say of a statement. */
-export const answer = (page: Page, statement: string): Locator =>
+export const sqlResult = (page: Page, statement: string): Locator =>
   page.getByRole('log', { name: 'Results' }).getByRole('article', { name: statement }).last();
 
 /** Types a statement, runs it, and gives the cluster time to answer. */
@@ -15,12 +15,12 @@ export async function runSql(page: Page, statement: string): Promise<void> {
   await openPanel(page, 'SQL');
   await box(page).fill(statement);
   await runButton(page).click();
-  await expect(answer(page, statement)).toBeVisible();
+  await expect(sqlResult(page, statement)).toBeVisible();
   // The statement enters the run once the parser is here; then the answer takes simulated time.
   await expect
     .poll(async () => {
       await letPass(page, 5_000);
-      return answer(page, statement).textContent();
+      return sqlResult(page, statement).textContent();
     })
     .not.toContain('waiting');
 }

@@ -62,23 +62,25 @@ function beginWhole(): void {
 function openSimply(playing: Playing): void {
   root.replaceChildren();
   let rest: Promise<WholePage> | null = null;
-  const asked = (): Promise<WholePage> => {
+  const ensureWorkbench = (): Promise<WholePage> => {
     rest ??= begin(first).finally(() => removeEventListener('keydown', pressed));
     return rest;
   };
   // Whoever is quicker than the rest of the page has pressed a key all the same.
   const pressed = (event: KeyboardEvent): void =>
-    void asked().then(() => event.target?.dispatchEvent(new KeyboardEvent(event.type, event)));
+    void ensureWorkbench().then(() =>
+      event.target?.dispatchEvent(new KeyboardEvent(event.type, event)),
+    );
   const around: RestOfPage = {
-    share: () => void asked().then(({ share }) => share()),
-    openMenu: (subject) => void asked().then(({ openMenu }) => openMenu(subject)),
-    openQuestions: () => void asked().then(({ openQuestions }) => openQuestions()),
-    openTools: () => void asked().then(({ openTools }) => openTools()),
+    share: () => void ensureWorkbench().then(({ share }) => share()),
+    openMenu: (subject) => void ensureWorkbench().then(({ openMenu }) => openMenu(subject)),
+    openQuestions: () => void ensureWorkbench().then(({ openQuestions }) => openQuestions()),
+    openTools: () => void ensureWorkbench().then(({ openTools }) => openTools()),
   };
   const first = beginSimply(document.body, playing, around);
   addEventListener('keydown', pressed);
-  takeFiles(asked);
-  whenIdle(() => void asked());
+  takeFiles(ensureWorkbench);
+  whenIdle(() => void ensureWorkbench());
 }
 
 /** A task for each part: what is pressed meanwhile waits for no more than one of them. */

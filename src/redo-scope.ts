@@ -1,4 +1,4 @@
-import type { EmbedNews, EmbedRequests, RequestAnswer } from './web/embed/messages.ts';
+import type { EmbedNews, EmbedRequests, EmbedResponse } from './web/embed/messages.ts';
 
 /**
  * `<redo-scope src="link">` for other people's pages: a frame with the run in it, and what the two say to each other.
@@ -68,12 +68,12 @@ class RedoScope extends HTMLElement {
 
   connectedCallback(): void {
     this.#root.adoptedStyleSheets = [sheet];
-    addEventListener('message', this.#hear);
+    addEventListener('message', this.#onMessage);
     this.#near.observe(this);
   }
 
   disconnectedCallback(): void {
-    removeEventListener('message', this.#hear);
+    removeEventListener('message', this.#onMessage);
     this.#near.disconnect();
     this.#close('The element was removed from the page.');
   }
@@ -91,20 +91,20 @@ class RedoScope extends HTMLElement {
 
   /** Goes to a time in microseconds or a position {timeUs, n}. */
   seek(at: unknown): Promise<unknown> {
-    return this.#ask('seek', { at });
+    return this.#request('seek', { at });
   }
 
   play(rateUs?: unknown): Promise<unknown> {
-    return this.#ask('play', { rateUs });
+    return this.#request('play', { rateUs });
   }
 
   pause(): Promise<unknown> {
-    return this.#ask('pause', {});
+    return this.#request('pause', {});
   }
 
   /** Does something to the cluster; comes true with a sentence that says what. */
   intervene(act: unknown): Promise<unknown> {
-    return this.#ask('intervene', { act });
+    return this.#request('intervene', { act });
   }
 
   #open(): void {
@@ -145,7 +145,7 @@ class RedoScope extends HTMLElement {
     this.#root.replaceChildren();
   }
 
-  #ask<T extends keyof EmbedRequests>(type: T, asked: EmbedRequests[T]): Promise<unknown> {
+  #request<T extends keyof EmbedRequests>(type: T, payload: EmbedRequests[T]): Promise<unknown> {
     if (this.isConnected) this.#open();
     const frame = this.#frame;
     const why =
@@ -155,13 +155,13 @@ class RedoScope extends HTMLElement {
     return new Promise((resolve, reject) => {
       const id = ++this.#count;
       this.#waiting.set(id, { resolve, reject });
-      const message = { redoscope: VERSION, type, id, ...asked };
+      const message = { redoscope: VERSION, type, id, ...payload };
       const post = (): void => {
         try {
           frame?.contentWindow?.postMessage(message, this.#origin);
         } catch (error) {
           // Not everything can be sent to another page.
-          this.#answered({ id, problem: (error as Error).message });
+          this.#onResponse({ id, problem: (error as Error).message });
         }
       };
       if (this.#early) this.#early.push(post);
@@ -169,11 +169,11 @@ class RedoScope extends HTMLElement {
     });
   }
 
-  readonly #hear = ({ source, origin, data }: MessageEvent): void => {
+  readonly #onMessage = ({ source, origin, data }: MessageEvent): void => {
     if (!this.#frame || source !== this.#frame.contentWindow || data?.redoscope !== VERSION) return;
     const { redoscope: _, type, ...detail } = data;
     if (type === 'answer') {
-      this.#answered(detail);
+      this.#onResponse(detail);
       return;
     }
     if (type === ('ready' satisfies keyof EmbedNews)) {
@@ -190,7 +190,7 @@ class RedoScope extends HTMLElement {
     this.dispatchEvent(new CustomEvent(type, { detail }));
   };
 
-  #answered({ id, says, problem }: RequestAnswer & { readonly id: number }): void {
+  #onResponse({ id, says, problem }: EmbedResponse & { readonly id: number }): void {
     const waiting = this.#waiting.get(id);
     this.#waiting.delete(id);
     if (problem === undefined) waiting?.resolve(says);

@@ -15,9 +15,9 @@ declare const __VERSION__: string;
 interface LastingEvent extends Event {
   waitUntil(done: Promise<unknown>): void;
 }
-interface AskedEvent extends LastingEvent {
+interface WorkerFetchEvent extends LastingEvent {
   readonly request: Request;
-  respondWith(answer: Promise<Response>): void;
+  respondWith(response: Promise<Response>): void;
 }
 interface Worker {
   readonly registration: { readonly scope: string };
@@ -30,7 +30,7 @@ interface Worker {
   };
   skipWaiting(): Promise<void>;
   addEventListener(type: 'install' | 'activate', listener: (event: LastingEvent) => void): void;
-  addEventListener(type: 'fetch', listener: (event: AskedEvent) => void): void;
+  addEventListener(type: 'fetch', listener: (event: WorkerFetchEvent) => void): void;
   addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
 }
 
@@ -81,8 +81,8 @@ async function keep(): Promise<void> {
   await cache.addAll(requests);
   // What came by a redirect may not answer for a page, but its content may.
   for (const request of requests) {
-    const answer = await cache.match(request);
-    if (answer?.redirected) await cache.put(request, new Response(answer.body, answer));
+    const response = await cache.match(request);
+    if (response?.redirected) await cache.put(request, new Response(response.body, response));
   }
 }
 
@@ -103,9 +103,9 @@ async function newest(request: Request, page: string): Promise<Response> {
   try {
     // What the browser itself keeps may name pieces that are nowhere any more.
     const { signal } = controller;
-    const answer = await fetch(request, { cache: 'no-cache', redirect: 'follow', signal });
-    if (answer.ok) return answer.redirected ? Response.redirect(answer.url) : answer;
-    return (await keptPage(page)) ?? answer;
+    const response = await fetch(request, { cache: 'no-cache', redirect: 'follow', signal });
+    if (response.ok) return response.redirected ? Response.redirect(response.url) : response;
+    return (await keptPage(page)) ?? response;
   } catch (error) {
     const known = await keptPage(page);
     if (known) return known;
@@ -123,8 +123,8 @@ const keptPage = async (page: string): Promise<Response | undefined> =>
 async function kept(request: Request): Promise<Response> {
   const own = await caches.open(cacheName);
   for (const cache of [own, caches]) {
-    const answer = await cache.match(request, { ignoreVary: true });
-    if (answer) return answer;
+    const response = await cache.match(request, { ignoreVary: true });
+    if (response) return response;
   }
   return fetch(request);
 }

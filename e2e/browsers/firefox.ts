@@ -19,8 +19,8 @@ export async function openFirefox(home: string): Promise<Tab> {
   const page = await browser.newPage();
   page.setDefaultTimeout(BROWSER_TIMEOUT_MS);
   let frame: Frame = page.mainFrame();
-  const call = <Given>(ask: InPage<Given, unknown>, given: Given): string =>
-    `(${ask})(${JSON.stringify(given)})`;
+  const call = <Given>(pageFunction: InPage<Given, unknown>, given: Given): string =>
+    `(${pageFunction})(${JSON.stringify(given)})`;
   const element = async <Given>(find: InPage<Given, Element>, given: Given) =>
     (await frame.evaluateHandle(call(find, given))) as ElementHandle;
   return {
@@ -29,7 +29,7 @@ export async function openFirefox(home: string): Promise<Tab> {
       await page.goto(address);
     },
     resize: (width, height) => page.setViewport({ width, height }),
-    evaluate: (ask, given) => frame.evaluate(call(ask, given)) as Promise<never>,
+    evaluate: (pageFunction, given) => frame.evaluate(call(pageFunction, given)) as Promise<never>,
     press: async (by, find, given) => {
       const found = await element(find, given);
       await (by === 'touch' ? found.tap() : found.click());

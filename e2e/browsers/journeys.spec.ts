@@ -26,7 +26,7 @@ const linkTo = (view: ViewTab): string =>
 
 /** How many colours the largest canvas has: one where nothing is drawn. */
 const colours = (visitor: Visitor): Promise<number> =>
-  visitor.ask(() => {
+  visitor.evaluate(() => {
     const pen = new OffscreenCanvas(320, 200).getContext('2d')!;
     for (const layer of document.querySelectorAll('main canvas'))
       if (layer instanceof HTMLCanvasElement && layer.width * layer.height > 100_000)
@@ -85,15 +85,16 @@ test('a link that is shared opens the same moment, here and in Node', async ({ v
   await visitor.click('Share');
   await visitor.reads('[role=dialog] h2', /./);
   expect(await visitor.textOf('[role=dialog] h2')).toBe('Link copied');
-  const code = await visitor.ask(() => {
+  const code = await visitor.evaluate(() => {
     const { width, height } = document.querySelector('[role=dialog] svg')!.getBoundingClientRect();
     return Math.min(width, height);
   });
   expect(code).toBeGreaterThan(300);
-  const link = await visitor.ask(
+  const link = await visitor.evaluate(
     () => document.querySelector<HTMLInputElement>('input[aria-label=Link]')!.value,
   );
-  const moment = () => visitor.ask(() => [window.redoscope!.hash(), window.redoscope!.position()]);
+  const moment = () =>
+    visitor.evaluate(() => [window.redoscope!.hash(), window.redoscope!.position()]);
   const shared = await moment();
   await visitor.click('Share');
   await soon(() => visitor.count('[role=dialog][hidden] input')).toBe(1);
@@ -141,7 +142,7 @@ test('without its server the page opens again, its workers count runs, and the s
   site,
 }) => {
   await visitor.open(site.address);
-  await soon(() => visitor.ask(() => navigator.serviceWorker.controller !== null)).toBe(true);
+  await soon(() => visitor.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
   await site.close();
   await visitor.open(site.address + linkTo('lab'));
   await visitor.reads('main', 'Simulated: 20 runs of 100 ms');
@@ -150,7 +151,7 @@ test('without its server the page opens again, its workers count runs, and the s
     const word = document.querySelector('.word');
     return word && getComputedStyle(word).textDecorationStyle;
   };
-  await soon(() => visitor.ask(underline)).toBe('dotted');
+  await soon(() => visitor.evaluate(underline)).toBe('dotted');
 });
 
 test('in an article of another origin a run obeys the article and the reader', async ({
@@ -166,7 +167,7 @@ test('in an article of another origin a run obeys the article and the reader', a
   try {
     await visitor.goto(`http://localhost:${(host.address() as AddressInfo).port}/`);
     await soon(() => visitor.count('redo-scope:defined')).toBe(1);
-    const says = await visitor.ask(() => {
+    const says = await visitor.evaluate(() => {
       type Scope = Element & { intervene(act: object): Promise<string> };
       return document.querySelector<Scope>('redo-scope')!.intervene({ op: 'crash', target: 'B1' });
     });

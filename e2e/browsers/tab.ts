@@ -1,11 +1,11 @@
 /** A function that is sent to the page as text: it can use nothing but what it is given, as JSON. */
-export type InPage<Given, Answer> = (given: Given) => Answer | Promise<Answer>;
+export type InPage<Given, Return> = (given: Given) => Return | Promise<Return>;
 
 /** What the journeys need of a browser. No one library drives both Debian's Firefox and its WebKit. */
 export interface Tab {
   goto(address: string): Promise<void>;
   resize(width: number, height: number): Promise<void>;
-  evaluate<Given, Answer>(ask: InPage<Given, Answer>, given: Given): Promise<Answer>;
+  evaluate<Given, Return>(pageFunction: InPage<Given, Return>, given: Given): Promise<Return>;
   /** Presses the middle of an element. */
   press<Given>(by: 'mouse' | 'touch', find: InPage<Given, Element>, given: Given): Promise<void>;
   /** Types into what has the focus. */

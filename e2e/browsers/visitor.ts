@@ -5,7 +5,7 @@ import { holdTimers } from '../hold-timers.ts';
 import type { State } from '../in-page.ts';
 import type { InPage, Tab } from './tab.ts';
 
-export const soon = <T>(ask: () => T | Promise<T>) => patiently.poll(ask, { intervals: [100] });
+export const soon = <T>(read: () => T | Promise<T>) => patiently.poll(read, { intervals: [100] });
 
 /** In the page: the control whose name has this pattern, once it stands still and nothing covers it. */
 async function control(name: string): Promise<Element> {
@@ -31,12 +31,12 @@ async function control(name: string): Promise<Element> {
 function listen(): readonly string[] {
   const page = window as { complaints?: string[] };
   if (page.complaints) return page.complaints.splice(0);
-  const heard: string[] = [];
-  page.complaints = heard;
-  addEventListener('error', ({ message }) => heard.push(message));
-  addEventListener('unhandledrejection', ({ reason }) => heard.push(String(reason)));
-  addEventListener('securitypolicyviolation', ({ blockedURI }) => heard.push(blockedURI));
-  console.error = (...args) => heard.push(args.join(' '));
+  const errors: string[] = [];
+  page.complaints = errors;
+  addEventListener('error', ({ message }) => errors.push(message));
+  addEventListener('unhandledrejection', ({ reason }) => errors.push(String(reason)));
+  addEventListener('securitypolicyviolation', ({ blockedURI }) => errors.push(blockedURI));
+  console.error = (...args) => errors.push(args.join(' '));
   return [];
 }
 
@@ -50,11 +50,12 @@ export class Visitor {
     this.#downloads = downloads;
   }
 
-  ask = <Answer>(ask: InPage<null, Answer>): Promise<Answer> => this.tab.evaluate(ask, null);
+  evaluate = <Return>(pageFunction: InPage<null, Return>): Promise<Return> =>
+    this.tab.evaluate(pageFunction, null);
 
   /** Leaves a page, which must have had no errors. */
   async leave(): Promise<void> {
-    const complaints = await this.ask(listen);
+    const complaints = await this.evaluate(listen);
     await this.tab.goto('about:blank');
     expect(complaints).toEqual([]);
   }
@@ -63,14 +64,14 @@ export class Visitor {
   async goto(address: string): Promise<void> {
     await this.leave();
     await this.tab.goto(address);
-    await this.ask(listen);
+    await this.evaluate(listen);
   }
 
   /** Loads Redoscope, and waits until it can be asked. */
   async open(address: string): Promise<void> {
     await this.goto(address);
-    await soon(() => this.ask(() => 'redoscope' in window)).toBe(true);
-    await this.ask(() => window.redoscope!.ready);
+    await soon(() => this.evaluate(() => 'redoscope' in window)).toBe(true);
+    await this.evaluate(() => window.redoscope!.ready);
   }
 
   click = (name: string | RegExp): Promise<void> =>
@@ -88,7 +89,7 @@ export class Visitor {
   /** Types over what is in a field. */
   async fill(name: string, text: string): Promise<void> {
     await this.click(name);
-    await this.ask(() => (document.activeElement as HTMLInputElement).select());
+    await this.evaluate(() => (document.activeElement as HTMLInputElement).select());
     await this.tab.type(text);
   }
 
@@ -107,7 +108,7 @@ export class Visitor {
 
   /** Waits until time stands still, and what came of the last press is on the screen. */
   rest = (): Promise<void> =>
-    this.ask(async () => {
+    this.evaluate(async () => {
       const isMoving = () => (window.redoscope!.state() as State).state !== 'paused';
       for (let still = 0; still < 3; still = isMoving() ? 0 : still + 1)
         await new Promise(requestAnimationFrame);

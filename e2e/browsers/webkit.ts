@@ -43,7 +43,7 @@ export async function openWebKit(home: string): Promise<Tab> {
         .window()
         .setRect({ width, height: height + bars });
     },
-    evaluate: (ask, given) => driver.executeScript(ask, given),
+    evaluate: (pageFunction, given) => driver.executeScript(pageFunction, given),
     // Its driver makes a click of a touch, too.
     press: async (_by, find, given) => {
       const origin = await driver.executeScript<WebElement>(find, given);

@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage, openRun } from '../in-page.ts';
 import { expectRulesHold, find } from '../journey.ts';
-import { answer, box, runSql } from '../sql.ts';
+import { box, runSql, sqlResult } from '../sql.ts';
 
 test('a column is added at once, and a page follows when it is written to', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -11,11 +11,11 @@ test('a column is added at once, and a page follows when it is written to', asyn
   await expect(box(page)).toHaveValue(/^ALTER TABLE/);
   const alter = await box(page).inputValue();
   await runSql(page, alter);
-  await expect(answer(page, alter)).toContainText('altered to schema version 2');
+  await expect(sqlResult(page, alter)).toContainText('altered to schema version 2');
   await runSql(page, 'UPDATE orders SET quantity = quantity + 4 WHERE id = 1000');
   const explain = 'EXPLAIN SELECT * FROM orders WHERE id < 1100';
   await runSql(page, explain);
-  const rows = answer(page, explain).getByRole('row');
+  const rows = sqlResult(page, explain).getByRole('row');
   await expect(rows).toHaveText([/Rows/, /6 in v2/, /4 in v1/]);
   await rows.last().getByRole('button').click();
   await expect(page.getByText('stored without quantity')).toBeVisible();

@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { letPass, openPage, openRun, rest } from '../in-page.ts';
 import { begin, expectRulesHold, find } from '../journey.ts';
-import { answer, box, runButton, runSql } from '../sql.ts';
+import { box, runButton, runSql, sqlResult } from '../sql.ts';
 
 test('a fault injection query holds writes up for as long as it says', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -11,7 +11,7 @@ test('a fault injection query holds writes up for as long as it says', async ({ 
   await expect(box(page)).toHaveValue(/^ALTER SYSTEM SIMULATE/);
   const query = await box(page).inputValue();
   await runSql(page, query);
-  await expect(answer(page, query)).toContainText('3 of 6 segments');
+  await expect(sqlResult(page, query)).toContainText('3 of 6 segments');
   const waits = page.getByText('Writes are blocked. A query injected a disk failure.').first();
   await expect(waits).toBeVisible();
   await expectAccessible(page);
@@ -19,7 +19,7 @@ test('a fault injection query holds writes up for as long as it says', async ({ 
   await expect(waits).toBeHidden();
   const lag = 'SELECT * FROM information_schema.replica_host_status';
   await runSql(page, lag);
-  await expect(answer(page, lag).getByRole('row')).toHaveText([
+  await expect(sqlResult(page, lag).getByRole('row')).toHaveText([
     /LAG/,
     /^W0\.000/,
     /^R1\d/,
@@ -37,21 +37,21 @@ test.describe('on a phone', () => {
     const insert = "INSERT INTO orders VALUES (7, 'tea')";
     await box(page).fill(insert);
     await runButton(page).tap();
-    const skip = answer(page, insert).getByRole('button', { name: 'Skip ahead' });
+    const skip = sqlResult(page, insert).getByRole('button', { name: 'Skip ahead' });
     await expect(skip).toBeVisible();
     await expect(async () => {
       await rest(page);
       if (await skip.isVisible()) await skip.tap();
       await rest(page);
-      expect(await answer(page, insert).textContent()).toContain('1 row inserted');
+      expect(await sqlResult(page, insert).textContent()).toContain('1 row inserted');
     }).toPass({ timeout: 120_000 });
   });
 
   test('variables are shown with all their digits', async ({ page }) => {
     const show = "SHOW VARIABLES LIKE 'innodb%'";
     await runSql(page, show);
-    const table = answer(page, show).getByRole('table');
-    const [whole, room] = [await table.boundingBox(), await answer(page, show).boundingBox()];
+    const table = sqlResult(page, show).getByRole('table');
+    const [whole, room] = [await table.boundingBox(), await sqlResult(page, show).boundingBox()];
     expect(whole!.width).toBeLessThanOrEqual(room!.width);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
 import { expectRulesHold, find } from '../journey.ts';
-import { answer, box, runSql } from '../sql.ts';
+import { box, runSql, sqlResult } from '../sql.ts';
 
 test('a replica lacks one’s own write at eventual consistency, and waits for it at session', async ({
   page,
@@ -12,20 +12,22 @@ test('a replica lacks one’s own write at eventual consistency, and waits for i
   await find(page, 'write forwarding');
   await expect(box(page)).toBeFocused();
   await runSql(page, await box(page).inputValue());
-  await expect(answer(page, 'eventual')).toContainText('0 rows');
-  await expect(answer(page, 'eventual')).toContainText('before R1 had your write');
+  await expect(sqlResult(page, 'eventual')).toContainText('0 rows');
+  await expect(sqlResult(page, 'eventual')).toContainText('before R1 had your write');
 
   await page.getByRole('button', { name: 'Try session' }).click();
   await runSql(page, await box(page).inputValue());
-  await expect(answer(page, 'session').getByRole('row', { name: '902 ink' })).toBeVisible();
-  await expect(answer(page, 'session')).toContainText(/SELECT \(session consistency\) waited \d/);
+  await expect(sqlResult(page, 'session').getByRole('row', { name: '902 ink' })).toBeVisible();
+  await expect(sqlResult(page, 'session')).toContainText(
+    /SELECT \(session consistency\) waited \d/,
+  );
   await expectAccessible(page);
 
   await runSql(page, "SET aurora_replica_read_consistency = ''");
   await runSql(page, 'DELETE FROM orders WHERE id = 1010');
   await page.getByRole('button', { name: 'Forward it to the writer' }).click();
   await runSql(page, await box(page).inputValue());
-  await expect(answer(page, 'DELETE')).toContainText('1 row deleted.');
+  await expect(sqlResult(page, 'DELETE')).toContainText('1 row deleted.');
   await expectRulesHold(page);
 
   // Whoever gets the link goes on at the same replica.
@@ -33,5 +35,5 @@ test('a replica lacks one’s own write at eventual consistency, and waits for i
   await page.goto('about:blank');
   await openPage(page, new URL(url).hash);
   await runSql(page, 'DELETE FROM orders WHERE id = 1020');
-  await expect(answer(page, '1020')).toContainText('DELETE on the writer');
+  await expect(sqlResult(page, '1020')).toContainText('DELETE on the writer');
 });

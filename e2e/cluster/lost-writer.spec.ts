@@ -4,7 +4,7 @@ import { presetOf } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
 import { begin, captionRegion, go } from '../journey.ts';
-import { answer, runSql } from '../sql.ts';
+import { runSql, sqlResult } from '../sql.ts';
 
 const intervene = (page: Page, act: object) =>
   page.evaluate((given) => window.redoscope!.intervene(given), act);
@@ -17,9 +17,9 @@ test('COMMIT after a failover reports the lost connection', async ({ page }) => 
   await intervene(page, { op: 'promote', target: null });
   await go(page, 3_000);
   await runSql(page, 'COMMIT');
-  await expect(answer(page, 'COMMIT')).toContainText('the open transaction was rolled back');
+  await expect(sqlResult(page, 'COMMIT')).toContainText('the open transaction was rolled back');
   await runSql(page, 'SELECT * FROM orders WHERE id = 7');
-  await expect(answer(page, 'SELECT * FROM orders WHERE id = 7')).toContainText('0 rows');
+  await expect(sqlResult(page, 'SELECT * FROM orders WHERE id = 7')).toContainText('0 rows');
   expect(await violations(page)).toEqual([]);
 });
 
@@ -32,7 +32,7 @@ test('a cluster whose only AZ is down offers to create an instance elsewhere', a
   await expect(captionRegion(page)).toContainText('R1 is starting.');
   await go(page, 130_000);
   await runSql(page, "INSERT INTO orders VALUES (7,'tea')");
-  await expect(answer(page, 'INSERT')).toContainText('1 row inserted');
+  await expect(sqlResult(page, 'INSERT')).toContainText('1 row inserted');
 });
 
 for (const [where, parameters] of [

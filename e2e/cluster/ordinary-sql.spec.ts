@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun } from '../in-page.ts';
-import { answer, box, runButton, runSql } from '../sql.ts';
+import { box, runButton, runSql, sqlResult } from '../sql.ts';
 
 const PEOPLE = `CREATE TABLE people (id INT AUTO_INCREMENT PRIMARY KEY, name TEXT, born DATE, height DECIMAL(4,2),
   seen TIMESTAMP, nice BOOLEAN, code CHAR(2)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4`;
@@ -56,7 +56,7 @@ test('ordinary SQL is answered, and what is missing is called by its name', asyn
   await openRun(page, 'quiet');
   for (const [sql, expected] of ANSWERED) {
     await runSql(page, sql);
-    await expect(answer(page, sql)).toHaveText(expected);
+    await expect(sqlResult(page, sql)).toHaveText(expected);
   }
   for (const [sql, name] of REFUSED) {
     await box(page).fill(sql);

@@ -11,7 +11,7 @@ import {
   stateWhilePlaying,
 } from '../in-page.ts';
 import { openPanel } from '../journey.ts';
-import { answer, box, runButton, runSql } from '../sql.ts';
+import { box, runButton, runSql, sqlResult } from '../sql.ts';
 
 const INSERT = "INSERT INTO orders VALUES (123, 'book')";
 const SELECT = 'SELECT * FROM orders WHERE id = 123';
@@ -25,20 +25,20 @@ test('a row typed as SQL is inserted, read at the writer, and later at a replica
   await page.evaluate(() => window.redoscope!.play(5_000));
   await box(page).fill(INSERT);
   await runButton(page).click();
-  await expect(answer(page, INSERT)).toContainText('1 row inserted.');
+  await expect(sqlResult(page, INSERT)).toContainText('1 row inserted.');
   await expect(box(page)).toHaveValue('');
 
   await box(page).fill(SELECT);
   await box(page).press('Control+Enter');
-  const row = answer(page, SELECT).getByRole('row', { name: '123 book' });
+  const row = sqlResult(page, SELECT).getByRole('row', { name: '123 book' });
   await expect(row).toBeVisible();
-  await expect(answer(page, SELECT)).toContainText('from the writer’s buffer cache');
-  await expect(answer(page, SELECT)).toContainText('1 row');
+  await expect(sqlResult(page, SELECT)).toContainText('from the writer’s buffer cache');
+  await expect(sqlResult(page, SELECT)).toContainText('1 row');
 
   await page.getByRole('combobox', { name: 'Send to', exact: true }).selectOption('R1');
   await box(page).fill(SELECT);
   await box(page).press('Enter');
-  await expect(answer(page, SELECT)).toContainText('from R1’s buffer cache');
+  await expect(sqlResult(page, SELECT)).toContainText('from R1’s buffer cache');
   await expect(row).toBeVisible();
   const { instances } = await stateWhilePlaying(page);
   expect(instances.find(({ id }) => id === 'R1')!.lagUs).toBeGreaterThan(0);
@@ -48,9 +48,9 @@ test('a missing trailing value takes its default', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await runSql(page, 'INSERT INTO orders VALUES (123)');
-  await expect(answer(page, 'INSERT INTO orders VALUES (123)')).toContainText('1 row inserted.');
+  await expect(sqlResult(page, 'INSERT INTO orders VALUES (123)')).toContainText('1 row inserted.');
   await runSql(page, SELECT);
-  await expect(answer(page, SELECT).getByRole('row', { name: '123 NULL' })).toBeVisible();
+  await expect(sqlResult(page, SELECT).getByRole('row', { name: '123 NULL' })).toBeVisible();
 });
 
 test('the newest answer stays in sight when the window gets narrow', async ({ page }) => {
@@ -59,11 +59,11 @@ test('the newest answer stays in sight when the window gets narrow', async ({ pa
   for (const sql of ['SELECT * FROM orders LIMIT 8', INSERT]) await runSql(page, sql);
   await page.setViewportSize({ width: 390, height: 844 });
   await openPanel(page, 'SQL');
-  await expect(answer(page, INSERT)).toBeInViewport();
+  await expect(sqlResult(page, INSERT)).toBeInViewport();
   // A phone has room for a row, with the question above it.
   await runSql(page, SELECT);
-  await expect(answer(page, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();
-  await expect(answer(page, SELECT).getByText(SELECT)).toBeInViewport({ ratio: 1 });
+  await expect(sqlResult(page, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();
+  await expect(sqlResult(page, SELECT).getByText(SELECT)).toBeInViewport({ ratio: 1 });
 });
 
 test('a statement is part of the run: its link gives the same answer to others', async ({
@@ -81,7 +81,7 @@ test('a statement is part of the run: its link gives the same answer to others',
   const other = await elsewhere(link, { reducedMotion: 'reduce' });
   expect(await atRest(other, () => window.redoscope!.hash())).toBe(hash);
   await runSql(other, SELECT);
-  await expect(answer(other, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();
+  await expect(sqlResult(other, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();
 });
 
 test('what is typed while paused runs when time goes on, and is taken back by undo', async ({
@@ -97,12 +97,12 @@ test('what is typed while paused runs when time goes on, and is taken back by un
   });
   await box(page).fill(INSERT);
   await runButton(page).click();
-  await expect(answer(page, INSERT)).toContainText('waiting for a response');
+  await expect(sqlResult(page, INSERT)).toContainText('waiting for a response');
   // It enters the run once what reads SQL is there.
   const sent = () => page.evaluate(() => window.redoscope!.run().interventions.length);
   await expect.poll(sent).toBe(1);
   await page.keyboard.press('Control+z');
-  await expect(answer(page, INSERT)).toContainText('This statement was undone');
+  await expect(sqlResult(page, INSERT)).toContainText('This statement was undone');
   const after = await momentOf(page);
   await openRun(page, 'quiet');
   await seek(page, after.position);
@@ -135,7 +135,7 @@ test('SQL that cannot be read gets a sentence, and stays in the box to be mended
     });
   }
   await runSql(page, INSERT);
-  await expect(answer(page, INSERT)).toContainText('1 row inserted.');
+  await expect(sqlResult(page, INSERT)).toContainText('1 row inserted.');
 });
 
 test('SQL that cannot be done gets a sentence, and the arrow brings its text back', async ({
@@ -146,15 +146,15 @@ test('SQL that cannot be done gets a sentence, and the arrow brings its text bac
   await openRun(page, 'quiet');
   const missing = 'SELECT * FROM parcels';
   await runSql(page, missing);
-  await expect(answer(page, missing)).toContainText(/Table parcels does not exist .* orders/);
+  await expect(sqlResult(page, missing)).toContainText(/Table parcels does not exist .* orders/);
   await runSql(page, INSERT);
   await runSql(page, INSERT);
-  await expect(answer(page, INSERT)).toContainText(/already has a row with id 123/);
+  await expect(sqlResult(page, INSERT)).toContainText(/already has a row with id 123/);
   await box(page).press('ArrowUp');
   await expect(box(page)).toHaveValue(INSERT);
   // The session goes on.
   await runSql(page, SELECT);
-  await expect(answer(page, SELECT)).toContainText('1 row');
+  await expect(sqlResult(page, SELECT)).toContainText('1 row');
 });
 
 test('one write to one group is six redo batches: one to each of its copies, none to others', async ({
@@ -200,10 +200,10 @@ test('one press leads from a row to its page, its copies, and the transaction th
   await openRun(page, 'quiet');
   await runSql(page, INSERT);
   await runSql(page, SELECT);
-  const where = answer(page, SELECT).getByRole('button', {
+  const where = sqlResult(page, SELECT).getByRole('button', {
     name: /^The row is on page \d+, in protection group \d/,
   });
-  const way = answer(page, SELECT).getByRole('list', { name: 'Row location' });
+  const way = sqlResult(page, SELECT).getByRole('list', { name: 'Row location' });
   const acts = () => page.evaluate(() => window.redoscope!.run().interventions.length);
   expect(await acts()).toBe(2);
   await where.click();

@@ -4,7 +4,7 @@ import { csvParse } from 'd3-dsv';
 import { QUORUM_EXPERIMENT } from '../../src/analysis/experiments/quorum/quorum-experiment.ts';
 import { quorumReport } from '../../src/analysis/experiments/quorum/quorum-report.ts';
 import {
-  failuresAsked,
+  failureTimesFromParams,
   readQuorum,
 } from '../../src/analysis/experiments/quorum/quorum-settings.ts';
 import { timesText } from '../../src/graphics/scene/experiments/quorum-words.ts';
@@ -69,7 +69,7 @@ test('the table has the figures that Node gives, and the file has every bit of t
   await openPage(page, linkTo(lab));
   await page.keyboard.press('Shift+T');
   const asked = readQuorum(new Map(Object.entries({ node: '90d', zone: '1y', groups: '640' })));
-  const failures = failuresAsked(asked);
+  const failures = failureTimesFromParams(asked);
   const { begin, add, carryOut, size } = QUORUM_EXPERIMENT;
   const samples = add(begin(failures), carryOut(failures, 1, size(failures)));
   const risks = quorumReport(failures, 640, samples).flatMap((row) => Object.values(row.risks));

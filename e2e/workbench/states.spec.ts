@@ -3,7 +3,7 @@ import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '..
 import { atRest, letPass, openPage } from '../in-page.ts';
 import { find, openPanel } from '../journey.ts';
 import { SIZES } from '../sizes.ts';
-import { answer, runSql } from '../sql.ts';
+import { runSql, sqlResult } from '../sql.ts';
 
 /** Colours depend on the theme and not on the size: the second theme is looked at where the layouts differ most. */
 const IN_BOTH_THEMES: readonly number[] = [1440, 390];
@@ -47,7 +47,7 @@ const STATES: readonly (readonly [name: string, reach: (page: Page) => Promise<v
     async (page) => {
       await openPanel(page, 'SQL');
       await runSql(page, STATEMENT);
-      await expect(answer(page, STATEMENT)).toContainText('1 row inserted.');
+      await expect(sqlResult(page, STATEMENT)).toContainText('1 row inserted.');
     },
   ],
 ];

@@ -27,14 +27,14 @@ const parts = ['engine', ...Object.keys(inBrowser)];
 const { only = 'all' } = values;
 if (!['all', 'page', ...parts].includes(only)) throw new Error(`--only is one of page, ${parts}`);
 /** `page` is everything in a browser. */
-const isAsked = (part: string): boolean =>
+const isSelected = (part: string): boolean =>
   only === 'all' || only === part || (only === 'page' && part !== 'engine');
 
 const folder = mkdtempSync(join(tmpdir(), 'redoscope-bench-'));
 try {
   const rows: Row[] = [];
-  if (isAsked('engine')) rows.push(...(await engineRows(folder, Number(values.minutes))));
-  const measures = Object.entries(inBrowser).filter(([part]) => isAsked(part));
+  if (isSelected('engine')) rows.push(...(await engineRows(folder, Number(values.minutes))));
+  const measures = Object.entries(inBrowser).filter(([part]) => isSelected(part));
   if (measures.length > 0) {
     await withPage(folder, async (served) => {
       for (const [, measure] of measures) rows.push(...(await measure(served)));

@@ -159,8 +159,9 @@ async function paused(served: Served): Promise<readonly Row[]> {
   await page.waitForTimeout(2_000);
   const after = await page.evaluate(() => window.redoscope?.frameStats());
   await close(subject);
-  const asked = (after?.requestedWhilePaused ?? 0) + (after?.frames ?? 0) - (before?.frames ?? 0);
-  return [row('Animation frames while paused', '0', asked, '', asked === 0)];
+  const requestedFrames =
+    (after?.requestedWhilePaused ?? 0) + (after?.frames ?? 0) - (before?.frames ?? 0);
+  return [row('Animation frames while paused', '0', requestedFrames, '', requestedFrames === 0)];
 }
 
 /** How long what people do takes to be done, as the console's promises tell it. */

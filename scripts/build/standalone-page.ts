@@ -54,8 +54,8 @@ async function standalone(): Promise<string> {
 export const standalonePage: Plugin = {
   name: 'standalone-page',
   configureServer: ({ middlewares }) => {
-    middlewares.use(`/${STANDALONE}`, (_, answer, next) => {
-      standalone().then((page) => answer.end(page), next);
+    middlewares.use(`/${STANDALONE}`, (_, response, next) => {
+      standalone().then((page) => response.end(page), next);
     });
   },
   async generateBundle(_, bundle) {

@@ -17,7 +17,7 @@ import { Foresight } from './feeds/foresight.ts';
 import { pauseTest } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
 import { ALONE, beginPlaying, type Playing } from './player/begin-playing.ts';
-import { Asking } from './questions/asking.ts';
+import { QuestionController } from './questions/asking.ts';
 import { Checking } from './reading/checking.ts';
 import { waitsForSomebody } from './reading/standstill.ts';
 import { TrackFeed } from './reading/track-feed.ts';
@@ -58,7 +58,7 @@ export interface AppParts {
   readonly foresight: Foresight;
   /** The story, once somebody asks for it. */
   readonly story: StoryShelf;
-  readonly asking: Asking;
+  readonly questions: QuestionController;
   readonly api: ApiHandle;
   /** What the timeline is painted from. */
   readonly track: TrackFeed;
@@ -130,15 +130,22 @@ export function createApp(
     reducedMotion,
     announce: voice.announce,
   });
-  const asking = new Asking({ player, store, reducedMotion });
-  const links = new LinkSync({ player, store, frames, story, asking, address: platform.address });
+  const questions = new QuestionController({ player, store, reducedMotion });
+  const links = new LinkSync({
+    player,
+    store,
+    frames,
+    story,
+    questions,
+    address: platform.address,
+  });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseLater });
   const foresight = new Foresight({ player, store, frames, announce: voice.announce });
   playing.surround({
     scenarios: () => PRESETS,
     reducedMotion,
     pauseAt: () => any(pauseAt(player, store, feed), story.pauseTest()),
-    guided: () => !asking.isPaced() && isGuided(store, player),
+    guided: () => !questions.isPaced() && isGuided(store, player),
     computed: () => track.track(),
     describeAct: actDone,
     nothingAhead: (grain) => store.getState().toast(NOTHING_AHEAD[grain], { tone: 'problem' }),
@@ -170,7 +177,7 @@ export function createApp(
     sqlRunner,
     foresight,
     story,
-    asking,
+    questions,
     track,
     frames,
     reducedMotion,
@@ -240,9 +247,9 @@ type Test = ((event: AuroraEvent) => boolean) | null;
 
 /** Each looks at every event: it keeps count of what it saw. */
 function any(...tests: readonly Test[]): Test {
-  const asked = tests.filter((test) => test !== null);
-  if (asked.length === 0) return null;
-  return (event) => asked.map((test) => test(event)).includes(true);
+  const active = tests.filter((test) => test !== null);
+  if (active.length === 0) return null;
+  return (event) => active.map((test) => test(event)).includes(true);
 }
 
 interface AnnouncerParts {

@@ -8,7 +8,7 @@ import type { Chapter } from './steps/step.ts';
 export const PUZZLES_CHAPTER = {
   id: PUZZLES_ID,
   title: 'Puzzles',
-  asks: 'Can you break the cluster, or fix it, on your own?',
+  question: 'Can you break the cluster, or fix it, on your own?',
 } as const;
 
 /** The chapters and, in their place among them, the puzzles. */

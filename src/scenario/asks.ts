@@ -1,5 +1,5 @@
 /** What a question of the page asks, and the chapter of the story that has more about it. */
-export const ASKS = {
+export const QUESTION_TITLES = {
   write: 'What does a write send?',
   reader: 'How far behind are read replicas?',
   writer: 'What if the writer crashes?',

@@ -27,8 +27,8 @@ function expectWrites({ writes, isFinal }: Row, played: Played): void {
 }
 
 function expectReads({ reads }: Row, played: Played): void {
-  const { asked, succeeded } = played.answered;
-  if (reads === 'go on') expect(succeeded).toBe(asked);
+  const { sent, succeeded } = played.readCounts;
+  if (reads === 'go on') expect(succeeded).toBe(sent);
   if (reads === 'from caches') expect(succeeded).toBeGreaterThan(0);
   expect(played.admitted.length > 0).toBe(reads === 'go on');
 }

@@ -115,10 +115,10 @@ export class Played {
 
   constructor(row: Row, seed: number) {
     const quiet = { ...cluster(row.changes).workload, on: false };
-    const asked = reads(row.readers ?? ['W', 'R1']);
+    const readRequests = reads(row.readers ?? ['W', 'R1']);
     const { quietMs = QUIET } = row;
     const after = row.isFinal ? [] : [at(quietMs, { op: 'workload', workload: quiet })];
-    const acts = [...row.done(seed), ...asked, ...after];
+    const acts = [...row.done(seed), ...readRequests, ...after];
     this.#row = row;
     this.trial = new Trial(cluster(row.changes), acts, { seed });
     this.checker = new Checker(this.trial.kernel);
@@ -156,14 +156,17 @@ export class Played {
   }
 
   /** How many SELECTs were sent while it was broken, and how many of them had their rows before the end. */
-  get answered(): { readonly asked: number; readonly succeeded: number } {
+  get readCounts(): { readonly sent: number; readonly succeeded: number } {
     const replies = within(this.trial.notesOf('replied'), this.fromMs, this.untilMs);
     const sessions = new Set(replies.filter(({ rows }) => rows >= 2).map(({ session }) => session));
-    const asked = reads(['W']).flatMap(({ at: { timeUs } }, n) => {
+    const readRequests = reads(['W']).flatMap(({ at: { timeUs } }, n) => {
       const isIn = timeUs >= millis(this.fromMs) && timeUs < millis(this.untilMs - READ_EVERY);
       return isIn ? [FIRST_READER + n] : [];
     });
-    return { asked: asked.length, succeeded: asked.filter((each) => sessions.has(each)).length };
+    return {
+      sent: readRequests.length,
+      succeeded: readRequests.filter((each) => sessions.has(each)).length,
+    };
   }
 
   /** Pages that came from storage while it was broken. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { askedProblems } from './asked-problems.ts';
+import { validateExperimentQuery } from './asked-problems.ts';
 
 it.each([
   'rules',
@@ -8,7 +8,7 @@ it.each([
   'broken?rule=three-writes',
   'recovery?seeds=1',
   'throughput?',
-])('takes %s', (text) => expect(askedProblems(text)).toEqual([]));
+])('takes %s', (text) => expect(validateExperimentQuery(text)).toEqual([]));
 
 it.each([
   ['quorum?node=45d', '"node" must be one of 30d, 90d, 180d, 1y, 2y, 5y, 10y, 30y, not "45d".'],
@@ -30,5 +30,5 @@ it.each([
   ['recovery?seeds=7', '"seeds" must be one of 3, '],
   ['quorums', 'The Lab has no experiment named "quorums"'],
 ])('names what is wrong with %s', (text, part) => {
-  expect(askedProblems(text)).toEqual([expect.stringContaining(part)]);
+  expect(validateExperimentQuery(text)).toEqual([expect.stringContaining(part)]);
 });

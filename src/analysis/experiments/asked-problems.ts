@@ -1,7 +1,7 @@
 import { quoted, shortList } from '../../scenario/quoted.ts';
 import { MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { formatList } from '../../text/format.ts';
-import { readAsked } from './asked.ts';
+import { parseExperimentQuery } from './asked.ts';
 import { LOSSES } from './quorum/group.ts';
 import { STEPS } from './quorum/quorum-settings.ts';
 import { RECOVERY_EXPERIMENT } from './recovery/recovery-experiment.ts';
@@ -55,8 +55,8 @@ const QUESTIONS = new Map<string, Readonly<Record<string, Check>>>([
 ]);
 
 /** A sentence for each part of what is asked that the laboratory cannot take as it stands. */
-export function askedProblems(text: string): readonly string[] {
-  const { question, settings } = readAsked(text);
+export function validateExperimentQuery(text: string): readonly string[] {
+  const { question, settings } = parseExperimentQuery(text);
   const checks = QUESTIONS.get(question);
   if (!checks) {
     const names = [...QUESTIONS.keys()].join(', ');

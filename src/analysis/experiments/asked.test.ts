@@ -2,15 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { parseFile, printFile } from '../../scenario/files/file.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
-import { printAsked, readAsked } from './asked.ts';
+import { formatExperimentQuery, parseExperimentQuery } from './asked.ts';
 
 describe('what is asked', () => {
   it.each(['', 'rules', 'rules?of=4/6,2/3&node=20', 'broken?rule=three-writes'])(
     'is the same text again: "%s"',
-    (text) => expect(printAsked(readAsked(text))).toBe(text),
+    (text) => expect(formatExperimentQuery(parseExperimentQuery(text))).toBe(text),
   );
   it('passes over what is no setting', () => {
-    expect(printAsked(readAsked('rules?of&=3&&node=20'))).toBe('rules?node=20');
+    expect(formatExperimentQuery(parseExperimentQuery('rules?of&=3&&node=20'))).toBe(
+      'rules?node=20',
+    );
   });
   it('fits into links and files with every setting at its longest', () => {
     const lab =

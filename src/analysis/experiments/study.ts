@@ -44,7 +44,7 @@ const NOTHING: StudyState<never, never> = {
 };
 
 /** Carries an experiment out to its end. `tell` hears how far it is. */
-export function studyAnswer<Setup, Batch, Result>(
+export function runExperiment<Setup, Batch, Result>(
   experiment: Experiment<Setup, Batch, Result>,
   setup: Setup,
   threads: Threads,
@@ -94,7 +94,7 @@ export class Study<Setup, Batch, Result> {
     let result = known.result ?? experiment.begin(setup);
     let { done } = known;
     let next = done + 1;
-    const heard = (from: number, to: number, batch: Batch): void => {
+    const onBatch = (from: number, to: number, batch: Batch): void => {
       early.set(from, { batch, to });
       let isOver = false;
       for (let due = early.get(done + 1); due && !isOver; due = early.get(done + 1)) {
@@ -125,15 +125,15 @@ export class Study<Setup, Batch, Result> {
       const from = next;
       const to = Math.min(size, from + parts - 1);
       next = to + 1;
-      const askedMs = now();
+      const dispatchedMs = now();
       thread.onmessage = ({ data }) => {
         if (isStalled(data)) {
           this.#fail(data.stall);
           return;
         }
-        const perPartMs = Math.max((now() - askedMs) / (to - from + 1), 0.001);
+        const perPartMs = Math.max((now() - dispatchedMs) / (to - from + 1), 0.001);
         order(thread, Math.max(1, Math.round(BATCH_MS / perPartMs)));
-        heard(from, to, data as Batch);
+        onBatch(from, to, data as Batch);
       };
       thread.postMessage({ experiment: experiment.id, setup, from, to } satisfies PartsOrder);
     };

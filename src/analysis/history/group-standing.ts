@@ -20,7 +20,7 @@ export interface GroupQuorumStatus {
 }
 
 /** Copies that have answered, have the write, or are about to have it. */
-const willAnswer = ({ hosts }: ClusterView, { slots }: MeterView): number =>
+const countExpectedAcks = ({ hosts }: ClusterView, { slots }: MeterView): number =>
   slots.filter(({ host, state }) =>
     state === 'sent' || state === 'stored'
       ? hosts.some((each) => each.id === host && isNodeReachable(each))
@@ -35,7 +35,8 @@ export function groupQuorumStatus(
   const { healthy: left, copies, writesOk, meter } = group;
   const needed = meter?.needed ?? minQuorumSize(group.write);
   const isInFlight = write !== null && write.passed.length > 1 && write.passed.length < 4;
-  const waits = isInFlight && meter !== null && !meter.durable && willAnswer(view, meter) < needed;
+  const waits =
+    isInFlight && meter !== null && !meter.durable && countExpectedAcks(view, meter) < needed;
   const toOpen = minQuorumSize(group.read);
   return { left, copies, needed, toOpen, readsOk: servesReads(view, group), writesOk, waits };
 }

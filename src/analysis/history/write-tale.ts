@@ -80,7 +80,7 @@ function noted(before: WriteLifecycle, note: AuroraNote, at: Position): WriteLif
   return { ...lifecycle, storedBy, passed: [...lifecycle.passed, placeOf(at)] };
 }
 
-const isAnswer = ({ session, passed }: WriteLifecycle, { envelope }: AuroraEvent): boolean =>
+const isClientReply = ({ session, passed }: WriteLifecycle, { envelope }: AuroraEvent): boolean =>
   passed.length === WRITE_STAGES.length - 1 &&
   envelope.type === 'REPLY' &&
   envelope.message.session === session;
@@ -93,6 +93,6 @@ export function afterEvent(
   const fresh = begun(event);
   const now = fresh ?? lifecycle;
   if (now === null) return null;
-  if (isAnswer(now, event)) return { ...now, passed: [...now.passed, placeOf(event)] };
+  if (isClientReply(now, event)) return { ...now, passed: [...now.passed, placeOf(event)] };
   return event.notes.reduce((updated, note) => noted(updated, note, event), now);
 }

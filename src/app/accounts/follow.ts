@@ -38,7 +38,7 @@ export class Follower {
   /** The newest record of the write in each protection group it touches. */
   readonly #tails = new Map<GroupId, Lsn>();
   readonly #records: LogRecord[] = [];
-  #answers: readonly SegmentAck[] = [];
+  #acks: readonly SegmentAck[] = [];
   readonly #sent = new Set<GroupId>();
   readonly #stored = new Set<SegmentId>();
   readonly #acked = new Set<SegmentId>();
@@ -68,10 +68,10 @@ export class Follower {
   /** Nothing is left to come of it, or what is left was not heard of since an event. */
   isOver(since: number): boolean {
     const isAllDone = KINDS.every((kind) => this.#stages[kind].doneAt !== null);
-    const isAllHeard = [...this.#tails.keys()].every(
+    const isAllAcked = [...this.#tails.keys()].every(
       (group) => this.#count(this.#acked, group) >= (this.#members.get(group) ?? 1),
     );
-    return (isAllDone && isAllHeard) || (this.#endedWith !== null && this.#endedWith < since);
+    return (isAllDone && isAllAcked) || (this.#endedWith !== null && this.#endedWith < since);
   }
 
   read({ count, timeUs, n, notes }: AuroraEvent): void {
@@ -89,7 +89,7 @@ export class Follower {
       txn: this.#subject.txn,
       session: this.#session,
       records: [...this.#records],
-      answers: this.#answers,
+      acks: this.#acks,
       stages,
       present: stages.find(({ done }) => !done)?.kind ?? null,
       failure: this.#failure,
@@ -194,7 +194,7 @@ export class Follower {
     const isOf = (id: SegmentId | null): boolean => id !== null && partsOf(id).group === group;
     this.#sent.delete(group);
     this.#sealed.delete(group);
-    this.#answers = this.#answers.filter(({ segment }) => !isOf(segment));
+    this.#acks = this.#acks.filter(({ segment }) => !isOf(segment));
     for (const set of [this.#stored, this.#acked]) {
       for (const segment of set) if (isOf(segment)) set.delete(segment);
     }
@@ -242,7 +242,7 @@ export class Follower {
     const text = `ack ${place} of ${members}`;
     this.#add(late ? 'stragglers' : 'acknowledged', host, text, segment);
     const seals = copies >= needed && !this.#sealed.has(group);
-    this.#answers = [...this.#answers, { segment, host, at: this.#at, seals }];
+    this.#acks = [...this.#acks, { segment, host, at: this.#at, seals }];
     if (seals) this.#sealed.add(group);
     this.#check();
   }
@@ -275,8 +275,8 @@ export class Follower {
 
   #annulled({ above, upTo }: NoteOf<'range-recorded'>): void {
     const last = this.#commitLsn ?? this.#records[0]?.lsn ?? 0;
-    const wasAnswered = this.#stages.returned.doneAt !== null;
-    if (!wasAnswered && above < last && last <= upTo) this.#ended('lost');
+    const wasAcknowledged = this.#stages.returned.doneAt !== null;
+    if (!wasAcknowledged && above < last && last <= upTo) this.#ended('lost');
   }
 
   #reachedReplica(note: NoteOf<'replica-applied'> | NoteOf<'replica-skipped'>): void {

@@ -54,7 +54,7 @@ export interface Following {
   /** What it wrote, oldest first. */
   readonly records: readonly LogRecord[];
   /** Copies that the writer has heard of, in that order. */
-  readonly answers: readonly SegmentAck[];
+  readonly acks: readonly SegmentAck[];
   readonly stages: readonly FollowStage[];
   /** The first stage that is not done: where the eye belongs. Null when all is done. */
   readonly present: StageKind | null;

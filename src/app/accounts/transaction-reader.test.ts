@@ -24,7 +24,7 @@ describe('the account of a transaction', () => {
     const { app, frames } = await openedApp();
     frames.pass(12_000);
     const [first] = returned(app.player);
-    const { stages, answers } = told(app.player, first!.txn);
+    const { stages, acks: answers } = told(app.player, first!.txn);
     expect(stages.map(({ kind, done }) => [kind, done])).toEqual([
       ['statement', true],
       ['records', true],

@@ -67,7 +67,7 @@ export class TransactionReader {
     this.#first = count;
     for (let at = count; at > Math.max(0, count - FARTHEST_BACK); at--) {
       const event = this.#player.eventAt(at);
-      if (event && asks(event, session)) {
+      if (event && isStatementOfSession(event, session)) {
         this.#first = at;
         return;
       }
@@ -99,5 +99,5 @@ const sessionIn = (event: AuroraEvent, txn: TxnId): number | null =>
     note.type === 'transaction-begun' && note.txn === txn ? [note.session] : [],
   )[0] ?? null;
 
-const asks = (event: AuroraEvent, session: number | null): boolean =>
+const isStatementOfSession = (event: AuroraEvent, session: number | null): boolean =>
   notesOf(event).some((note) => note.type === 'statement' && note.session === session);

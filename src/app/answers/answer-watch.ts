@@ -5,7 +5,7 @@ import type { ClientView, ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
 /** Acts that ask the database something: whoever does one waits for what comes of it. */
-export const asksForAnswer = ({ op }: Act): boolean =>
+export const expectsReply = ({ op }: Act): boolean =>
   op === 'sql' || op === 'write' || op === 'read';
 
 /** Statements that a client has not heard the answer to. */
@@ -16,14 +16,14 @@ const unanswered = ({ waitingSinceUs, queued }: ClientView): number =>
  * Follows what an act asks, from the act over whoever passes it on to the connections, until each of them has
  * its last answer. Reads every event from the act on.
  */
-export class AnswerWatch {
+export class ReplyTracker {
   readonly #act: Act;
   readonly #view: () => ClusterView;
   /** Messages under way that carry the question, by their order. */
   readonly #carriers = new Set<number>();
   /** The connections that were asked, and how many statements others have asked of them since. */
-  readonly #asked = new Map<ActorId, number>();
-  #heardUs = 0;
+  readonly #waitingClients = new Map<ActorId, number>();
+  #lastReplyUs = 0;
 
   /** `view`: the cluster just after the event that is read. */
   constructor(act: Act, view: () => ClusterView) {
@@ -32,26 +32,26 @@ export class AnswerWatch {
   }
 
   /** When one of the connections that were asked was answered last; 0 before. */
-  get heardUs(): number {
-    return this.#heardUs;
+  get lastReplyUs(): number {
+    return this.#lastReplyUs;
   }
 
   /** Nothing is left to wait for. */
   get isOver(): boolean {
-    return this.#asked.size === 0 && this.#carriers.size === 0;
+    return this.#waitingClients.size === 0 && this.#carriers.size === 0;
   }
 
   /** Whether a connection still waits for an answer to the act. */
-  waits = (client: ActorId): boolean => this.#asked.has(client);
+  waits = (client: ActorId): boolean => this.#waitingClients.has(client);
 
   read(event: AuroraEvent): void {
     const { envelope, accepted, timeUs } = event;
     this.#passedOn(event);
-    const others = this.#asked.get(envelope.to);
+    const others = this.#waitingClients.get(envelope.to);
     if (envelope.type !== 'REPLY' || !accepted || others === undefined) return;
-    this.#heardUs = timeUs;
+    this.#lastReplyUs = timeUs;
     const client = this.#view().clients.find(({ id }) => id === envelope.to);
-    if (!client || unanswered(client) <= others) this.#asked.delete(envelope.to);
+    if (!client || unanswered(client) <= others) this.#waitingClients.delete(envelope.to);
   }
 
   #passedOn({ envelope, sent }: AuroraEvent): void {
@@ -65,8 +65,8 @@ export class AnswerWatch {
   }
 
   #submitted(client: ActorId, { statements }: Submit, isOurs: boolean): void {
-    const others = this.#asked.get(client);
-    if (isOurs) this.#asked.set(client, 0);
-    else if (others !== undefined) this.#asked.set(client, others + statements.length);
+    const others = this.#waitingClients.get(client);
+    if (isOurs) this.#waitingClients.set(client, 0);
+    else if (others !== undefined) this.#waitingClients.set(client, others + statements.length);
   }
 }

@@ -3,7 +3,7 @@ import type { ClientView } from '../../sim/aurora/view/view.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { AnswerWatch, asksForAnswer } from './answer-watch.ts';
+import { expectsReply, ReplyTracker } from './answer-watch.ts';
 import { hindranceOf, isWaiting } from './hindrance.ts';
 import type { SqlRunner } from './sql-runner.ts';
 
@@ -21,8 +21,8 @@ export const isPausedOrAwaiting = (player: RunPlayer): boolean =>
  * Lets time run until an act is answered, if it asks the database anything and has no answer yet; then time
  * stands again. What is not answered is said.
  */
-export function playToAnswer(player: RunPlayer, store: AppStore, act: Act): void {
-  if (!asksForAnswer(act)) return;
+export function playUntilReply(player: RunPlayer, store: AppStore, act: Act): void {
+  if (!expectsReply(act)) return;
   // A change of the past may take longer than a frame, and nothing is heard on the way.
   if (player.state() !== 'seeking') listen(player, store, act);
   else void player.settled().then((isThere) => isThere && listen(player, store, act));
@@ -35,25 +35,25 @@ interface Asker {
 }
 
 /** Runs what was typed into a console session, and lets time run until it is answered where it stood. */
-export async function askTyped(
+export async function submitSqlDraft(
   { player, store, sqlRunner }: Asker,
   session: SessionId,
 ): Promise<void> {
   const stood = isPausedOrAwaiting(player);
   const last = player.run().interventions.at(-1);
   await sqlRunner.run(session);
-  const asked = player.run().interventions.at(-1);
+  const intervention = player.run().interventions.at(-1);
   // Whoever began to play meanwhile goes on playing, and what cannot be read asks nothing.
-  if (stood && isPausedOrAwaiting(player) && asked && asked !== last)
-    playToAnswer(player, store, asked.act);
+  if (stood && isPausedOrAwaiting(player) && intervention && intervention !== last)
+    playUntilReply(player, store, intervention.act);
 }
 
 function listen(player: RunPlayer, store: AppStore, act: Act): void {
   const { interventions, scenario } = player.run();
-  const asked = interventions.find((each) => each.act === act);
-  if (!asked) return;
-  const watch = new AnswerWatch(act, () => player.view());
-  for (const event of player.events(asked.at, player.position())) watch.read(event);
+  const intervention = interventions.find((each) => each.act === act);
+  if (!intervention) return;
+  const watch = new ReplyTracker(act, () => player.view());
+  for (const event of player.events(intervention.at, player.position())) watch.read(event);
   if (watch.isOver) return;
   const fromUs = player.position().timeUs;
   const slowness = Math.max(1, scenario.config.latencyPermille / 1_000);
@@ -71,7 +71,8 @@ function listen(player: RunPlayer, store: AppStore, act: Act): void {
       return event.envelope.type === 'REPLY' && watch.isOver && !othersWait(player);
     },
     untilUs: () =>
-      Math.max(fromUs, watch.heardUs) + slowness * (isHopeless() ? HOPELESS_US : REPLY_TIMEOUT_US),
+      Math.max(fromUs, watch.lastReplyUs) +
+      slowness * (isHopeless() ? HOPELESS_US : REPLY_TIMEOUT_US),
     missed: () => {
       if (watch.isOver) return;
       const why = hindrances().find((each) => each !== null) ?? LATE;

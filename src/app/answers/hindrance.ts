@@ -54,8 +54,10 @@ const sessionAt = (instance: InstanceView | undefined, { id }: ClientView) =>
 
 /** Whom a client has asked, or the writer if that one has forwarded it. */
 function workingFor(client: ClientView, view: ClusterView): InstanceView | undefined {
-  const asked = instanceIn(view, client.endpoint);
-  return sessionAt(asked, client)?.state === 'waiting for the writer' ? writerOf(view) : asked;
+  const instance = instanceIn(view, client.endpoint);
+  return sessionAt(instance, client)?.state === 'waiting for the writer'
+    ? writerOf(view)
+    : instance;
 }
 
 /** Why nobody answers who has to write. */

@@ -14,7 +14,7 @@ import type { RunPlayer } from '../run/run-player.ts';
  * The pages that an EXPLAIN of a statement would name, found without asking the cluster anything: none where it
  * looks for no rows.
  */
-export function pagesAsked(
+export function listPagesVisited(
   player: Pick<RunPlayer, 'view' | 'see'>,
   session: SessionId,
   statement: Statement,

@@ -9,7 +9,7 @@ import { ConnectionReader } from '../feeds/connection-reader.ts';
 import { RunReader } from '../reading/run-reader.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, HistoryEntry, SqlOutcome, SqlSession } from '../store/app-store.ts';
-import { pagesAsked } from './pages-asked.ts';
+import { listPagesVisited } from './pages-asked.ts';
 
 export type ParseSql = (text: string) => Promise<Result<readonly Statement[]>>;
 
@@ -114,12 +114,12 @@ export class SqlRunner {
     const act = this.#acts.get(entry);
     if (!act) return;
     const inRun = player.run().interventions.some((intervention) => intervention.act === act);
-    const outcome = inRun ? this.#answerTo(act, known) : TAKEN_BACK;
+    const outcome = inRun ? this.#outcomeOf(act, known) : TAKEN_BACK;
     if (outcome !== known) store.getState().settleEntry(id, entry, outcome);
   }
 
   /** An answer once seen stays, also when the person goes back to before it came. */
-  #answerTo(act: Act, known: SqlOutcome): SqlOutcome {
+  #outcomeOf(act: Act, known: SqlOutcome): SqlOutcome {
     if (known !== WAITING && known !== TAKEN_BACK) return known;
     const { player } = this.#parts;
     const outcome = this.#reader.upToNow(player).outcome(act) ?? WAITING;
@@ -127,7 +127,7 @@ export class SqlRunner {
     const [statement, other] = act.statements;
     return other || !statement
       ? outcome
-      : { ...outcome, pages: pagesAsked(player, act.session, statement) };
+      : { ...outcome, pages: listPagesVisited(player, act.session, statement) };
   }
 
   /** What could not be read goes back into the box to be mended, unless more was typed meanwhile. */

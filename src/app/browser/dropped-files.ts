@@ -1,11 +1,11 @@
 /** Hands over a file that is dropped anywhere on the page: the browser would show it in place of the page. */
 export function onDroppedFile(take: (file: File) => void): void {
-  const heard = (event: DragEvent): void => {
+  const onDrag = (event: DragEvent): void => {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
     const [file] = event.dataTransfer.files;
     if (file && event.type === 'drop') take(file);
   };
-  addEventListener('dragover', heard);
-  addEventListener('drop', heard);
+  addEventListener('dragover', onDrag);
+  addEventListener('drop', onDrag);
 }

@@ -12,7 +12,7 @@ describe('a run that is left', () => {
       ({ player, store }) => openScenario(player, store, player.run().scenario.id),
     ],
     ['for another seed', ({ player }) => player.open({ ...player.run(), seed: 99 })],
-    ['for a question', ({ asking }) => asking.open('zone', true)],
+    ['for a question', ({ questions }) => questions.open('zone', true)],
   ])('%s keeps a place of its own, with its acts', async (_, leave) => {
     const { app, address, frames } = await testApp();
     app.player.intervene({ op: 'crash', target: 'B2' });
@@ -29,9 +29,9 @@ describe('a run that is left', () => {
   it('is followed by a place that has the next run with its own question', async () => {
     const { app, address, frames } = await testApp();
     app.store.getState().setSimple(true);
-    await app.asking.open('zone', true);
+    await app.questions.open('zone', true);
     frames.pass(2_000);
-    await app.asking.open('repair', true);
+    await app.questions.open('repair', true);
     await app.player.settled();
     frames.pass(20);
     expect(decodeLink(address.hash)).toMatchObject({ value: { link: { ui: { q: 'repair' } } } });

@@ -16,10 +16,10 @@ const TOOLS = Object.keys(AT_REST) as readonly (keyof typeof AT_REST)[];
 export function openToolsWhenNeeded(store: AppStore): void {
   store.subscribe((now, before) => {
     if (!now.simple || !before.simple) return;
-    const isAsked =
+    const needsWorkbench =
       TOOLS.some((name) => now[name] !== before[name] && now[name] !== AT_REST[name]) ||
       (now.focusGroup === 'all' && before.focusGroup !== 'all' && now.story === null) ||
       now.settings.panel !== before.settings.panel;
-    if (isAsked) store.getState().setSimple(false);
+    if (needsWorkbench) store.getState().setSimple(false);
   });
 }

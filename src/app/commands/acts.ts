@@ -4,7 +4,7 @@ import { AZS, type Az } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { afterAll } from '../../sim/engine/time.ts';
-import { isPausedOrAwaiting, playToAnswer } from '../answers/answering.ts';
+import { isPausedOrAwaiting, playUntilReply } from '../answers/answering.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
 
@@ -52,7 +52,7 @@ export function perform(player: RunPlayer, store: AppStore, act: Act): void {
   player.together(() => {
     sentence = player.intervene(act);
     if (player.run() === run) return;
-    if (stood) playToAnswer(player, store, act);
+    if (stood) playUntilReply(player, store, act);
     letArrive(player);
   });
   if (player.run() === run) {

@@ -3,7 +3,7 @@ import { openingOf } from '../../scenario/openings.ts';
 import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { START } from '../../sim/engine/time.ts';
-import { askTyped } from '../answers/answering.ts';
+import { submitSqlDraft } from '../answers/answering.ts';
 import { testApp } from '../app.testkit.ts';
 import { leaveSession, perform } from './acts.ts';
 
@@ -18,7 +18,7 @@ async function desk({ reduced = false, quiet = true } = {}) {
   const toasts = (): readonly string[] => store.getState().toasts.map(({ text }) => text);
   const run = async (sql: string, session = store.getState().activeSession): Promise<void> => {
     store.getState().setDraft(session, sql);
-    await askTyped(app, session);
+    await submitSqlDraft(app, session);
   };
   const answers = (): readonly string[] =>
     store.getState().sessions.flatMap(({ history }) => history.map(({ outcome }) => outcome.kind));

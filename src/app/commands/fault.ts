@@ -1,4 +1,4 @@
-import { isPausedOrAwaiting, playToAnswer } from '../answers/answering.ts';
+import { isPausedOrAwaiting, playUntilReply } from '../answers/answering.ts';
 import { killsHere } from '../store/look.ts';
 import { letArrive } from './acts.ts';
 import { always } from './always.ts';
@@ -64,7 +64,7 @@ const historyCommands = ({ player, store }: CommandContext): readonly Command[] 
       player.together(() => {
         player.redo();
         const last = player.run().interventions.at(-1);
-        if (stood && last) playToAnswer(player, store, last.act);
+        if (stood && last) playUntilReply(player, store, last.act);
         letArrive(player);
       });
     },

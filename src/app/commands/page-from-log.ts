@@ -9,7 +9,7 @@ import { perform } from './acts.ts';
 import type { Command, CommandContext } from './command.ts';
 
 type PageNote = Extract<AuroraNote, { readonly type: `page-${string}` }>;
-type Asked = Extract<AuroraNote, { readonly type: 'page-requested' }>;
+type PageRequestedNote = Extract<AuroraNote, { readonly type: 'page-requested' }>;
 
 /**
  * What becomes of the question, and how fast time runs until then: messages take some tenths of a millisecond,
@@ -23,7 +23,7 @@ const PLAYBACK_STAGES: readonly (readonly [until: PageNote['type'], rateUs: Micr
 /** A page that nobody brings is not waited for longer. */
 const STAGE_TIMEOUT_US = 5_000;
 
-const askedIn = ({ notes }: AuroraEvent): Asked | undefined =>
+const findPageRequest = ({ notes }: AuroraEvent): PageRequestedNote | undefined =>
   notes.find((note) => note.type === 'page-requested');
 
 /** True, or why no page has to be built. */
@@ -54,12 +54,12 @@ function playUntil(player: RunPlayer, comes: (event: AuroraEvent) => boolean): P
 
 /** Goes to where a page is asked for, and plays slowly from there until it has come. */
 async function watchPage(player: RunPlayer): Promise<void> {
-  player.stepTo((event) => askedIn(event) !== undefined);
+  player.stepTo((event) => findPageRequest(event) !== undefined);
   if (!(await player.settled())) return;
   player.finishStep();
   const last = player.eventAt(player.count());
-  const asked = last && askedIn(last);
-  if (!asked) return;
+  const request = last && findPageRequest(last);
+  if (!request) return;
   const usualUs = player.rateUs();
   let slowUs = usualUs;
   // Whoever chooses another speed meanwhile keeps it.
@@ -71,7 +71,7 @@ async function watchPage(player: RunPlayer): Promise<void> {
   for (const [until, rateUs] of PLAYBACK_STAGES) {
     setRate(rateUs);
     const isNext = (note: AuroraNote): boolean =>
-      note.type === until && note.page === asked.page && note.instance === asked.instance;
+      note.type === until && note.page === request.page && note.instance === request.instance;
     if (!(await playUntil(player, ({ notes }) => notes.some(isNext)))) break;
   }
   setRate(usualUs);

@@ -58,9 +58,9 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
     // What comes next is what is told, no longer what was done.
     store.getState().dismissActions();
     // Whoever has typed something waits for its answer, and not for those of others.
-    const asks = (): boolean =>
+    const isConsoleWaiting = (): boolean =>
       player.view().clients.some((client) => client.kind === 'console' && isWaiting(client));
-    const awaits = (): boolean => store.getState().summary.status.awaits || asks();
+    const awaits = (): boolean => store.getState().summary.status.awaits || isConsoleWaiting();
     return awaits()
       ? skipTo(player, happensByItself, awaits)
       : skipTo(

@@ -101,10 +101,10 @@ export class DryRun {
     const event = this.#fork.step();
     if (event === null) return;
     this.events++;
-    if (this.#hears(event)) this.takeSample();
+    if (this.#observe(event)) this.takeSample();
   }
 
-  #hears({ notes }: AuroraEvent): boolean {
+  #observe({ notes }: AuroraEvent): boolean {
     let statusChanged = false;
     for (const fact of notes) {
       if (fact.type === 'commit-returned')
@@ -138,7 +138,7 @@ function readingOf(view: ClusterView, afterUs: Micros): DryRunReading {
       writeShape: shapeOf(write),
       members: places.map(({ segment }) => segment).join(' '),
     })),
-    writer: heardWriter(view),
+    writer: reachableWriter(view),
     copying: copyingIn(view, afterUs),
     busy: isBusy(view),
     readers: openReplicas(view).length,
@@ -156,7 +156,7 @@ const isAway = (nodeOrInstance: NodeOrInstanceView): boolean =>
   ('slow' in nodeOrInstance && nodeOrInstance.slow);
 
 /** Whoever takes writes: it is open, it is heard, and nobody has opened the volume since. */
-const heardWriter = ({ instances }: ClusterView): string | null =>
+const reachableWriter = ({ instances }: ClusterView): string | null =>
   instances.find((each) => each.role === 'writer' && isNodeReachable(each))?.id ?? null;
 
 function copyingIn(view: ClusterView, afterUs: Micros): DryRunReading['copying'] {

@@ -118,8 +118,11 @@ export function announce(
     const commits = Math.min(memory.commits, moment.view.counters.commits);
     return { memory: { ...memory, state, count, commits }, message: null };
   }
-  const heard: AnnouncerMemory = { ...freshMemory(moment), lastAnnouncedMs: nowMs };
-  return { memory: heard, message: verbosity === 'off' ? null : `Simulation: ${ended(sentence)}` };
+  const updated: AnnouncerMemory = { ...freshMemory(moment), lastAnnouncedMs: nowMs };
+  return {
+    memory: updated,
+    message: verbosity === 'off' ? null : `Simulation: ${ended(sentence)}`,
+  };
 }
 
 const ended = (sentence: string): string => (sentence.endsWith('.') ? sentence : `${sentence}.`);

@@ -9,7 +9,7 @@ import type { QueryResult, Statement } from '../../sim/database/statements/state
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
-import type { Heard, ResultTable, SqlOutcome } from '../store/app-store.ts';
+import type { ResultTable, SqlOutcome, SqlResponseInfo } from '../store/app-store.ts';
 import type { ReplicaWait } from '../store/sql-sessions.ts';
 import { describeSqlFailure, type OpenTransaction, openAfter } from './failure-words.ts';
 
@@ -17,8 +17,8 @@ type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
 interface Submission {
   readonly act: SqlAct;
-  readonly answers: Reply[];
-  readonly askedUs: Micros;
+  readonly replies: Reply[];
+  readonly submittedUs: Micros;
   readonly waits: ReplicaWait[];
 }
 
@@ -26,7 +26,7 @@ interface Submission {
 interface Connection {
   readonly queue: Submission[];
   /** The instance that the last statement went to. */
-  asks: ActorId | null;
+  targetInstance: ActorId | null;
   inTransaction: boolean;
   /** Where its transaction is open. The client does not know of those that a deadlock or a definition has ended. */
   open: OpenTransaction | null;
@@ -52,10 +52,10 @@ export class ConnectionReader {
       this.#waited(note);
     }
     for (const each of sent) {
-      const asking = this.#connections.get(each.from);
-      if (asking && each.type === 'QUERY') asking.asks = each.to;
-      const answered = this.#connections.get(each.to);
-      if (answered && each.type === 'REPLY') answered.fetched = type === 'PAGE';
+      const sender = this.#connections.get(each.from);
+      if (sender && each.type === 'QUERY') sender.targetInstance = each.to;
+      const receiver = this.#connections.get(each.to);
+      if (receiver && each.type === 'REPLY') receiver.fetched = type === 'PAGE';
     }
   }
 
@@ -64,18 +64,18 @@ export class ConnectionReader {
     return this.#outcomes.get(act) ?? null;
   }
 
-  #submitted(act: Act, askedUs: Micros): void {
+  #submitted(act: Act, submittedUs: Micros): void {
     if (act.op !== 'sql') return;
     const client = clientOf(act.session);
     const known = this.#connections.get(client);
     const connection = known ?? {
       queue: [],
-      asks: null,
+      targetInstance: null,
       inTransaction: false,
       open: null,
       fetched: false,
     };
-    connection.queue.push({ act, answers: [], askedUs, waits: [] });
+    connection.queue.push({ act, replies: [], submittedUs, waits: [] });
     this.#connections.set(client, connection);
   }
 
@@ -89,7 +89,7 @@ export class ConnectionReader {
   #waited(note: AuroraNote): void {
     if (note.type !== 'forward-answered' && note.type !== 'read-admitted') return;
     const submission = this.#connections.get(clientOf(note.session))?.queue[0];
-    const statement = submission?.act.statements[submission.answers.length];
+    const statement = submission?.act.statements[submission.replies.length];
     if (statement) submission.waits.push({ ...note, kind: statement.kind });
   }
 
@@ -97,31 +97,31 @@ export class ConnectionReader {
     const connection = this.#connections.get(client);
     const submission = connection?.queue[0];
     // Somebody who was given up may answer late.
-    if (!submission || (from !== connection.asks && from !== client)) return;
-    const { act, answers, askedUs, waits } = submission;
+    if (!submission || (from !== connection.targetInstance && from !== client)) return;
+    const { act, replies, submittedUs, waits } = submission;
     const { inTransaction, fetched } = connection;
-    const statement = act.statements[answers.length];
+    const statement = act.statements[replies.length];
     const current = statement ? { statement, endpoint: act.endpoint } : null;
     const conversation = { current, inTransaction };
     if (isGone(conversation, reply) || isToRetry(conversation, reply)) return;
     connection.inTransaction = transactionAfter(conversation, reply);
     const { open } = connection;
     connection.open = openAfter(open, statement, reply, { endpoint: act.endpoint, instance: from });
-    answers.push(inTransaction ? reply : outsideTransaction(statement, reply));
-    if (answers.length < act.statements.length && reply.problem === null) return;
+    replies.push(inTransaction ? reply : outsideTransaction(statement, reply));
+    if (replies.length < act.statements.length && reply.problem === null) return;
     const txn = reply.commit?.txn ?? null;
-    const heard = {
+    const replyInfo = {
       from,
-      afterUs: timeUs - askedUs,
+      afterUs: timeUs - submittedUs,
       fetched,
       txn,
       ...(waits.length > 0 && { waits }),
     };
-    const failure = { act, answers, from, before: open, after: connection.open };
+    const failure = { act, replies, from, before: open, after: connection.open };
     this.#outcomes.set(
       act,
       reply.problem === null
-        ? outcomeOf(act, answers, heard)
+        ? outcomeOf(act, replies, replyInfo)
         : {
             kind: 'problem',
             sentence: describeSqlFailure(failure),
@@ -142,11 +142,15 @@ function outsideTransaction(statement: Statement | undefined, reply: Reply): Rep
   };
 }
 
-function outcomeOf({ statements }: SqlAct, answers: readonly Reply[], heard: Heard): SqlOutcome {
-  const tables = answers.flatMap(({ result }, i) =>
+function outcomeOf(
+  { statements }: SqlAct,
+  replies: readonly Reply[],
+  response: SqlResponseInfo,
+): SqlOutcome {
+  const tables = replies.flatMap(({ result }, i) =>
     result ? [tableOf(result, statements[i]?.kind === 'explain')] : [],
   );
-  return { kind: 'result', tables, heard, pages: [] };
+  return { kind: 'result', tables, response, pages: [] };
 }
 
 /** An answer as a table, with a sentence that says how much of it there is. */

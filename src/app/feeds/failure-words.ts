@@ -25,7 +25,7 @@ export function openAfter(
 interface Failure {
   readonly act: Extract<Act, { readonly op: 'sql' }>;
   /** The last of them is the failure. */
-  readonly answers: readonly Reply[];
+  readonly replies: readonly Reply[];
   readonly from: ActorId;
   readonly before: OpenTransaction | null;
   readonly after: OpenTransaction | null;
@@ -45,14 +45,14 @@ const successText = ({ result }: Reply): string =>
 
 /** Why a submission failed; of a script also where, what was done before, and what is left open. */
 export function describeSqlFailure(failure: Failure): string {
-  const { act, answers, after } = failure;
-  const [at, all] = [answers.length, act.statements.length];
-  const last = answers.at(-1);
+  const { act, replies, after } = failure;
+  const [at, all] = [replies.length, act.statements.length];
+  const last = replies.at(-1);
   const cause = last ? causeOf(failure, last) : '';
   if (all === 1) return cause;
   return [
     `Statement ${at} of ${all}: ${cause}`,
-    ...(at > 1 ? ['Earlier statements:', ...answers.slice(0, -1).map(successText)] : []),
+    ...(at > 1 ? ['Earlier statements:', ...replies.slice(0, -1).map(successText)] : []),
     ...(at < all ? ['The remaining statements did not run.'] : []),
     ...(after ? ['The transaction is still open: end it with COMMIT or ROLLBACK.'] : []),
   ].join(' ');

@@ -19,17 +19,17 @@ async function asked() {
     }
   };
   const answered = async (): Promise<void> => {
-    for (let i = 0; i < 5_000 && now()?.answer?.done !== true; i++) await go(1);
+    for (let i = 0; i < 5_000 && now()?.result?.done !== true; i++) await go(1);
   };
   return { foresight, now, go, answered, player, said: announcements, address };
 }
 
 it('the answer to a question comes after a pause, and stays until the question goes', async () => {
   const { foresight, now, answered } = await asked();
-  foresight.ask(question);
-  expect(now()).toEqual({ asker: 'a', act: CRASH, answer: null });
+  foresight.request(question);
+  expect(now()).toEqual({ asker: 'a', act: CRASH, result: null });
   await answered();
-  expect(now()?.answer?.sentences[0]).toMatch(
+  expect(now()?.result?.sentences[0]).toMatch(
     /would have 5 of 6 segments: writes would continue\.$/,
   );
   foresight.forget('b');
@@ -40,7 +40,7 @@ it('the answer to a question comes after a pause, and stays until the question g
 
 it('whoever leaves before hears nothing, and nothing goes on being computed', async () => {
   const { foresight, now, go, said } = await asked();
-  foresight.ask({ ...question, aloud: true });
+  foresight.request({ ...question, aloud: true });
   await go(2);
   foresight.forget('a');
   const before = said.length;
@@ -51,36 +51,36 @@ it('whoever leaves before hears nothing, and nothing goes on being computed', as
 
 it('it is said as well where it was asked for by key', async () => {
   const { foresight, now, answered, said } = await asked();
-  foresight.ask({ ...question, aloud: true });
+  foresight.request({ ...question, aloud: true });
   await answered();
-  expect(said).toContain(now()?.answer?.sentences.join(' '));
+  expect(said).toContain(now()?.result?.sentences.join(' '));
 });
 
 it('when the run becomes another one, the same question has another answer', async () => {
   const { foresight, now, answered, go, player } = await asked();
-  foresight.ask(question);
+  foresight.request(question);
   await answered();
-  const first = now()?.answer;
+  const first = now()?.result;
   player.intervene({ op: 'crash', target: 'A1' });
   player.seek({ timeUs: player.position().timeUs + 100, n: 0 });
   await go(2);
-  for (let i = 0; i < 5_000 && now()?.answer === first; i++) await go(1);
-  expect(now()?.answer?.sentences[0]).toMatch(
+  for (let i = 0; i < 5_000 && now()?.result === first; i++) await go(1);
+  expect(now()?.result?.sentences[0]).toMatch(
     /would have 4 of 6 segments: writes would continue\.$/,
   );
 });
 
 it('while time runs on, what was asked of another state of the cluster does not put an answer off', async () => {
   const { foresight, now, answered, player } = await asked();
-  foresight.ask(question);
+  foresight.request(question);
   await answered();
   foresight.forget('a');
   player.intervene({ op: 'crash', target: 'A1' });
   player.play();
-  foresight.ask(question);
+  foresight.request(question);
   await answered();
   expect(player.state()).toBe('playing');
-  expect(now()?.answer?.sentences[0]).toMatch(
+  expect(now()?.result?.sentences[0]).toMatch(
     /would have 4 of 6 segments: writes would continue\.$/,
   );
 });
@@ -88,7 +88,7 @@ it('while time runs on, what was asked of another state of the cluster does not 
 it('while time runs on, whether something broke is seen without writing the cluster down', async () => {
   const { foresight, answered, go, player } = await asked();
   player.play();
-  foresight.ask(question);
+  foresight.request(question);
   await answered();
   const written = vi.spyOn(JSON, 'stringify');
   const before = player.position();
@@ -101,13 +101,13 @@ it('while time runs on, whether something broke is seen without writing the clus
 it('while time runs on it is asked again when something breaks', async () => {
   const { foresight, now, answered, go, player } = await asked();
   player.play();
-  foresight.ask(question);
+  foresight.request(question);
   await answered();
-  const first = now()?.answer;
+  const first = now()?.result;
   player.intervene({ op: 'crash', target: 'A1' });
-  for (let i = 0; i < 5_000 && now()?.answer === first; i++) await go(1);
+  for (let i = 0; i < 5_000 && now()?.result === first; i++) await go(1);
   expect(player.state()).toBe('playing');
-  expect(now()?.answer?.sentences[0]).toMatch(
+  expect(now()?.result?.sentences[0]).toMatch(
     /would have 4 of 6 segments: writes would continue\.$/,
   );
 });
@@ -117,7 +117,7 @@ it('asking changes neither the run, nor its history, nor the address', async () 
   // The address bar follows a moment later.
   await go(80);
   const before = [player.run(), player.hash(), player.canUndo(), player.edge(), address.hash];
-  foresight.ask(question);
+  foresight.request(question);
   await answered();
   expect([player.run(), player.hash(), player.canUndo(), player.edge(), address.hash]).toEqual(
     before,

@@ -33,7 +33,7 @@ interface Question {
 }
 
 /** The moment of a run for which answers hold. */
-interface Asked {
+interface PreviewBasis {
   readonly run: Run;
   readonly at: Position;
   readonly health: readonly unknown[];
@@ -48,9 +48,9 @@ interface Asked {
 export class Foresight {
   readonly #parts: Parts;
   readonly #slice: TimeSlice;
-  readonly #answers = new Map<string, Foreseen>();
+  readonly #cache = new Map<string, Foreseen>();
   #question: Question | null = null;
-  #asked: Asked | null = null;
+  #basis: PreviewBasis | null = null;
   #later: (() => void) | null = null;
   /** What comes later is a question's beginning. */
   #isPausing = false;
@@ -62,7 +62,7 @@ export class Foresight {
     parts.player.subscribe(() => this.#onPlayerChange());
   }
 
-  ask(question: Question): void {
+  request(question: Question): void {
     const now = this.#question;
     if (now?.asker === question.asker && sameAct(now.act, question.act)) return;
     this.#question = question;
@@ -92,13 +92,13 @@ export class Foresight {
 
   /** After every change of the run: whether what was asked would now be another question. */
   #onPlayerChange(): void {
-    if (this.#question === null || this.#asked === null) return;
-    if (this.#isStill(this.#asked)) return;
+    if (this.#question === null || this.#basis === null) return;
+    if (this.#isStill(this.#basis)) return;
     // While time runs every frame is a change, and would put the answer off again.
     if (!this.#isPausing || this.#parts.player.state() !== 'playing') this.#soon();
   }
 
-  #isStill({ run, at, health }: Asked): boolean {
+  #isStill({ run, at, health }: PreviewBasis): boolean {
     const { player } = this.#parts;
     if (run !== player.run()) return false;
     const moved = comparePositions(player.position(), at);
@@ -118,38 +118,38 @@ export class Foresight {
     // The code may have been a while on its way.
     if (question === null || question !== this.#question) return;
     const { player } = this.#parts;
-    const asked = this.#asked;
+    const basis = this.#basis;
     const sameMoment =
-      asked?.run === player.run() && comparePositions(asked.at, player.position()) === 0;
-    if (!sameMoment) this.#answers.clear();
-    this.#asked = {
+      basis?.run === player.run() && comparePositions(basis.at, player.position()) === 0;
+    if (!sameMoment) this.#cache.clear();
+    this.#basis = {
       run: player.run(),
       at: player.position(),
       health: healthOf(player.view()),
     };
     const key = JSON.stringify(question.act);
-    const known = this.#answers.get(key);
-    if (known) this.#answered(known);
+    const known = this.#cache.get(key);
+    if (known) this.#publishFinal(known);
     else this.#goOn(this.#createTask(this.#dryRun, question.act, key));
   }
 
   #createTask(run: typeof dryRun, act: Act, key: string): SlicedTask {
     // What was answered for the moment before stays until there is something better.
-    const before = this.#parts.store.getState().foreseen?.answer ?? null;
+    const before = this.#parts.store.getState().foreseen?.result ?? null;
     const onPreview = (foreseen: Foreseen): void => {
       if (!foreseen.done) {
         if (before === null) this.#publish(foreseen);
         return;
       }
       this.#keep(key, foreseen);
-      this.#answered(foreseen);
+      this.#publishFinal(foreseen);
     };
     return run(this.#parts.player, act, { late: () => this.#slice.late(), onPreview });
   }
 
   #keep(key: string, foreseen: Foreseen): void {
-    if (this.#answers.size >= MAX_CACHED_PREVIEWS) this.#answers.clear();
-    this.#answers.set(key, foreseen);
+    if (this.#cache.size >= MAX_CACHED_PREVIEWS) this.#cache.clear();
+    this.#cache.set(key, foreseen);
   }
 
   /** One piece, and the next in a task of its own. */
@@ -160,15 +160,15 @@ export class Foresight {
     this.#later = this.#parts.frames.after(0, () => this.#goOn(task));
   }
 
-  #answered(foreseen: Foreseen): void {
+  #publishFinal(foreseen: Foreseen): void {
     this.#publish(foreseen);
     if (this.#question?.aloud) this.#parts.announce(foreseen.sentences.join(' '));
   }
 
-  #publish(answer: Foreseen | null): void {
+  #publish(result: Foreseen | null): void {
     if (this.#question === null) return;
     const { asker, act } = this.#question;
-    this.#parts.store.getState().setForeseen({ asker, act, answer });
+    this.#parts.store.getState().setForeseen({ asker, act, result });
   }
 }
 
@@ -183,5 +183,5 @@ const healthOf = ({ groups, hosts, instances, control }: ClusterView): readonly 
   control.failover?.phase,
 ];
 
-const sameHealth = (a: Asked['health'], b: Asked['health']): boolean =>
+const sameHealth = (a: PreviewBasis['health'], b: PreviewBasis['health']): boolean =>
   a.length === b.length && a.every((each, i) => each === b[i]);

@@ -24,7 +24,7 @@ export class FrameLoop {
     this.#turns = turns;
   }
 
-  ask(turn: Turn | null): void {
+  schedule(turn: Turn | null): void {
     if (turn) {
       this.#cancel ??= this.#request(turn);
       return;

@@ -36,24 +36,24 @@ const NOTICEABLE = 1.05;
 
 /** How far the simulation falls behind the speed asked for, over the last moments. */
 export class Pace {
-  #asked = 0;
+  #requestedUs = 0;
   #got = 0;
 
-  add(askedUs: number, gotUs: number): void {
-    this.#asked = this.#asked * FADE + askedUs;
+  add(requestedUs: number, gotUs: number): void {
+    this.#requestedUs = this.#requestedUs * FADE + requestedUs;
     this.#got = this.#got * FADE + gotUs;
   }
 
   reset(): void {
-    this.#asked = 0;
+    this.#requestedUs = 0;
     this.#got = 0;
   }
 
   /** 1 when it keeps up, 38 when it runs 38 times slower than asked. */
   slowBy(): number {
-    if (this.#asked === 0) return 1;
+    if (this.#requestedUs === 0) return 1;
     // Not one microsecond gained yet: as slow as what was asked.
-    const ratio = this.#asked / Math.max(this.#got, 1);
+    const ratio = this.#requestedUs / Math.max(this.#got, 1);
     return ratio < NOTICEABLE ? 1 : ratio;
   }
 }

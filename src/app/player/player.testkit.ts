@@ -91,7 +91,7 @@ const tick = ({ ticks }: Ticks, _: Delivery): Outcome<Ticks> => {
     ],
   ];
 };
-const heard = ({ ticks }: Ticks, _: Delivery): Outcome<Ticks> => [{ ticks: ticks + 1 }, []];
+const countMessage = ({ ticks }: Ticks, _: Delivery): Outcome<Ticks> => [{ ticks: ticks + 1 }, []];
 
 const metronome = setup({
   types: { context: {} as Ticks, events: {} as Delivery },
@@ -100,8 +100,8 @@ const metronome = setup({
   context: { ticks: 0 },
   on: {
     TICK: { actions: step(tick) },
-    ECHO: { actions: step(heard) },
-    POKE: { actions: step(heard) },
+    ECHO: { actions: step(countMessage) },
+    POKE: { actions: step(countMessage) },
   },
 });
 

@@ -95,7 +95,7 @@ export class TimelinePlayer implements RunPlayer {
     const watch = (): void => {
       this.#chart.send({ type: parts.frames.visible() ? 'SHOW' : 'HIDE' });
       this.#loop.forget();
-      this.#loop.ask(this.#turn());
+      this.#loop.schedule(this.#turn());
     };
     parts.frames.onVisibility(watch);
     watch();
@@ -194,10 +194,11 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   seekStop(toUs: Micros, comes?: (event: AuroraEvent) => boolean): void {
-    const asked = this.#parts.pauseAt();
+    const breakpoint = this.#parts.pauseAt();
     // Each looks at every event: it keeps count of what it saw.
-    const stops = (event: AuroraEvent): boolean => [asked?.(event), comes?.(event)].includes(true);
-    this.#jump(() => this.#head.seekStop(toUs, asked || comes ? stops : null));
+    const stops = (event: AuroraEvent): boolean =>
+      [breakpoint?.(event), comes?.(event)].includes(true);
+    this.#jump(() => this.#head.seekStop(toUs, breakpoint || comes ? stops : null));
   }
 
   seekEdge(): void {
@@ -432,7 +433,7 @@ export class TimelinePlayer implements RunPlayer {
       this.#head.halt();
       this.#chart.send({ type: 'PAUSE' });
     }
-    this.#loop.ask(this.#turn());
+    this.#loop.schedule(this.#turn());
     if (shown || !this.#tasks.busy) this.#audience.notify();
   }
 

@@ -7,9 +7,9 @@ import { testApp } from '../app.testkit.ts';
 const MAX_PLAYBACK_MS = 60_000;
 
 /** Asks a question as the page does, with a clock moved by hand; `reduced`: where nothing moves; `link`: one that tells of it. */
-export async function asked(name: StopName, reduced = false, link = '') {
+export async function openTestQuestion(name: StopName, reduced = false, link = '') {
   const { app, frames } = await testApp({ reduced, hash: link });
-  const { player, store, asking, links } = app;
+  const { player, store, questions, links } = app;
   store.getState().setSimple(true);
   /** Lets time run until the page stands still; how long that takes on the screen. */
   const rest = (): number => {
@@ -20,11 +20,11 @@ export async function asked(name: StopName, reduced = false, link = '') {
     }
     return frames.nowMs - beganMs;
   };
-  if (link) await vi.waitUntil(() => asking.question);
-  else await asking.open(name);
+  if (link) await vi.waitUntil(() => questions.question);
+  else await questions.open(name);
   const openedMs = rest();
   const caption = (): QuestionCaption => {
-    const current = asking.caption();
+    const current = questions.caption();
     if (!current) throw new Error('the question has nothing of its own to say');
     return current;
   };
@@ -32,10 +32,10 @@ export async function asked(name: StopName, reduced = false, link = '') {
   const press = async (): Promise<number> => {
     const { action } = caption();
     if (!action) throw new Error('nothing is proposed');
-    await asking.press(action);
+    await questions.press(action);
     return rest();
   };
   /** The same page, reloaded now. */
-  const reloaded = () => asked(name, reduced, links.linkHere().replace(/.*#/, '#'));
-  return { player, store, asking, reloaded, frames, openedMs, caption, press, rest };
+  const reloaded = () => openTestQuestion(name, reduced, links.linkHere().replace(/.*#/, '#'));
+  return { player, store, questions, reloaded, frames, openedMs, caption, press, rest };
 }

@@ -20,7 +20,7 @@ import { skipTo } from '../run/skip.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { Waiting } from './waiting.ts';
 
-interface AskingParts {
+interface QuestionControllerDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   reducedMotion(): boolean;
@@ -54,8 +54,8 @@ function givenIn(run: Run, question: Question | null): number {
 const FIRST: Opening = { run: firstRun(), at: FIRST_MOMENT, rateUs: FIRST_RATE_US };
 
 /** Asks the twelve questions of the run that the page plays. Knows no page. */
-export class Asking {
-  readonly #parts: AskingParts;
+export class QuestionController {
+  readonly #parts: QuestionControllerDeps;
   readonly #lifecycles: LifecycleTracker;
   readonly #waiting: Waiting;
   readonly #left = new Map<StopName, Left>();
@@ -79,7 +79,7 @@ export class Asking {
   /** The question that is asked now; null while the first or none is, or while another one comes. */
   question: Question | null = null;
 
-  constructor(parts: AskingParts) {
+  constructor(parts: QuestionControllerDeps) {
     this.#parts = parts;
     this.#lifecycles = new LifecycleTracker(parts.player);
     this.#waiting = new Waiting(parts, () => this.#paceUs);
@@ -105,7 +105,7 @@ export class Asking {
     this.question = null;
     if (left) this.#openRun(left, question);
     else if (opening) this.#openRun(opening, question);
-    this.#ask(name, question, left?.chosen);
+    this.#activate(name, question, left?.chosen);
     if (!left) await this.#play(opening);
   }
 
@@ -115,10 +115,10 @@ export class Asking {
     const question = await this.#load(name);
     if (question === undefined) return;
     const opening = name === 'copies' ? FIRST : question?.opening();
-    const isAsked = store.getState().question === name;
-    const isThere = isAsked && opening?.run.scenario.id === player.run().scenario.id;
+    const isCurrent = store.getState().question === name;
+    const isThere = isCurrent && opening?.run.scenario.id === player.run().scenario.id;
     store.getState().setSimple(true);
-    if (!isThere) await this.open(name, isAsked);
+    if (!isThere) await this.open(name, isCurrent);
   }
 
   /** What is to be seen first; the first question plays on until somebody does something. */
@@ -146,7 +146,7 @@ export class Asking {
     const { player } = this.#parts;
     this.#paceUs = question?.opening()?.rateUs ?? null;
     player.give(givenIn(player.run(), question));
-    this.#ask(name, question, chosen);
+    this.#activate(name, question, chosen);
   }
 
   /** Brings a question that is likely to be asked next. */
@@ -154,11 +154,11 @@ export class Asking {
     await named(name).catch(() => {});
   }
 
-  #ask(name: StopName, question: Question | null, chosen?: readonly number[]): void {
+  #activate(name: StopName, question: Question | null, chosen?: readonly number[]): void {
     this.#zoomState = null;
     this.question = question;
     this.#moment = null;
-    this.#parts.store.getState().ask(name, chosen);
+    this.#parts.store.getState().setQuestion(name, chosen);
     this.#notify();
   }
 

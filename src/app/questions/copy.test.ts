@@ -6,7 +6,7 @@ import { illegibleIn } from '../../graphics/scene/texts.testkit.ts';
 import { createQuestionViewport } from '../../graphics/scene/world/question-room.ts';
 import { createSegmentRenderer } from '../../lessons/questions/copy/copy-picture.ts';
 import { PRESETS } from '../../scenario/presets.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 const ROOMS = [
   createQuestionViewport(1_440, 900),
@@ -17,12 +17,12 @@ const ROOMS = [
 const LOOK = { theme: 'light', shownUs: 30_000, rateUs: 1_000, reducedMotion: false } as const;
 
 it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its pages', async (id) => {
-  const { asking, player } = await asked('own');
+  const { questions, player } = await openTestQuestion('own');
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(id);
   player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 30_000, n: 0 });
   await player.settled();
-  const moment = asking.moment();
+  const moment = questions.moment();
   const group = moment.view.groups.at(-1);
   const segment = group?.segments.at(-1);
   if (!group || !segment) throw new Error('every volume has a group');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { withEngine } from '../../scenario/run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 /** Which pages a group has, and which machines keep them. */
 const keptIn = ({ groups }: ClusterView) =>
@@ -12,7 +12,7 @@ const keptIn = ({ groups }: ClusterView) =>
   ]);
 
 it('gets another group when the first is full, and one more whenever the newest is', async () => {
-  const { caption, press, openedMs, player } = await asked('growth');
+  const { caption, press, openedMs, player } = await openTestQuestion('growth');
   const groups = (): number => player.view().groups.length;
   expect(openedMs).toBe(0);
   expect(caption().headline).toBe('This volume’s only protection group is full: 10 GB.');
@@ -22,7 +22,7 @@ it('gets another group when the first is full, and one more whenever the newest 
   expect(caption()).toMatchObject({
     headline: 'Aurora adds a protection group for every 10 GB.',
     why: expect.stringContaining('the 256 TiB limit: 26,215 groups'),
-    answers: true,
+    isAnswered: true,
   });
   for (let pressed = 0; pressed < 3; pressed++) {
     const before = groups();
@@ -35,8 +35,8 @@ it('gets another group when the first is full, and one more whenever the newest 
 });
 
 it('grows although a node is dead', async () => {
-  const { press, asking, rest, player } = await asked('growth');
-  await asking.act({ op: 'crash', target: 'B1' });
+  const { press, questions, rest, player } = await openTestQuestion('growth');
+  await questions.act({ op: 'crash', target: 'B1' });
   rest();
   await press();
   expect(player.view().groups).toHaveLength(2);
@@ -44,9 +44,9 @@ it('grows although a node is dead', async () => {
 });
 
 it('waits for six machines in engine 6, and goes on when they are there', async () => {
-  const { caption, press, asking, rest, player } = await asked('growth');
+  const { caption, press, questions, rest, player } = await openTestQuestion('growth');
   player.open(withEngine(player.run(), 6), player.position());
-  await asking.act({ op: 'crash', target: 'B1' });
+  await questions.act({ op: 'crash', target: 'B1' });
   rest();
   await press();
   expect(caption()).toMatchObject({
@@ -55,11 +55,11 @@ it('waits for six machines in engine 6, and goes on when they are there', async 
   });
   expect(await press()).toBeLessThan(5_000);
   expect(player.view().groups).toHaveLength(2);
-  expect(caption().answers).toBe(true);
+  expect(caption().isAnswered).toBe(true);
 });
 
 it.each([1, 2, 3, 4, 5])('says what is so, whatever the seed: %i', async (seed) => {
-  const { caption, press, player } = await asked('growth');
+  const { caption, press, player } = await openTestQuestion('growth');
   player.open({ ...player.run(), seed }, player.position());
   const before = keptIn(player.view());
   const [[first = 0, last = 0] = []] = before;
@@ -73,8 +73,8 @@ it.each([1, 2, 3, 4, 5])('says what is so, whatever the seed: %i', async (seed) 
 });
 
 it('can be looked into, group by group', async () => {
-  const { press, asking, caption } = await asked('growth');
+  const { press, questions, caption } = await openTestQuestion('growth');
   await press();
-  await asking.zoom(1, 'group:1');
+  await questions.zoom(1, 'group:1');
   expect(caption().action?.label).toBe('Back to the question');
 });

@@ -1,36 +1,36 @@
 import { expect, it } from 'vitest';
 import { PRESETS } from '../../scenario/presets.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 it('looks from the volume down to a page of any run, and up again', async () => {
-  const { asking, player } = await asked('writer');
-  const said = () => asking.caption()?.headline;
-  const question = asking.question;
-  await asking.zoom(1, 'B1');
+  const { questions, player } = await openTestQuestion('writer');
+  const said = () => questions.caption()?.headline;
+  const question = questions.question;
+  await questions.zoom(1, 'B1');
   expect(said()).toBe('B1’s segment holds a redo log and the pages built from it.');
-  await asking.zoom(1, 'page 3');
+  await questions.zoom(1, 'page 3');
   expect(said()).toBe('This is page 3 on B1.');
-  await asking.zoom(1, null);
+  await questions.zoom(1, null);
   expect(said()).toBe('This is page 3 on B1.');
-  for (let i = 0; i < 4; i++) await asking.zoom(-1, null);
+  for (let i = 0; i < 4; i++) await questions.zoom(-1, null);
   expect(said()).toBe('This volume has one protection group.');
-  const action = asking.caption()?.action;
+  const action = questions.caption()?.action;
   expect(action?.label).toBe('Back to the question');
-  if (action) await asking.press(action);
-  expect(asking.question).toBe(question);
+  if (action) await questions.press(action);
+  expect(questions.question).toBe(question);
   expect(player.canUndo()).toBe(false);
 });
 
 it.each(PRESETS.map(({ id }) => id))('shows every height of "%s"', async (id) => {
-  const { asking, player } = await asked('own');
+  const { questions, player } = await openTestQuestion('own');
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(id);
   player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 3_000, n: 0 });
   const last = player.view().groups.at(-1)?.id;
-  await asking.zoom(-1, null);
+  await questions.zoom(-1, null);
   for (const name of [`group:${last}`, null, null]) {
-    await asking.zoom(1, name);
-    expect(asking.caption()?.headline).not.toBe('');
+    await questions.zoom(1, name);
+    expect(questions.caption()?.headline).not.toBe('');
   }
-  expect(asking.caption()?.headline).toMatch(/^This is page \d+ on \w+\.$/);
+  expect(questions.caption()?.headline).toMatch(/^This is page \d+ on \w+\.$/);
 });

@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import { compare } from '../../scenario/comparison/compare.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 const msText = (us: number): string => (us / 1_000).toFixed(1);
 
 describe('why it is faster than mirrored MySQL', () => {
   it('shows each answer within five seconds', async () => {
-    const { caption, press, openedMs } = await asked('mysql');
+    const { caption, press, openedMs } = await openTestQuestion('mysql');
     expect(openedMs).toBe(0);
     expect(caption().headline).toBe('Two databases commit the same update.');
-    expect(caption().answers).toBeUndefined();
+    expect(caption().isAnswered).toBeUndefined();
     expect(await press()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'One parallel round trip instead of 12 sequential hops.',
-      answers: true,
+      isAnswered: true,
     });
     expect(await press()).toBeLessThan(5_000);
     expect(caption().why).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
   });
 
   it.each([97, 1, 2, 3])('says what both systems measured (seed %i)', async (seed) => {
-    const { player, caption, press } = await asked('mysql');
+    const { player, caption, press } = await openTestQuestion('mysql');
     player.open({ ...player.run(), seed }, player.position());
     // MySQL may have had to read a page first: its clock begins later.
     const measured = () => compare(player.run(), player.position().timeUs + millis(60));
@@ -47,7 +47,7 @@ describe('why it is faster than mirrored MySQL', () => {
   });
 
   it('goes back to the race before, and to the beginning', async () => {
-    const { player, caption, press } = await asked('mysql');
+    const { player, caption, press } = await openTestQuestion('mysql');
     await press();
     const { headline } = caption();
     await press();
@@ -59,7 +59,7 @@ describe('why it is faster than mirrored MySQL', () => {
   });
 
   it('says who still waits on the way', async () => {
-    const { player, caption, press } = await asked('mysql');
+    const { player, caption, press } = await openTestQuestion('mysql');
     const { timeUs } = player.position();
     await press();
     player.seek({ timeUs: timeUs + 300, n: 0 });

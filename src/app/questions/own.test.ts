@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { writerOf } from '../../status/components/machines.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 describe('a cluster of one’s own', () => {
   it('says what everybody waits for, and the deed ends the wait', async () => {
-    const { asking, caption, press, rest, player } = await asked('own');
+    const { questions, caption, press, rest, player } = await openTestQuestion('own');
     const act = async (does: Act): Promise<void> => {
-      await asking.act(does);
+      await questions.act(does);
       rest();
     };
     expect(caption()).toMatchObject({
@@ -24,7 +24,7 @@ describe('a cluster of one’s own', () => {
     });
     await act({ op: 'crash', target: 'W' });
     for (let i = 0; i < 6 && caption().awaits; i++) {
-      await asking.skip();
+      await questions.skip();
       rest();
     }
     expect(caption()).toMatchObject({
@@ -33,11 +33,11 @@ describe('a cluster of one’s own', () => {
     });
     await press();
     for (let i = 0; i < 6 && caption().awaits; i++) {
-      await asking.skip();
+      await questions.skip();
       rest();
     }
     expect(caption().headline).toBe('Writes continue with four segments.');
     expect(writerOf(player.view())?.id).not.toBe('W');
-    expect(asking.moment().lost).toBeNull();
+    expect(questions.moment().lost).toBeNull();
   });
 });

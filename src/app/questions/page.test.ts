@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Moment } from '../../lessons/questions/question.ts';
 import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 const hostOf = ({ group }: Moment, segment: string): string | undefined =>
   group.segments.find(({ id }) => id === segment)?.host;
@@ -9,27 +9,27 @@ const hostOf = ({ group }: Moment, segment: string): string | undefined =>
 const BUILT = 'B1 reconstructed this page from its redo log.';
 
 it('builds a page from the log of one copy when somebody reads a row of it', async () => {
-  const { caption, press, openedMs, asking } = await asked('page');
+  const { caption, press, openedMs, questions } = await openTestQuestion('page');
   expect(openedMs).toBeLessThan(5_000);
   expect(caption().headline).toBe('B1 has an old page and three newer redo records.');
   expect(caption().action?.label).toBe('Read row 1970 on R1');
   const ms = await press();
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
-  expect(caption()).toMatchObject({ headline: BUILT, answers: true });
-  expect(asking.moment().page).toMatchObject({ segment: '0/c', changes: 3 });
+  expect(caption()).toMatchObject({ headline: BUILT, isAnswered: true });
+  expect(questions.moment().page).toMatchObject({ segment: '0/c', changes: 3 });
   // Three more of its pages have changed.
   for (let pages = 0; pages < 3; pages++) {
     expect(await press()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({ headline: BUILT, answers: true });
+    expect(caption()).toMatchObject({ headline: BUILT, isAnswered: true });
   }
   expect(caption().action).toBeUndefined();
 });
 
 it('goes on without the copy that is asked first, and without the reader', async () => {
-  const { caption, press, rest, asking } = await asked('page');
+  const { caption, press, rest, questions } = await openTestQuestion('page');
   const { headline } = caption();
-  await asking.act({ op: 'crash', target: 'B1' });
+  await questions.act({ op: 'crash', target: 'B1' });
   rest();
   expect(caption()).toMatchObject({
     headline: 'B1 is down. Its log and pages are still on disk.',
@@ -37,7 +37,7 @@ it('goes on without the copy that is asked first, and without the reader', async
   });
   expect(await press()).toBeLessThan(5_000);
   expect(caption().headline).toBe('B2 reconstructed this page from its redo log.');
-  await asking.act({ op: 'crash', target: 'R1' });
+  await questions.act({ op: 'crash', target: 'R1' });
   rest();
   expect(caption().headline).toBe('R1 is down. It held only cached pages.');
   expect(await press()).toBeLessThan(5_000);
@@ -46,30 +46,30 @@ it('goes on without the copy that is asked first, and without the reader', async
 });
 
 it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
-  const { caption, press, player, asking } = await asked('page');
+  const { caption, press, player, questions } = await openTestQuestion('page');
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
-  await asking.adopt('page');
+  await questions.adopt('page');
   for (let pages = 0; caption().action && pages < 6; pages++) {
     const before = player.count();
     expect(await press()).toBeLessThan(5_000);
-    const notes = [...asking.moment().back()]
+    const notes = [...questions.moment().back()]
       .slice(0, player.count() - before)
       .flatMap((event) => event.notes);
     const base = notes.find((note) => note.type === 'page-base' && note.instance === 'R1');
     if (base?.type !== 'page-base') throw new Error('nobody answered');
-    const host = hostOf(asking.moment(), base.segment);
+    const host = hostOf(questions.moment(), base.segment);
     const isBuilt = base.records.length > 0;
     expect(caption()).toMatchObject({
       headline: isBuilt
         ? `${host} reconstructed this page from its redo log.`
         : `${host} already had the latest version of this page.`,
-      answers: true,
+      isAnswered: true,
     });
     if (!isBuilt) continue;
     const { page } = base;
-    const [made, others] = asking.moment().see((world) => {
-      const six = asking
+    const [made, others] = questions.moment().see((world) => {
+      const six = questions
         .moment()
         .group.segments.map(({ id }) => segmentContentsView(world, id).page(page));
       return [segmentContentsView(world, base.segment).page(page), six];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { instanceIn } from '../../status/components/machines.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
-type Asked = Awaited<ReturnType<typeof asked>>;
+type Asked = Awaited<ReturnType<typeof openTestQuestion>>;
 
 /** Every commit up to now, with its time, the oldest first. */
 const commitsOf = ({ player }: Asked) =>
@@ -28,14 +28,14 @@ const half = (all: readonly { readonly waitedUs: number }[]): number =>
 
 describe('how far behind readers are', () => {
   it('stands within five seconds, before its answer', async () => {
-    const { openedMs, caption } = await asked('reader');
+    const { openedMs, caption } = await openTestQuestion('reader');
     expect(openedMs).toBeLessThan(5_000);
     expect(caption().headline).toBe('Read replica R1 shares the writer’s storage.');
-    expect(caption().answers).toBeUndefined();
+    expect(caption().isAnswered).toBeUndefined();
   });
 
   it.each([114, 1, 2, 3])('no write waits for a slow reader (seed %i)', async (seed) => {
-    const question = await asked('reader');
+    const question = await openTestQuestion('reader');
     const { player, caption, press } = question;
     player.open({ ...player.run(), seed }, player.position());
     expect(missesUs(question)).toBeLessThan(1_500);
@@ -44,7 +44,7 @@ describe('how far behind readers are', () => {
     expect(await press()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'Replica lag grows, and the writer does not wait.',
-      answers: true,
+      isAnswered: true,
     });
     expect(missesUs(question)).toBeGreaterThan(1_500);
     const commits = commitsOf(question);
@@ -61,10 +61,10 @@ describe('how far behind readers are', () => {
   });
 
   it('a dead reader stops nobody, and comes back without a copy', async () => {
-    const question = await asked('reader');
-    const { asking, caption, press, rest } = question;
+    const question = await openTestQuestion('reader');
+    const { questions, caption, press, rest } = question;
     const written = commitsOf(question).length;
-    await asking.act({ op: 'crash', target: 'R1' });
+    await questions.act({ op: 'crash', target: 'R1' });
     rest();
     expect(caption().headline).toBe('R1 is down. Writes continue.');
     expect(commitsOf(question).length).toBeGreaterThan(written);
@@ -74,11 +74,11 @@ describe('how far behind readers are', () => {
   });
 
   it('may be hit again while time still runs', async () => {
-    const { asking, frames, player, rest } = await asked('reader');
-    await asking.act({ op: 'crash', target: 'W' });
+    const { questions, frames, player, rest } = await openTestQuestion('reader');
+    await questions.act({ op: 'crash', target: 'W' });
     frames.pass(16);
     expect(player.awaits()).toBe(true);
-    await asking.act({ op: 'restore', target: 'W' });
+    await questions.act({ op: 'restore', target: 'W' });
     rest();
     expect(player.fault()).toBeNull();
   });

@@ -1,25 +1,25 @@
 import { expect, it } from 'vitest';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 it('keeps where the sliders stand', async () => {
-  const { asking, reloaded, caption } = await asked('odds');
-  asking.choose(1, 2);
+  const { questions, reloaded, caption } = await openTestQuestion('odds');
+  questions.choose(1, 2);
   const after = await reloaded();
   expect(after.caption()).toEqual(caption());
-  expect(after.asking.address()).toBeUndefined();
+  expect(after.questions.address()).toBeUndefined();
 });
 
 it('keeps them while other questions are asked', async () => {
-  const { asking, caption } = await asked('odds');
-  asking.choose(0, 1);
+  const { questions, caption } = await openTestQuestion('odds');
+  questions.choose(0, 1);
   const { headline } = caption();
-  await asking.open('three');
-  await asking.open('odds');
+  await questions.open('three');
+  await questions.open('odds');
   expect(caption().headline).toBe(headline);
 });
 
 it('takes back nothing of the other run that it may begin with', async () => {
-  const { press, reloaded } = await asked('three');
+  const { press, reloaded } = await openTestQuestion('three');
   await press();
   await press();
   const { player, caption } = await reloaded();
@@ -28,7 +28,7 @@ it('takes back nothing of the other run that it may begin with', async () => {
 });
 
 it('takes back what somebody did, and never what the question begins with', async () => {
-  const { press, reloaded } = await asked('three');
+  const { press, reloaded } = await openTestQuestion('three');
   await press();
   const { player } = await reloaded();
   expect(player.canUndo()).toBe(true);

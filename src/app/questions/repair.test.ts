@@ -4,7 +4,7 @@ import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { seconds } from '../../sim/engine/time.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 /** What happened in a run, told by itself: notes with their times. */
 function notesOf(run: Run, untilUs: number) {
@@ -21,14 +21,14 @@ function notesOf(run: Run, untilUs: number) {
 
 describe('the sixth copy', () => {
   it('is filled by one of the others', async () => {
-    const { caption, press, openedMs, player } = await asked('repair');
+    const { caption, press, openedMs, player } = await openTestQuestion('repair');
     expect(openedMs).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ action: { label: 'Kill A2' } });
-    expect(caption().answers).toBeUndefined();
+    expect(caption().isAnswered).toBeUndefined();
 
     expect(await press()).toBeLessThan(5_000);
     expect(caption().headline).toBe('A3 is copying the segment from C1.');
-    expect(caption().answers).toBeUndefined();
+    expect(caption().isAnswered).toBeUndefined();
     const [group] = player.view().groups;
     expect(group?.writeText).toBe('4/6 of abcdef AND 4/6 of acdefg');
 
@@ -36,15 +36,15 @@ describe('the sixth copy', () => {
     expect(caption()).toMatchObject({
       headline: 'A3 copied the 10 GB segment from C1 in 8 seconds.',
       why: expect.stringContaining('from C1 by gossip'),
-      answers: true,
+      isAnswered: true,
     });
     expect(caption().action).toBeUndefined();
   });
 
   it('is given up when the old one is brought back before it is full', async () => {
-    const { caption, press, player, asking, rest } = await asked('repair');
+    const { caption, press, player, questions, rest } = await openTestQuestion('repair');
     await press();
-    await asking.act({ op: 'restore', target: 'A2' });
+    await questions.act({ op: 'restore', target: 'A2' });
     rest();
     while (caption().headline !== 'A2 is back and keeps its segment.') await press();
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
@@ -53,9 +53,9 @@ describe('the sixth copy', () => {
   });
 
   it('is filled by another one when its source dies, too', async () => {
-    const { caption, press, asking, rest, player } = await asked('repair');
+    const { caption, press, questions, rest, player } = await openTestQuestion('repair');
     await press();
-    await asking.act({ op: 'crash', target: 'C1' });
+    await questions.act({ op: 'crash', target: 'C1' });
     rest();
     expect(caption().headline).toBe('C1 is down too. Another peer will continue the copy.');
     expect(player.view().groups[0]?.places[1]?.replacement?.percent).toBeGreaterThan(60);
@@ -64,11 +64,11 @@ describe('the sixth copy', () => {
   });
 
   it('stays where it was when its machine is back at once', async () => {
-    const { caption, press, asking, rest } = await asked('repair');
-    await asking.act({ op: 'crash', target: 'B1' });
+    const { caption, press, questions, rest } = await openTestQuestion('repair');
+    await questions.act({ op: 'crash', target: 'B1' });
     rest();
     expect(caption().headline).toBe('B1 is not responding, but is not replaced yet.');
-    await asking.act({ op: 'restore', target: 'B1' });
+    await questions.act({ op: 'restore', target: 'B1' });
     rest();
     if (caption().headline === 'B1 is restarting.') await press();
     expect(caption().headline).toBe('B1 is back and keeps its segment.');
@@ -78,9 +78,9 @@ describe('the sixth copy', () => {
     [114, 'A2', 'C1'],
     [7, 'B1', 'C2'],
   ])('takes as long as is told, and delays no write: seed %i, %s', async (seed, dead, source) => {
-    const { caption, player, asking, rest, press } = await asked('repair');
+    const { caption, player, questions, rest, press } = await openTestQuestion('repair');
     player.open({ ...player.run(), seed }, player.position());
-    await asking.act({ op: 'crash', target: dead });
+    await questions.act({ op: 'crash', target: dead });
     rest();
     if (caption().action?.label === 'Continue') await press();
     expect(caption().headline).toBe(`${dead[0]}3 is copying the segment from ${source}.`);

@@ -2,19 +2,19 @@ import { expect, it } from 'vitest';
 import { foundRow } from '../../lessons/questions/row/found.ts';
 import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
 import { rowIn } from '../../sim/database/reads/tree.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 /** Asks the question, and types into its field as somebody does who reads it. */
 async function typing() {
-  const question = await asked('row');
-  const { asking, caption, rest } = question;
+  const question = await openTestQuestion('row');
+  const { questions, caption, rest } = question;
   const type = async (text: string): Promise<number> => {
     const field = caption().fields?.[0];
     if (field?.kind !== 'text') throw new Error('there is nothing to type into');
-    await asking.press(field.actionFor(text));
+    await questions.press(field.actionFor(text));
     return rest();
   };
-  return { ...question, type, found: () => foundRow(asking.moment()) };
+  return { ...question, type, found: () => foundRow(questions.moment()) };
 }
 
 it('follows a row to its page, to the group of that page, and to six machines', async () => {
@@ -31,7 +31,7 @@ it('follows a row to its page, to the group of that page, and to six machines', 
   expect(caption()).toMatchObject({
     headline: `On page\u00a0${no}, in protection group ${id}, on six storage nodes.`,
     why: expect.stringContaining(`PG ${id} holds pages ${firstPage} to ${lastPage}.`),
-    answers: true,
+    isAnswered: true,
   });
 });
 
@@ -52,7 +52,7 @@ it('keeps whatever was typed as it was', async () => {
     await type(word);
     const row = found();
     expect(row && rowIn(row.leaf, row.key)?.values[1]).toBe(word);
-    expect(caption().answers).toBe(true);
+    expect(caption().isAnswered).toBe(true);
   }
 });
 
@@ -69,8 +69,8 @@ it('puts words of other letters on other pages, in other groups', async () => {
 });
 
 it('says how many machines have it when one is dead', async () => {
-  const { type, asking, rest, caption } = await typing();
-  await asking.act({ op: 'crash', target: 'B1' });
+  const { type, questions, rest, caption } = await typing();
+  await questions.act({ op: 'crash', target: 'B1' });
   rest();
   await type('tea');
   expect(caption().headline).toMatch(/on five storage nodes\.$/);
@@ -80,13 +80,13 @@ it('says how many machines have it when one is dead', async () => {
 it.each([1, 2, 3])(
   'finds the row in the copies that are said to have it, seed %i',
   async (seed) => {
-    const { type, found, asking, player } = await typing();
+    const { type, found, questions, player } = await typing();
     player.open({ ...player.run(), seed }, player.position());
     await type('kite');
     const row = found();
     expect(row?.holders).toHaveLength(6);
     for (const { id } of row?.holders ?? []) {
-      const { later } = asking
+      const { later } = questions
         .moment()
         .see((world) => segmentContentsView(world, id).page(row?.leaf.no ?? 0));
       const keys = later.map(({ delta }) => (delta.kind === 'put-row' ? delta.row.key : null));
@@ -96,10 +96,10 @@ it.each([1, 2, 3])(
 );
 
 it('has nothing to say of its own while writes wait', async () => {
-  const { asking, rest } = await typing();
+  const { questions, rest } = await typing();
   for (const target of ['A1', 'B1', 'C1']) {
-    await asking.act({ op: 'crash', target });
+    await questions.act({ op: 'crash', target });
     rest();
   }
-  expect(asking.caption()).toBeNull();
+  expect(questions.caption()).toBeNull();
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { openTimeline } from '../../scenario/open.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 const ASKS: Statement = {
   kind: 'select',
@@ -31,12 +31,12 @@ function rowsAt(player: RunPlayer, endpoint: string): number | undefined {
 
 describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
   it('loses a committed row, and the true rule keeps it', async () => {
-    const { caption, press, openedMs, player, asking, rest } = await asked('three');
+    const { caption, press, openedMs, player, questions, rest } = await openTestQuestion('three');
     expect(openedMs).toBeLessThan(5_000);
     if (seed !== 114) {
-      const opening = asking.question?.opening();
+      const opening = questions.question?.opening();
       if (!opening) throw new Error('it has a run of its own');
-      await asking.press({
+      await questions.press({
         label: '',
         opens: { ...opening, run: { ...opening.run, seed } },
       });
@@ -46,12 +46,12 @@ describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
       headline: 'With a write quorum of three, this row is committed.',
       why: expect.stringContaining('on only three storage nodes'),
     });
-    expect(caption().answers).toBeUndefined();
+    expect(caption().isAnswered).toBeUndefined();
     expect(player.view().groups[0]?.writeText).toBe('3/6 of abcdef');
     expect(rowsAt(player, 'W')).toBe(1);
 
     expect(await press()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({ headline: 'A committed row was lost.', answers: true });
+    expect(caption()).toMatchObject({ headline: 'A committed row was lost.', isAnswered: true });
     expect(rowsAt(player, 'R1')).toBe(0);
 
     expect(await press()).toBeLessThan(5_000);
@@ -59,19 +59,19 @@ describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
 
     expect(await press()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({ headline: 'The committed row survived.', answers: true });
+    expect(caption()).toMatchObject({ headline: 'The committed row survived.', isAnswered: true });
     expect(rowsAt(player, 'R1')).toBe(1);
   });
 });
 
 describe('whoever does something else', () => {
   it('hears of no promise that was not kept', async () => {
-    const { caption, press, player, asking, rest } = await asked('three');
+    const { caption, press, player, questions, rest } = await openTestQuestion('three');
     await press();
     await press();
     player.seek({ timeUs: 3_600, n: 0 });
     expect(caption().headline).toBe('The writer can reach three storage nodes.');
-    await asking.act({ op: 'crash', target: 'W' });
+    await questions.act({ op: 'crash', target: 'W' });
     rest();
     expect(caption().headline).toBe('The writer is down. Will the row survive?');
     await press();
@@ -84,8 +84,8 @@ describe('whoever does something else', () => {
   });
 
   it('finds the row where the halves are joined in time', async () => {
-    const { caption, press, player, asking, rest } = await asked('three');
-    await asking.act({ op: 'crash', target: 'C2' });
+    const { caption, press, player, questions, rest } = await openTestQuestion('three');
+    await questions.act({ op: 'crash', target: 'C2' });
     rest();
     await press();
     expect(caption()).toMatchObject({
@@ -98,7 +98,7 @@ describe('whoever does something else', () => {
   });
 
   it('takes back no act that the question began with', async () => {
-    const { player, press } = await asked('three');
+    const { player, press } = await openTestQuestion('three');
     expect(player.canUndo()).toBe(false);
     await press();
     expect(player.canUndo()).toBe(true);

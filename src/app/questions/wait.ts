@@ -21,14 +21,14 @@ export class Wait {
   }
 
   /** Hears every event in order; true for the one at which time stands again. */
-  hears(event: AuroraEvent): boolean {
+  shouldStopAt(event: AuroraEvent): boolean {
     const { comes, next, lingersUs = 0 } = this.#now;
     if (this.#hasCome || !comes(event)) return false;
     if (next) {
       this.#now = next;
       this.#untilUs = event.timeUs + next.withinUs;
       // One event may bring both.
-      return this.hears(event);
+      return this.shouldStopAt(event);
     }
     this.#hasCome = true;
     this.#untilUs = event.timeUs + lingersUs;

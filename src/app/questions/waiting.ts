@@ -38,13 +38,13 @@ export class Waiting {
     };
     keepPace();
     if (reducedMotion()) {
-      player.stepTo((event) => wait.hears(event) || event.timeUs >= wait.untilUs());
+      player.stepTo((event) => wait.shouldStopAt(event) || event.timeUs >= wait.untilUs());
       const timeUs = (await player.settled()) ? wait.untilUs() : Number.POSITIVE_INFINITY;
       // A step ends at an event, which may be long after.
       if (player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
       return;
     }
-    const comes = (event: AuroraEvent): boolean => wait.hears(event);
+    const comes = (event: AuroraEvent): boolean => wait.shouldStopAt(event);
     player.playFor({ comes, untilUs: wait.untilUs, missed: () => {} });
     this.isPaced = until.next !== undefined;
     // The player hears of another pace between two frames.

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { writerOf } from '../../status/components/machines.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
-type Asked = Awaited<ReturnType<typeof asked>>;
+type Asked = Awaited<ReturnType<typeof openTestQuestion>>;
 
 const SEEDS = [114, 1, 2, 3, 4, 5];
 
 /** The same question of another run. */
 async function askedOf(seed: number): Promise<Asked> {
-  const question = await asked('write');
+  const question = await openTestQuestion('write');
   const { player } = question;
   player.open({ ...player.run(), seed }, player.position());
   return question;
@@ -24,11 +24,11 @@ it.each(SEEDS)(
   'sends the change to six copies, and the page to none, with seed %i',
   async (seed) => {
     const question = await askedOf(seed);
-    const { caption, press, player, asking, openedMs } = question;
+    const { caption, press, player, questions, openedMs } = question;
     expect(openedMs).toBe(0);
     const { timeUs } = player.position();
     expect(caption()).toMatchObject({ action: { label: 'Update a row' } });
-    expect(caption().answers).toBeUndefined();
+    expect(caption().isAnswered).toBeUndefined();
 
     expect(await press()).toBeLessThan(5_000);
     expect(caption().headline).toBe('The writer sends redo records to all six storage nodes.');
@@ -41,7 +41,7 @@ it.each(SEEDS)(
 
     expect(await press()).toBeLessThan(5_000);
     const host = /^(\w+) writes the records to disk/.exec(caption().headline)?.[1];
-    const { group, write } = asking.moment();
+    const { group, write } = questions.moment();
     const holder = group.segments.find((segment) => segment.host === host);
     expect(holder?.scl).toBe(write?.commit);
 
@@ -49,12 +49,12 @@ it.each(SEEDS)(
     expect(caption()).toMatchObject({
       headline: 'Four acks make a write quorum: the write is durable.',
     });
-    expect(asking.moment().group.meter).toMatchObject({ acked: 4, durable: true });
+    expect(questions.moment().group.meter).toMatchObject({ acked: 4, durable: true });
 
     expect(await press()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'Committed. A write sends redo records, never pages.',
-      answers: true,
+      isAnswered: true,
     });
     expect(caption().why).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
     expect(caption().action).toBeUndefined();
@@ -62,9 +62,9 @@ it.each(SEEDS)(
 );
 
 it('says what is left of the copies, and lets a write wait for them', async () => {
-  const { caption, press, rest, asking } = await asked('write');
+  const { caption, press, rest, questions } = await openTestQuestion('write');
   const kill = async (target: string): Promise<void> => {
-    await asking.act({ op: 'crash', target });
+    await questions.act({ op: 'crash', target });
     expect(rest()).toBeLessThan(5_000);
   };
   await kill('A1');
@@ -72,14 +72,14 @@ it('says what is left of the copies, and lets a write wait for them', async () =
   await kill('A2');
   await press();
   await kill('B1');
-  expect(asking.moment().group.meter?.durable).toBe(false);
+  expect(questions.moment().group.meter?.durable).toBe(false);
   // What is true of any cluster is said instead.
-  expect(asking.caption()).toBeNull();
+  expect(questions.caption()).toBeNull();
 });
 
 it('writes at whoever has taken over', async () => {
-  const { caption, press, rest, asking, player } = await asked('write');
-  await asking.act({ op: 'crash', target: 'W' });
+  const { caption, press, rest, questions, player } = await openTestQuestion('write');
+  await questions.act({ op: 'crash', target: 'W' });
   rest();
   expect(writerOf(player.view())?.id).toBe('R1');
   while (caption().action) await press();

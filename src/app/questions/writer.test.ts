@@ -1,34 +1,34 @@
 import { expect, it } from 'vitest';
 import { writerOf } from '../../status/components/machines.ts';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 it('loses nothing when the writer dies, and goes on writing at a replica', async () => {
-  const { caption, press, openedMs, player, asking } = await asked('writer');
+  const { caption, press, openedMs, player, questions } = await openTestQuestion('writer');
   expect(openedMs).toBeLessThan(5_000);
   expect(caption().headline).toBe('Every write goes through one writer.');
   expect(await press()).toBeLessThan(6_000);
   expect(caption().headline).toBe('R1 finds the end of the log: the volume complete LSN (VCL).');
-  expect(caption().answers).toBeUndefined();
+  expect(caption().isAnswered).toBeUndefined();
   expect(await press()).toBeLessThan(5_000);
   expect(writerOf(player.view())?.id).toBe('R1');
   expect(caption()).toMatchObject({
     headline: 'Failover: R1 is promoted, and no commit is lost.',
     why: expect.stringContaining('Writes paused for 7 seconds. R1 raised the epoch to 2'),
-    answers: true,
+    isAnswered: true,
   });
-  expect(asking.moment().lost).toBeNull();
+  expect(questions.moment().lost).toBeNull();
   expect(await press()).toBeLessThan(5_000);
   expect(caption().headline).toBe('R1 now writes to the same six storage nodes.');
 });
 
 it('lets somebody act before the last deed was seen', async () => {
-  const { caption, press, player, asking, frames, rest } = await asked('writer');
+  const { caption, press, player, questions, frames, rest } = await openTestQuestion('writer');
   const { action } = caption();
   if (!action) throw new Error('nothing is proposed');
-  void asking.press(action);
+  void questions.press(action);
   frames.pass(100);
   const rateUs = player.rateUs();
-  await asking.act({ op: 'restore', target: 'W' });
+  await questions.act({ op: 'restore', target: 'W' });
   frames.pass(100);
   expect(player.rateUs()).not.toBe(rateUs);
   rest();

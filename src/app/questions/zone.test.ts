@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { asked } from './asking.testkit.ts';
+import { openTestQuestion } from './asking.testkit.ts';
 
 /** Another run may answer a read before anybody asks for one. */
 const SEEDS = [114, 1, 2, 3, 4, 5];
@@ -7,7 +7,7 @@ const SEEDS = [114, 1, 2, 3, 4, 5];
 it.each(SEEDS)(
   'writes on without a zone, and reads on without one more, with seed %i',
   async (seed) => {
-    const { caption, press, player, asking, openedMs } = await asked('zone');
+    const { caption, press, player, questions, openedMs } = await openTestQuestion('zone');
     expect(openedMs).toBe(0);
     player.open({ ...player.run(), seed }, player.position());
     expect(caption()).toMatchObject({
@@ -17,21 +17,21 @@ it.each(SEEDS)(
 
     expect(await press()).toBeLessThan(5_000);
     expect(caption().headline).toBe('Availability Zone C is down. Writes continue.');
-    expect(asking.moment().write?.passed.at(-1)?.timeUs).toBeGreaterThan(burntUs);
-    expect(asking.moment().group).toMatchObject({ healthy: 4, writesOk: true });
+    expect(questions.moment().write?.passed.at(-1)?.timeUs).toBeGreaterThan(burntUs);
+    expect(questions.moment().group).toMatchObject({ healthy: 4, writesOk: true });
 
     expect(await press()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
       action: { label: 'Read all rows' },
-      answers: true,
+      isAnswered: true,
     });
-    const waits = asking.moment().write;
-    expect(asking.moment().group.meter).toMatchObject({ acked: 3, durable: false });
+    const waits = questions.moment().write;
+    expect(questions.moment().group.meter).toMatchObject({ acked: 3, durable: false });
 
     expect(await press()).toBeLessThan(5_000);
     expect(caption().headline).toBe('Reads continue. Writes wait for one more node.');
-    const { page, write, group } = asking.moment();
+    const { page, write, group } = questions.moment();
     const host = group.segments.find(({ id }) => id === page?.segment)?.host;
     expect(caption().why).toContain(`${host} sent a page`);
     expect(player.view().flights.some((flight) => flight.kind === 'page')).toBe(true);
@@ -39,38 +39,41 @@ it.each(SEEDS)(
 
     expect(await press()).toBeLessThan(6_000);
     expect(caption().headline).toBe('B2 is back, and the write commits.');
-    expect(asking.moment().write).toMatchObject({ sinceUs: waits?.sinceUs, commit: waits?.commit });
-    expect(asking.moment().write?.passed).toHaveLength(5);
+    expect(questions.moment().write).toMatchObject({
+      sinceUs: waits?.sinceUs,
+      commit: waits?.commit,
+    });
+    expect(questions.moment().write?.passed).toHaveLength(5);
     expect(caption().action).toBeUndefined();
   },
 );
 
 it('follows whatever else is killed and brought back', async () => {
-  const { caption, press, rest, asking } = await asked('zone');
-  await asking.act({ op: 'crash', target: 'A1' });
+  const { caption, press, rest, questions } = await openTestQuestion('zone');
+  await questions.act({ op: 'crash', target: 'A1' });
   rest();
   expect(caption().headline).toBe('5 of 6 storage nodes are up.');
   await press();
   expect(caption().headline).toBe(
     'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
   );
-  await asking.act({ op: 'restore-zone', az: 'C' });
+  await questions.act({ op: 'restore-zone', az: 'C' });
   expect(rest()).toBeLessThan(6_000);
   expect(caption().headline).toBe('5 of 6 storage nodes are up.');
 });
 
 it('goes on where another zone burns, with the writer in it', async () => {
-  const { caption, press, rest, asking } = await asked('zone');
-  await asking.act({ op: 'crash-zone', az: 'A' });
+  const { caption, press, rest, questions } = await openTestQuestion('zone');
+  await questions.act({ op: 'crash-zone', az: 'A' });
   rest();
   expect(caption().headline).toBe('Availability Zone A is down. Writes continue.');
   expect(caption().action?.label).toBe('Kill C2 too');
   await press();
-  expect(asking.moment().group).toMatchObject({ healthy: 3, writesOk: false });
+  expect(questions.moment().group).toMatchObject({ healthy: 3, writesOk: false });
 });
 
 it('shows a page on its way where nothing moves', async () => {
-  const { caption, press, player } = await asked('zone', true);
+  const { caption, press, player } = await openTestQuestion('zone', true);
   for (const words of ['Kill AZ C', 'Kill B2 too', 'Read all rows']) {
     expect(caption().action?.label).toBe(words);
     await press();

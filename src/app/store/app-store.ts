@@ -45,10 +45,10 @@ export type { EventFilter, FilterChip, PauseReason } from './event-filter.ts';
 export type { Prospect } from './foreseen.ts';
 export type { DialogName, FleetForm, FleetScale } from './look.ts';
 export type {
-  Heard,
   HistoryEntry,
   ResultTable,
   SqlOutcome,
+  SqlResponseInfo,
   SqlSession,
 } from './sql-sessions.ts';
 export type { Motion, ThemeSetting, Verbosity } from './storage.ts';

@@ -7,7 +7,7 @@ export interface Prospect {
   /** The control that asks. */
   readonly asker: string;
   readonly act: Act;
-  readonly answer: Foreseen | null;
+  readonly result: Foreseen | null;
 }
 
 /** What would be done by the control that is pointed at; never part of a run. */

@@ -110,11 +110,11 @@ export interface UiSlice {
   /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
   readonly described: Scenario | null;
   setSimple(on: boolean): void;
-  ask(question: StopName, chosen?: readonly number[]): void;
+  setQuestion(question: StopName, chosen?: readonly number[]): void;
   choose(slider: number, step: number): void;
   select(selection: EntityRef | null): void;
   /** Selects something and asks for its statechart; null once it is shown. */
-  askChart(subject: EntityRef | null): void;
+  requestChart(subject: EntityRef | null): void;
   setHover(hover: EntityRef | null): void;
   /** Keeps a group in focus; null lets the focus go with the newest write again. */
   setFocusGroup(group: GroupId | 'all' | null): void;
@@ -123,7 +123,7 @@ export interface UiSlice {
   follow(txn: TxnId | null): void;
   setTab(tab: ViewTab): void;
   setFleet(change: Partial<FleetViewSettings>): void;
-  setLab(asked: string): void;
+  setLab(query: string): void;
   setAsTable(on: boolean): void;
   setLegend(open: boolean): void;
   setBill(open: boolean): void;
@@ -176,12 +176,12 @@ export const uiSlice: Slice<UiSlice> = (set, get) => ({
   linkProblem: null,
   described: null,
   setSimple: (simple) => set({ simple }),
-  ask: (question, chosen = []) => set({ question, chosen }),
+  setQuestion: (question, chosen = []) => set({ question, chosen }),
   choose: (slider, step) => set({ chosen: Object.assign([...get().chosen], { [slider]: step }) }),
   select: (selection) => {
     if (!sameSelection(selection, get().selection)) set({ selection });
   },
-  askChart: (subject) => {
+  requestChart: (subject) => {
     if (subject) get().select(subject);
     set({ chartAsked: subject });
   },

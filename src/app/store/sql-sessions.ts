@@ -24,7 +24,7 @@ export type ReplicaWait = NoteOf<'forward-answered' | 'read-admitted'> & {
 };
 
 /** How an answer came. */
-export interface Heard {
+export interface SqlResponseInfo {
   /** Who gave it. */
   readonly from: ActorId;
   /** How long after it was asked for. */
@@ -42,7 +42,7 @@ export type SqlOutcome =
   | {
       readonly kind: 'result';
       readonly tables: readonly ResultTable[];
-      readonly heard: Heard;
+      readonly response: SqlResponseInfo;
       /** Where the rows are that a single statement asked for. */
       readonly pages: readonly VisitedPage[];
     }

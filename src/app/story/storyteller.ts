@@ -1,5 +1,5 @@
 import { createActor } from 'xstate';
-import { asksChecker } from '../../lessons/conditions/condition.ts';
+import { needsChecker } from '../../lessons/conditions/condition.ts';
 import { type Around, holds, type Watch, watched } from '../../lessons/conditions/watch.ts';
 import { plainText } from '../../lessons/glossary/prose.ts';
 import { figuresOf } from '../../lessons/steps/figures.ts';
@@ -159,7 +159,7 @@ export class Storyteller {
     if (isThere) this.refresh();
     if (this.#state() !== 'waiting') return;
     // The checker looks behind what is shown, and has to come here first.
-    if (isThere && asksChecker(at.step.until)) return;
+    if (isThere && needsChecker(at.step.until)) return;
     this.#keep({ atOnce: false });
     if (isThere) player.play();
   }

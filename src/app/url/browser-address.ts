@@ -16,12 +16,12 @@ const base = (): string => location.href.replace(OURS, '').replace(/#.*/s, '');
 let visit = here().visit ?? Math.random();
 /** Where the page has last written, or heard that it is. */
 let known = whereabouts();
-let hear = (): void => {};
+let handleNavigation = (): void => {};
 
 function write(how: 'pushState' | 'replaceState', fragment: string, place: Place): void {
   // A browser tells a moment later that somebody has gone elsewhere: until then their address is not ours to write.
   if (whereabouts() !== known) {
-    queueMicrotask(hear);
+    queueMicrotask(handleNavigation);
     return;
   }
   const address = base() + fragment;
@@ -48,7 +48,7 @@ export const browserAddress: Address = {
   kept: () => here().run,
   onMove: ({ toLink, toView }) => {
     known = whereabouts();
-    hear = () => {
+    handleNavigation = () => {
       if (whereabouts() === known) return;
       known = whereabouts();
       const place = here();
@@ -58,8 +58,8 @@ export const browserAddress: Address = {
       if (fragmentNow() !== '' || location.hash === '') visit = place.visit ?? Math.random();
       toLink(fragmentNow() || location.hash);
     };
-    addEventListener('popstate', hear);
-    addEventListener('hashchange', hear);
+    addEventListener('popstate', handleNavigation);
+    addEventListener('hashchange', handleNavigation);
   },
   copy: async (text) => {
     try {

@@ -36,7 +36,7 @@ export interface LinkCodec {
 export interface LinkParts {
   readonly player: RunPlayer;
   readonly story: Pick<StoryShelf, 'open' | 'adopt' | 'close'>;
-  readonly asking: {
+  readonly questions: {
     /** Asks a question from its beginning, or of the run that is there. */
     open(question: StopName, anew: boolean): Promise<void>;
     adopt(question: StopName, chosen: readonly number[]): Promise<void>;
@@ -192,14 +192,14 @@ export class LinkSync {
     const place = readPlace(ui['ch']);
     if (place) void this.#adopt(place);
     else this.#parts.story.close();
-    void this.#parts.asking.adopt(stopNamed(ui['q']) ?? 'copies', linkedSliders(ui));
+    void this.#parts.questions.adopt(stopNamed(ui['q']) ?? 'copies', linkedSliders(ui));
     this.#show(linkedView(ui));
     applyLinkUi(ui, run, this.#parts);
   }
 
   /** An address may name a question and nothing else: it is asked from its beginning. */
   #openQuestion(name: string, raw: string): boolean {
-    const { store, asking, story } = this.#parts;
+    const { store, questions, story } = this.#parts;
     const { setLinkProblem, setPresenting, setSimple } = store.getState();
     const question = stopNamed(name);
     setLinkProblem(question ? null : { sentence: noSuchQuestion(name), raw, newer: false });
@@ -207,7 +207,7 @@ export class LinkSync {
     story.close();
     setSimple(true);
     if (/[&?]hall\b/i.test(raw)) setPresenting(true);
-    void this.#bar.opens(() => asking.open(question, true));
+    void this.#bar.opens(() => questions.open(question, true));
     return true;
   }
 

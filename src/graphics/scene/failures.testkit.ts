@@ -25,11 +25,11 @@ export const withGroup = (
   groups: view.groups.map((each) => (each.id === id ? { ...each, ...change(each) } : each)),
 });
 
-const polling = (phase: RecoveryView['phase'], answers: readonly number[]): RecoveryView => ({
+const polling = (phase: RecoveryView['phase'], replyCounts: readonly number[]): RecoveryView => ({
   phase,
   sinceUs: 12_000,
   epoch: 4,
-  groups: answers.map((count, id) => ({
+  groups: replyCounts.map((count, id) => ({
     id,
     answered:
       restingView()

@@ -7,7 +7,7 @@ import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.t
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { describeFleet } from './fleet/fleet-words.ts';
 import { logPicture } from './log/log-picture.ts';
-import { answersPlot } from './metrics/answers.ts';
+import { lateAcksPlot } from './metrics/answers.ts';
 import { timeRange } from './metrics/range.ts';
 import { diagramOf } from './spacetime/diagram.ts';
 import { testViewport } from './texts.testkit.ts';
@@ -113,7 +113,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
       const metrics = new MetricsHistory(DEFAULT_RUN.scenario.config);
       for (const event of events) metrics.read(event);
       const all = timeRange(metrics, { nowUs: timeUs, edgeUs: timeUs }, 'all');
-      const { finding } = answersPlot(metrics, all, timeUs, []);
+      const { finding } = lateAcksPlot(metrics, all, timeUs, []);
       const [, figure, unit] =
         /(?:Commits took|commits only|slow, taking up to) ([\d.]+) (ms|µs)/.exec(finding) ?? [];
       if (!figure) return false;

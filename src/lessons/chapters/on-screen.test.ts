@@ -15,7 +15,7 @@ const STEPS = CHAPTERS.flatMap(({ id, steps }) =>
 );
 
 it.each(STEPS)('%s names only what is before the reader', (_, { intro, out, view, predict }) => {
-  const text = [intro, out, predict?.asks].join(' ');
+  const text = [intro, out, predict?.question].join(' ');
   const elsewhere = PLACES.filter(([words, shows]) => words.test(text) && shows !== view);
   expect(elsewhere.map(([words]) => words.exec(text)?.[0])).toEqual([]);
 });

@@ -5,7 +5,7 @@ export const KILL_A_NODE: Chapter = {
   id: 's00',
   title: 'Kill a node',
   minutes: 1,
-  asks: 'What happens to the database when a storage node fails?',
+  question: 'What happens to the database when a storage node fails?',
   opening: working(),
   corrections: [],
   steps: [
@@ -21,7 +21,7 @@ export const KILL_A_NODE: Chapter = {
       until: { noted: { type: 'segment-state', state: 'down' }, times: 2 },
       hint: 'Click a storage node (or select it with the arrow keys and Enter), then press X.',
       out: 'The node stopped in the middle of its work. The data on its disk is intact, but any messages on their way to it are lost.',
-      claims: [{ ask: 'instance', id: 'W', is: 'open' }],
+      claims: [{ check: 'instance', id: 'W', is: 'open' }],
       notes:
         'Let the audience choose the node. Do not explain anything yet: the next step should come as a surprise.',
     },
@@ -46,9 +46,9 @@ export const KILL_A_NODE: Chapter = {
         },
       },
       claims: [
-        { ask: 'node', id: 'B2', is: 'down' },
-        ...[0, 1, 2, 3].map((group) => ({ ask: 'writes', group, are: 'possible' }) as const),
-        { ask: 'healthy', group: 0, copies: 5 },
+        { check: 'node', id: 'B2', is: 'down' },
+        ...[0, 1, 2, 3].map((group) => ({ check: 'writes', group, are: 'possible' }) as const),
+        { check: 'healthy', group: 0, copies: 5 },
         { not: { noted: { type: 'statement-failed' } } },
         { not: { noted: { type: 'rolled-back' } } },
       ],

@@ -9,7 +9,7 @@ export const TWO_TIERS: Chapter = {
   id: 's01',
   title: 'Two tiers, one volume',
   minutes: 1,
-  asks: 'What are the parts of an Aurora cluster, and which of them can fail?',
+  question: 'What are the parts of an Aurora cluster, and which of them can fail?',
   opening: quiet(),
   corrections: ['2', '14'],
   steps: [
@@ -24,7 +24,7 @@ export const TWO_TIERS: Chapter = {
       until: { looked: ['instance'], different: 1 },
       hint: 'Click the instance labeled “Writer”, or move to it with the arrow keys and press Enter.',
       out: 'An instance keeps all of its state in memory. A crash erases that state, yet no committed row is lost. The next chapters explain why.',
-      claims: [{ ask: 'instance', id: 'W', is: 'writer' }],
+      claims: [{ check: 'instance', id: 'W', is: 'writer' }],
       notes:
         'Point to the number of cached pages in the Inspect panel. That cache is the only data an instance holds.',
     },
@@ -39,7 +39,7 @@ export const TWO_TIERS: Chapter = {
       until: { looked: ['node'], different: 1 },
       hint: 'Click any storage node below the instances, such as A1.',
       out: 'A node holds a few pieces of this volume (two, here) alongside pieces of other volumes. Each piece is a [[segment]]: up to 10 GB of pages, plus the log of changes to them (SIGMOD 2017). Citations of SIGMOD 2017 and SIGMOD 2018 refer to the two papers that Aurora’s designers presented at that conference.',
-      claims: [{ ask: 'node', id: 'A1', is: 'up' }],
+      claims: [{ check: 'node', id: 'A1', is: 'up' }],
       notes:
         'Ask what else might be stored on the same node. Answer: segments of other customers’ volumes.',
     },
@@ -55,8 +55,8 @@ export const TWO_TIERS: Chapter = {
       hint: 'Click a hexagon in the Fleet view, or move to it with the arrow keys and press Enter.',
       out: 'Two in each Availability Zone (AZ). Aurora is often described as keeping three copies, one per AZ, but it keeps six. Note also that the smallest unit is the segment, not the protection group: each segment fails, and is repaired, independently (SIGMOD 2017, §2.1 and §2.2).',
       claims: [
-        { ask: 'groups', atLeast: 2 },
-        { ask: 'healthy', group: 0, copies: 6 },
+        { check: 'groups', atLeast: 2 },
+        { check: 'healthy', group: 0, copies: 6 },
       ],
       notes: 'Read out the AZs around the hexagon: A, A, B, B, C, C.',
     },
@@ -68,7 +68,7 @@ export const TWO_TIERS: Chapter = {
       view: 'cluster',
       focus: ['zone:C'],
       predict: {
-        asks: 'Which of these can crash without losing data?',
+        question: 'Which of these can crash without losing data?',
         choices: [
           {
             text: 'A storage node, but not the writer',
@@ -96,14 +96,14 @@ export const TWO_TIERS: Chapter = {
       until: {
         all: [
           { noted: { type: 'zone', state: 'down' } },
-          ...GROUPS.map((group) => ({ ask: 'healthy', group, copies: 4 }) as const),
+          ...GROUPS.map((group) => ({ check: 'healthy', group, copies: 4 }) as const),
         ],
       },
       hint: 'Select AZ C, or any node in it, and press Shift+X. Avoid AZ A, because the writer runs there.',
       out: 'Every protection group lost two segments and kept four. No data was lost, and four segments are exactly a [[write quorum]]. The nodes did not have to coordinate or elect anything.',
       claims: [
-        ...GROUPS.map((group) => ({ ask: 'writes', group, are: 'possible' }) as const),
-        ...GROUPS.map((group) => ({ ask: 'reads', group, are: 'possible' }) as const),
+        ...GROUPS.map((group) => ({ check: 'writes', group, are: 'possible' }) as const),
+        ...GROUPS.map((group) => ({ check: 'reads', group, are: 'possible' }) as const),
       ],
       notes:
         'First ask the audience whether they expect any rows to be lost. Killing AZ A would also kill the writer; chapter 12 covers that case.',

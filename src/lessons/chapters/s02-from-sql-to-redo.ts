@@ -1,4 +1,4 @@
-import { ASKS } from '../../scenario/asks.ts';
+import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import { insertOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -7,7 +7,7 @@ export const FROM_SQL_TO_REDO: Chapter = {
   id: 's02',
   title: 'From SQL to redo',
   minutes: 2,
-  asks: ASKS.write,
+  question: QUESTION_TITLES.write,
   opening: quiet(),
   corrections: ['11', '20'],
   steps: [
@@ -19,7 +19,7 @@ export const FROM_SQL_TO_REDO: Chapter = {
       view: 'cluster',
       focus: ['instance:W'],
       predict: {
-        asks: 'For one row, how much data does the writer send to each of the six copies?',
+        question: 'For one row, how much data does the writer send to each of the six copies?',
         choices: [
           {
             text: 'The changed pages, 16 KB each',
@@ -77,7 +77,7 @@ export const FROM_SQL_TO_REDO: Chapter = {
       until: { looked: ['record'], different: 1 },
       hint: 'Click a column in the Log view, or move to it with the arrow keys and press Enter.',
       out: 'A diamond marks the last record of each [[mini-transaction|MTR]], called a consistency point LSN (CPL). The pages are structurally consistent at a CPL, but may not be between two of them. This will matter later: after a crash, the log must end at a CPL.',
-      claims: [{ ask: 'instance', id: 'W', is: 'writer' }],
+      claims: [{ check: 'instance', id: 'W', is: 'writer' }],
       notes:
         'Point between two diamonds and ask what a query would see halfway through a page split. In Redoscope an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
     },

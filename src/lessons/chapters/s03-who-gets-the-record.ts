@@ -6,7 +6,7 @@ export const WHO_GETS_THE_RECORD: Chapter = {
   id: 's03',
   title: 'Where a record goes',
   minutes: 2,
-  asks: 'Which storage nodes receive a redo record, and what decides that?',
+  question: 'Which storage nodes receive a redo record, and what decides that?',
   opening: quiet(),
   corrections: ['3', '4', '5'],
   steps: [
@@ -18,7 +18,7 @@ export const WHO_GETS_THE_RECORD: Chapter = {
       view: 'cluster',
       focus: ['group:1'],
       predict: {
-        asks: 'Which nodes receive this row’s redo records?',
+        question: 'Which nodes receive this row’s redo records?',
         choices: [
           {
             text: 'All 12; nodes without the page ignore them',
@@ -92,7 +92,7 @@ export const WHO_GETS_THE_RECORD: Chapter = {
       until: { looked: ['group'], different: 2 },
       hint: 'Press 4 to open the Fleet view, then click two hexagons in turn.',
       out: 'A common misconception is that the query engine chooses the protection group. That engine knows nothing about groups. Below the SQL layer, the writer’s storage driver sorts redo records by page and sends each group its share (SIGMOD 2017, §3.2; SIGMOD 2018, §2.2).',
-      claims: [{ ask: 'groups', atLeast: 2 }],
+      claims: [{ check: 'groups', atLeast: 2 }],
       notes:
         'Ask what the SQL layer would need to know to choose a group. It deals in tables and rows. Pages exist only below it, and the page number determines the group.',
     },

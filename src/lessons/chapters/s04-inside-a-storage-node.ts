@@ -12,7 +12,8 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
   id: 's04',
   title: 'Inside a storage node',
   minutes: 2,
-  asks: 'What does a storage node do with a redo record, and how much of that does the client wait for?',
+  question:
+    'What does a storage node do with a redo record, and how much of that does the client wait for?',
   opening: quiet(BUSY_UPKEEP),
   corrections: ['6', '18'],
   steps: [
@@ -24,7 +25,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
       view: 'cluster',
       focus: ['segment:1/c'],
       predict: {
-        asks: 'Which of the eight steps does the client wait for?',
+        question: 'Which of the eight steps does the client wait for?',
         choices: [
           {
             text: 'The first two: receive, and write to disk',
@@ -110,7 +111,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
         { noted: { type: 'gap-found', segment: '1/c' } },
         { noted: { type: 'gossip-filled', segment: '1/c' } },
         { noted: { type: 'commit-returned' }, times: 2 },
-        { ask: 'gap', segment: '1/c', open: false },
+        { check: 'gap', segment: '1/c', open: false },
       ],
       notes:
         'The gap appears as a notch in B3’s log. Ask where the missing records could come from: the writer, or any of five peers.',
@@ -148,7 +149,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
       claims: [
         { noted: { type: 'staged' } },
         { not: { noted: { type: 'throttled' } } },
-        { ask: 'instance', id: 'W', is: 'open' },
+        { check: 'instance', id: 'W', is: 'open' },
       ],
       notes:
         'Ask when a record can be discarded, and let the audience work out the three conditions.',

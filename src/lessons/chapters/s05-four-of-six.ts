@@ -10,7 +10,7 @@ export const FOUR_OF_SIX: Chapter = {
   id: 's05',
   title: 'Four of six',
   minutes: 3,
-  asks: 'How many segments must acknowledge a write before it commits?',
+  question: 'How many segments must acknowledge a write before it commits?',
   opening: quiet(BY_HAND),
   corrections: ['1', '12', '21'],
   steps: [
@@ -22,7 +22,7 @@ export const FOUR_OF_SIX: Chapter = {
       view: 'cluster',
       focus: ['group:1'],
       predict: {
-        asks: 'After how many acks does the commit return?',
+        question: 'After how many acks does the commit return?',
         choices: [
           {
             text: 'Three, one per AZ',
@@ -92,7 +92,7 @@ export const FOUR_OF_SIX: Chapter = {
         most: { of: RETURNED, rank: 0.99, field: 'waitedUs' },
       },
       claims: [
-        { ask: 'node', id: 'C1', is: 'slow' },
+        { check: 'node', id: 'C1', is: 'slow' },
         { rank: 0.5, of: RETURNED, field: 'waitedUs', atMostUs: 1_150 },
         { rank: 0.99, of: RETURNED, field: 'waitedUs', atMostUs: 2_000 },
       ],
@@ -116,7 +116,7 @@ export const FOUR_OF_SIX: Chapter = {
         all: [
           { noted: { type: 'drop-armed' }, times: 3 },
           { noted: { type: 'acked', copies: 3 } },
-          { ask: 'waiting', atLeast: 1 },
+          { check: 'waiting', atLeast: 1 },
         ],
       },
       hint: 'Select nodes A4, B4, and C4 in turn, pressing D on each. Then insert order 7 in the SQL panel.',
@@ -141,7 +141,7 @@ export const FOUR_OF_SIX: Chapter = {
       until: {
         all: [
           { noted: ACKED_BY_FOUR },
-          { ask: 'waiting', atLeast: 2 },
+          { check: 'waiting', atLeast: 2 },
           { noted: { type: 'replied' } },
         ],
       },
@@ -174,7 +174,7 @@ export const FOUR_OF_SIX: Chapter = {
       claims: [
         { not: { noted: { type: 'vdl' }, times: 2 } },
         { noted: { type: 'gossip-filled' } },
-        { not: { ask: 'waiting', atLeast: 1 } },
+        { not: { check: 'waiting', atLeast: 1 } },
       ],
       notes:
         'Replication alone does not order anything; the LSNs do. Ask how LSNs could be assigned if there were two writers.',

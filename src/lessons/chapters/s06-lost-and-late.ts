@@ -11,7 +11,7 @@ export const LOST_AND_LATE: Chapter = {
   id: 's06',
   title: 'Lost and late records',
   minutes: 2,
-  asks: 'What happens when a redo record never arrives?',
+  question: 'What happens when a redo record never arrives?',
   opening: quiet(BY_HAND),
   corrections: ['12'],
   steps: [
@@ -53,7 +53,7 @@ export const LOST_AND_LATE: Chapter = {
       view: 'log',
       focus: ['segment:1/e'],
       predict: {
-        asks: 'C3 has the second row’s records, but not the first row’s. What is its SCL?',
+        question: 'C3 has the second row’s records, but not the first row’s. What is its SCL?',
         choices: [
           {
             text: 'The LSN of the newest record on its disk',
@@ -84,7 +84,7 @@ export const LOST_AND_LATE: Chapter = {
         done: { of: GAP, field: 'after', as: 'name' },
       },
       claims: [
-        { ask: 'gap', segment: '1/e', open: true },
+        { check: 'gap', segment: '1/e', open: true },
         { noted: { type: 'persisted', host: 'C3' } },
         { noted: { type: 'gap-found', segment: '1/e' } },
       ],
@@ -110,7 +110,7 @@ export const LOST_AND_LATE: Chapter = {
       },
       claims: [
         { noted: { type: 'gossip-filled', segment: '1/e' } },
-        { ask: 'gap', segment: '1/e', open: false },
+        { check: 'gap', segment: '1/e', open: false },
         { not: { noted: { type: 'batch-sent' } } },
       ],
       notes:
@@ -134,8 +134,8 @@ export const LOST_AND_LATE: Chapter = {
       hint: 'Select node C3 and press X, then press W twice.',
       out: 'Both commits returned, because five segments are still up and the [[write quorum]] is four. The data that C3 had already stored is still on its disk.',
       claims: [
-        { ask: 'node', id: 'C3', is: 'down' },
-        { ask: 'healthy', group: 1, copies: 5 },
+        { check: 'node', id: 'C3', is: 'down' },
+        { check: 'healthy', group: 1, copies: 5 },
         { not: { noted: { type: 'persisted', host: 'C3' } } },
       ],
       notes: 'To the other segments, a crashed node and a lost message look the same: no reply.',
@@ -167,7 +167,7 @@ export const LOST_AND_LATE: Chapter = {
         to: { of: FILLED, field: 'sclTo', as: 'name' },
       },
       claims: [
-        { ask: 'healthy', group: 1, copies: 6 },
+        { check: 'healthy', group: 1, copies: 6 },
         { noted: { type: 'gossip-filled', segment: '1/e' } },
         { not: { noted: { type: 'batch-sent' } } },
       ],

@@ -30,7 +30,7 @@ export const READING: Chapter = {
   id: 's07',
   title: 'Reading without a quorum',
   minutes: 2,
-  asks: 'How many segments does a read contact, and where is the page reconstructed?',
+  question: 'How many segments does a read contact, and where is the page reconstructed?',
   opening: OPENING,
   corrections: ['8', '22'],
   steps: [
@@ -42,7 +42,7 @@ export const READING: Chapter = {
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
       predict: {
-        asks: 'A write needs four of six segments. How many does a read contact?',
+        question: 'A write needs four of six segments. How many does a read contact?',
         choices: [
           {
             text: 'One',
@@ -73,7 +73,7 @@ export const READING: Chapter = {
       claims: [
         { noted: { type: 'page-requested', page: PAGE, hedged: false } },
         { not: { noted: REQUESTED, times: 2 } },
-        { ask: 'cached', instance: 'W', page: PAGE, is: true },
+        { check: 'cached', instance: 'W', page: PAGE, is: true },
       ],
       notes:
         'The instance asks a second segment if the first is slower than expected, and occasionally to measure latency (SIGMOD 2018, §3.1). This improves speed; it is not needed for correctness.',
@@ -94,7 +94,7 @@ export const READING: Chapter = {
       hint: 'Press W twice.',
       out: 'Both commits returned. The current page exists only in the writer’s memory. The segments hold an older [[page version]] plus the later redo records. If the cached page is lost, any of them can reconstruct it.',
       claims: [
-        { ask: 'cached', instance: 'W', page: PAGE, is: true },
+        { check: 'cached', instance: 'W', page: PAGE, is: true },
         { not: { noted: { type: 'coalesced', page: PAGE } } },
       ],
       notes: 'Ask how many pages the writer has written so far. Answer: none, and it never will.',
@@ -121,7 +121,7 @@ export const READING: Chapter = {
       claims: [
         { noted: EVICTED },
         { not: { noted: { type: 'batch-sent' } } },
-        { ask: 'cached', instance: 'W', page: PAGE, is: false },
+        { check: 'cached', instance: 'W', page: PAGE, is: false },
       ],
       notes: 'The eviction rule is: page LSN at or below the VDL. Chapter 16 breaks it on purpose.',
     },
@@ -149,7 +149,7 @@ export const READING: Chapter = {
       claims: [
         { noted: { ...APPLIED, page: PAGE }, times: 2 },
         { not: { noted: { type: 'coalesced', page: PAGE } } },
-        { ask: 'cached', instance: 'W', page: PAGE, is: true },
+        { check: 'cached', instance: 'W', page: PAGE, is: true },
       ],
       notes:
         'The old version stays in place, and new versions are stored next to it. Aurora has no equivalent of flushing dirty pages.',

@@ -1,4 +1,4 @@
-import { ASKS } from '../../scenario/asks.ts';
+import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
 import { REPLICA_LAG } from '../../scenario/published.ts';
 import { insertOrder, readOneOrder, steadyLoad, updateOrder } from '../setup/deeds.ts';
@@ -19,7 +19,7 @@ export const REPLICAS_CHAPTER: Chapter = {
   id: 's08',
   title: 'Read replicas',
   minutes: 3,
-  asks: ASKS.reader,
+  question: QUESTION_TITLES.reader,
   opening: quiet({ ...BY_HAND, cachePages: 16 }),
   corrections: ['7', '9', '10', '16'],
   steps: [
@@ -48,7 +48,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       view: 'cluster',
       focus: ['instance:R1'],
       predict: {
-        asks: 'What does R1 return?',
+        question: 'What does R1 return?',
         choices: [
           {
             text: 'The new row, because the volume is shared',
@@ -69,7 +69,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         ],
       },
       action: { label: 'Read order 7 from R1', acts: [readOneOrder(7, 'R1')], plays: true },
-      until: { all: [{ noted: REPLIED_BY_R1 }, { ask: 'caught-up', instance: 'R1' }] },
+      until: { all: [{ noted: REPLIED_BY_R1 }, { check: 'caught-up', instance: 'R1' }] },
       hint: 'Select R1 and press R, then let the simulation run until R1 has caught up.',
       out: 'Rows found: {rows}. R1 answers from its [[read view|read point]], a consistent snapshot from slightly in the past. A common misconception is that a committed write is immediately visible on replicas. Two notices must reach them first: that the records are durable, and that the transaction committed (SIGMOD 2018, §3.4).',
       figures: { rows: { of: REPLIED_BY_R1, field: 'rows', as: 'number' } },
@@ -85,7 +85,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       focus: ['instance:R1'],
       action: { label: 'Write another row', acts: [insertOrder(8, 'pot')], plays: true },
       until: {
-        all: [{ noted: RETURNED }, { noted: VIEW_OF_R1 }, { ask: 'caught-up', instance: 'R1' }],
+        all: [{ noted: RETURNED }, { noted: VIEW_OF_R1 }, { check: 'caught-up', instance: 'R1' }],
       },
       hint: 'Press W, then let the simulation run.',
       out: `R1 showed the new row {lag} after the writer learned that it was durable. Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${REPLICA_LAG} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4).`,
@@ -111,8 +111,8 @@ export const REPLICAS_CHAPTER: Chapter = {
         page: { of: SKIPPED, field: 'page', as: 'name' },
       },
       claims: [
-        { ask: 'cached', instance: 'W', page: PAGE, is: true },
-        { ask: 'cached', instance: 'R1', page: PAGE, is: false },
+        { check: 'cached', instance: 'W', page: PAGE, is: true },
+        { check: 'cached', instance: 'R1', page: PAGE, is: false },
       ],
       notes:
         'Skipping a record is safe, because the replica can read the page from the volume when a query needs it.',
@@ -132,7 +132,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         point: { of: REQUESTED, field: 'readPoint', as: 'name' },
       },
       claims: [
-        { ask: 'cached', instance: 'R1', page: PAGE, is: true },
+        { check: 'cached', instance: 'R1', page: PAGE, is: true },
         { noted: { ...REPLIED_BY_R1, rows: 1 } },
       ],
       notes: 'A replica needs no copy of the data, so nothing is copied when a replica is added.',
@@ -152,7 +152,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       until: {
         all: [
           { noted: RETURNED, times: 100 },
-          { ask: 'lag', instance: 'R1', atLeastUs: 3_000 },
+          { check: 'lag', instance: 'R1', atLeastUs: 3_000 },
         ],
       },
       hint: 'Select R1 and press Z, then press U to start the workload.',

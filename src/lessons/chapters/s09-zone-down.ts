@@ -1,4 +1,4 @@
-import { ASKS } from '../../scenario/asks.ts';
+import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
 import { insertOrder, readOneOrder, updateOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
@@ -11,7 +11,7 @@ export const ZONE_DOWN: Chapter = {
   id: 's09',
   title: 'Losing an AZ, plus one node',
   minutes: 3,
-  asks: ASKS.zone,
+  question: QUESTION_TITLES.zone,
   opening: quiet({ ...BY_HAND, cachePages: 16, replicas: 1 }),
   corrections: ['13'],
   steps: [
@@ -31,9 +31,9 @@ export const ZONE_DOWN: Chapter = {
       hint: 'Press 4 to open the Fleet view, then select two protection groups or two segments.',
       out: 'Yes: every protection group has two of its six segments in each AZ. A common misconception is that no AZ has a full copy of the data. Each AZ has two copies. It is the individual [[storage node|node]] that holds only part of a large volume (SIGMOD 2017, §2.1; Aurora User Guide, June 2023).',
       claims: [
-        { ask: 'spread', copies: 2 },
-        { ask: 'healthy', group: 0, copies: 6 },
-        { ask: 'healthy', group: 1, copies: 6 },
+        { check: 'spread', copies: 2 },
+        { check: 'healthy', group: 0, copies: 6 },
+        { check: 'healthy', group: 1, copies: 6 },
       ],
       notes:
         'Ask which nodes hold no part of PG 0. Answer: half of them. The 2017 paper describes six full copies. In the 2018 paper (§4.2), three of the six keep only the log; Redoscope places one such log-only segment in each AZ.',
@@ -46,7 +46,7 @@ export const ZONE_DOWN: Chapter = {
       view: 'cluster',
       focus: ['zone:C'],
       predict: {
-        asks: 'AZ C goes down, and then one node in AZ B does too. What still works?',
+        question: 'AZ C goes down, and then one node in AZ B does too. What still works?',
         choices: [
           {
             text: 'Nothing: a third of the data is gone',
@@ -76,9 +76,9 @@ export const ZONE_DOWN: Chapter = {
       out: 'The commit returned after {waited}. Four segments remain, and the [[write quorum]] is four. There is no margin left: every write now waits for the slowest of the four.',
       figures: { waited: { of: RETURNED, field: 'waitedUs', as: 'duration' } },
       claims: [
-        { ask: 'healthy', group: 0, copies: 4 },
-        { ask: 'healthy', group: 1, copies: 4 },
-        { ask: 'writes', group: 0, are: 'possible' },
+        { check: 'healthy', group: 0, copies: 4 },
+        { check: 'healthy', group: 1, copies: 4 },
+        { check: 'writes', group: 0, are: 'possible' },
         { noted: { type: 'acked', copies: 4 } },
       ],
       notes:
@@ -100,18 +100,18 @@ export const ZONE_DOWN: Chapter = {
         all: [
           { noted: { type: 'node', state: 'down' } },
           { noted: { type: 'acked', copies: 3 } },
-          { ask: 'waiting', atLeast: 1 },
-          { any: [0, 1, 2, 3].map((group) => ({ ask: 'writes', group, are: 'waiting' })) },
+          { check: 'waiting', atLeast: 1 },
+          { any: [0, 1, 2, 3].map((group) => ({ check: 'writes', group, are: 'waiting' })) },
         ],
       },
       hint: 'Select node B2 and press X. Then press W until a commit has to wait.',
       out: 'Three segments have the record at LSN {lsn} on disk, but three of six is not a [[write quorum]], so the commit waits. The client gets no error. Its write has been neither lost nor rejected; there is no reply yet.',
       figures: { lsn: { of: { type: 'acked', copies: 3 }, field: 'lsn', as: 'name' } },
       claims: [
-        { ask: 'healthy', group: 0, copies: 3 },
-        { ask: 'healthy', group: 1, copies: 4 },
-        { ask: 'writes', group: 0, are: 'waiting' },
-        { ask: 'writes', group: 1, are: 'possible' },
+        { check: 'healthy', group: 0, copies: 3 },
+        { check: 'healthy', group: 1, copies: 4 },
+        { check: 'writes', group: 0, are: 'waiting' },
+        { check: 'writes', group: 1, are: 'possible' },
         { not: { noted: RETURNED } },
       ],
       notes:
@@ -130,9 +130,9 @@ export const ZONE_DOWN: Chapter = {
       out: 'The read succeeded: the writer knows which segments are up to date, and one is enough. Even a restarted writer, with no such knowledge, needs only three. That is the [[read quorum]]: any three of six overlap the four that stored a write. So every committed write can still be found, and lost segments can be rebuilt.',
       claims: [
         { noted: { type: 'page-admitted', instance: 'W' } },
-        { ask: 'reads', group: 0, are: 'possible' },
-        { ask: 'reads', group: 2, are: 'possible' },
-        { ask: 'waiting', atLeast: 1 },
+        { check: 'reads', group: 0, are: 'possible' },
+        { check: 'reads', group: 2, are: 'possible' },
+        { check: 'waiting', atLeast: 1 },
       ],
       notes:
         'Six segments, two per AZ, a write quorum of four, and a read quorum of three all follow from two goals: losing an AZ must not stop writes, and AZ+1 must not lose data (SIGMOD 2017, §2.1).',
@@ -149,9 +149,9 @@ export const ZONE_DOWN: Chapter = {
       out: 'B2 fetched the missing record from its peers by [[gossip]], which completed the write quorum. The commit returned after {waited}: late, but intact. What if B2 had never come back? Aurora would build a new segment on another node, as the next chapter shows.',
       figures: { waited: { of: RETURNED, field: 'waitedUs', as: 'duration' } },
       claims: [
-        { ask: 'healthy', group: 0, copies: 4 },
-        { ask: 'writes', group: 0, are: 'possible' },
-        { not: { ask: 'waiting', atLeast: 1 } },
+        { check: 'healthy', group: 0, copies: 4 },
+        { check: 'writes', group: 0, are: 'possible' },
+        { not: { check: 'waiting', atLeast: 1 } },
         { noted: { type: 'gossip-filled', segment: '0/d' } },
       ],
       notes:

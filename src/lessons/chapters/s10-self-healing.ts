@@ -1,4 +1,4 @@
-import { ASKS } from '../../scenario/asks.ts';
+import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import { insertOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -10,7 +10,7 @@ export const SELF_HEALING: Chapter = {
   id: 's10',
   title: 'Repairing a segment',
   minutes: 3,
-  asks: ASKS.repair,
+  question: QUESTION_TITLES.repair,
   opening: quiet(ONE_GROUP),
   corrections: [],
   steps: [
@@ -22,13 +22,13 @@ export const SELF_HEALING: Chapter = {
       view: 'cluster',
       focus: ['node:B2', 'group:0'],
       action: { label: 'Destroy node B2', acts: [{ op: 'lose', target: 'B2' }], plays: true },
-      until: { ask: 'healthy', group: 0, copies: 5 },
+      until: { check: 'healthy', group: 0, copies: 5 },
       hint: 'Select node B2, press M for its actions, and choose “Destroy B2”.',
       out: 'Not yet. Five segments remain, one more than the [[write quorum]]. A node that stops responding may come back, so Aurora waits briefly before replacing its segments.',
       claims: [
-        { ask: 'node', id: 'B2', is: 'lost' },
-        { ask: 'healthy', group: 0, copies: 5 },
-        { ask: 'writes', group: 0, are: 'possible' },
+        { check: 'node', id: 'B2', is: 'lost' },
+        { check: 'healthy', group: 0, copies: 5 },
+        { check: 'writes', group: 0, are: 'possible' },
         { not: { noted: { type: 'suspected' } } },
       ],
       notes:
@@ -45,7 +45,7 @@ export const SELF_HEALING: Chapter = {
       until: {
         all: [
           { noted: { type: 'membership', step: 'added' } },
-          { ask: 'write sets', group: 0, count: 2 },
+          { check: 'write sets', group: 0, count: 2 },
         ],
       },
       hint: 'Press W, then let the simulation run for about one simulated second.',
@@ -71,7 +71,7 @@ export const SELF_HEALING: Chapter = {
       view: 'cluster',
       focus: ['group:0'],
       predict: {
-        asks: 'What does a write need while the new segment is being filled?',
+        question: 'What does a write need while the new segment is being filled?',
         choices: [
           {
             text: 'Four of the old six, as before',
@@ -103,7 +103,7 @@ export const SELF_HEALING: Chapter = {
       claims: [
         { not: { noted: { type: 'hydrated' } } },
         { not: { noted: { type: 'membership' } } },
-        { ask: 'write sets', group: 0, count: 2 },
+        { check: 'write sets', group: 0, count: 2 },
       ],
       notes:
         'Point to the two hexagons joined by “and”: there is one for each member list, and each must reach four. Excluding the empty segment from read quorums is Redoscope’s rule. The paper’s quorum set includes it, and chapter 19 shows why that is unsafe.',
@@ -118,8 +118,8 @@ export const SELF_HEALING: Chapter = {
       action: { label: 'Run the simulation', plays: true },
       until: {
         all: [
-          { ask: 'write sets', group: 0, count: 1 },
-          { ask: 'healthy', group: 0, copies: 6 },
+          { check: 'write sets', group: 0, count: 1 },
+          { check: 'healthy', group: 0, copies: 6 },
         ],
       },
       hint: 'Press Space. “Skip idle time” shortens the wait.',
@@ -128,7 +128,7 @@ export const SELF_HEALING: Chapter = {
       claims: [
         { noted: { type: 'hydrated', group: 0 } },
         { noted: { type: 'membership', epoch: 3, step: 'forward' } },
-        { ask: 'healthy', group: 0, copies: 6 },
+        { check: 'healthy', group: 0, copies: 6 },
       ],
       notes:
         'Fast repair is what makes the data durable. To lose a read quorum, a second segment and an AZ that contains neither segment would have to fail within these few seconds (SIGMOD 2017, §2.2).',
@@ -148,7 +148,7 @@ export const SELF_HEALING: Chapter = {
       until: {
         all: [
           { noted: { type: 'membership', step: 'added' } },
-          { ask: 'write sets', group: 0, count: 2 },
+          { check: 'write sets', group: 0, count: 2 },
         ],
       },
       hint: 'Select node C2 and press X. Then press W and let the simulation run.',
@@ -157,9 +157,9 @@ export const SELF_HEALING: Chapter = {
         { noted: { type: 'commit-returned' } },
         { noted: { type: 'suspected', by: 'W' } },
         { noted: { type: 'host-chosen', segment: '0/h@C3' } },
-        { ask: 'write sets', group: 0, count: 2 },
-        { ask: 'node', id: 'C2', is: 'down' },
-        { ask: 'writes', group: 0, are: 'possible' },
+        { check: 'write sets', group: 0, count: 2 },
+        { check: 'node', id: 'C2', is: 'down' },
+        { check: 'writes', group: 0, are: 'possible' },
         { not: { noted: { type: 'hydrated' } } },
       ],
       notes: 'Ask what should happen if C2 comes back now, when the new segment is half full.',
@@ -179,7 +179,7 @@ export const SELF_HEALING: Chapter = {
       until: {
         all: [
           { noted: { type: 'membership', step: 'back' } },
-          { ask: 'write sets', group: 0, count: 1 },
+          { check: 'write sets', group: 0, count: 1 },
         ],
       },
       hint: 'Select node C2 and press X before the new segment is full. Then let the simulation run.',
@@ -187,8 +187,8 @@ export const SELF_HEALING: Chapter = {
       claims: [
         { not: { noted: { type: 'hydrated' } } },
         { noted: { type: 'gossip-filled', segment: '0/f' } },
-        { ask: 'node', id: 'C2', is: 'up' },
-        { ask: 'writes', group: 0, are: 'possible' },
+        { check: 'node', id: 'C2', is: 'up' },
+        { check: 'writes', group: 0, are: 'possible' },
       ],
       notes:
         'Compare this with a design that first declares a node dead and then moves its data. There, a wrong decision is expensive.',

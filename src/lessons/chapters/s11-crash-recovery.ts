@@ -16,7 +16,7 @@ export const CRASH_RECOVERY: Chapter = {
   id: 's11',
   title: 'Crash recovery',
   minutes: 3,
-  asks: 'What survives when the writer crashes, and does the log have to be replayed?',
+  question: 'What survives when the writer crashes, and does the log have to be replayed?',
   opening: quiet({ ...BY_HAND, replicas: 0 }),
   corrections: ['11'],
   steps: [
@@ -32,13 +32,13 @@ export const CRASH_RECOVERY: Chapter = {
         acts: [sql(you(3), 'cluster', BEGIN, update(2190, 'never'))],
         plays: true,
       },
-      until: { all: [{ noted: { type: 'vdl' } }, { ask: 'open transactions', atLeast: 1 }] },
+      until: { all: [{ noted: { type: 'vdl' } }, { check: 'open transactions', atLeast: 1 }] },
       hint: "In the SQL panel, run: BEGIN; UPDATE shop.orders SET item = 'never' WHERE id = 2190;",
       out: 'The [[volume durable LSN (VDL)|VDL]] has reached {vdl}, the last record of this update. So the update is durable, but not committed. Durable means that a record will survive a crash. Committed means that its transaction has taken effect.',
       figures: { vdl: { of: { type: 'vdl' }, field: 'to', as: 'name' } },
       claims: [
         { not: { noted: { type: 'commit-queued' } } },
-        { ask: 'open transactions', atLeast: 1 },
+        { check: 'open transactions', atLeast: 1 },
       ],
       notes:
         'Keep “durable” and “committed” distinct from here on. The last step depends on the difference.',
@@ -51,7 +51,7 @@ export const CRASH_RECOVERY: Chapter = {
       view: 'log',
       focus: ['group:0', 'group:1'],
       predict: {
-        asks: 'If the writer crashes right after this, which records survive?',
+        question: 'If the writer crashes right after this, which records survive?',
         choices: [
           {
             text: 'Every record that is on some node’s disk',
@@ -98,11 +98,11 @@ export const CRASH_RECOVERY: Chapter = {
       view: 'log',
       focus: ['instance:W'],
       action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], plays: true },
-      until: { ask: 'instance', id: 'W', is: 'down' },
+      until: { check: 'instance', id: 'W', is: 'down' },
       hint: 'Select the writer and press X.',
       out: 'All that remains is what the segments have on disk. One client never got a reply to its commit. It cannot know whether its row will survive, and that has not been decided yet.',
       claims: [
-        { ask: 'instance', id: 'W', is: 'down' },
+        { check: 'instance', id: 'W', is: 'down' },
         { not: { noted: { type: 'commit-returned' } } },
       ],
       notes:
@@ -149,8 +149,8 @@ export const CRASH_RECOVERY: Chapter = {
       action: { label: 'Run the simulation', plays: true },
       until: {
         all: [
-          { ask: 'instance', id: 'W', is: 'open' },
-          { ask: 'epoch', atLeast: 2 },
+          { check: 'instance', id: 'W', is: 'open' },
+          { check: 'epoch', atLeast: 2 },
         ],
       },
       hint: 'Let the simulation run for a few simulated milliseconds.',
@@ -177,7 +177,7 @@ export const CRASH_RECOVERY: Chapter = {
       view: 'log',
       focus: ['instance:W', 'group:0'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'milk')], plays: true },
-      until: { all: [{ noted: { type: 'commit-returned' } }, { ask: 'undone', instance: 'W' }] },
+      until: { all: [{ noted: { type: 'commit-returned' } }, { check: 'undone', instance: 'W' }] },
       hint: 'Press W, then let the simulation run.',
       out: 'No. The database opened before anything was undone. The writer rolled back the old update with new redo records, like any other change, while it served the new client. Only the row being rolled back stayed locked until then.',
       claims: [

@@ -1,4 +1,4 @@
-import { ASKS } from '../../scenario/asks.ts';
+import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import { insert, selectAll, sql, you } from '../../scenario/demonstrations/demonstration.ts';
 import { insertOrder } from '../setup/deeds.ts';
 import { openingLater, quiet } from '../setup/openings.ts';
@@ -8,7 +8,7 @@ export const FAILOVER: Chapter = {
   id: 's12',
   title: 'Failover',
   minutes: 3,
-  asks: ASKS.writer,
+  question: QUESTION_TITLES.writer,
   opening: quiet(),
   corrections: ['15'],
   steps: [
@@ -30,7 +30,7 @@ export const FAILOVER: Chapter = {
       figures: { pages: { of: { type: 'page-admitted', instance: 'R1' }, count: true } },
       claims: [
         { noted: { type: 'page-admitted', instance: 'R1' } },
-        { ask: 'cached', instance: 'R1', page: 57, is: true },
+        { check: 'cached', instance: 'R1', page: 57, is: true },
         { not: { noted: { type: 'page-admitted', instance: 'W' } } },
       ],
       notes:
@@ -44,7 +44,7 @@ export const FAILOVER: Chapter = {
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
       predict: {
-        asks: 'What must be copied before R1 can accept writes?',
+        question: 'What must be copied before R1 can accept writes?',
         choices: [
           {
             text: 'The whole database',
@@ -93,8 +93,8 @@ export const FAILOVER: Chapter = {
       action: { label: 'Run the simulation', plays: true },
       until: {
         all: [
-          { ask: 'instance', id: 'R1', is: 'writer' },
-          { ask: 'instance', id: 'R1', is: 'open' },
+          { check: 'instance', id: 'R1', is: 'writer' },
+          { check: 'instance', id: 'R1', is: 'open' },
         ],
       },
       hint: 'Let the simulation run for a few simulated milliseconds.',
@@ -103,10 +103,10 @@ export const FAILOVER: Chapter = {
         took: { of: { type: 'volume-opened' }, field: 'tookUs', as: 'duration' },
       },
       claims: [
-        { ask: 'instance', id: 'R1', is: 'writer' },
-        { ask: 'epoch', atLeast: 2 },
+        { check: 'instance', id: 'R1', is: 'writer' },
+        { check: 'epoch', atLeast: 2 },
         { noted: { type: 'page-admitted', instance: 'R1' } },
-        { ask: 'cached', instance: 'R1', page: 57, is: true },
+        { check: 'cached', instance: 'R1', page: 57, is: true },
         { not: { noted: { type: 'copied' } } },
       ],
       notes:
@@ -121,7 +121,7 @@ export const FAILOVER: Chapter = {
       focus: ['instance:R1'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
       until: {
-        all: [{ noted: { type: 'commit-returned' } }, { ask: 'failover', inProgress: false }],
+        all: [{ noted: { type: 'commit-returned' } }, { check: 'failover', inProgress: false }],
       },
       hint: 'Press W, then let the simulation run until the failover is complete.',
       out: 'Failover is often said to take only 30 seconds because the replica already has all the data loaded. The time is about right: under 60 seconds, and often under 30 (Aurora User Guide, June 2023). But no data has to be loaded, because the volume is shared. In this run, most of the time went to detecting the failure and to clients finding the new address.',
@@ -165,8 +165,8 @@ export const FAILOVER: Chapter = {
       claims: [
         { noted: { type: 'refused', sender: 'W', reason: 'stale-volume-epoch' } },
         { not: { noted: { type: 'commit-returned' } } },
-        { ask: 'instance', id: 'W', is: 'replica' },
-        { ask: 'epoch', atLeast: 2 },
+        { check: 'instance', id: 'W', is: 'replica' },
+        { check: 'epoch', atLeast: 2 },
       ],
       notes:
         'Ask what using a lease would cost. Answer: every failover would have to wait for it to expire.',

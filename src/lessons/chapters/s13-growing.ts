@@ -24,7 +24,7 @@ export const GROWING: Chapter = {
   id: 's13',
   title: 'Growing the volume',
   minutes: 2,
-  asks: 'Where do a new database’s pages go, and what happens when the volume is full?',
+  question: 'Where do a new database’s pages go, and what happens when the volume is full?',
   opening: quiet({
     ...SMALL,
     volume: { databases: databases.slice(0, 2) },
@@ -46,7 +46,7 @@ export const GROWING: Chapter = {
       until: { looked: ['group'], different: 2 },
       hint: 'Click each protection group, or move to it with the arrow keys and press Enter.',
       out: 'Both databases have pages in both groups. Storage sees only page numbers, and only the database instances know which database a page belongs to. The page number determines the protection group (see chapter 3), and each group is stored on six nodes, two per Availability Zone (AZ).',
-      claims: [{ ask: 'groups', atLeast: 2 }, { not: { ask: 'groups', atLeast: 3 } }],
+      claims: [{ check: 'groups', atLeast: 2 }, { not: { check: 'groups', atLeast: 3 } }],
       notes:
         'Ask what a storage node would need to know to keep databases apart, and where it would get that information.',
     },
@@ -58,7 +58,7 @@ export const GROWING: Chapter = {
       view: 'fleet',
       focus: ['group:0', 'group:1'],
       predict: {
-        asks: 'Where do the new database’s pages go?',
+        question: 'Where do the new database’s pages go?',
         choices: [
           {
             text: 'Into a protection group of its own',
@@ -90,7 +90,7 @@ export const GROWING: Chapter = {
       claims: [
         { not: { noted: { type: 'group-founded' } } },
         { not: { noted: { type: 'statement-failed' } } },
-        { not: { ask: 'groups', atLeast: 3 } },
+        { not: { check: 'groups', atLeast: 3 } },
       ],
       notes:
         'SIGMOD 2017, §7.1, describes customers with tens of thousands of tenants and over 150,000 tables in one cluster.',
@@ -110,7 +110,7 @@ export const GROWING: Chapter = {
       claims: [
         { noted: { type: 'growth-placed' } },
         { noted: { type: 'group-founded', segments: 6 } },
-        { ask: 'groups', atLeast: 3 },
+        { check: 'groups', atLeast: 3 },
         { not: { noted: { type: 'copied' } } },
       ],
       notes:
@@ -136,7 +136,7 @@ export const GROWING: Chapter = {
         all: [
           { noted: { type: 'batch-sent', group: 2 } },
           { noted: { type: 'growth-asked' } },
-          { ask: 'groups', atLeast: 4 },
+          { check: 'groups', atLeast: 4 },
         ],
       },
       hint: 'Press B a few times for bursts of writes, and let the simulation run.',

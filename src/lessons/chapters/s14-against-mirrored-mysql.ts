@@ -1,17 +1,17 @@
-import { ASKS } from '../../scenario/asks.ts';
+import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import { load } from '../../scenario/demonstrations/demonstration.ts';
 import { insertOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** Long enough for the other system to answer as well. */
-const BOTH_ANSWERED_US = 40_000;
+const MYSQL_COMMIT_WAIT_US = 40_000;
 
 export const AGAINST_MIRRORED_MYSQL: Chapter = {
   id: 's14',
   title: 'Aurora versus mirrored MySQL',
   minutes: 3,
-  asks: ASKS.mysql,
+  question: QUESTION_TITLES.mysql,
   opening: quiet(),
   corrections: ['12', '20'],
   steps: [
@@ -23,7 +23,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
       view: 'compare',
       focus: ['instance:W'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
-      until: { since: { type: 'commit-returned' }, passedUs: BOTH_ANSWERED_US },
+      until: { since: { type: 'commit-returned' }, passedUs: MYSQL_COMMIT_WAIT_US },
       hint: 'Press W, then let the simulation run until both systems have committed.',
       out: 'Aurora committed in {waited}, and MySQL took several times as long. MySQL writes in sequence: to its disk, that disk’s mirror, the standby, the standby’s disk, and its mirror. It does this for the redo log, and again for the [[binlog]], which is kept for restores. All four disks must respond, so in effect its [[write quorum]] is 4 of 4.',
       figures: { waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' } },
@@ -58,7 +58,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
       view: 'compare',
       focus: ['node:B1'],
       predict: {
-        asks: 'Which system’s commits slow down?',
+        question: 'Which system’s commits slow down?',
         choices: [
           {
             text: 'Both, by about the same amount',
@@ -87,7 +87,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
       hint: 'Click “Slow down a disk” below the picture.',
       out: 'Aurora’s commits are as fast as before, while MySQL’s wait for the slow disk. MySQL needs all four of its disks to have the data before a commit returns. Aurora does not wait for every copy: any four of six segments form a [[write quorum]].',
       claims: [
-        { ask: 'node', id: 'B1', is: 'slow' },
+        { check: 'node', id: 'B1', is: 'slow' },
         { noted: { type: 'commit-returned' }, times: 40 },
       ],
       notes:
@@ -109,8 +109,8 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
       hint: 'In the Inspect panel, open “Faults” and click “Kill AZ B”.',
       out: 'Aurora keeps committing with the remaining four segments, all of which must now acknowledge each write. MySQL commits nothing until it gives up on its standby, and from then on its data is in a single AZ. This concludes the tour of how Aurora works. Next come the puzzles, and four chapters on passages in the papers that fail if taken literally.',
       claims: [
-        { ask: 'writes', group: 0, are: 'possible' },
-        { ask: 'healthy', group: 0, copies: 4 },
+        { check: 'writes', group: 0, are: 'possible' },
+        { check: 'healthy', group: 0, copies: 4 },
         { noted: { type: 'commit-returned' }, times: 40 },
       ],
       notes:

@@ -42,7 +42,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
   id: 's16',
   title: 'The eviction rule',
   minutes: 3,
-  asks: 'Which pages can safely be evicted from a full buffer cache?',
+  question: 'Which pages can safely be evicted from a full buffer cache?',
   opening: fullCache(['2017-eviction-as-printed']),
   corrections: [],
   steps: [
@@ -62,8 +62,8 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       hint: 'In the SQL panel, run BEGIN, then UPDATE orders 1000 and 1150.',
       out: 'Order 1000 now says “tea”, on page 6 in the writer’s cache. The last change to that page is above the [[volume durable LSN (VDL)|VDL]]: three segments have its record on disk, and the write quorum is four.',
       claims: [
-        { ask: 'writes', group: 0, are: 'waiting' },
-        { ask: 'cached', instance: 'W', page: PAGE, is: true },
+        { check: 'writes', group: 0, are: 'waiting' },
+        { check: 'cached', instance: 'W', page: PAGE, is: true },
         { not: { noted: { type: 'vdl' } } },
       ],
       notes:
@@ -77,7 +77,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       view: 'cluster',
       focus: ['instance:W'],
       predict: {
-        asks: 'Under this rule, which page is evicted first?',
+        question: 'Under this rule, which page is evicted first?',
         choices: [
           {
             text: 'The least recently used page',
@@ -107,7 +107,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       out: 'The writer evicted page 6, the only copy of the page in which the order says “tea”. The checker stopped the run, because this violates an [[invariant]], a rule that must hold after every event. Invariant I18 says that an evicted page must have no changes above the VDL.',
       claims: [
         { noted: { type: 'evicted', page: PAGE } },
-        { ask: 'cached', instance: 'W', page: PAGE, is: false },
+        { check: 'cached', instance: 'W', page: PAGE, is: false },
       ],
       notes: 'The event list shows which page was evicted, its page LSN, and the VDL at the time.',
     },
@@ -149,7 +149,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       claims: [
         { noted: { type: 'evicted' } },
         { not: { noted: { type: 'evicted', page: PAGE } } },
-        { ask: 'cached', instance: 'W', page: PAGE, is: true },
+        { check: 'cached', instance: 'W', page: PAGE, is: true },
         { not: { any: [{ violated: 'I18' }, { violated: 'I19' }, { violated: 'I21' }] } },
       ],
       notes:

@@ -32,7 +32,7 @@ export const A_FIGURE_AGAINST_ITS_DEFINITION: Chapter = {
   id: 's17',
   title: 'Figure 3 versus the text',
   minutes: 3,
-  asks: 'Does a record that is stored after a gap count toward the write quorum?',
+  question: 'Does a record that is stored after a gap count toward the write quorum?',
   opening: figure(['per-record-with-max-scl']),
   corrections: [],
   steps: [
@@ -44,7 +44,8 @@ export const A_FIGURE_AGAINST_ITS_DEFINITION: Chapter = {
       view: 'log',
       focus: ['group:2'],
       predict: {
-        asks: 'PG 2 is on A1, A2, B1, B2, C1, and C2. Up to which LSN are four of them complete, with no gap?',
+        question:
+          'PG 2 is on A1, A2, B1, B2, C1, and C2. Up to which LSN are four of them complete, with no gap?',
         choices: [
           {
             text: 'LSN 1005',
@@ -73,8 +74,8 @@ export const A_FIGURE_AGAINST_ITS_DEFINITION: Chapter = {
       },
       claims: [
         { noted: { type: 'pgcl', group: 2, to: TOP } },
-        { ask: 'gap', segment: '2/b', open: true },
-        { ask: 'gap', segment: '2/d', open: true },
+        { check: 'gap', segment: '2/b', open: true },
+        { check: 'gap', segment: '2/d', open: true },
       ],
       notes:
         'In the Log view, go through PG 2’s segments one by one, and have the audience call out each SCL.',
@@ -110,9 +111,9 @@ export const A_FIGURE_AGAINST_ITS_DEFINITION: Chapter = {
       until: {
         all: [
           { noted: { type: 'pgcl', group: 2, to: 1003 } },
-          { ask: 'gap', segment: '2/b', open: true },
-          { ask: 'gap', segment: '2/d', open: true },
-          { ask: 'clock', atLeastUs: 16_000 },
+          { check: 'gap', segment: '2/b', open: true },
+          { check: 'gap', segment: '2/d', open: true },
+          { check: 'clock', atLeastUs: 16_000 },
         ],
       },
       hint: 'Press Space, or step with the period key (.), until no messages are in flight.',

@@ -26,7 +26,7 @@ export const PROMISE_FIRST: Chapter = {
   id: 's18',
   title: 'Fence before recovery',
   minutes: 3,
-  asks: 'Should recovery fence the old writer before or after it queries the segments?',
+  question: 'Should recovery fence the old writer before or after it queries the segments?',
   opening: slowReplica(['epoch-after-recovery-read']),
   corrections: [],
   steps: [
@@ -48,7 +48,7 @@ export const PROMISE_FIRST: Chapter = {
       claims: [
         { noted: { type: 'recovery-answered', instance: 'R1' }, times: 6 },
         { not: { noted: { type: 'epoch-adopted' } } },
-        { ask: 'instance', id: 'W', is: 'open' },
+        { check: 'instance', id: 'W', is: 'open' },
       ],
       notes: 'Pause here, and ask the audience what W can still do.',
     },
@@ -60,7 +60,7 @@ export const PROMISE_FIRST: Chapter = {
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       predict: {
-        asks: 'What happens to the row?',
+        question: 'What happens to the row?',
         choices: [
           {
             text: 'Storage rejects it',
@@ -126,7 +126,7 @@ export const PROMISE_FIRST: Chapter = {
       out: 'The same six segments replied, and recovery has reached the same stage. But this time every segment adopted the new epoch when it replied. W does not know that yet.',
       claims: [
         { noted: { type: 'epoch-adopted' }, times: 6 },
-        { ask: 'instance', id: 'W', is: 'zombie' },
+        { check: 'instance', id: 'W', is: 'zombie' },
         { not: { noted: { type: 'fenced' } } },
       ],
       notes: 'Compare the segments’ epochs with those at the end of the first step.',

@@ -41,7 +41,7 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
   id: 's19',
   title: 'Hydrate before counting',
   minutes: 4,
-  asks: 'When can a new segment count toward a read quorum?',
+  question: 'When can a new segment count toward a read quorum?',
   opening: torn(['count-empty-member']),
   corrections: [],
   steps: [
@@ -73,7 +73,7 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
       view: 'cluster',
       focus: ['node:C3', 'node:C2', 'group:0'],
       predict: {
-        asks: 'When is it safe for recovery to count the new segment’s reply?',
+        question: 'When is it safe for recovery to count the new segment’s reply?',
         choices: [
           {
             text: 'As soon as it is a member',
@@ -145,8 +145,8 @@ export const FULL_BEFORE_IT_COUNTS: Chapter = {
       out: 'The same three segments replied, but the new one is not fully hydrated, so only two count. Recovery waits. The price is that the database cannot accept writes for now. In return, nothing is lost.',
       claims: [
         { noted: { type: 'recovery-answered', segment: NEW, hasReadQuorum: false } },
-        { ask: 'instance', id: 'W', is: 'recovering' },
-        { ask: 'reads', group: 0, are: 'waiting' },
+        { check: 'instance', id: 'W', is: 'recovering' },
+        { check: 'reads', group: 0, are: 'waiting' },
         { not: { any: [{ violated: 'I13' }, { violated: 'I29' }] } },
       ],
       notes:

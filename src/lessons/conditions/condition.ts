@@ -26,42 +26,42 @@ export type Pattern = { [T in NoteType]: { readonly type: T } & FieldsOf<T> }[No
 
 /** What can be asked of one moment of a run. Groups, segments and instances go by their names on screen. */
 export type MomentQuestion =
-  | { readonly ask: 'clock'; readonly atLeastUs: Micros }
-  | { readonly ask: 'commits'; readonly atLeast: number }
-  | { readonly ask: 'writes'; readonly group: number; readonly are: 'possible' | 'waiting' }
-  | { readonly ask: 'reads'; readonly group: number; readonly are: 'possible' | 'waiting' }
+  | { readonly check: 'clock'; readonly atLeastUs: Micros }
+  | { readonly check: 'commits'; readonly atLeast: number }
+  | { readonly check: 'writes'; readonly group: number; readonly are: 'possible' | 'waiting' }
+  | { readonly check: 'reads'; readonly group: number; readonly are: 'possible' | 'waiting' }
   /** Whether nothing of a crash is left to be undone at an instance. */
-  | { readonly ask: 'undone'; readonly instance: string }
+  | { readonly check: 'undone'; readonly instance: string }
   /** Whether a writer is being replaced, from its first missed heartbeat to the last client. */
-  | { readonly ask: 'failover'; readonly inProgress: boolean }
+  | { readonly check: 'failover'; readonly inProgress: boolean }
   /** How many lists of members a write has to satisfy: two while one is being replaced. */
-  | { readonly ask: 'write sets'; readonly group: number; readonly count: number }
-  | { readonly ask: 'healthy'; readonly group: number; readonly copies: number }
-  | { readonly ask: 'node'; readonly id: string; readonly is: 'up' | 'down' | 'lost' | 'slow' }
-  | { readonly ask: 'instance'; readonly id: string; readonly is: InstanceIs }
-  | { readonly ask: 'groups'; readonly atLeast: number }
-  | { readonly ask: 'epoch'; readonly atLeast: number }
+  | { readonly check: 'write sets'; readonly group: number; readonly count: number }
+  | { readonly check: 'healthy'; readonly group: number; readonly copies: number }
+  | { readonly check: 'node'; readonly id: string; readonly is: 'up' | 'down' | 'lost' | 'slow' }
+  | { readonly check: 'instance'; readonly id: string; readonly is: InstanceIs }
+  | { readonly check: 'groups'; readonly atLeast: number }
+  | { readonly check: 'epoch'; readonly atLeast: number }
   /** Transactions that have written and wait for nothing but more statements. */
-  | { readonly ask: 'open transactions'; readonly atLeast: number }
-  | { readonly ask: 'gap'; readonly segment: string; readonly open: boolean }
+  | { readonly check: 'open transactions'; readonly atLeast: number }
+  | { readonly check: 'gap'; readonly segment: string; readonly open: boolean }
   | {
-      readonly ask: 'cached';
+      readonly check: 'cached';
       readonly instance: string;
       readonly page: number;
       readonly is: boolean;
     }
-  | { readonly ask: 'lag'; readonly instance: string; readonly atLeastUs: Micros }
+  | { readonly check: 'lag'; readonly instance: string; readonly atLeastUs: Micros }
   /** Every group has so many copies in every zone. */
-  | { readonly ask: 'spread'; readonly copies: number }
+  | { readonly check: 'spread'; readonly copies: number }
   /** It has heard of everything that is durable. */
-  | { readonly ask: 'caught-up'; readonly instance: string }
+  | { readonly check: 'caught-up'; readonly instance: string }
   /** Commits that the writer has not answered yet. */
-  | { readonly ask: 'waiting'; readonly atLeast: number }
+  | { readonly check: 'waiting'; readonly atLeast: number }
   /** Some commit has waited for so long, and waits. */
-  | { readonly ask: 'commit-waits'; readonly atLeastUs: Micros }
+  | { readonly check: 'commit-waits'; readonly atLeastUs: Micros }
   /** A copy has all that any copy of its group has, without a hole. */
-  | { readonly ask: 'complete'; readonly segment: string }
-  | { readonly ask: 'slow-nodes'; readonly atLeast: number };
+  | { readonly check: 'complete'; readonly segment: string }
+  | { readonly check: 'slow-nodes'; readonly atLeast: number };
 
 type InstanceIs = 'open' | 'recovering' | 'fenced' | 'down' | 'writer' | 'replica' | 'zombie';
 
@@ -92,11 +92,11 @@ export type StoryCondition =
   | { readonly not: StoryCondition };
 
 /** Whether a condition is about what the checker finds. */
-export function asksChecker(condition: StoryCondition): boolean {
+export function needsChecker(condition: StoryCondition): boolean {
   if ('violated' in condition) return true;
-  if ('all' in condition) return condition.all.some(asksChecker);
-  if ('any' in condition) return condition.any.some(asksChecker);
-  return 'not' in condition && asksChecker(condition.not);
+  if ('all' in condition) return condition.all.some(needsChecker);
+  if ('any' in condition) return condition.any.some(needsChecker);
+  return 'not' in condition && needsChecker(condition.not);
 }
 
 /** Every pattern that a condition counts. */

@@ -24,13 +24,13 @@ function whenTold(type: string): ClusterView {
 
 describe('what can be asked of a moment', () => {
   it('knows how copies are spread over zones', () => {
-    expect(isTrueAt({ ask: 'spread', copies: 2 }, before)).toBe(true);
-    expect(isTrueAt({ ask: 'spread', copies: 3 }, before)).toBe(false);
+    expect(isTrueAt({ check: 'spread', copies: 2 }, before)).toBe(true);
+    expect(isTrueAt({ check: 'spread', copies: 3 }, before)).toBe(false);
   });
 
   it('knows which commits wait, and whether a replica has heard of all that is durable', () => {
-    const waits = { ask: 'waiting', atLeast: 1 } as const;
-    const knows = { ask: 'caught-up', instance: 'R1' } as const;
+    const waits = { check: 'waiting', atLeast: 1 } as const;
+    const knows = { check: 'caught-up', instance: 'R1' } as const;
     expect([isTrueAt(waits, before), isTrueAt(knows, before)]).toEqual([false, true]);
     const queued = whenTold('commit-queued');
     expect([isTrueAt(waits, queued), isTrueAt(knows, queued)]).toEqual([true, true]);

@@ -4,7 +4,7 @@ import type { MomentQuestion } from './condition.ts';
 
 /** The answer to a question about one moment. What is asked about something that is not there is false. */
 export function isTrueAt(question: MomentQuestion, view: ClusterView): boolean {
-  switch (question.ask) {
+  switch (question.check) {
     case 'clock':
       return view.timeUs >= question.atLeastUs;
     case 'commits':

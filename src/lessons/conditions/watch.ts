@@ -75,12 +75,15 @@ const again = (
 export function meets(note: AuroraNote, pattern: Pattern): boolean {
   if (note.type !== pattern.type) return false;
   const fields: Readonly<Record<string, unknown>> = { ...note };
-  return Object.entries(pattern).every(([name, asked]) => answers(fields[name], asked));
+  return Object.entries(pattern).every(([name, expected]) => matchesField(fields[name], expected));
 }
 
-function answers(value: unknown, asked: string | number | boolean | null | LowerBound): boolean {
-  if (typeof asked !== 'object' || asked === null) return value === asked;
-  return typeof value === 'number' && value >= asked.atLeast;
+function matchesField(
+  value: unknown,
+  expected: string | number | boolean | null | LowerBound,
+): boolean {
+  if (typeof expected !== 'object' || expected === null) return value === expected;
+  return typeof value === 'number' && value >= expected.atLeast;
 }
 
 /** A moment, or how to look at it: that takes long, and few conditions have to. */
@@ -97,7 +100,7 @@ export function holds(
   around: Around,
 ): boolean {
   const test = (part: StoryCondition): boolean => holds(part, watch, moment, around);
-  if ('ask' in condition) return isTrueAt(condition, lookedUp(moment));
+  if ('check' in condition) return isTrueAt(condition, lookedUp(moment));
   if ('passedUs' in condition) return passed(watch, condition.since, moment) >= condition.passedUs;
   if ('noted' in condition) return timesMet(watch, condition.noted) >= (condition.times ?? 1);
   if ('rank' in condition) return isWithin(condition, watch);

@@ -35,7 +35,7 @@ interface Said {
 /** Everything that is read before a step. A heading may name what its own chapter will explain. */
 function readBefore(chapter: Chapter, step: StoryStep): readonly Said[] {
   const all = CHAPTERS.slice(0, CHAPTERS.indexOf(chapter) + 1).flatMap((each) => [
-    ...(each === chapter ? [] : saidBy(each.id, [each.title, each.asks])),
+    ...(each === chapter ? [] : saidBy(each.id, [each.title, each.question])),
     ...each.steps.flatMap((one) => [
       ...(each === chapter ? [] : saidBy(`${each.id}.${one.id}`, [one.title])),
       ...saidBy(`${each.id}.${one.id}`, textsOf(one)),

@@ -4,7 +4,7 @@ import { prosePieces } from './prose.ts';
 /** The texts of a step in reading order, without its title. */
 export const textsOf = ({ intro, out, hint, predict, action }: StoryStep): readonly string[] => [
   intro,
-  ...(predict ? [predict.asks] : []),
+  ...(predict ? [predict.question] : []),
   ...(predict?.choices.flatMap(({ text, feedback }) => [text, feedback]) ?? []),
   action.label,
   hint,

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
-import { askedProblems } from '../../analysis/experiments/asked-problems.ts';
+import { validateExperimentQuery } from '../../analysis/experiments/asked-problems.ts';
 import { openedApp, testApp } from '../../app/app.testkit.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { type Opening, openingOf } from '../../scenario/openings.ts';
@@ -59,16 +59,16 @@ describe('the guide to the papers', () => {
   it.each(PAPER_GUIDE)('$id opens the run that it names', async ({ fragment, target }) => {
     // Simulating up to each start time would take seconds, so the time is checked in the link instead.
     const hash = fragment.replace(/&t=[^&]*/, '');
-    const { store, player, asking } = (await openedApp({ hash })).app;
+    const { store, player, questions } = (await openedApp({ hash })).app;
     if ('question' in target) {
-      await vi.waitUntil(() => target.question === 'copies' || asking.question, 30_000);
+      await vi.waitUntil(() => target.question === 'copies' || questions.question, 30_000);
       expect(store.getState()).toMatchObject({ simple: true, question: target.question });
     } else if ('step' in target) {
       const place = await vi.waitUntil(() => store.getState().story, 30_000);
       expect(printPlace(place)).toBe(target.step);
     } else if ('lab' in target) {
       expect(store.getState()).toMatchObject({ simple: false, tab: 'lab', lab: target.lab });
-      expect(askedProblems(target.lab)).toEqual([]);
+      expect(validateExperimentQuery(target.lab)).toEqual([]);
     } else {
       const { scenario, view = 'cluster', speedMs = 1 } = target;
       const opening = typeof scenario === 'string' ? openingOf(scenario) : scenario;

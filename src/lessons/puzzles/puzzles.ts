@@ -30,7 +30,7 @@ const STOP_COMMITS: Puzzle = {
   title: 'Stop all commits',
   goal: 'Stall all commits for at least half a second by killing as few storage nodes as you can. Three are enough.',
   opening: prepared({ ...BY_HAND, workload: load(200, { readPermille: 0 }) }, [], 50),
-  solved: { ask: 'commit-waits', atLeastUs: 500_000 },
+  solved: { check: 'commit-waits', atLeastUs: 500_000 },
   rules: [
     {
       id: 'nodes-only',
@@ -66,13 +66,13 @@ const WITHOUT_THE_ZONE: Puzzle = {
     150,
   ),
   solved: {
-    all: [{ noted: { type: 'commit-returned' } }, { ask: 'writes', group: 0, are: 'possible' }],
+    all: [{ noted: { type: 'commit-returned' } }, { check: 'writes', group: 0, are: 'possible' }],
   },
   rules: [
     {
       id: 'zone-stays-down',
       message: 'Every node in Availability Zone C must stay down.',
-      never: { any: ['C1', 'C2', 'C3'].map((id) => ({ ask: 'node', id, is: 'up' }) as const) },
+      never: { any: ['C1', 'C2', 'C3'].map((id) => ({ check: 'node', id, is: 'up' }) as const) },
     },
   ],
   hints: [
@@ -105,7 +105,7 @@ const A_LATE_REPLICA: Puzzle = {
     [],
     200,
   ),
-  solved: { ask: 'lag', instance: 'R1', atLeastUs: 100_000 },
+  solved: { check: 'lag', instance: 'R1', atLeastUs: 100_000 },
   rules: [
     {
       id: 'no-replica',
@@ -214,7 +214,7 @@ const TWO_SLOW_NODES: Puzzle = {
       id: 'two-slow',
       message: 'Slow down both nodes within the first 50 ms, and keep them slow.',
       never: {
-        all: [{ ask: 'clock', atLeastUs: 100_000 }, { not: { ask: 'slow-nodes', atLeast: 2 } }],
+        all: [{ check: 'clock', atLeastUs: 100_000 }, { not: { check: 'slow-nodes', atLeast: 2 } }],
       },
     },
   ],
@@ -249,12 +249,12 @@ const WITHOUT_THE_WRITER: Puzzle = {
     ],
     50,
   ),
-  solved: { ask: 'complete', segment: '0/e' },
+  solved: { check: 'complete', segment: '0/e' },
   rules: [
     {
       id: 'writer-off',
       message: 'The writer must stay down.',
-      never: { not: { ask: 'instance', id: 'W', is: 'down' } },
+      never: { not: { check: 'instance', id: 'W', is: 'down' } },
     },
     {
       id: 'no-other-writer',

@@ -33,10 +33,10 @@ function passesOn(view: ClusterView, act: Act): boolean {
   const isHit = az === writer.az || (act.op === 'crash' && act.target === writer.id);
   const failoverTarget = findFailoverTarget(view, az);
   if (!isHit || !failoverTarget) return false;
-  const answers = view.hosts.filter(
+  const reachableHosts = view.hosts.filter(
     (host) => host.az !== az && isNodeReachable(host) && !host.cutFrom.includes(failoverTarget.id),
   );
-  return answers.length > 3;
+  return reachableHosts.length > 3;
 }
 
 const TAKES_OVER: Until = {

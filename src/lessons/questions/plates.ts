@@ -31,7 +31,7 @@ const HIDDEN = 0.2;
 /** A moment as six plates show it. */
 export function toLandingMoment({ view, group, write }: Moment): SimpleMoment {
   const { needed, waits } = groupQuorumStatus(view, group, write);
-  return { view, group, write, page: null, needed, waits, asked: null };
+  return { view, group, write, page: null, needed, waits, selectedLsn: null };
 }
 
 /** What one question shows besides, and otherwise. */

@@ -70,7 +70,7 @@ export interface QuestionCaption {
   /** What its figures rest on, and where they were published: one press away. */
   readonly assumes?: string;
   /** Whoever has seen this has the answer: the way on is open. */
-  readonly answers?: boolean;
+  readonly isAnswered?: boolean;
   /** Time alone helps: something will happen by itself. */
   readonly awaits?: boolean;
 }

@@ -1,9 +1,9 @@
-import { ASKS } from '../../scenario/asks.ts';
+import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import type { QuestionName, StopName } from './names.ts';
 
 interface QuestionSummary {
   readonly name: QuestionName;
-  readonly asks: string;
+  readonly question: string;
   readonly answer: string;
   /** The chapter of the story that has more about it. */
   readonly chapter?: string;
@@ -13,66 +13,71 @@ interface QuestionSummary {
 export const QUESTIONS: readonly QuestionSummary[] = [
   {
     name: 'copies',
-    asks: 'How many nodes can fail?',
+    question: 'How many nodes can fail?',
     answer: 'Writes (4 of 6) survive two failures. Data and quorum reads (3 of 6) survive three.',
   },
-  { name: 'write', asks: ASKS.write, answer: 'Redo records, never pages.', chapter: 's02' },
+  {
+    name: 'write',
+    question: QUESTION_TITLES.write,
+    answer: 'Redo records, never pages.',
+    chapter: 's02',
+  },
   {
     name: 'page',
-    asks: 'Where do pages come from?',
+    question: 'Where do pages come from?',
     answer: 'A storage node reconstructs them from its redo log.',
     chapter: 's04',
   },
   {
     name: 'reader',
-    asks: ASKS.reader,
+    question: QUESTION_TITLES.reader,
     answer: 'Milliseconds, and the writer does not wait for them.',
     chapter: 's08',
   },
   {
     name: 'writer',
-    asks: ASKS.writer,
+    question: QUESTION_TITLES.writer,
     answer: 'Failover: a replica is promoted, and no commit is lost.',
     chapter: 's12',
   },
   {
     name: 'zone',
-    asks: ASKS.zone,
+    question: QUESTION_TITLES.zone,
     answer: 'Writes continue. Lose one more node (AZ+1) and data survives.',
     chapter: 's09',
   },
   {
     name: 'repair',
-    asks: ASKS.repair,
+    question: QUESTION_TITLES.repair,
     answer: 'A new node copies it from a peer, in seconds.',
     chapter: 's10',
   },
   {
     name: 'growth',
-    asks: 'How does the volume grow?',
+    question: 'How does the volume grow?',
     answer: 'Aurora adds a protection group for every 10 GB.',
     chapter: 's13',
   },
   {
     name: 'row',
-    asks: 'Where is my row?',
+    question: 'Where is my row?',
     answer: 'On one page, in one protection group, on six storage nodes.',
     chapter: 's01',
   },
   {
     name: 'mysql',
-    asks: ASKS.mysql,
+    question: QUESTION_TITLES.mysql,
     answer: 'One parallel round trip instead of 12 sequential hops.',
     chapter: 's14',
   },
   {
     name: 'odds',
-    asks: 'How likely is data loss?',
+    question: 'How likely is data loss?',
     answer: 'Less than once in 10 billion years, if failures are independent.',
   },
   {
     name: 'three',
-    asks: 'Why not a write quorum of three?',
+    question: 'Why not a write quorum of three?',
     answer: 'Two sets of three need not overlap, so a commit can be lost.',
     chapter: 's18',
   },
@@ -85,6 +90,6 @@ const findSummary = (name: StopName): QuestionSummary | undefined =>
 
 /** What leads there. */
 export const titleOf = (name: StopName): string =>
-  name === 'answers' || name === 'own' ? OTHERS[name] : (findSummary(name)?.asks ?? '');
+  name === 'answers' || name === 'own' ? OTHERS[name] : (findSummary(name)?.question ?? '');
 
 export const chapterAbout = (name: StopName): string | null => findSummary(name)?.chapter ?? null;

@@ -28,7 +28,7 @@ function walked(changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep
     id: 't',
     title: '',
     minutes: 1,
-    asks: '',
+    question: '',
     opening: quiet(),
     corrections: [],
     steps: [step],
@@ -66,14 +66,14 @@ it('a write has two lists of members to satisfy while a copy is being replaced',
     plays: true,
     acts: [{ op: 'replace', target: '0/d', reason: 'hot' } as const],
   };
-  const { watch, view } = walked({ action, until: { ask: 'write sets', group: 0, count: 2 } });
+  const { watch, view } = walked({ action, until: { check: 'write sets', group: 0, count: 2 } });
   expect(view.groups[0]?.write).toHaveProperty('and.length', 2);
   const around = { looked: [], violated: [] };
-  expect(holds({ ask: 'write sets', group: 1, count: 1 }, watch, view, around)).toBe(true);
+  expect(holds({ check: 'write sets', group: 1, count: 1 }, watch, view, around)).toBe(true);
 });
 
 it('a transaction is open that has written and was not told to commit', () => {
-  const open: StoryCondition = { ask: 'open transactions', atLeast: 1 };
+  const open: StoryCondition = { check: 'open transactions', atLeast: 1 };
   const replied: StoryCondition = { noted: { type: 'replied' } };
   const left = { ...write, acts: [sql(you(1), 'cluster', BEGIN, insert(5, 'tea'))] };
   expect(walked({ action: left, until: { all: [replied, open] } }).done).toBe(true);
@@ -84,13 +84,13 @@ it('a transaction is open that has written and was not told to commit', () => {
 
 it('a failover is under way from the first heartbeat that is missed', () => {
   const action = { ...write, acts: [{ op: 'crash', target: 'W' } as const] };
-  const { done, view } = walked({ action, until: { ask: 'failover', inProgress: true } });
+  const { done, view } = walked({ action, until: { check: 'failover', inProgress: true } });
   expect(done).toBe(true);
   expect(view.control.failover?.phase).toBe('detecting');
 });
 
 it('what a crash cut off is undone some time after the volume is open', () => {
-  const undone: StoryCondition = { ask: 'undone', instance: 'W' };
+  const undone: StoryCondition = { check: 'undone', instance: 'W' };
   const around = { looked: [], violated: [] };
   const isUndoneAfter = (id: string): boolean => {
     const { watch, view } = walk(CRASH_RECOVERY).find(({ step }) => step.id === id)!;

@@ -10,7 +10,7 @@ type Place = `${'node' | 'instance' | 'segment' | 'group' | 'zone'}:${string}`;
 
 /** One choice is right; what is said of the others tells why somebody could think so. */
 export interface Prediction {
-  readonly asks: string;
+  readonly question: string;
   readonly choices: readonly {
     readonly text: string;
     readonly feedback: string;
@@ -77,7 +77,7 @@ export interface Chapter {
   readonly title: string;
   readonly minutes: number;
   /** The question the chapter answers. */
-  readonly asks: string;
+  readonly question: string;
   readonly opening: Opening;
   readonly steps: readonly [StoryStep, ...StoryStep[]];
   /** Numbers of corrections that it shows. */

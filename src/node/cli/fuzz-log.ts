@@ -13,13 +13,13 @@ export interface FuzzProgress {
 
 interface Log extends FuzzProgress {
   readonly engine?: number;
-  readonly asked?: Asked;
+  readonly asked?: FuzzLogParams;
 }
 
 const FRESH: FuzzProgress = { totals: NO_RUNS, done: [] };
 
 /** What totals are of: others would be no answer. */
-interface Asked {
+interface FuzzLogParams {
   readonly faults: string;
   readonly mutations: readonly string[];
   readonly shows?: readonly string[];
@@ -34,23 +34,23 @@ const FULL = ['ENOSPC', 'EDQUOT'];
 /** A file that remembers how far a command came, for when it is given again, with more seeds or the same. */
 export class FuzzLog {
   readonly #path: string;
-  readonly #asked: Asked;
+  readonly #params: FuzzLogParams;
   /** How many seeds are done at a time: what was cut shorter than that cannot be continued. */
   readonly #stretch: number;
 
-  constructor(path: string, asked: Asked, stretch: number) {
+  constructor(path: string, params: FuzzLogParams, stretch: number) {
     this.#path = existsSync(path) ? realpathSync(path) : path;
-    this.#asked = asked;
+    this.#params = params;
     this.#stretch = stretch;
   }
 
-  #continues({ engine, asked }: Log): boolean {
+  #continues({ engine, asked: params }: Log): boolean {
     // Logs did not always say what they are of.
-    if (asked === undefined) return true;
-    const now = this.#asked;
-    const isSame = JSON.stringify({ ...asked, to: 0 }) === JSON.stringify({ ...now, to: 0 });
-    const isLonger = asked.to < now.to && (asked.to - asked.from + 1) % this.#stretch === 0;
-    return engine === ENGINE_VERSION && isSame && (asked.to === now.to || isLonger);
+    if (params === undefined) return true;
+    const now = this.#params;
+    const isSame = JSON.stringify({ ...params, to: 0 }) === JSON.stringify({ ...now, to: 0 });
+    const isLonger = params.to < now.to && (params.to - params.from + 1) % this.#stretch === 0;
+    return engine === ENGINE_VERSION && isSame && (params.to === now.to || isLonger);
   }
 
   read(): Result<FuzzProgress> {
@@ -73,7 +73,7 @@ export class FuzzLog {
   /** Answers with the sentence that says why it cannot, or null. What was there stays until the new one is whole. */
   write(progress: FuzzProgress): string | null {
     const path = this.#path;
-    const text = JSON.stringify({ engine: ENGINE_VERSION, asked: this.#asked, ...progress });
+    const text = JSON.stringify({ engine: ENGINE_VERSION, asked: this.#params, ...progress });
     try {
       replace(path, text);
       return null;

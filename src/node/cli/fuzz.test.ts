@@ -88,7 +88,7 @@ describe('--engine', () => {
     expect(question.argv.slice(-2)).toEqual(['--engine', '6']);
     const task = question.order({ from: 1, to: 1 }).setup as Task;
     expect(task.engine).toBe(6);
-    const { first } = question.answer([fuzzed(task)]) as { first: { url: string } };
+    const { first } = question.buildReport([fuzzed(task)]) as { first: { url: string } };
     expect(decodeLink(first.url)).toMatchObject({
       value: { link: { run: { scenario: { config: { engine: 6 } } } } },
     });

@@ -1,6 +1,6 @@
-import { printAsked, readAsked } from '../../analysis/experiments/asked.ts';
-import { askedProblems } from '../../analysis/experiments/asked-problems.ts';
-import { askedRule } from '../../analysis/experiments/broken/asked-rule.ts';
+import { formatExperimentQuery, parseExperimentQuery } from '../../analysis/experiments/asked.ts';
+import { validateExperimentQuery } from '../../analysis/experiments/asked-problems.ts';
+import { mutationFromSettings } from '../../analysis/experiments/broken/asked-rule.ts';
 import { BROKEN_CHECK, brokenReport } from '../../analysis/experiments/broken/broken-report.ts';
 import { FIND_BROKEN } from '../../analysis/experiments/broken/find-broken.ts';
 import { SHORTEN_BROKEN } from '../../analysis/experiments/broken/shorten-broken.ts';
@@ -12,7 +12,10 @@ import {
   type Samples,
 } from '../../analysis/experiments/quorum/quorum-experiment.ts';
 import { quorumReport } from '../../analysis/experiments/quorum/quorum-report.ts';
-import { failuresAsked, readQuorum } from '../../analysis/experiments/quorum/quorum-settings.ts';
+import {
+  failureTimesFromParams,
+  readQuorum,
+} from '../../analysis/experiments/quorum/quorum-settings.ts';
 import { RECOVERY_EXPERIMENT } from '../../analysis/experiments/recovery/recovery-experiment.ts';
 import { countRules, rulesCheck } from '../../analysis/experiments/rules/rules-check.ts';
 import {
@@ -21,7 +24,7 @@ import {
 } from '../../analysis/experiments/rules/rules-experiment.ts';
 import { rulesReport } from '../../analysis/experiments/rules/rules-report.ts';
 import { readRules } from '../../analysis/experiments/rules/rules-settings.ts';
-import { type StudyState, studyAnswer } from '../../analysis/experiments/study.ts';
+import { runExperiment, type StudyState } from '../../analysis/experiments/study.ts';
 import { THROUGHPUT_EXPERIMENT } from '../../analysis/experiments/throughput/throughput-experiment.ts';
 import { encodeLink, isPart } from '../../scenario/links/link.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
@@ -31,7 +34,7 @@ import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts'
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { inputFrom } from './input.ts';
 import type { CliCommand } from './program.ts';
-import { type Asking, type ShardedQuestion, shardedQuestion } from './shards/question.ts';
+import { type ExperimentSpec, type ShardedQuestion, shardedQuestion } from './shards/question.ts';
 import { nodeThreads } from './shards/workers.ts';
 
 type LabCommand = Extract<CliCommand, { readonly name: 'lab' }>;
@@ -40,16 +43,16 @@ const printProgress = ({ done, size }: StudyState<unknown, unknown>): void =>
   console.error(`${done} of ${size} done`);
 
 /** What is asked about a run, and how many processes may answer. */
-interface Asked {
+interface LabRequest {
   readonly run: Run;
   readonly settings: ReadonlyMap<string, string>;
   readonly workers: number | null;
 }
 
 /** Answers as plain data; null when it could not. */
-type Answer = (asked: Asked) => Promise<unknown>;
+type ExperimentRunner = (request: LabRequest) => Promise<unknown>;
 
-function rulesAsked({ run, settings }: Asked) {
+function rulesSpec({ run, settings }: LabRequest) {
   const setup = { run, asked: readRules(settings) };
   const report = (result: RulesResult) => ({
     asked: setup.asked,
@@ -59,9 +62,9 @@ function rulesAsked({ run, settings }: Asked) {
   return { experiment: RULES_EXPERIMENT, setup, report };
 }
 
-function quorumAsked({ settings }: Asked) {
+function quorumSpec({ settings }: LabRequest) {
   const asked = readQuorum(settings);
-  const setup = failuresAsked(asked);
+  const setup = failureTimesFromParams(asked);
   const report = (samples: Samples) => {
     const rules = quorumReport(setup, Number(asked.groups), samples);
     return { asked, rules, check: quorumCheck(rules) };
@@ -71,7 +74,7 @@ function quorumAsked({ settings }: Asked) {
 
 const SWEEPS = [RECOVERY_EXPERIMENT, THROUGHPUT_EXPERIMENT];
 
-function sweepAsked(sweep: Sweep, { settings }: Asked) {
+function sweepSpec(sweep: Sweep, { settings }: LabRequest) {
   const setup = sweep.read(settings);
   const report = (runs: SweepRuns) => ({ ...sweep.report(setup, runs), asked: setup });
   return { experiment: sweep, setup, report };
@@ -82,7 +85,7 @@ async function resultOf<Setup, Batch, Result>(
   setup: Setup,
   workers: number | null,
 ): Promise<Result | null> {
-  const { result, stall } = await studyAnswer(
+  const { result, stall } = await runExperiment(
     experiment,
     setup,
     nodeThreads(workers),
@@ -92,19 +95,19 @@ async function resultOf<Setup, Batch, Result>(
   return result;
 }
 
-async function answerTo<Setup, Batch, Result>(
-  { experiment, setup, report }: Asking<Setup, Batch, Result>,
+async function runAndReport<Setup, Batch, Result>(
+  { experiment, setup, report }: ExperimentSpec<Setup, Batch, Result>,
   workers: number | null,
 ): Promise<unknown> {
   const result = await resultOf(experiment, setup, workers);
   return result && report(result);
 }
 
-const QUESTIONS: Readonly<Record<string, Answer>> = {
-  rules: (asked) => answerTo(rulesAsked(asked), asked.workers),
+const QUESTIONS: Readonly<Record<string, ExperimentRunner>> = {
+  rules: (request) => runAndReport(rulesSpec(request), request.workers),
   broken: async ({ run, settings, workers }) => {
     const { engine } = run.scenario.config;
-    const { id: rule } = askedRule(settings);
+    const { id: rule } = mutationFromSettings(settings);
     const search = await resultOf(FIND_BROKEN, { rule, engine }, workers);
     if (search === null) return null;
     const { seeds, events, failed, stall } = search;
@@ -115,11 +118,11 @@ const QUESTIONS: Readonly<Record<string, Answer>> = {
     const story = await resultOf(SHORTEN_BROKEN, setup, workers);
     return story && { ...tried, ...brokenReport(story), check: BROKEN_CHECK };
   },
-  quorum: (asked) => answerTo(quorumAsked(asked), asked.workers),
+  quorum: (request) => runAndReport(quorumSpec(request), request.workers),
   ...Object.fromEntries(
     SWEEPS.map((sweep) => [
       sweep.id,
-      (asked: Asked) => answerTo(sweepAsked(sweep, asked), asked.workers),
+      (request: LabRequest) => runAndReport(sweepSpec(sweep, request), request.workers),
     ]),
   ),
 };
@@ -128,7 +131,7 @@ const QUESTIONS: Readonly<Record<string, Answer>> = {
 export async function labCommand(command: LabCommand): Promise<Result<unknown>> {
   const read = readLab(command);
   if (!read.ok) return read;
-  const found = await read.value.answer(read.value.asked);
+  const found = await read.value.runner(read.value.request);
   return found ? ok(found) : err('The worker processes failed.');
 }
 
@@ -141,19 +144,20 @@ const playedBy = (run: Run, engine: EngineVersion): Run => ({
 export function labQuestion(command: LabCommand, older?: EngineVersion): Result<ShardedQuestion> {
   const read = readLab(command, older !== undefined);
   if (!read.ok) return read;
-  const { question, asked } = read.value;
-  const { run, settings } = asked;
+  const { question, request } = read.value;
+  const { run, settings } = request;
   // Other machines need not have the file, and need not be told of a preset.
   const input = openingOf(command.input)
     ? command.input
     : encodeLink({ run, at: null, play: false, title: '', ui: {} });
   if (isPart(input)) return err('This run is too large to record in a results file.');
-  const words = ['lab', input, '--ask', printAsked({ question, settings })];
+  const words = ['lab', input, '--ask', formatExperimentQuery({ question, settings })];
   const meant = older && older < run.scenario.config.engine ? playedBy(run, older) : run;
-  if (question === 'rules') return ok(shardedQuestion(words, rulesAsked({ ...asked, run: meant })));
-  if (question === 'quorum') return ok(shardedQuestion(words, quorumAsked(asked)));
+  if (question === 'rules')
+    return ok(shardedQuestion(words, rulesSpec({ ...request, run: meant })));
+  if (question === 'quorum') return ok(shardedQuestion(words, quorumSpec(request)));
   const sweep = SWEEPS.find(({ id }) => id === question);
-  if (sweep) return ok(shardedQuestion(words, sweepAsked(sweep, asked)));
+  if (sweep) return ok(shardedQuestion(words, sweepSpec(sweep, request)));
   return err(
     `"${question}" stops as soon as it finds enough failures, so it cannot be used with --results or --shard.`,
   );
@@ -161,20 +165,20 @@ export function labQuestion(command: LabCommand, older?: EngineVersion): Result<
 
 interface Read {
   readonly question: string;
-  readonly answer: Answer;
-  readonly asked: Asked;
+  readonly runner: ExperimentRunner;
+  readonly request: LabRequest;
 }
 
-/** `isAnswered`: results that are there already passed over what could not be taken, and are joined as they are. */
-function readLab({ input: source, ask, workers }: LabCommand, isAnswered = false): Result<Read> {
+/** `isJoining`: results that are there already passed over what could not be taken, and are joined as they are. */
+function readLab({ input: source, ask, workers }: LabCommand, isJoining = false): Result<Read> {
   const input = inputFrom(source);
   if (!input.ok) return input;
   const { run, lab, remarks } = input.value;
   for (const remark of remarks) console.error(remark);
   const text = ask ?? (lab || 'rules');
-  const { question, settings } = readAsked(text);
-  const answer = Object.hasOwn(QUESTIONS, question) ? QUESTIONS[question] : undefined;
-  const problems = askedProblems(text);
-  if (!answer || (problems.length > 0 && !isAnswered)) return err(problems.join('\n'));
-  return ok({ question, answer, asked: { run, settings, workers } });
+  const { question, settings } = parseExperimentQuery(text);
+  const runner = Object.hasOwn(QUESTIONS, question) ? QUESTIONS[question] : undefined;
+  const problems = validateExperimentQuery(text);
+  if (!runner || (problems.length > 0 && !isJoining)) return err(problems.join('\n'));
+  return ok({ question, runner, request: { run, settings, workers } });
 }

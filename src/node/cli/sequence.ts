@@ -48,12 +48,12 @@ function played(run: Run, subject: SequenceSubject): Played {
   let untilUs = run.scenario.lengthUs;
   for (const event of playedUntil(run, () => untilUs)) {
     events.push(event);
-    if (!answers(event, subject.txn)) continue;
+    if (!returnsCommitOf(event, subject.txn)) continue;
     at = { timeUs: event.timeUs, n: event.n };
     untilUs = event.timeUs + AFTER_US;
   }
   return { events, at };
 }
 
-const answers = ({ notes }: AuroraEvent, txn: number): boolean =>
+const returnsCommitOf = ({ notes }: AuroraEvent, txn: number): boolean =>
   notes.some((note) => note.type === 'commit-returned' && note.txn === txn);

@@ -114,9 +114,9 @@ function handOver(made: ReturnType<typeof exportCommand>, out: string | null): n
 
 async function lab(command: Extract<CliCommand, { readonly name: 'lab' }>): Promise<number> {
   if (command.share !== null) return share(command, command.share);
-  const answer = await labCommand(command);
-  if (!answer.ok) return refuse(answer.problem);
-  print(answer.value);
+  const result = await labCommand(command);
+  if (!result.ok) return refuse(result.problem);
+  print(result.value);
   return EXIT_OK;
 }
 

@@ -5,7 +5,7 @@ import type { Thread } from '../../analysis/experiments/experiment.ts';
 import { carryOutParts } from '../../analysis/experiments/experiments.ts';
 import { RULES_EXPERIMENT } from '../../analysis/experiments/rules/rules-experiment.ts';
 import { readRules } from '../../analysis/experiments/rules/rules-settings.ts';
-import { studyAnswer } from '../../analysis/experiments/study.ts';
+import { runExperiment } from '../../analysis/experiments/study.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -104,7 +104,7 @@ describe('a stalled run is reported with its seed and link', () => {
         ['fails', 'by-hand'],
       ]),
     );
-    const state = await studyAnswer(RULES_EXPERIMENT, { run: stallingRun(), asked }, threads);
+    const state = await runExperiment(RULES_EXPERIMENT, { run: stallingRun(), asked }, threads);
     expect(state).toMatchObject({ isRunning: false, problem: MESSAGE });
     expectLinkIn(state.stall?.link ?? '');
   });

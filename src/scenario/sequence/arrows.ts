@@ -34,11 +34,11 @@ const HEADS: Readonly<Partial<Record<FlightKind, string>>> = {
   order: '-)',
   hydration: '-)',
 };
-const ASKS = '->>';
+const REQUEST_ARROWHEAD = '->>';
 const LOST = '-x';
 
 export const headOf = ({ kind, lost }: Arrow): string =>
-  lost === null ? (HEADS[kind] ?? ASKS) : LOST;
+  lost === null ? (HEADS[kind] ?? REQUEST_ARROWHEAD) : LOST;
 
 /** What a line says of its message. */
 export const arrowLabel = (arrow: Arrow): string =>

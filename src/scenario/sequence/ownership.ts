@@ -16,7 +16,7 @@ export interface Traces {
   readonly session: SessionId | null;
   /** Numbers of the events it begins and is answered with; null while it is not answered. */
   readonly firstCount: number;
-  readonly answeredCount: number | null;
+  readonly replyEvent: number | null;
 }
 
 /** A note about one transaction, and the number of the event that it was made in. */
@@ -34,7 +34,7 @@ export function tracesOf(txn: TxnId, events: readonly AuroraEvent[]): Traces | n
   const newest = records.at(-1)?.lsn;
   if (first === undefined || newest === undefined) return null;
   const queued = txnNotes.map(({ note }) => note).find((note) => note.type === 'commit-queued');
-  const answered = txnNotes.find(({ note }) => note.type === 'commit-returned');
+  const returned = txnNotes.find(({ note }) => note.type === 'commit-returned');
   return {
     txn,
     lsns: new Set(records.map(({ lsn }) => lsn)),
@@ -42,7 +42,7 @@ export function tracesOf(txn: TxnId, events: readonly AuroraEvent[]): Traces | n
     commitLsn: queued?.lsn ?? newest,
     session: 'session' in first.note ? first.note.session : null,
     firstCount: first.count,
-    answeredCount: answered?.count ?? null,
+    replyEvent: returned?.count ?? null,
   };
 }
 
@@ -62,16 +62,16 @@ class Owner {
   readonly #complete = new Set<string>();
   readonly #notifiedReplicas = new Set<string>();
   /** The newest statement on the connection: only the next event says whether it begins something. */
-  #asked: readonly number[] = [];
+  #requestIds: readonly number[] = [];
 
   constructor(traces: Traces) {
     this.#traces = traces;
   }
 
   read({ count, envelope, sent }: AuroraEvent): void {
-    const { firstCount, answeredCount } = this.#traces;
-    const isOpen = count >= firstCount && count <= (answeredCount ?? count);
-    this.#ask(envelope, isOpen);
+    const { firstCount, replyEvent } = this.#traces;
+    const isOpen = count >= firstCount && count <= (replyEvent ?? count);
+    this.#trackRequest(envelope, isOpen);
     if (count === firstCount) this.#begin(envelope);
     for (const each of sent) {
       const replied = isOpen && this.#isReply(each);
@@ -81,17 +81,17 @@ class Owner {
     }
   }
 
-  #ask({ type, message, order }: AuroraEnvelope, isOpen: boolean): void {
+  #trackRequest({ type, message, order }: AuroraEnvelope, isOpen: boolean): void {
     const { session } = this.#traces;
     if ((type !== 'QUERY' && type !== 'FORWARD') || session === null || message.session !== session)
       return;
-    this.#asked = type === 'QUERY' ? [order] : [...this.#asked, order];
+    this.#requestIds = type === 'QUERY' ? [order] : [...this.#requestIds, order];
     if (isOpen) this.owned.add(order);
   }
 
   #begin({ type, order }: AuroraEnvelope): void {
     if (type === 'RAW') this.owned.add(order);
-    for (const asked of this.#asked) this.owned.add(asked);
+    for (const requestId of this.#requestIds) this.owned.add(requestId);
   }
 
   #isReply({ type, message }: AuroraEnvelope): boolean {

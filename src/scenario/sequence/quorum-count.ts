@@ -12,7 +12,7 @@ export interface Counted {
   readonly needed: number;
 }
 
-interface Heard {
+interface SegmentAcks {
   scl: Lsn;
   readonly got: Set<Lsn>;
 }
@@ -20,7 +20,7 @@ interface Heard {
 /** Counts acknowledgements as they are drawn, so that no note claims more than the diagram shows. */
 export class QuorumCount {
   readonly #rule: PgclRule;
-  readonly #heard = new Map<GroupId, Map<SegmentId, Heard>>();
+  readonly #acks = new Map<GroupId, Map<SegmentId, SegmentAcks>>();
   readonly #quorums = new Map<GroupId, Pick<Counted, 'members' | 'needed'>>();
 
   constructor(rule: PgclRule) {
@@ -31,12 +31,12 @@ export class QuorumCount {
   add({ segment, scl, got }: Ack, { members, needed }: NoteOf<'acked'>): void {
     const { group } = partsOf(segment);
     this.#quorums.set(group, { members, needed });
-    const segments = this.#heard.get(group) ?? new Map<SegmentId, Heard>();
-    this.#heard.set(group, segments);
-    const heard = segments.get(segment) ?? { scl: 0, got: new Set<Lsn>() };
-    heard.scl = Math.max(heard.scl, scl);
-    for (const lsn of got) heard.got.add(lsn);
-    segments.set(segment, heard);
+    const segments = this.#acks.get(group) ?? new Map<SegmentId, SegmentAcks>();
+    this.#acks.set(group, segments);
+    const acks = segments.get(segment) ?? { scl: 0, got: new Set<Lsn>() };
+    acks.scl = Math.max(acks.scl, scl);
+    for (const lsn of got) acks.got.add(lsn);
+    segments.set(segment, acks);
   }
 
   /** Who has a record, by the group whose acknowledgements lag most; null when too few were drawn. */
@@ -45,8 +45,8 @@ export class QuorumCount {
     for (const [group, tail] of tails) {
       const quorum = this.#quorums.get(group);
       if (quorum === undefined) return null;
-      const heard = [...(this.#heard.get(group)?.values() ?? [])];
-      const copies = heard.filter((each) => this.#has(each, tail)).length;
+      const acks = [...(this.#acks.get(group)?.values() ?? [])];
+      const copies = acks.filter((each) => this.#has(each, tail)).length;
       if (copies < quorum.needed) return null;
       if (weakest === null || copies < weakest.copies) weakest = { copies, ...quorum };
     }
@@ -54,7 +54,7 @@ export class QuorumCount {
   }
 
   /** A record above a hole counts only where single records do. */
-  #has({ scl, got }: Heard, lsn: Lsn): boolean {
+  #has({ scl, got }: SegmentAcks, lsn: Lsn): boolean {
     return scl >= lsn || (this.#rule === 'perRecord' && got.has(lsn));
   }
 }

@@ -143,7 +143,7 @@ function ownStep(note: AuroraNote, traces: Traces, atUs: Micros, over: string): 
       return note.records.length === 0 ? null : { kind: 'note', atUs, over, text };
     }
     case 'commit-queued':
-      return traces.answeredCount === null ? null : { kind: 'wait', atUs, over, on: true };
+      return traces.replyEvent === null ? null : { kind: 'wait', atUs, over, on: true };
     case 'commit-returned':
       return { kind: 'wait', atUs, over, on: false };
     default:

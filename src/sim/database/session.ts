@@ -1,5 +1,5 @@
 import type { Key, Lsn, PageNo, SessionId, TxnId, UndoPointer, Value } from './ids.ts';
-import type { Answer, Sorting } from './reads/answer.ts';
+import type { ResultPlan, Sorting } from './reads/answer.ts';
 import type { Check } from './reads/check.ts';
 import type { Setter } from './reads/plan-set.ts';
 import type { ReadWork } from './reads/read.ts';
@@ -95,7 +95,7 @@ export type Phase =
       readonly kind: 'lock';
       readonly table: Table;
       readonly checks: readonly Check[];
-      readonly answer: Answer;
+      readonly answer: ResultPlan;
       readonly found: readonly (readonly Value[])[];
       readonly rest: KeyRange | null;
     }

@@ -58,13 +58,13 @@ function issue(writer: Writer): Outcome<Writer> {
   ];
 }
 
-function hear(writer: Writer, { message }: Delivery<LsnMessage>): Outcome<Writer> {
+function onAck(writer: Writer, { message }: Delivery<LsnMessage>): Outcome<Writer> {
   const { lsn } = message;
-  const heard = writer.waiting.map((each) =>
+  const updated = writer.waiting.map((each) =>
     each.lsn === lsn ? { lsn, acks: each.acks + 1 } : each,
   );
-  const waiting = heard.filter(({ acks }) => acks < 4);
-  if (waiting.length === heard.length) return [{ ...writer, waiting }, []];
+  const waiting = updated.filter(({ acks }) => acks < 4);
+  if (waiting.length === updated.length) return [{ ...writer, waiting }, []];
   const news = lsn % 5 === 0 ? [send(`L${lsn % 3}`, { type: 'NEWS', lsn } as LsnMessage)] : [];
   const quiet = waiting.length === 0 ? [disarm('resend')] : [];
   return [{ ...writer, waiting }, [note('committed', lsn), ...news, ...quiet]];
@@ -89,7 +89,7 @@ const writerMachine = setup({
       on: {
         START: { actions: step(start) },
         TICK: { actions: step(issue) },
-        ACK: { actions: step(hear) as never },
+        ACK: { actions: step(onAck) as never },
         RESEND: { actions: step(resend) },
         KILL: { target: 'down', actions: step(stop) },
       },

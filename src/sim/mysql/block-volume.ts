@@ -112,7 +112,7 @@ function done(volume: BlockVolume, job: Job, atUs: Micros): Outcome<BlockVolume>
   const { queue, unmirrored } = volume;
   if (job.kind === 'read') {
     const after = volumeWith(volume, volume.store, queue, busyUntilUs, unmirrored);
-    return [after, [send(volume.owner, answerTo(volume, job.what))]];
+    return [after, [send(volume.owner, buildReadReply(volume, job.what))]];
   }
   const { io, block } = job;
   const bytes = bytesOf(block);
@@ -135,7 +135,10 @@ function done(volume: BlockVolume, job: Job, atUs: Micros): Outcome<BlockVolume>
   return [after, [stored, send(volume.mirror, onward)]];
 }
 
-function answerTo({ store, initial }: BlockVolume, what: Reading): PageRead | LogRead | AllRead {
+function buildReadReply(
+  { store, initial }: BlockVolume,
+  what: Reading,
+): PageRead | LogRead | AllRead {
   switch (what.kind) {
     case 'page':
       return { type: 'PAGE_READ', page: pageOn(store, initial, what.page) };

@@ -61,15 +61,15 @@ function submit(client: Client, { message }: Delivery<Submit>): Outcome<Client> 
 function next(client: Client): Outcome<Client> {
   const [current = null, ...queue] = client.queue;
   const { session, endpoint } = client;
-  const asking: Client = { ...client, current, queue };
-  if (current === null) return [asking, [disarm('patience')]];
+  const updated: Client = { ...client, current, queue };
+  if (current === null) return [updated, [disarm('patience')]];
   const { statement, text } = current;
   const query: Query = { type: 'QUERY', session, statement, text };
-  return [asking, [send(endpoint, query), arm('patience', TIMEOUT_US, signal('TIMEOUT'))]];
+  return [updated, [send(endpoint, query), arm('patience', TIMEOUT_US, signal('TIMEOUT'))]];
 }
 
 /** The answer is here: on with the next statement. Where nobody is open, the other instance is next. */
-function answered(client: Client, { message }: Delivery<Reply>): Outcome<Client> {
+function onReply(client: Client, { message }: Delivery<Reply>): Outcome<Client> {
   const after: Client = { ...client, queue: queueAfter(client, message) };
   if (!message.elsewhere) return next(after);
   const moved: Client = { ...after, endpoint: peerOf(client.endpoint), current: null };
@@ -118,9 +118,9 @@ export const clientMachine = setup({
       on: {
         SUBMIT: { actions: step(submit) },
         REPLY: [
-          { guard: 'refused', target: 'looking', actions: step(answered) },
-          { guard: 'more', actions: step(answered) },
-          { target: 'idle', actions: step(answered) },
+          { guard: 'refused', target: 'looking', actions: step(onReply) },
+          { guard: 'more', actions: step(onReply) },
+          { target: 'idle', actions: step(onReply) },
         ],
         TIMEOUT: [
           { guard: 'lastOne', target: 'idle', actions: step(timedOut) },

@@ -5,7 +5,7 @@ import { type Effect, send } from '../engine/effect.ts';
 import type { Reply } from './messages.ts';
 
 /** A statement's result, to the client's end of the connection. */
-export function answered(session: SessionId, result: QueryResult): Effect {
+export function sendResult(session: SessionId, result: QueryResult): Effect {
   const reply: Reply = { type: 'REPLY', session, result, problem: null, elsewhere: false };
   return send(clientOf(session), reply);
 }

@@ -4,7 +4,7 @@ import type { Value } from '../../sim/database/ids.ts';
 import { CATALOGUE } from '../../sim/database/pages/layout.ts';
 import { versionOf } from '../../sim/database/statements/schema.ts';
 import { put, World } from '../../sim/database/world.testkit.ts';
-import { answers, last } from './typed.testkit.ts';
+import { last, runSqlTexts } from './typed.testkit.ts';
 
 const ADD = 'ALTER TABLE orders ADD n INT NOT NULL DEFAULT 7';
 const FIRST = 'SELECT * FROM orders WHERE id = 1000';
@@ -15,7 +15,7 @@ function sessions() {
   const of =
     (session: number) =>
     async (...texts: readonly string[]) =>
-      (await answers(world, texts, session)).at(-1);
+      (await runSqlTexts(world, texts, session)).at(-1);
   return { world, one: of(1), two: of(2) };
 }
 

@@ -8,7 +8,7 @@ import type { Value } from '../../sim/database/ids.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { checked } from '../../verify/checked.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
-import { answersOfMysql, changedText } from './mysql.testkit.ts';
+import { changedText, runOnRealMysql } from './mysql.testkit.ts';
 
 /** Each statement after `> `, and below it what MySQL 8.0.33 answered. */
 const RECORDED = readFileSync(new URL('mysql.txt', import.meta.url), 'utf8');
@@ -53,5 +53,5 @@ it('answers as a MySQL server did', async () => {
   expect(transcript(await answersHere())).toBe(RECORDED);
   // MYSQL="mysql -u root" asks a server again.
   const client = process.env['MYSQL'];
-  if (client) expect(transcript(answersOfMysql(client, STATEMENTS))).toBe(RECORDED);
+  if (client) expect(transcript(runOnRealMysql(client, STATEMENTS))).toBe(RECORDED);
 });

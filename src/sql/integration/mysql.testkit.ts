@@ -8,10 +8,10 @@ const FRESH =
   'SET NAMES utf8mb4; CREATE DATABASE redoscope_trial COLLATE utf8mb4_0900_ai_ci; USE redoscope_trial;';
 
 /** What a real server answers to each statement. `client` is its command with the options that reach it. */
-export function answersOfMysql(client: string, statements: readonly string[]): readonly string[] {
+export function runOnRealMysql(client: string, statements: readonly string[]): readonly string[] {
   const [command = '', ...options] = client.split(' ');
-  const asked = statements.map((each) => `${each}; SELECT CONCAT('@@', ROW_COUNT());`);
-  const input = [FRESH, ...asked, 'DROP DATABASE redoscope_trial;'].join('\n');
+  const queries = statements.map((each) => `${each}; SELECT CONCAT('@@', ROW_COUNT());`);
+  const input = [FRESH, ...queries, 'DROP DATABASE redoscope_trial;'].join('\n');
   const flags = ['--batch', '--force', '--skip-column-names'];
   const { stdout, stderr, error } = spawnSync(command, [...options, ...flags], {
     input,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Value } from '../../sim/database/ids.ts';
 import { World } from '../../sim/database/world.testkit.ts';
-import { type Answer, answers, last } from './typed.testkit.ts';
+import { last, runSqlTexts, type StatementOutcome } from './typed.testkit.ts';
 
 describe('a column', () => {
   it.each<[type: string, given: string, kept: Value]>([
@@ -110,7 +110,7 @@ describe('AUTO_INCREMENT', () => {
   const insert = "INSERT INTO customers (name) VALUES ('a')";
 
   it('goes on above what it gave and above keys that were given', async () => {
-    const told = await answers(new World().open(1), [
+    const told = await runSqlTexts(new World().open(1), [
       CREATE,
       "INSERT INTO customers (name) VALUES ('a'), ('b')",
       "INSERT INTO customers (id, name) VALUES (0, 'c'), (10, 'd'), (NULL, 'e')",
@@ -129,15 +129,24 @@ describe('AUTO_INCREMENT', () => {
 
   it('leaves a gap where a transaction is taken back, and survives a crash', async () => {
     const world = new World().open(1);
-    await answers(world, [CREATE, insert, 'BEGIN', insert, 'ROLLBACK', 'DELETE FROM customers']);
+    await runSqlTexts(world, [
+      CREATE,
+      insert,
+      'BEGIN',
+      insert,
+      'ROLLBACK',
+      'DELETE FROM customers',
+    ]);
     world.crash();
     world.open(1);
-    expect(await answers(world, [insert])).toEqual(['1 row inserted. AUTO_INCREMENT assigned 3.']);
+    expect(await runSqlTexts(world, [insert])).toEqual([
+      '1 row inserted. AUTO_INCREMENT assigned 3.',
+    ]);
   });
 });
 
 describe('a row whose key is there', () => {
-  it.each<[text: string, said: string, rows: Answer]>([
+  it.each<[text: string, said: string, rows: StatementOutcome]>([
     [
       "INSERT IGNORE INTO t VALUES (1, 'new', 5), (2, 'b', 5)",
       '1 row inserted. 1 row skipped: duplicate key.',
@@ -163,7 +172,7 @@ describe('a row whose key is there', () => {
   ])('%s', async (text, said, rows) => {
     const create = 'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9), n INT)';
     const first = "INSERT INTO t VALUES (1, 'old', 1)";
-    const told = await answers(new World().open(1), [create, first, text, 'SELECT * FROM t']);
+    const told = await runSqlTexts(new World().open(1), [create, first, text, 'SELECT * FROM t']);
     expect(told.slice(2)).toEqual([said, rows]);
   });
 });
@@ -185,7 +194,7 @@ it('decimals are added exactly, and columns copied', async () => {
 
 describe('a transaction', () => {
   it('goes back to a savepoint, and keeps what was before', async () => {
-    const told = await answers(new World().open(1), [
+    const told = await runSqlTexts(new World().open(1), [
       'START TRANSACTION',
       "INSERT INTO orders VALUES (1, 'a')",
       'SAVEPOINT one; INSERT INTO orders VALUES (2); SAVEPOINT two; DELETE FROM orders',
@@ -203,9 +212,9 @@ describe('a transaction', () => {
 
   it('READ ONLY writes nothing, and a CONSISTENT SNAPSHOT is taken at once', async () => {
     const world = new World().open(1, 2);
-    await answers(world, ['START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY']);
+    await runSqlTexts(world, ['START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY']);
     world.ok(2, { kind: 'delete', table: { database: null, table: 'orders' }, where: [] });
-    const told = await answers(world, ['SELECT COUNT(*) FROM orders', 'DELETE FROM orders']);
+    const told = await runSqlTexts(world, ['SELECT COUNT(*) FROM orders', 'DELETE FROM orders']);
     expect(told).toEqual([
       [[120]],
       'Cannot write in a READ ONLY transaction: COMMIT or ROLLBACK first.',
@@ -213,7 +222,7 @@ describe('a transaction', () => {
   });
 });
 
-it.each<[string, Answer]>([
+it.each<[string, StatementOutcome]>([
   ["SHOW TABLES FROM shop LIKE 'o%'", [['orders']]],
   ["SHOW TABLES LIKE 'x%'", []],
   ["SHOW DATABASES LIKE '_hop'", [['shop']]],

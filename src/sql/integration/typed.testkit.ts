@@ -5,32 +5,32 @@ import type { Progress } from '../../sim/database/transactions/mini-transaction.
 import { World } from '../../sim/database/world.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
-export type Answer = readonly (readonly Value[])[] | string;
+export type StatementOutcome = readonly (readonly Value[])[] | string;
 
 /** What people type one after another, and what each statement is answered. */
-export async function answers(
+export async function runSqlTexts(
   world: World,
   texts: readonly string[],
   session = 1,
-): Promise<readonly Answer[]> {
-  const all: Answer[] = [];
+): Promise<readonly StatementOutcome[]> {
+  const all: StatementOutcome[] = [];
   for (const text of texts) {
     const parsed = await parseSql(text);
     if (!parsed.ok) all.push(parsed.problem);
     for (const statement of parsed.ok ? parsed.value : []) {
       expect(await parseSql(printStatement(statement))).toEqual({ ok: true, value: [statement] });
-      all.push(answer(world.run(session, statement)));
+      all.push(toOutcome(world.run(session, statement)));
       world.settle();
     }
   }
   return all;
 }
 
-function answer(progress: Progress): Answer {
+function toOutcome(progress: Progress): StatementOutcome {
   if (progress.kind !== 'done')
     return progress.kind === 'failed' ? progress.problem : progress.kind;
   return progress.result.kind === 'rows' ? progress.result.rows : progress.result.says;
 }
 
-export const last = async (...texts: readonly string[]): Promise<Answer | undefined> =>
-  (await answers(new World().open(1), texts)).at(-1);
+export const last = async (...texts: readonly string[]): Promise<StatementOutcome | undefined> =>
+  (await runSqlTexts(new World().open(1), texts)).at(-1);

@@ -10,7 +10,7 @@ export interface LookedAt {
 }
 
 /** The answers so far, or that of the copy which is looked at. */
-const answers = (acked: number, looked: LookedAt | null): string =>
+const describeAcks = (acked: number, looked: LookedAt | null): string =>
   looked
     ? `${looked.host} sent the ${nth(looked.place)} ack.`
     : `${capitalize(spellCount(acked, 'ack'))} received.`;
@@ -20,9 +20,9 @@ function unsafe({ acked, needed }: MeterView, copies: number, looked: LookedAt |
     return `The latest redo record is on its way to ${spellCount(copies, 'storage node')}.`;
   const missing = needed - acked;
   // While a copy changes, two quorums have to be complete.
-  if (missing <= 0) return `${answers(acked, looked)} The new membership also needs a quorum.`;
+  if (missing <= 0) return `${describeAcks(acked, looked)} The new membership also needs a quorum.`;
   const more = `The write quorum needs ${spellNumber(missing)} more.`;
-  return `${answers(acked, looked)} ${more}`;
+  return `${describeAcks(acked, looked)} ${more}`;
 }
 
 function safe({ acked, needed }: MeterView, copies: number, looked: LookedAt | null): string {
@@ -31,12 +31,12 @@ function safe({ acked, needed }: MeterView, copies: number, looked: LookedAt | n
       looked.place === needed
         ? 'That made the write durable.'
         : `The write quorum is ${spellNumber(needed)}.`;
-    return `${answers(acked, looked)} ${made}`;
+    return `${describeAcks(acked, looked)} ${made}`;
   }
   if (acked === copies) return `All ${spellCount(copies, 'segment')} have the latest redo record.`;
   return acked === needed
     ? `The ${nth(needed)} ack made the write durable.`
-    : `${answers(acked, null)} The write quorum is ${spellNumber(needed)}.`;
+    : `${describeAcks(acked, null)} The write quorum is ${spellNumber(needed)}.`;
 }
 
 /** How far the newest write has come. */

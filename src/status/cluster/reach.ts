@@ -52,8 +52,8 @@ export function lackIn(
   back: readonly string[] = [],
 ): number {
   const members = reached(view, group, asker, back).map(({ member }) => member);
-  const answers = (member: string): boolean => members.includes(member);
-  return Math.max(lacking(group.write, answers), lacking(group.read, answers));
+  const isReachable = (member: string): boolean => members.includes(member);
+  return Math.max(lacking(group.write, isReachable), lacking(group.read, isReachable));
 }
 
 /** Machines that a write waits for, although they answer: they lack records, and confirm none before they have them. */

@@ -35,8 +35,8 @@ export function filledPercent(view: ClusterView, { places }: GroupView): number 
   const deaf = [...view.hosts, ...view.instances].flatMap(({ cutFrom }) => cutFrom);
   const percents = places.flatMap(({ replacement }) => {
     const node = hostIn(view, replacement?.host ?? null);
-    const hears = node && isNodeReachable(node) && !deaf.includes(node.id);
-    return replacement && hears ? [replacement.percent] : [];
+    const isReachable = node && isNodeReachable(node) && !deaf.includes(node.id);
+    return replacement && isReachable ? [replacement.percent] : [];
   });
   return percents.length > 0 ? Math.max(...percents) : null;
 }

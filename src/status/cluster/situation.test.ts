@@ -49,7 +49,7 @@ describe('what a cluster waits for', () => {
     six.act([{ op: 'restore', target: 'B1' }]);
     six.pass(millis(2_000));
     expect(six.status()).toMatchObject({ headline: 'Writes continue with four segments.' });
-    expect(six.answers()).toBe(true);
+    expect(six.commitsOrReportsBlock()).toBe(true);
   });
 
   it('is copies that catch up when writes need them, and nobody once they confirm', () => {

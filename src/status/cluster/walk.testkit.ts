@@ -89,7 +89,7 @@ export class Walk {
   }
 
   /** Whether a write that is asked for now is answered, or it is said later why not. */
-  answers(): boolean {
+  commitsOrReportsBlock(): boolean {
     const at = this.#world.position;
     const fork = this.#world.fork([{ at, act: { op: 'write', count: 1 } }]) as World;
     const before = commitsIn(fork);
@@ -131,7 +131,7 @@ export function troubled(seed: number): Walk {
 /** What is wrong with what is said now; null when it is right. */
 function wrongNow(walk: Walk, status: ClusterStatus | null): string | null {
   if (status?.awaits && !walk.changes()) return 'time does not help';
-  if (!status?.isHalted) return walk.answers() ? null : 'writes do not go on';
+  if (!status?.isHalted) return walk.commitsOrReportsBlock() ? null : 'writes do not go on';
   const isRescued = viewOf(walk.world).restored?.state === 'open';
   return status.awaits || status.action || isRescued ? null : 'nothing is proposed';
 }

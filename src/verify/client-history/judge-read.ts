@@ -9,7 +9,7 @@ import { type Bounds, type Clue, clueOf, unexplained } from './snapshot-search.t
 /** What a client knows about the snapshot of one read, or of all reads of a transaction. */
 export interface Snapshot {
   readonly instance: ActorId;
-  readonly askedAt: Tick;
+  readonly requestedAt: Tick;
   /** The commits that the instance owes every reader. */
   readonly floor: Lsn;
   /** The commits that the session's consistency level demands. */
@@ -27,12 +27,14 @@ export function judgeRead(
   observations: readonly Observation[],
   now: Tick,
 ): Anomaly | null {
-  const { instance, askedAt, earlier } = snapshot;
+  const { instance, requestedAt, earlier } = snapshot;
   const toClue = (observation: Observation): Clue => clueOf(observation, commits.inDoubt);
   const current = observations.map(toClue);
   const clues = earlier ? [...current, ...[...earlier.values()].map(toClue)] : current;
   const rivals = new Set(clues.flatMap((clue) => clue.rivals.map(({ doubt }) => doubt)));
-  const owed = [...rivals].filter(({ visibleAt }) => (visibleAt.get(instance) ?? now) < askedAt);
+  const owed = [...rivals].filter(
+    ({ visibleAt }) => (visibleAt.get(instance) ?? now) < requestedAt,
+  );
   const floor = Math.max(snapshot.floor, snapshot.levelFloor);
   const bounds: Bounds = { floor, takenAt: earlier ? snapshot.takenAt : now, included: owed };
   const wrong = unexplained(clues, bounds);

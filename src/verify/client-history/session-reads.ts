@@ -34,13 +34,13 @@ function newSnapshot(
   commits: Commits,
   { instance, level, lastCommit }: ConnectionState,
   isRepeatable: boolean,
-  askedAt: Tick,
+  requestedAt: Tick,
 ): Snapshot {
   const floor = commits.floorAt(instance);
   const levelFloor =
     level === 'global' ? commits.globalFloorAt(instance) : level === 'session' ? lastCommit : 0;
   const earlier = isRepeatable ? new Map() : null;
-  return { instance, askedAt, floor, levelFloor, takenAt: Infinity, earlier };
+  return { instance, requestedAt, floor, levelFloor, takenAt: Infinity, earlier };
 }
 
 /** START TRANSACTION WITH CONSISTENT SNAPSHOT has succeeded. */

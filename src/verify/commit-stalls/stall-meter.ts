@@ -28,7 +28,7 @@ export class StallMeter {
   /** When the first write after the last successful one was submitted. */
   #submittedUs: Micros | null = null;
   #longest: Stall = { fromUs: 0, lengthUs: 0, includesGrowth: false };
-  #growthAskedUs = Number.NEGATIVE_INFINITY;
+  #growthRequestedUs = Number.NEGATIVE_INFINITY;
 
   /** Call after every event. */
   see({ envelope: { message, from, to }, timeUs, sent, notes }: AuroraEvent): void {
@@ -39,7 +39,7 @@ export class StallMeter {
     // A bare record whose page is not cached only loads the page.
     const isIssued = message.type === 'RAW' && notes.some(({ type }) => type === 'mtr-closed');
     if (isSubmitted || isIssued) this.#submittedUs ??= timeUs;
-    if (notes.some(({ type }) => type === 'growth-asked')) this.#growthAskedUs = timeUs;
+    if (notes.some(({ type }) => type === 'growth-asked')) this.#growthRequestedUs = timeUs;
     for (const each of sent) if (each.message.type === 'REPLY') this.#replied(each.message, timeUs);
   }
 
@@ -48,7 +48,7 @@ export class StallMeter {
     const fromUs = Math.min(this.#submittedUs ?? nowUs, ...this.#arrivedUs.values());
     const lengthUs = nowUs - fromUs;
     if (lengthUs <= this.#longest.lengthUs) return this.#longest;
-    return { fromUs, lengthUs, includesGrowth: this.#growthAskedUs >= fromUs };
+    return { fromUs, lengthUs, includesGrowth: this.#growthRequestedUs >= fromUs };
   }
 
   /** A reply without a session acknowledges a bare record. */

@@ -25,7 +25,7 @@ interface Row {
 interface Stay {
   readonly machine: AnyStateMachine;
   readonly paths: readonly string[];
-  readonly heard: Map<string, { times: number }>;
+  readonly selfLoops: Map<string, { times: number }>;
 }
 
 /** Counts what the charts do in many runs. */
@@ -41,8 +41,8 @@ export class ChartTally {
 
   get counts(): ChartCounts {
     for (const stay of [...this.#stays.values()].flat()) {
-      for (const [type, { times }] of stay.heard) this.#took(stay, type, stay, times);
-      stay.heard.clear();
+      for (const [type, { times }] of stay.selfLoops) this.#took(stay, type, stay, times);
+      stay.selfLoops.clear();
     }
     return Object.fromEntries(this.#counts);
   }
@@ -74,11 +74,11 @@ export class ChartTally {
       place.stay = this.#stayAt(machine, snapshot.value);
     }
     if (!accepted) return;
-    const heard = place.stay === from ? from.heard.get(type) : undefined;
-    if (heard !== undefined) heard.times++;
+    const selfLoop = place.stay === from ? from.selfLoops.get(type) : undefined;
+    if (selfLoop !== undefined) selfLoop.times++;
     else {
       this.#took(from, type, place.stay, 1);
-      if (place.stay === from) from.heard.set(type, { times: 0 });
+      if (place.stay === from) from.selfLoops.set(type, { times: 0 });
     }
   }
 
@@ -93,7 +93,7 @@ export class ChartTally {
     const known = this.#stays.get(name) ?? [];
     let stay = known.find((each) => each.machine === machine);
     if (stay === undefined) {
-      stay = { machine, paths, heard: new Map() };
+      stay = { machine, paths, selfLoops: new Map() };
       this.#stays.set(name, [...known, stay]);
     }
     return stay;

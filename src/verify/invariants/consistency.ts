@@ -11,7 +11,7 @@ export const CONSISTENCY_INVARIANT: Invariant = {
         const promised = ledger.sessions.at(from, session);
         if (!promised || session === null || result === null) return null;
         const { level, own, anybodys } = promised;
-        const view = ledger.askedAt(from).get(session)?.lsn;
+        const view = ledger.pendingSelects(from).get(session)?.lsn;
         if (view === undefined || level === '' || level === 'eventual') return null;
         const line = ledger.lineOf(from);
         // A writer that was replaced and has not heard of it cannot tell of its successor's commits.

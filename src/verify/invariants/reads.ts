@@ -18,9 +18,9 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     checks: {
       notes: {
         'page-answered'({ segment, instance, readPoint }, ledger) {
-          const answer = ledger.event?.sent.find((each) => each.type === 'PAGE');
-          if (answer === undefined) return null;
-          const { page } = answer.message;
+          const response = ledger.event?.sent.find((each) => each.type === 'PAGE');
+          if (response === undefined) return null;
+          const { page } = response.message;
           const wrong = ledger.wrongPage(ledger.lineOf(instance), page, readPoint);
           if (wrong === null) return null;
           return breach(`${segment} answered a read as of LSN ${readPoint} with ${wrong}.`, {
@@ -38,7 +38,7 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     title: 'Only up-to-date segments serve reads',
     says: 'A segment serves a read only if it is complete up to the read point, has not garbage collected past it, and the request’s epochs are current.',
     checks: {
-      arrived: { READ_PAGE: answersOld },
+      arrived: { READ_PAGE: checkStaleReadRejected },
       notes: {
         'page-base'({ segment, readPoint, lsn }, ledger) {
           const disk = ledger.disk(segment);
@@ -109,7 +109,7 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     id: 'I21',
     title: 'A snapshot shows exactly what was committed',
     says: 'A SELECT sees exactly the transactions committed at or below its read view, plus its own transaction’s changes.',
-    checks: { sent: { REPLY: answersTruly } },
+    checks: { sent: { REPLY: checkSelectResult } },
   },
 ];
 
@@ -132,7 +132,10 @@ function storedTruly(ledger: Ledger): Breach | null {
 }
 
 /** A reader that knows less than the segment is told so, and not answered. */
-function answersOld({ to, from, message }: Envelope<ReadPage>, ledger: Ledger): Breach | null {
+function checkStaleReadRejected(
+  { to, from, message }: Envelope<ReadPage>,
+  ledger: Ledger,
+): Breach | null {
   const { epochs } = message;
   const known = isSegment(to) ? ledger.disk(to).epochs.volume : 0;
   if (epochs.volume >= known) return null;
@@ -208,19 +211,19 @@ function cachesAreCurrent(ledger: Ledger): Breach | null {
 }
 
 /** The answer to a SELECT is what the transactions committed at its snapshot made. */
-function answersTruly({ from, message }: Envelope<Reply>, ledger: Ledger): Breach | null {
+function checkSelectResult({ from, message }: Envelope<Reply>, ledger: Ledger): Breach | null {
   const { session, result } = message;
-  const asked = session === null ? undefined : ledger.askedAt(from).get(session);
-  if (asked === undefined || result?.kind !== 'rows') return null;
+  const select = session === null ? undefined : ledger.pendingSelects(from).get(session);
+  if (select === undefined || result?.kind !== 'rows') return null;
   const line = ledger.lineOf(from);
-  const wanted = expected(line, asked.statement, asked);
+  const wanted = expected(line, select.statement, select);
   if (wanted === null || isSame(result, wanted)) return null;
   const difference = differenceOf(result.rows, wanted.kind === 'rows' ? wanted.rows : []);
   return breach(
-    `${from} returned a wrong result to session ${session} as of LSN ${asked.lsn}: ${difference}.`,
+    `${from} returned a wrong result to session ${session} as of LSN ${select.lsn}: ${difference}.`,
     {
       instances: [from],
-      lsns: [asked.lsn],
+      lsns: [select.lsn],
     },
   );
 }

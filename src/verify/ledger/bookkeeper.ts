@@ -55,14 +55,14 @@ export class LedgerUpdater {
       this.#persisted(envelope.to, envelope, event.notes);
     else if (envelope.type === 'ATTACHED') this.#attached(envelope);
     this.#advance(envelope.to);
-    if (envelope.type === 'QUERY') this.#asked(envelope);
+    if (envelope.type === 'QUERY') this.#onQuery(envelope);
     else if (envelope.type === 'RUN')
       rememberTurn(this.#ledger, envelope.to, envelope.message.session);
   }
 
-  #asked(flight: Envelope<Query>): void {
+  #onQuery(flight: Envelope<Query>): void {
     const ledger = this.#ledger;
-    if (ledger.replicaIn(flight.to)) ledger.sessions.asked(flight, ledger.acknowledged);
+    if (ledger.replicaIn(flight.to)) ledger.sessions.onQuery(flight, ledger.acknowledged);
     remember(ledger, flight.to, flight.message);
   }
 
@@ -121,7 +121,7 @@ export class LedgerUpdater {
     const disk = this.#ledger.currentDisk;
     if (disk !== null) this.#seen(disk);
     else this.#claimed(envelope);
-    for (const each of sent) if (each.type === 'REPLY') this.#answered(each);
+    for (const each of sent) if (each.type === 'REPLY') this.#onReply(each);
   }
 
   /** What was annulled is learnt from whoever knows it first: the metadata service, as a rule. */
@@ -238,16 +238,16 @@ export class LedgerUpdater {
     if (group !== undefined) incarnation.pgcl.set(group.id, group.points.pgcl);
   }
 
-  #answered(flight: Envelope<Reply>): void {
+  #onReply(flight: Envelope<Reply>): void {
     const ledger = this.#ledger;
     const { from, message } = flight;
-    ledger.sessions.answered(flight);
+    ledger.sessions.onReply(flight);
     const { commit, result, session } = message;
     if (commit !== null) ledger.acknowledged = Math.max(ledger.acknowledged, commit.lsn);
     if (session === null) return;
-    const asked = ledger.askedAt(from).get(session);
-    ledger.askedAt(from).delete(session);
-    if (asked === undefined || result === null) return;
-    ledger.shown = Math.max(ledger.shown, ledger.lineOf(from).pointUpTo(asked.lsn));
+    const select = ledger.pendingSelects(from).get(session);
+    ledger.pendingSelects(from).delete(session);
+    if (select === undefined || result === null) return;
+    ledger.shown = Math.max(ledger.shown, ledger.lineOf(from).pointUpTo(select.lsn));
   }
 }

@@ -75,7 +75,7 @@ export class Ledger {
   readonly outages = new Map<string, Micros>();
   readonly sessions = new SessionConsistencyTracker();
   readonly #replicas = new Map<ActorId, Following>();
-  readonly #asked = new Map<ActorId, Map<SessionId, OpenSelect>>();
+  readonly #pendingSelects = new Map<ActorId, Map<SessionId, OpenSelect>>();
   /** Images found to be what the log makes of their page at their LSN. */
   readonly #verified = new WeakSet<Page>();
   /** The highest commit that a client was told of, and the highest point a client was shown. */
@@ -213,13 +213,13 @@ export class Ledger {
   }
 
   /** SELECTs under way at an instance, by session. */
-  askedAt(instance: ActorId): Map<SessionId, OpenSelect> {
-    let asked = this.#asked.get(instance);
-    if (asked === undefined) {
-      asked = new Map();
-      this.#asked.set(instance, asked);
+  pendingSelects(instance: ActorId): Map<SessionId, OpenSelect> {
+    let selects = this.#pendingSelects.get(instance);
+    if (selects === undefined) {
+      selects = new Map();
+      this.#pendingSelects.set(instance, selects);
     }
-    return asked;
+    return selects;
   }
 
   /** Memberships that writers have come to know since this was asked last. */

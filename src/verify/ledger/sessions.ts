@@ -25,7 +25,7 @@ export class SessionConsistencyTracker {
     return session === null ? undefined : this.#promised.get(replica)?.get(session);
   }
 
-  asked({ to, message: query }: Envelope<Query>, acknowledged: Lsn): void {
+  onQuery({ to, message: query }: Envelope<Query>, acknowledged: Lsn): void {
     const { session, statement } = query;
     const known = this.at(to, session);
     if (known) {
@@ -37,7 +37,7 @@ export class SessionConsistencyTracker {
     }
   }
 
-  answered({ from, message: { session, commit, result } }: Envelope<Reply>): void {
+  onReply({ from, message: { session, commit, result } }: Envelope<Reply>): void {
     const known = this.at(from, session);
     if (!known) return;
     const { statement } = known.query;

@@ -19,13 +19,13 @@ export function remember(
     ofWriter(ledger, to, session) ??
     ofReplica(ledger, to, session) ??
     ofRestored(ledger, to, session);
-  if (snapshot !== null) ledger.askedAt(to).set(session, { statement, ...snapshot });
+  if (snapshot !== null) ledger.pendingSelects(to).set(session, { statement, ...snapshot });
 }
 
 /** A statement that had to wait for a vCPU gets its snapshot with its turn. */
 export function rememberTurn(ledger: Ledger, to: ActorId, session: SessionId): void {
-  const asked = ledger.askedAt(to).get(session);
-  if (asked?.waits) remember(ledger, to, { session, statement: asked.statement });
+  const select = ledger.pendingSelects(to).get(session);
+  if (select?.waits) remember(ledger, to, { session, statement: select.statement });
 }
 
 /** A session that forwards gets its snapshot when its wait is over. */
@@ -36,10 +36,10 @@ export function rememberAdmitted(
   const promised = ledger.sessions.at(replica, session);
   if (promised === undefined) return;
   remember(ledger, replica, promised.query);
-  const asked = ledger.askedAt(replica);
+  const selects = ledger.pendingSelects(replica);
   // Of its open transaction, an eventual read may see any part.
-  if (promised.level === 'eventual' && written > vdl && asked.get(session)?.own)
-    asked.delete(session);
+  if (promised.level === 'eventual' && written > vdl && selects.get(session)?.own)
+    selects.delete(session);
 }
 
 /** A restored volume shows one point for ever. */

@@ -64,7 +64,7 @@ function stageScene(view: ClusterView): Scene {
 export const SIMPLE = layoutSimple(1_280, 720);
 
 const simpleRead = (view: ClusterView, group = 0) =>
-  readMoment(view, { write: null, page: null }, group, { page: null, asked: null });
+  readMoment(view, { write: null, page: null }, group, { page: null, selectedLsn: null });
 
 export const simpleMoment = (view: ClusterView, group = 0): SimpleMoment =>
   simpleRead(view, group).moment;

@@ -4,7 +4,7 @@ import { perform } from '../../app/commands/acts.ts';
 import { open } from '../../node/package/redoscope.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { answerTo, commandsFor } from '../embed/commands.ts';
+import { commandsFor, handleEmbedRequest } from '../embed/commands.ts';
 import { MESSAGES_VERSION } from '../embed/messages.ts';
 
 /** A way to do something to a run, and the run as it is then. */
@@ -23,7 +23,7 @@ const WAYS: Readonly<Record<string, () => Promise<Way>>> = {
     const unheard = { begun: Promise.resolve(), begin() {}, flush() {}, caption: () => '' };
     const commands = commandsFor(app.player, unheard);
     const asked = { redoscope: MESSAGES_VERSION, type: 'intervene' };
-    const doing = (act: Act) => answerTo({ ...asked, act }, commands);
+    const doing = (act: Act) => handleEmbedRequest({ ...asked, act }, commands);
     return { doing, run: () => app.player.run() };
   },
   'menus, keys and the palette': async () => {

@@ -9,7 +9,7 @@ import { type EmbedRequests, MESSAGES_VERSION } from './messages.ts';
 
 /** Each comes true with a sentence. */
 export type Commands = {
-  readonly [Type in keyof EmbedRequests]: (asked: EmbedRequests[Type]) => Promise<string>;
+  readonly [Type in keyof EmbedRequests]: (request: EmbedRequests[Type]) => Promise<string>;
 };
 
 /** Who tells the page around the run what happens in it. */
@@ -33,8 +33,8 @@ export function commandsFor(player: RunPlayer, notifier: Notifier): Commands {
     play: ({ rateUs }) => play(rateUs as number | undefined).then(flushAndGetCaption),
     pause: () => pause().then(flushAndGetCaption),
     intervene: async ({ act, at }) => {
-      const asked = readIntervention(at === undefined ? act : { act, at }, player.run());
-      const message = await carriedOut(player, must(asked));
+      const parsed = readIntervention(at === undefined ? act : { act, at }, player.run());
+      const message = await carriedOut(player, must(parsed));
       if (message === runFullMessage()) throw new Error(message);
       notifier.flush();
       return message;
@@ -44,11 +44,11 @@ export function commandsFor(player: RunPlayer, notifier: Notifier): Commands {
 }
 
 /** Does what a message asks for; commands that are a text say why there are none. */
-export async function answerTo(
-  asked: { readonly [key: string]: unknown },
+export async function handleEmbedRequest(
+  request: { readonly [key: string]: unknown },
   commands: Commands | string,
 ): Promise<string> {
-  const { redoscope, type } = asked;
+  const { redoscope, type } = request;
   if (typeof commands === 'string') throw new Error(commands);
   if (redoscope !== MESSAGES_VERSION)
     throw new Error(`Unsupported message version. Set "redoscope" to ${MESSAGES_VERSION}.`);
@@ -57,5 +57,5 @@ export async function answerTo(
     throw new Error(`Unknown request type ${quoted(type)}. Use ${known}.`);
   }
   // Each command checks what it is given.
-  return commands[type as 'pause'](asked);
+  return commands[type as 'pause'](request);
 }

@@ -41,7 +41,7 @@ export interface EmbedNews {
 }
 
 /** What came of a command: a sentence, or why nothing was done. */
-export interface RequestAnswer {
+export interface EmbedResponse {
   readonly says?: string;
   readonly problem?: string;
 }

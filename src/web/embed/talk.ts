@@ -1,6 +1,6 @@
 import { isRecord } from '../../scenario/plain.ts';
-import { answerTo, type Commands } from './commands.ts';
-import { type EmbedNews, MESSAGES_VERSION, type RequestAnswer } from './messages.ts';
+import { type Commands, handleEmbedRequest } from './commands.ts';
+import { type EmbedNews, type EmbedResponse, MESSAGES_VERSION } from './messages.ts';
 
 /**
  * Only the window that has this page in it is told anything, and only under the address it has; some browsers do not
@@ -21,12 +21,12 @@ export const emitEmbedEvent = <T extends keyof EmbedNews>(type: T, payload: Embe
 export function listen(commands: Commands | string): void {
   addEventListener('message', async ({ source, data }) => {
     if (source !== parent || parent === window || !isRecord(data) || !('redoscope' in data)) return;
-    const answer = (came: RequestAnswer): void =>
+    const respond = (came: EmbedResponse): void =>
       toParent({ type: 'answer', id: data['id'], ...came });
     try {
-      answer({ says: await answerTo(data, commands) });
+      respond({ says: await handleEmbedRequest(data, commands) });
     } catch (error) {
-      answer({ problem: error instanceof Error ? error.message : String(error) });
+      respond({ problem: error instanceof Error ? error.message : String(error) });
     }
   });
 }

@@ -174,7 +174,7 @@ function* momentsOf(seed: number, script: Script, config?: Partial<ClusterConfig
     const [ms, looks] = step;
     for (let k = 0; k < looks; k++) {
       player.seek(afterAll(player.position().timeUs + millis(ms / looks)));
-      const read = readMoment(player.view(), reader.now(), null, { page: null, asked: null });
+      const read = readMoment(player.view(), reader.now(), null, { page: null, selectedLsn: null });
       yield { ...read, done: player.run().interventions, lost: reader.lost() };
     }
   }
@@ -252,7 +252,7 @@ it('draws what the caption says, at every step of a write and of the read that f
         page: mode === 'page' ? lifecycles.page : null,
         stepping: mode === 'write',
       };
-      return readMoment(player.view(), lifecycles, null, { ...details, asked: null });
+      return readMoment(player.view(), lifecycles, null, { ...details, selectedLsn: null });
     };
     for (let k = 0; k < 9; k++) {
       steps.forward(now());

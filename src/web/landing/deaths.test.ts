@@ -30,7 +30,7 @@ function without(dead: readonly string[]): RunPlayer {
 
 function told(player: RunPlayer): string {
   const reader = new LifecycleTracker(player);
-  const read = readMoment(player.view(), reader.now(), null, { page: null, asked: null });
+  const read = readMoment(player.view(), reader.now(), null, { page: null, selectedLsn: null });
   const done = player.run().interventions;
   const { headline, detail } = sentenceOf({ ...read, done, lost: reader.lost() });
   return `${headline} ${detail}`;

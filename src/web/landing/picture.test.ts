@@ -39,7 +39,7 @@ function pictureOf(
   const lifecycles = new LifecycleTracker(player).now();
   const read = readMoment(player.view(), lifecycles, null, {
     page: showsPage ? lifecycles.page : null,
-    asked: null,
+    selectedLsn: null,
   });
   const look = { theme: 'light', shownUs: 0, rateUs: 500, reducedMotion: true } as const;
   const { scene, hitTargets } = createSimplePicture(measure)(

@@ -21,10 +21,10 @@ export interface Read {
 export function readMoment(
   view: ClusterView,
   lifecycles: LatestLifecycles,
-  asked: GroupId | null,
-  details: Pick<SimpleMoment, 'page' | 'asked' | 'stepping'>,
+  requestedGroup: GroupId | null,
+  details: Pick<SimpleMoment, 'page' | 'selectedLsn' | 'stepping'>,
 ): Read {
-  const group = view.groups[asked ?? newestGroup(view) ?? 0] ?? view.groups[0];
+  const group = view.groups[requestedGroup ?? newestGroup(view) ?? 0] ?? view.groups[0];
   if (!group) throw new Error('every volume has a group');
   const { write } = lifecycles;
   const quorumStatus = groupQuorumStatus(view, group, write);

@@ -71,13 +71,13 @@ export class SimpleStage {
   readonly #fastForward: AutoFastForward;
   /** Loaded by the first step. */
   #steps: Stepping | null = null;
-  #asked: (OriginQuestion & { readonly count: number }) | null = null;
+  #selectedOrigin: (OriginQuestion & { readonly count: number }) | null = null;
   #read: Read | null = null;
   #fault: Error | null = null;
   #group: GroupId | null = null;
   readonly #openQuestions: Surrounding['openQuestions'];
   /** Somebody has seen how many copies may die. */
-  #isAnswered = false;
+  #hasSeenWritesStop = false;
   #isShown = false;
   #extraCaptionPx: ExtraCaptionHeight = () => 0;
   #layout: SimpleLayout;
@@ -182,12 +182,12 @@ export class SimpleStage {
       return known;
     this.#fault = player.fault();
     // What was asked about one moment is no answer in the next.
-    if (this.#asked?.count !== player.count()) this.#asked = null;
+    if (this.#selectedOrigin?.count !== player.count()) this.#selectedOrigin = null;
     const mode = this.#steps?.walk.mode;
     this.#read = readMoment(view, lifecycles, this.#group, {
       page: mode === 'page' ? lifecycles.page : null,
       stepping: mode === 'write',
-      asked: this.#asked?.lsn ?? null,
+      selectedLsn: this.#selectedOrigin?.lsn ?? null,
     });
     this.#dial.show(this.#layout);
     if (this.#marks.refresh()) this.#bar.mark(this.#marks.acts, this.#marks.commits);
@@ -208,9 +208,9 @@ export class SimpleStage {
     if (this.#fault) {
       const detail = faultSentence(this.#fault);
       this.#captionBox.show({ headline: 'The simulation has stopped.', detail }, null);
-    } else if (this.#asked) {
+    } else if (this.#selectedOrigin) {
       this.#captionBox.show(
-        { headline: this.#asked.headline, detail: this.#asked.statement },
+        { headline: this.#selectedOrigin.headline, detail: this.#selectedOrigin.statement },
         null,
       );
     } else if (step) {
@@ -242,13 +242,13 @@ export class SimpleStage {
       reducedMotion: this.#playing.reducedMotion(),
     };
     this.#host.show(({ theme }) => this.#picture(read.moment, layout, { ...time, theme }, steps));
-    this.#isAnswered ||= !read.quorumStatus.writesOk;
+    this.#hasSeenWritesStop ||= !read.quorumStatus.writesOk;
     this.#bar.show();
   }
 
   /** True once the user has seen writes stop, which answers the first question. */
   goesOn(): boolean {
-    return this.#isAnswered && this.#story.hidden === true && !this.#stepping();
+    return this.#hasSeenWritesStop && this.#story.hidden === true && !this.#stepping();
   }
 
   /** Returns from the steps of a write to the running cluster. */
@@ -288,8 +288,8 @@ export class SimpleStage {
       player.carryOut(target.action.act);
       if (isFinished) this.stopStepping();
     } else if ('lsn' in target && this.#steps) {
-      const asked = this.#steps.askedOf(target, this.#now().moment, this.#reader);
-      this.#asked = { ...asked, count: player.count() };
+      const origin = this.#steps.describeRecordOrigin(target, this.#now().moment, this.#reader);
+      this.#selectedOrigin = { ...origin, count: player.count() };
       this.#refresh();
     }
   }

@@ -25,13 +25,13 @@ const openAt = (chapter: string, step: string): string => `./#ch=${printPlace({ 
 
 /** A chapter as markup, its figures and pictures taken from its run. */
 export function chapterHtml(chapter: Chapter, paint: Paint): string {
-  const { id, title, asks, minutes, steps } = chapter;
+  const { id, title, question, minutes, steps } = chapter;
   const walked = recordChapter(chapter);
   return `<section class="chapter" id="${id}" aria-labelledby="${id}-title">
 <header>
 <p class="number">Chapter ${numberOf(chapter)}</p>
 <h2 id="${id}-title">${escaped(title)}</h2>
-<p class="asks">${escaped(asks)}</p>
+<p class="asks">${escaped(question)}</p>
 <p class="open"><a href="${openAt(id, steps[0].id)}">Run chapter ${numberOf(chapter)} yourself</a> (about ${formatCount(minutes, 'minute')})</p>
 </header>
 ${walked.map((one) => stepHtml(chapter, one, paint)).join('\n')}
@@ -54,14 +54,14 @@ ${corrections(shown)}
 </article>`;
 }
 
-function guess({ asks, choices }: Prediction): string {
+function guess({ question, choices }: Prediction): string {
   const options = choices.map(({ text }) => `<li>${prose(text)}</li>`).join('');
   const answers = choices.map(
     ({ text, feedback, right }) =>
       `<dt${right ? ' class="right"' : ''}>${prose(text)}${right ? ' <em>Correct.</em>' : ''}</dt><dd>${prose(feedback)}</dd>`,
   );
   return `<div class="guess">
-<p class="question">${prose(asks)}</p>
+<p class="question">${prose(question)}</p>
 <ul>${options}</ul>
 <details><summary>Show the answer</summary><dl>${answers.join('')}</dl></details>
 </div>`;

@@ -23,11 +23,11 @@ const listLine = ([id, title]: readonly [id: string, title: string]): string =>
   `<li><a href="#${id}">${escaped(title)}</a></li>`;
 
 function line(chapter: Chapter | typeof PUZZLES_CHAPTER): string {
-  const { id, title, asks } = chapter;
+  const { id, title, question: asks } = chapter;
   const number = `<span class="number">${numberOf(chapter)}</span>`;
   const link = `<a href="#${id}">${escaped(title)}</a>`;
-  const asked = `<span class="asks">${escaped(asks)}</span>`;
-  return `<li>${number} ${link} ${asked}${'steps' in chapter ? steps(chapter) : ''}</li>`;
+  const question = `<span class="asks">${escaped(asks)}</span>`;
+  return `<li>${number} ${link} ${question}${'steps' in chapter ? steps(chapter) : ''}</li>`;
 }
 
 function steps({ id, steps }: Chapter): string {

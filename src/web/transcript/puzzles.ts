@@ -4,7 +4,7 @@ import { PUZZLES_CHAPTER } from '../../lessons/contents.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 
-const { id: CHAPTER, title: TITLE, asks: ASKS } = PUZZLES_CHAPTER;
+const { id: CHAPTER, title: TITLE, question: QUESTION } = PUZZLES_CHAPTER;
 
 /** The puzzles: what is to be brought about, and by what means. */
 export const puzzles =
@@ -12,7 +12,7 @@ export const puzzles =
 <header>
 <p class="number">Chapter ${numberOf(PUZZLES_CHAPTER)}</p>
 <h2 id="${CHAPTER}-title">${TITLE}</h2>
-<p class="asks">${ASKS}</p>
+<p class="asks">${QUESTION}</p>
 <p class="open"><a href="./">Open Redoscope</a> to solve them. The simulator checks your solution.</p>
 </header>
 ${PUZZLES.map(puzzleHtml).join('\n')}

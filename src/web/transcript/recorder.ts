@@ -2,7 +2,7 @@ import { LogHistory } from '../../analysis/history/log-history.ts';
 import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
 import type { Reads } from '../../app/reading/run-reader.ts';
-import { asksChecker } from '../../lessons/conditions/condition.ts';
+import { needsChecker } from '../../lessons/conditions/condition.ts';
 import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
 import { type Onlooker, type Walked, walk } from '../../lessons/steps/walk.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
@@ -22,7 +22,7 @@ class Recorder {
     const { log, messages: spacetime, metrics } = this;
     const readers: Partial<Record<StoryStep['view'], Reads>> = { log, spacetime, metrics };
     this.#reader = readers[step.view] ?? null;
-    this.#checker = asksForRules(step) ? withChecker(world) : null;
+    this.#checker = stepNeedsChecker(step) ? withChecker(world) : null;
   }
 
   see(event: AuroraEvent, world: World): void {
@@ -56,5 +56,5 @@ export function recordChapter(chapter: Chapter): readonly RecordedStep[] {
 }
 
 /** Only few steps wait for a broken rule, and looking for one takes long. */
-const asksForRules = ({ until, claims }: StoryStep): boolean =>
-  [until, ...claims].some(asksChecker);
+const stepNeedsChecker = ({ until, claims }: StoryStep): boolean =>
+  [until, ...claims].some(needsChecker);

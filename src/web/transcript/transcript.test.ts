@@ -85,8 +85,8 @@ describe('the transcript', () => {
 
   it.each(CHAPTERS.map((chapter) => [chapter.id, chapter] as const))(
     'tells every step of %s in full',
-    (id, { asks, steps }) => {
-      expect(shown).toContain(asks);
+    (id, { question, steps }) => {
+      expect(shown).toContain(question);
       for (const step of steps) {
         const article = articleText(`${id}-${step.id}`);
         // What to press is of no use on paper.

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import { Dialogs } from './dialogs/dialogs.tsx';
-import { answerPlace } from './foresight/use-foresight.ts';
+import { previewPlacementOf } from './foresight/use-foresight.ts';
 import { PageHeader } from './header/header.tsx';
 import { useApp, usePage } from './hooks/page.ts';
 import { useIdle } from './hooks/use-idle.ts';
@@ -83,8 +83,8 @@ export function App() {
 
 /** What somebody is about to do, where no other part of the page says it: the page does without if it must. */
 function Beside() {
-  const asked = useApp(
-    ({ foreseen }) => foreseen !== null && answerPlace(foreseen.asker) === 'beside',
+  const isRequested = useApp(
+    ({ foreseen }) => foreseen !== null && previewPlacementOf(foreseen.asker) === 'beside',
   );
-  return asked ? <Foresight /> : null;
+  return isRequested ? <Foresight /> : null;
 }

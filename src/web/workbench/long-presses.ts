@@ -17,8 +17,8 @@ export function listenForLongPresses(): void {
     start = { x: clientX, y: clientY };
     if (pointerType === 'mouse') return;
     timer = window.setTimeout(() => {
-      const asks = { clientX, clientY, bubbles: true, cancelable: true };
-      isLong = target?.dispatchEvent(new MouseEvent('contextmenu', asks)) === false;
+      const eventInit = { clientX, clientY, bubbles: true, cancelable: true };
+      isLong = target?.dispatchEvent(new MouseEvent('contextmenu', eventInit)) === false;
     }, HOLD_MS);
   });
   addEventListener('pointermove', ({ clientX, clientY }) => {

@@ -6,5 +6,5 @@ const named = (id: string | undefined): Mutation | undefined =>
   MUTATIONS.find((each) => each.id === id);
 
 /** The rule that a link or a command asks about. */
-export const askedRule = (settings: ReadonlyMap<string, string>): Mutation =>
+export const mutationFromSettings = (settings: ReadonlyMap<string, string>): Mutation =>
   named(settings.get('rule')) ?? named(USUAL) ?? MUTATIONS[0];

@@ -111,13 +111,13 @@ class Count {
     for (const segment of atRisk) segment.isDestroyed ||= nodes.includes(segment.node);
   }
 
-  #answers({ node, isDestroyed }: Segment): boolean {
+  #isReachable({ node, isDestroyed }: Segment): boolean {
     return !isDestroyed && node.upAtMs <= this.#nowMs;
   }
 
   #quorums(group: readonly Segment[]) {
     const { rule } = this.#fleet;
-    const there = group.filter((segment) => this.#answers(segment));
+    const there = group.filter((segment) => this.#isReachable(segment));
     const write = there.length >= RULES[rule].write;
     const read = there.length > group.length - RULES[rule].write;
     if (rule !== 'full-tail') return { write, read };
@@ -137,7 +137,7 @@ class Count {
   }
 
   #repair(segment: Segment, group: readonly Segment[]): void {
-    if (this.#answers(segment)) {
+    if (this.#isReachable(segment)) {
       segment.noticedMs = null;
       segment.repair = null;
       return;

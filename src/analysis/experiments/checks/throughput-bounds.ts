@@ -10,9 +10,9 @@ export function throughputBounds(load: 'reads' | 'writes', vcpus: number, connec
   const { clientTrip, build, farTrip, persist } = TAKES;
   const halfTurnUs = 1e6 / BATCHES_A_SECOND / 2;
   const commitUs = halfTurnUs + build.meanUs + slowestUs(1, quorumBy(inSeries(farTrip, persist)));
-  const answerUs = clientTrip.meanUs + (load === 'writes' ? commitUs : 0);
+  const responseUs = clientTrip.meanUs + (load === 'writes' ? commitUs : 0);
   return {
     processors: (LARGEST_INSTANCE[load] * vcpus) / LARGEST_INSTANCE.vcpus,
-    clients: (connections * 1e6) / answerUs,
+    clients: (connections * 1e6) / responseUs,
   };
 }

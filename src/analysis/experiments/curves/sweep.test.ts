@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readAsked } from '../asked.ts';
+import { parseExperimentQuery } from '../asked.ts';
 import { checkOfCurves, overSeeds } from './curves-report.ts';
 import { swept } from './sweep.testkit.ts';
 import { sweepOf } from './sweep.ts';
@@ -54,6 +54,6 @@ it('is judged by its worst point', () => {
 });
 
 it('passes over settings that it does not have', () => {
-  const { settings } = readAsked('sums?seeds=7&constructor=1');
+  const { settings } = parseExperimentQuery('sums?seeds=7&constructor=1');
   expect(sweep.read(settings)).toEqual(usual);
 });

@@ -6,7 +6,7 @@ type Values = readonly [string, ...string[]];
 /** Each setting with its values as they stand in a link, the usual one first. */
 type SweepChoices = Readonly<Record<string, Values>> & { readonly seeds: Values };
 
-export type SweepAsked<C extends SweepChoices> = { readonly [Name in keyof C]: C[Name][number] };
+export type SweepParams<C extends SweepChoices> = { readonly [Name in keyof C]: C[Name][number] };
 
 /** What was measured at one point, seed by seed. */
 export interface AtPoint<Measured> {
@@ -17,9 +17,9 @@ export interface AtPoint<Measured> {
 interface SweepPlan<C extends SweepChoices, Measured> {
   readonly id: string;
   readonly choices: C;
-  points(asked: SweepAsked<C>): readonly number[];
-  measure(asked: SweepAsked<C>, x: number, seed: number): Measured;
-  report(asked: SweepAsked<C>, points: readonly AtPoint<Measured>[]): CurvesReport;
+  points(params: SweepParams<C>): readonly number[];
+  measure(params: SweepParams<C>, x: number, seed: number): Measured;
+  report(params: SweepParams<C>, points: readonly AtPoint<Measured>[]): CurvesReport;
 }
 
 type Settings = Readonly<Record<string, string>>;
@@ -31,12 +31,13 @@ export interface Sweep extends Experiment<Settings, SweepRuns, SweepRuns> {
   /** Settings of a link. What is no value of theirs is as usual. */
   read(settings: ReadonlyMap<string, string>): Settings;
   /** Null until each point has been measured. */
-  report(asked: Settings, runs: SweepRuns): CurvesReport | null;
+  report(params: Settings, runs: SweepRuns): CurvesReport | null;
 }
 
 export function sweepOf<C extends SweepChoices, Measured>(plan: SweepPlan<C, Measured>): Sweep {
   const choices: SweepChoices = plan.choices;
-  const size = (asked: SweepAsked<C>): number => plan.points(asked).length * Number(asked.seeds);
+  const size = (params: SweepParams<C>): number =>
+    plan.points(params).length * Number(params.seeds);
   return {
     id: plan.id,
     choices,
@@ -49,19 +50,19 @@ export function sweepOf<C extends SweepChoices, Measured>(plan: SweepPlan<C, Mea
       ),
     size,
     // All points on one seed before any on the next: the first answer comes soon.
-    carryOut: (asked: SweepAsked<C>, from, to) =>
-      Array.from({ length: Number(asked.seeds) }, (_, i) => i + 1)
-        .flatMap((seed) => plan.points(asked).map((x) => ({ x, seed })))
+    carryOut: (params: SweepParams<C>, from, to) =>
+      Array.from({ length: Number(params.seeds) }, (_, i) => i + 1)
+        .flatMap((seed) => plan.points(params).map((x) => ({ x, seed })))
         .slice(from - 1, to)
-        .map(({ x, seed }) => ({ x, measured: plan.measure(asked, x, seed) })),
+        .map(({ x, seed }) => ({ x, measured: plan.measure(params, x, seed) })),
     begin: () => [],
     add: (known, batch) => [...known, ...batch],
-    report: (asked: SweepAsked<C>, all) => {
-      const points = plan.points(asked).map((x) => ({
+    report: (params: SweepParams<C>, all) => {
+      const points = plan.points(params).map((x) => ({
         x,
         runs: all.filter((run) => run.x === x).map(({ measured }) => measured as Measured),
       }));
-      return points.every(({ runs }) => runs.length > 0) ? plan.report(asked, points) : null;
+      return points.every(({ runs }) => runs.length > 0) ? plan.report(params, points) : null;
     },
   };
 }

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { quorumCheck } from './quorum-check.ts';
 import { QUORUM_EXPERIMENT } from './quorum-experiment.ts';
 import { quorumReport } from './quorum-report.ts';
-import { failuresAsked, readQuorum } from './quorum-settings.ts';
+import { failureTimesFromParams, readQuorum } from './quorum-settings.ts';
 
 it('agrees with the simulation of the same failures, and not with that of others', () => {
-  const usual = failuresAsked(readQuorum(new Map()));
+  const usual = failureTimesFromParams(readQuorum(new Map()));
   const { begin, add, carryOut } = QUORUM_EXPERIMENT;
   const samples = add(begin(usual), carryOut(usual, 1, 40));
   const slower = { ...usual, repairUs: 2 * usual.repairUs };

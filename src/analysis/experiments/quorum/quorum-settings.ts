@@ -17,10 +17,10 @@ export const STEPS = {
 export type SettingName = keyof typeof STEPS;
 
 /** What is asked, as it stands in a link. */
-export type QuorumAsked = Readonly<Record<SettingName, string>>;
+export type QuorumExperimentParams = Readonly<Record<SettingName, string>>;
 
 /** Settings of a link. What is no value of theirs is as usual. */
-export function readQuorum(settings: ReadonlyMap<string, string>): QuorumAsked {
+export function readQuorum(settings: ReadonlyMap<string, string>): QuorumExperimentParams {
   const value = (name: SettingName): string => {
     const [steps, usual] = STEPS[name];
     return steps.find((step) => step === settings.get(name)) ?? usual;
@@ -45,12 +45,12 @@ function microsOf(text: string): Micros {
   return seconds(count * UNITS[unit]);
 }
 
-export const failuresAsked = ({
+export const failureTimesFromParams = ({
   node,
   zone,
   down,
   repair,
-}: Omit<QuorumAsked, 'groups'>): Failures => ({
+}: Omit<QuorumExperimentParams, 'groups'>): Failures => ({
   nodeEveryUs: microsOf(node),
   zoneEveryUs: microsOf(zone),
   zoneDownUs: microsOf(down),

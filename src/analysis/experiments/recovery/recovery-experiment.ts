@@ -9,7 +9,7 @@ import {
   overSeeds,
   threeDigits,
 } from '../curves/curves-report.ts';
-import { type AtPoint, type SweepAsked, sweepOf } from '../curves/sweep.ts';
+import { type AtPoint, type SweepParams, sweepOf } from '../curves/sweep.ts';
 import {
   auroraRecovery,
   type Crash,
@@ -23,7 +23,7 @@ const CHOICES = {
   nodes: ['300', '12'],
   seeds: ['3', '1', '10', '30'],
 } as const;
-type Asked = SweepAsked<typeof CHOICES>;
+type RecoveryParams = SweepParams<typeof CHOICES>;
 
 /** While one grows, the other stays at its first. */
 const TRANSACTIONS = [100, 1_000, 2_000, 4_000] as const;
@@ -33,16 +33,16 @@ const NAMES = { aurora: 'Aurora', mysql: 'Mirrored MySQL' } as const;
 type System = keyof typeof NAMES;
 type Points = readonly AtPoint<Readonly<Record<System, Recovered>>>[];
 
-const crashAt = ({ over, nodes }: Asked, x: number): Omit<Crash, 'seed'> => ({
+const crashAt = ({ over, nodes }: RecoveryParams, x: number): Omit<Crash, 'seed'> => ({
   groups: over === 'volume' ? x : GROUPS[0],
   transactions: over === 'log' ? x : TRANSACTIONS[0],
   hostsPerZone: Number(nodes) / 3,
 });
 
-const curveOf = (system: System, asked: Asked, points: Points): Curve => ({
+const curveOf = (system: System, params: RecoveryParams, points: Points): Curve => ({
   name: NAMES[system],
   points: points.map(({ x, runs }) => {
-    const { groups, hostsPerZone, transactions } = crashAt(asked, x);
+    const { groups, hostsPerZone, transactions } = crashAt(params, x);
     const counted = (what: keyof Recovered): string =>
       formatNumber(Math.round(averageOf(runs.map((run) => run[system][what]))));
     const calculatedUs =
@@ -75,17 +75,17 @@ const CALCULATED =
 /** A few seeds may all be lucky. */
 const ALLOWED_PERCENT = 30;
 
-function report(asked: Asked, points: Points): CurvesReport {
-  const [aurora, mysql] = [curveOf('aurora', asked, points), curveOf('mysql', asked, points)];
+function report(params: RecoveryParams, points: Points): CurvesReport {
+  const [aurora, mysql] = [curveOf('aurora', params, points), curveOf('mysql', params, points)];
   const [first, last] = endsOf(aurora);
   return {
-    answer: `With ${last.x / first.x} times the ${asked.over}, Aurora’s recovery time goes ${courseText(aurora)}, and mirrored MySQL’s ${courseText(mysql)}.`,
+    answer: `With ${last.x / first.x} times the ${params.over}, Aurora’s recovery time goes ${courseText(aurora)}, and mirrored MySQL’s ${courseText(mysql)}.`,
     kind: 'simulated',
-    basis: `${BASIS[asked.over]} ${NOT_COUNTED}`,
+    basis: `${BASIS[params.over]} ${NOT_COUNTED}`,
     check: checkOfCurves([aurora, mysql], CALCULATED, ALLOWED_PERCENT),
-    xUnit: asked.over === 'log' ? 'writes in the log' : 'groups of 10 GB',
+    xUnit: params.over === 'log' ? 'writes in the log' : 'groups of 10 GB',
     yUnit: 'ms until open',
-    xLabel: asked.over === 'log' ? 'writes in the redo log' : 'protection groups',
+    xLabel: params.over === 'log' ? 'writes in the redo log' : 'protection groups',
     yLabel: 'ms to recover',
     scale: 'linear',
     curves: [aurora, mysql],
@@ -97,8 +97,8 @@ export const RECOVERY_EXPERIMENT = sweepOf({
   id: 'recovery',
   choices: CHOICES,
   points: ({ over }) => (over === 'log' ? TRANSACTIONS : GROUPS),
-  measure: (asked, x, seed) => {
-    const crash = { ...crashAt(asked, x), seed };
+  measure: (params, x, seed) => {
+    const crash = { ...crashAt(params, x), seed };
     return { aurora: auroraRecovery(crash), mysql: mysqlRecovery(crash) };
   },
   report,

@@ -81,7 +81,7 @@ class Clients {
           this.#waiting.set(note.lsn, { queuedUs: timeUs, writer: envelope.to });
           break;
         case 'commit-returned':
-          this.#answered(note.lsn, timeUs);
+          this.#onCommitReturned(note.lsn, timeUs);
           break;
         case 'recovery-points': {
           const found = this.#ackedLsns.filter((lsn) => lsn <= note.vdl);
@@ -104,7 +104,7 @@ class Clients {
       if (writer === instance) this.#waiting.delete(lsn);
   }
 
-  #answered(lsn: Lsn, atUs: Micros): void {
+  #onCommitReturned(lsn: Lsn, atUs: Micros): void {
     const queuedUs = this.#waiting.get(lsn)?.queuedUs;
     this.#ackedLsns.push(lsn);
     if (queuedUs === undefined) return;

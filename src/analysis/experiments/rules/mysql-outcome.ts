@@ -23,7 +23,7 @@ export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
     const { writes, reads } = possibleIn(world);
     writable.set(writes, event.timeUs);
     readable.set(reads, event.timeUs);
-    commits.push(...answeredIn(event).filter(({ queuedUs }) => queuedUs <= untilUs));
+    commits.push(...returnedCommits(event).filter(({ queuedUs }) => queuedUs <= untilUs));
   }
   const open = waitingIn(world, untilUs).map((queuedUs) => ({ queuedUs, waitedUs: null }));
   return {
@@ -41,7 +41,7 @@ function goesOn(world: BaselineWorld, untilUs: Micros): boolean {
   return nextUs <= commitDeadlineUs(untilUs) && waitingIn(world, untilUs).length > 0;
 }
 
-const answeredIn = ({ timeUs, notes }: BaselineEvent): readonly CommitWait[] =>
+const returnedCommits = ({ timeUs, notes }: BaselineEvent): readonly CommitWait[] =>
   notes.flatMap((note) =>
     note.type === 'commit-returned'
       ? [{ queuedUs: timeUs - note.waitedUs, waitedUs: note.waitedUs }]

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { EngineVersion } from '../../../sim/aurora/settings/engine-version.ts';
-import { readAsked } from '../asked.ts';
+import { parseExperimentQuery } from '../asked.ts';
 import { countRules, rulesCheck } from './rules-check.ts';
 import { RULES_EXPERIMENT } from './rules-experiment.ts';
 import { rulesReport } from './rules-report.ts';
@@ -10,7 +10,7 @@ import { readRules } from './rules-settings.ts';
 function answered(engine: EngineVersion, settings: string) {
   const { scenario } = DEFAULT_RUN;
   const run = { ...DEFAULT_RUN, scenario: { ...scenario, config: { ...scenario.config, engine } } };
-  const setup = { run, asked: readRules(readAsked(`rules?${settings}`).settings) };
+  const setup = { run, asked: readRules(parseExperimentQuery(`rules?${settings}`).settings) };
   const result = RULES_EXPERIMENT.carryOut(setup, 1, 20);
   return { check: rulesCheck(setup, result, countRules(setup)), rules: rulesReport(setup, result) };
 }

@@ -169,7 +169,7 @@ const joined = (a: RuleResult, b: RuleResult): RuleResult => ({
 /** What clients would have had of the same load under other rules. */
 export const RULES_EXPERIMENT: Experiment<RulesSetup, RulesResult, RulesResult> = {
   id: 'rules',
-  size: ({ asked }) => asked.runs,
+  size: ({ asked: params }) => params.runs,
   carryOut: (setup, from, to) => {
     const conditions = conditionsOf(setup);
     return Object.fromEntries(
@@ -183,7 +183,7 @@ export const RULES_EXPERIMENT: Experiment<RulesSetup, RulesResult, RulesResult> 
   },
   continues: (before, setup) =>
     before.run === setup.run && isSameQuestion(before.asked, setup.asked),
-  begin: ({ asked }) => Object.fromEntries(asked.rules.map((rule) => [rule, nothing()])),
+  begin: ({ asked: params }) => Object.fromEntries(params.rules.map((rule) => [rule, nothing()])),
   add: (known, batch) =>
     Object.fromEntries(
       Object.entries(batch).map(([rule, result]) => [

@@ -30,7 +30,7 @@ const DOWN_US = millis(500);
 const AFTER_LAST_US = millis(200);
 
 /** What is asked, as the page shows it and links carry it. */
-export interface RulesAsked {
+export interface RulesExperimentParams {
   readonly rules: readonly RuleId[];
   readonly runs: number;
   readonly ms: number;
@@ -44,7 +44,7 @@ export interface RulesAsked {
 }
 
 /** Settings as they stand in a link. What makes no sense is as usual. */
-export function readRules(settings: ReadonlyMap<string, string>): RulesAsked {
+export function readRules(settings: ReadonlyMap<string, string>): RulesExperimentParams {
   const number = (name: NumberName): number => {
     const [min, usual, max] = NUMBERS[name];
     const text = settings.get(name) ?? '';
@@ -64,13 +64,13 @@ export function readRules(settings: ReadonlyMap<string, string>): RulesAsked {
 }
 
 /** Whether two ask the same, but for how often it is tried. */
-export const isSameQuestion = (a: RulesAsked, b: RulesAsked): boolean =>
+export const isSameQuestion = (a: RulesExperimentParams, b: RulesExperimentParams): boolean =>
   JSON.stringify({ ...a, runs: 0 }) === JSON.stringify({ ...b, runs: 0 });
 
 /** A run, and what is asked about it. */
 export interface RulesSetup {
   readonly run: Run;
-  readonly asked: RulesAsked;
+  readonly asked: RulesExperimentParams;
 }
 
 /** How every run of the experiment is played. */
@@ -82,25 +82,25 @@ export interface Conditions {
   readonly failures: FailureRates | null;
 }
 
-export function conditionsOf({ run, asked }: RulesSetup): Conditions {
+export function conditionsOf({ run, asked: params }: RulesSetup): Conditions {
   const { scenario, interventions } = run;
-  if (asked.byHand) {
+  if (params.byHand) {
     const lastUs = interventions.at(-1)?.at.timeUs ?? 0;
     return { run, untilUs: lastUs + AFTER_LAST_US, failures: null };
   }
-  const workload = { ...scenario.config.workload, on: true, perSecond: asked.load };
+  const workload = { ...scenario.config.workload, on: true, perSecond: params.load };
   // Under every rule a lost copy has nodes to go to.
   const hostsPerZone = Math.max(MIN_HOSTS_PER_ZONE, scenario.config.hostsPerZone);
   const config = withFastRepair({ ...scenario.config, workload, hostsPerZone });
   const every = (ms: number): Micros | null => (ms === 0 ? null : millis(ms));
   return {
     run: { ...run, scenario: { ...scenario, config }, interventions: [] },
-    untilUs: millis(asked.ms),
+    untilUs: millis(params.ms),
     failures: {
-      nodeUs: every(asked.node),
-      zoneUs: every(asked.zone),
+      nodeUs: every(params.node),
+      zoneUs: every(params.zone),
       downUs: DOWN_US,
-      losesDisk: asked.losesDisk,
+      losesDisk: params.losesDisk,
     },
   };
 }

@@ -9,8 +9,8 @@ import {
   type PublishedFigure,
   threeDigits,
 } from '../curves/curves-report.ts';
-import { type AtPoint, type SweepAsked, sweepOf } from '../curves/sweep.ts';
-import { measureThroughput, type Throughput, type ThroughputAsked } from './throughput-run.ts';
+import { type AtPoint, type SweepParams, sweepOf } from '../curves/sweep.ts';
+import { measureThroughput, type Throughput, type ThroughputSetup } from './throughput-run.ts';
 
 const CHOICES = {
   over: ['size', 'connections'],
@@ -20,7 +20,7 @@ const CHOICES = {
   /** A run is thousands of statements: seeds hardly differ. */
   seeds: ['1', '3', '10'],
 } as const;
-type Asked = SweepAsked<typeof CHOICES>;
+type ThroughputParams = SweepParams<typeof CHOICES>;
 
 /** r3.large to r3.8xlarge. */
 const VCPUS = [2, 4, 8, 16, 32];
@@ -30,16 +30,16 @@ const CONNECTIONS = [50, 200, 500, 5_000];
 const TABLE_3: Readonly<Record<number, number>> = { 50: 40_000, 500: 71_000, 5000: 110_000 };
 
 const instanceAt = (
-  { over, load, connections }: Asked,
+  { over, load, connections }: ThroughputParams,
   x: number,
-): Omit<ThroughputAsked, 'seed'> => ({
+): Omit<ThroughputSetup, 'seed'> => ({
   load,
   vcpus: over === 'size' ? x : LARGEST_INSTANCE.vcpus,
   connections: over === 'size' ? Number(connections) : x,
 });
 
 /** Of figures 6 and 7 the text has numbers for the largest size only, and says that they double with each. */
-function publishedAt({ over, load }: Asked, x: number): PublishedFigure | null {
+function publishedAt({ over, load }: ThroughputParams, x: number): PublishedFigure | null {
   const part = x / LARGEST_INSTANCE.vcpus;
   if (over === 'size') return { value: LARGEST_INSTANCE[load] * part, isDerived: part < 1 };
   const value = load === 'writes' ? TABLE_3[x] : undefined;
@@ -76,10 +76,10 @@ const PUBLISHED = {
 const CALCULATED =
   'The calculation takes the lower of two bounds: vCPUs divided by the CPU time per statement, and connections divided by the response time. It uses the same constants, so it checks the simulator, not the model.';
 
-function report(asked: Asked, measured: readonly AtPoint<Throughput>[]): CurvesReport {
-  const { over, load } = asked;
+function report(params: ThroughputParams, measured: readonly AtPoint<Throughput>[]): CurvesReport {
+  const { over, load } = params;
   const points = measured.map(({ x, runs }) => {
-    const { vcpus, connections } = instanceAt(asked, x);
+    const { vcpus, connections } = instanceAt(params, x);
     const bounds = throughputBounds(load, vcpus, connections);
     const found = overSeeds(runs.map(({ perSecond }) => perSecond));
     const limit = limitOf(found.simulated, bounds);
@@ -89,7 +89,7 @@ function report(asked: Asked, measured: readonly AtPoint<Throughput>[]): CurvesR
       x,
       ...found,
       calculated: Math.round(Math.min(bounds.processors, bounds.clients)),
-      published: publishedAt(asked, x),
+      published: publishedAt(params, x),
       limit,
       iosPerTransaction,
       why: `Limited by ${LIMIT_LABELS[limit]}${ios}`,
@@ -118,6 +118,6 @@ export const THROUGHPUT_EXPERIMENT = sweepOf({
   id: 'throughput',
   choices: CHOICES,
   points: ({ over }) => (over === 'size' ? VCPUS : CONNECTIONS),
-  measure: (asked, x, seed) => measureThroughput({ ...instanceAt(asked, x), seed }),
+  measure: (params, x, seed) => measureThroughput({ ...instanceAt(params, x), seed }),
   report,
 });

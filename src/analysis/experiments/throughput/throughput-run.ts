@@ -12,7 +12,7 @@ import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 
 /** One instance, and clients that each ask for one row again as soon as they have an answer. */
-export interface ThroughputAsked {
+export interface ThroughputSetup {
   readonly vcpus: number;
   readonly connections: number;
   readonly load: 'reads' | 'writes';
@@ -43,7 +43,7 @@ const BENCHMARK: ClusterConfig = {
 const WARM_UP = 500;
 const COUNTED = 3_000;
 
-function statementOf(load: ThroughputAsked['load'], n: number): Statement {
+function statementOf(load: ThroughputSetup['load'], n: number): Statement {
   const table = { database: 'shop', table: 'orders' };
   const value = DEFAULT_KEYS.first + (n % DEFAULT_KEYS.count) * DEFAULT_KEYS.step;
   const where = [{ column: 'id', is: '=', value }] as const;
@@ -53,7 +53,7 @@ function statementOf(load: ThroughputAsked['load'], n: number): Statement {
 }
 
 /** Each has more to ask than its share, so that none is idle before the count ends. */
-function clientsOf({ connections, load }: ThroughputAsked): readonly Intervention[] {
+function clientsOf({ connections, load }: ThroughputSetup): readonly Intervention[] {
   const length = Math.ceil((2 * (WARM_UP + COUNTED)) / connections);
   return Array.from({ length: connections }, (_, client) => ({
     at: { timeUs: 0, n: 0 },
@@ -70,25 +70,25 @@ function clientsOf({ connections, load }: ThroughputAsked): readonly Interventio
 /** Plays until so many more answers have left the instance, or a few more where they leave together. */
 function play(kernel: Kernel<Aurora>, minReplies: number): Throughput {
   const fromUs = kernel.position.timeUs;
-  let answers = 0;
+  let replies = 0;
   let ios = 0;
-  while (answers < minReplies) {
+  while (replies < minReplies) {
     const event = kernel.step();
     assert(event !== null, 'clients have more to ask');
     for (const { type, message } of event.sent) {
       if (type === 'WRITE') ios++;
       if (type !== 'REPLY') continue;
       assert(message.problem === null, 'no statement of the benchmark fails');
-      answers++;
+      replies++;
     }
   }
   const tookUs = kernel.position.timeUs - fromUs;
-  return { perSecond: (answers * seconds(1)) / tookUs, iosPerTransaction: ios / answers };
+  return { perSecond: (replies * seconds(1)) / tookUs, iosPerTransaction: ios / replies };
 }
 
-export function measureThroughput(asked: ThroughputAsked): Throughput {
-  const model = auroraModel({ ...BENCHMARK, vcpus: asked.vcpus });
-  const kernel = new Kernel(model, asked.seed, clientsOf(asked));
+export function measureThroughput(setup: ThroughputSetup): Throughput {
+  const model = auroraModel({ ...BENCHMARK, vcpus: setup.vcpus });
+  const kernel = new Kernel(model, setup.seed, clientsOf(setup));
   play(kernel, WARM_UP);
   return play(kernel, COUNTED);
 }

@@ -30,7 +30,7 @@ export interface CommitMetric extends CommitLife {
 const MAX_COMMITS = 1_000;
 
 /** Commits whose clients were answered, and what had been sent by then: the newest thousand or so. */
-export class AnsweredCommits {
+export class AckedCommitHistory {
   readonly #lives = new Commits();
   #all: CommitMetric[] = [];
   #fromUs: Micros = 0;
@@ -55,11 +55,11 @@ export class AnsweredCommits {
     for (const note of notes) {
       if (note.type === 'persisted' || note.type === 'gossip-filled') this.#stored++;
       const life = this.#lives.read(note, envelope.to, at, count);
-      if (life && note.type === 'commit-returned') this.#answered(life, at, note.waitedUs);
+      if (life && note.type === 'commit-returned') this.#onCommitReturned(life, at, note.waitedUs);
     }
   }
 
-  #answered(life: CommitLife, returned: Position, waitedUs: Micros): void {
+  #onCommitReturned(life: CommitLife, returned: Position, waitedUs: Micros): void {
     this.#all.push({ ...life, returned, waitedUs, sent: this.#sent, stored: this.#stored });
     if (this.#all.length <= 2 * MAX_COMMITS) return;
     this.#all = this.#all.slice(-MAX_COMMITS);

@@ -2,7 +2,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { type LogEntry, LogHistory } from '../log-history.ts';
-import { AnsweredCommits, type CommitMetric } from './answered-commits.ts';
+import { AckedCommitHistory, type CommitMetric } from './answered-commits.ts';
 import { Submissions } from './submissions.ts';
 
 /** A database that opened again after a crash. */
@@ -13,7 +13,7 @@ export interface Reopening {
 
 /** Commits of the cluster, with the work they belong to: for setting another system beside it. */
 export class AuroraCommits {
-  readonly #commits = new AnsweredCommits();
+  readonly #commits = new AckedCommitHistory();
   readonly #log = new LogHistory();
   readonly #submissions = new Submissions();
   readonly #keys = new Map<TxnId, string>();

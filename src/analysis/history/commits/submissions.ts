@@ -13,7 +13,7 @@ interface Submission {
   readonly statements: readonly Statement[];
 }
 
-type Asking = Pick<Query, 'session' | 'statement'>;
+type SessionStatement = Pick<Query, 'session' | 'statement'>;
 
 /** The statement a connection was sent last, by the place it has in all that its client was given. */
 interface InFlightStatement {
@@ -40,7 +40,8 @@ export class Submissions {
       this.#given(envelope.to, envelope.message.statements, timeUs);
     // What a patched writer hands to itself was asked before.
     for (const each of sent)
-      if (each.type === 'QUERY' && each.from !== each.to) this.#asked(each.from, each.message);
+      if (each.type === 'QUERY' && each.from !== each.to)
+        this.#onQuerySent(each.from, each.message);
     for (const note of notes) if (note.type === 'statement') this.#begun(note);
   }
 
@@ -50,8 +51,8 @@ export class Submissions {
   }
 
   #begun({ session }: Pick<NoteOf<'statement'>, 'session'>): void {
-    const asked = this.#inFlight.get(session);
-    if (asked) this.#served.set(session, `${asked.submission.key} ${asked.index}`);
+    const inFlight = this.#inFlight.get(session);
+    if (inFlight) this.#served.set(session, `${inFlight.submission.key} ${inFlight.index}`);
   }
 
   #given(to: ActorId, statements: readonly Statement[], atUs: Micros): void {
@@ -64,7 +65,7 @@ export class Submissions {
   }
 
   /** A statement leaves: the next of what is under way, the first of something later, or the same again. */
-  #asked(from: ActorId, { session, statement }: Asking): void {
+  #onQuerySent(from: ActorId, { session, statement }: SessionStatement): void {
     const now = this.#inFlight.get(session);
     if (now && sameStatement(now.submission.statements[now.index + 1], statement)) {
       this.#inFlight.set(session, { submission: now.submission, index: now.index + 1 });

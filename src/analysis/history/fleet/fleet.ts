@@ -90,12 +90,12 @@ export function fleetOf(filled: Filled): Fleet {
 
 const ANSWERING: readonly SlotStatus['name'][] = ['well', 'catching up', 'suspected', 'damaged'];
 /** By the numbers in `states`: 1 where a copy counts for its place now. */
-const ANSWERS = NUMBERED.map(({ name }) => (ANSWERING.includes(name) ? 1 : 0));
+const IS_REACHABLE_BY_CODE = NUMBERED.map(({ name }) => (ANSWERING.includes(name) ? 1 : 0));
 const HEALS = NUMBERED.map(({ name }) => (name === 'catching up' || name === 'filling' ? 1 : 0));
 
 /** The places of a group whose copy answers, as bits. */
 export const answeringIn = (states: Uint8Array, group: number): number =>
-  placesIn(states, group, ANSWERS);
+  placesIn(states, group, IS_REACHABLE_BY_CODE);
 
 function placesIn(states: Uint8Array, group: number, meant: readonly number[]): number {
   let mask = 0;
@@ -206,7 +206,7 @@ export function withoutHosts(fleet: Fleet, gone: (host: FleetHost) => boolean): 
     for (let at = group * PLACES; at < (group + 1) * PLACES; at++) {
       if (fleet.states[at] === 0 || lost[fleet.seats[at] ?? 0] === 0) continue;
       segments++;
-      left -= ANSWERS[fleet.states[at] ?? 0] ?? 0;
+      left -= IS_REACHABLE_BY_CODE[fleet.states[at] ?? 0] ?? 0;
     }
     tally[left] = (tally[left] ?? 0) + 1;
   }

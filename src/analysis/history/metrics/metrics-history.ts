@@ -2,7 +2,11 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
-import { AnsweredCommits, type CommitMetric, type Traffic } from '../commits/answered-commits.ts';
+import {
+  AckedCommitHistory,
+  type CommitMetric,
+  type Traffic,
+} from '../commits/answered-commits.ts';
 import { SegmentHealthHistory, type SegmentHealthSample } from './copies-history.ts';
 import { FrontierHistory, type FrontierSample, type LagSample } from './frontier-history.ts';
 
@@ -20,7 +24,7 @@ export interface Metrics {
 
 /** What can be measured of a run, event by event. It keeps the newest thousand commits or so. */
 export class MetricsHistory implements Metrics {
-  readonly #commits = new AnsweredCommits();
+  readonly #commits = new AckedCommitHistory();
   readonly #frontier = new FrontierHistory();
   readonly #segmentHealth: SegmentHealthHistory;
   #fromUs: Micros | null = null;

@@ -65,7 +65,7 @@ export class SpreadReader {
   readonly #slices: Slices;
   readonly #spread: SeedSpread;
   readonly #lives = new Commits();
-  readonly #answered: CommitLife[] = [];
+  readonly #ackedCommits: CommitLife[] = [];
 
   constructor(slices: Slices, spread: SeedSpread) {
     this.#slices = slices;
@@ -78,14 +78,14 @@ export class SpreadReader {
       const life = this.#lives.read(note, envelope.to, at, number);
       if (life && note.type === 'commit-returned') {
         this.#count(this.#spread.waits, timeUs, note.waitedUs);
-        if (this.#sliceAt(life.queuedUs) !== null) this.#answered.push(life);
+        if (this.#sliceAt(life.queuedUs) !== null) this.#ackedCommits.push(life);
       } else if (note.type === 'read-view') this.#count(this.#spread.lags, timeUs, note.lagUs);
     }
   }
 
   /** After the last event. How many commits began to wait in the stretch and were not answered, nor broken off. */
   finish(): number {
-    for (const { queuedUs, quorumUs, acks } of this.#answered) {
+    for (const { queuedUs, quorumUs, acks } of this.#ackedCommits) {
       acks.forEach(({ atUs }, i) => {
         this.#count(this.#spread.acks[i] ?? [], queuedUs, atUs - queuedUs);
       });

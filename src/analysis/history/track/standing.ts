@@ -279,7 +279,7 @@ const worse = (a: Ability, b: Ability): Ability => (RANK[a] >= RANK[b] ? a : b);
 
 /** What could be written and read at a moment. */
 export function availabilityOf(status: VolumeStatus, { hostsPerZone }: Shape): Availability {
-  const answers = (id: SegmentId): boolean =>
+  const isReachable = (id: SegmentId): boolean =>
     !status.gone.has(id) &&
     !status.failing.has(id) &&
     !status.isolated.has(hostOfSegment(hostsPerZone, id));
@@ -287,7 +287,7 @@ export function availabilityOf(status: VolumeStatus, { hostsPerZone }: Shape): A
   let reads: Ability = status.serving.size === 0 ? 'waits' : 'yes';
   let worst: Availability['worst'] = null;
   for (const membership of status.memberships.values()) {
-    const group = groupLevels(membership, answers);
+    const group = groupLevels(membership, isReachable);
     writes = worse(writes, group.writes);
     reads = worse(reads, group.reads);
     if (group.healthy < group.copies && (worst === null || group.healthy < worst.healthy))
@@ -301,16 +301,16 @@ function reasonOf({ writer, stuck }: VolumeStatus): Availability['why'] {
   return stuck.size > 0 ? 'not heard' : null;
 }
 
-function groupLevels(membership: Membership, answers: (id: SegmentId) => boolean) {
+function groupLevels(membership: Membership, isReachable: (id: SegmentId) => boolean) {
   const { places, away } = membership;
   const counted = places.filter(({ slot }) => !away.includes(slot));
   const healthy = counted.filter(
     ({ member, replacement }) =>
-      answers(member) || (replacement?.hydrated === true && answers(replacement.segment)),
+      isReachable(member) || (replacement?.hydrated === true && isReachable(replacement.segment)),
   ).length;
-  const readable = membersOf(membership).some((id) => isFull(membership, id) && answers(id));
-  const quorum = satisfies(writeSet(membership), answers);
-  const known = satisfies(readSet(membership), answers);
+  const readable = membersOf(membership).some((id) => isFull(membership, id) && isReachable(id));
+  const quorum = satisfies(writeSet(membership), isReachable);
+  const known = satisfies(readSet(membership), isReachable);
   const writes: Ability = quorum ? 'yes' : known ? 'waits' : 'lost';
   return {
     healthy,

@@ -23,7 +23,7 @@ export const tripsOf = (fall: Waterfall, baseline: ArcBaseline): readonly Arc[] 
   arcsOf(
     groups(moving(fall), ({ lane }) => lane)
       .map(([, bars]) => bars)
-      .filter((bars) => bars.at(-1)?.isAnswer),
+      .filter((bars) => bars.at(-1)?.isAck),
     fall.quorum?.atUs ?? fall.waitedUs,
     baseline,
   );

@@ -18,16 +18,16 @@ export interface Pair {
   readonly mysql: MirroredCommit | null;
 }
 
-interface AnsweredPair extends Pair {
+interface CompletedCommitPair extends Pair {
   readonly mysql: MirroredCommit;
 }
 
 const returnedUs = ({ returned }: CommitMetric): Micros => returned.timeUs;
 
 /** Every transaction that both have answered by now, in the order of the later answers. */
-export function pairsUpTo({ aurora, mysql }: Both, nowUs: Micros): readonly AnsweredPair[] {
+export function pairsUpTo({ aurora, mysql }: Both, nowUs: Micros): readonly CompletedCommitPair[] {
   const byKey = new Map(aurora.all.map((commit) => [aurora.keyOf(commit.txn), commit]));
-  const pairs: AnsweredPair[] = [];
+  const pairs: CompletedCommitPair[] = [];
   for (const commit of mysql.all) {
     if (commit.returnedUs > nowUs) break;
     const other = commit.key === null ? undefined : byKey.get(commit.key);
@@ -37,9 +37,10 @@ export function pairsUpTo({ aurora, mysql }: Both, nowUs: Micros): readonly Answ
 }
 
 /** The transaction asked for, or else the latest that both have answered. */
-export function pairAt(both: Both, nowUs: Micros, asked: TxnId | null): Pair | null {
+export function pairAt(both: Both, nowUs: Micros, selectedTxn: TxnId | null): Pair | null {
   const { aurora, mysql } = both;
-  const chosen = asked === null ? undefined : aurora.all.find(({ txn }) => txn === asked);
+  const chosen =
+    selectedTxn === null ? undefined : aurora.all.find(({ txn }) => txn === selectedTxn);
   if (chosen && returnedUs(chosen) <= nowUs) {
     const key = aurora.keyOf(chosen.txn);
     const there = key === null ? null : mysql.ofKey(key);

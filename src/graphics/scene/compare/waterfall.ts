@@ -19,7 +19,7 @@ export interface Bar {
   /** Redo and binary log are drawn apart; `back` is an answer; `wait` is time in which nothing moves. */
   readonly kind: 'redo' | 'binlog' | 'metadata' | 'back' | 'wait';
   /** With it the writer has heard from a copy. */
-  readonly isAnswer?: boolean;
+  readonly isAck?: boolean;
   /** The commit would have been answered earlier had this been shorter. */
   readonly critical: boolean;
   readonly description: string;
@@ -83,15 +83,15 @@ export function auroraWaterfall(
       us === null || us === undefined || us > nowUs ? null : Math.max(0, us - queuedUs);
     const sentUs = since(record?.sentUs) ?? 0;
     const storedUs = since(record?.stored.get(member.id as SegmentView['id'])?.atUs);
-    const heardUs = ackUs !== null && queuedUs + ackUs <= nowUs ? ackUs : null;
-    const there = storedUs ?? heardUs;
+    const ackReceivedUs = ackUs !== null && queuedUs + ackUs <= nowUs ? ackUs : null;
+    const there = storedUs ?? ackReceivedUs;
     const bar = (part: string, fromUs: Micros, toUs: Micros, description: string): Bar => ({
       id: `${id} ${part}`,
       lane,
       fromUs,
       toUs,
       critical: isCritical,
-      isAnswer: toUs === heardUs,
+      isAck: toUs === ackReceivedUs,
       kind: part === 'there' ? 'redo' : 'back',
       description: `Aurora, ${description}: ${between(fromUs, toUs)}`,
     });
@@ -104,9 +104,12 @@ export function auroraWaterfall(
       there,
       `redo records sent to ${host} and ${end}`,
     );
-    if (storedUs === null || heardUs === null) return [sent];
+    if (storedUs === null || ackReceivedUs === null) return [sent];
     const rank = acks.findIndex(({ segment }) => segment === id) + 1;
-    return [sent, bar('back', storedUs, heardUs, `ack ${rank} of ${members.length}, from ${host}`)];
+    return [
+      sent,
+      bar('back', storedUs, ackReceivedUs, `ack ${rank} of ${members.length}, from ${host}`),
+    ];
   });
   const lane = members.findIndex(({ id }) => id === acks[deciding]?.segment);
   const early = sealedUs ?? waitedUs;

@@ -7,7 +7,7 @@ import {
   oftenText,
   type Risk,
   type RiskRow,
-  riskAnswer,
+  summarizeRisks,
   timesText,
 } from './quorum-words.ts';
 
@@ -57,7 +57,7 @@ describe.each(['writes', 'reads', 'data'] as const)(
       const words = sceneTexts(
         quorumPicture(ROWS, { loss, cursor: null }, testViewport()).scene,
       ).join('|');
-      const figures = riskAnswer(ROWS, loss).match(/[\d.,]+( billion)? years/g)!;
+      const figures = summarizeRisks(ROWS, loss).match(/[\d.,]+( billion)? years/g)!;
       expect(figures).toHaveLength(2);
       for (const figure of figures) expect(words).toContain(figure);
     });
@@ -98,7 +98,7 @@ describe('words', () => {
   });
 
   it('answer from the figures', () => {
-    expect(riskAnswer(ROWS, 'reads')).toBe(
+    expect(summarizeRisks(ROWS, 'reads')).toBe(
       'With 2 of 3, losing an AZ and one more node breaks the read quorum once in 5.3 years. With 4 of 6: once in 130,000 years.',
     );
   });

@@ -94,7 +94,7 @@ export function riskText(name: string, loss: Loss, risk: Risk): string {
 }
 
 /** How often a weaker rule comes to a loss, and how the first one fares. */
-export function riskAnswer([first, ...others]: readonly RiskRow[], loss: Loss): string {
+export function summarizeRisks([first, ...others]: readonly RiskRow[], loss: Loss): string {
   const weak = others.find(({ id }) => id === '2/3');
   if (!first || !weak || weak.nodesBesideZone === null) return '';
   const often = (row: RiskRow): string => oftenText(row.risks[loss].perYear);

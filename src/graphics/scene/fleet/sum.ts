@@ -10,10 +10,10 @@ import { CLOSED, NAMED, UNIT } from './shapes.ts';
 /** For each of the six places: how many groups have one, in how many it answers, and in how many it heals. */
 function placesIn({ size, states, answering, healing }: Fleet) {
   return [0, 1, 2, 3, 4, 5].map((k) => {
-    const place = { all: 0, answer: 0, heal: 0 };
+    const place = { all: 0, reachable: 0, heal: 0 };
     for (let group = 0; group < size; group++) {
       if (states[group * 6 + k] !== 0) place.all++;
-      place.answer += ((answering[group] ?? 0) >> k) & 1;
+      place.reachable += ((answering[group] ?? 0) >> k) & 1;
       place.heal += ((healing[group] ?? 0) >> k) & 1;
     }
     return place;
@@ -34,11 +34,11 @@ export function drawSum(pen: Pen, { fleet, grid, options }: FleetPlan): void {
   const places = known.get(fleet) ?? placesIn(fleet);
   known.set(fleet, places);
   pen.path('outline', 'seal', CLOSED, at, { stroke: colors.lineStrong, width: 1.25 });
-  places.forEach(({ all, answer, heal }, i) => {
+  places.forEach(({ all, reachable, heal }, i) => {
     const slot = 'abcdef'.charAt(i);
     const d = sectorPath(slot, NAMED);
-    if (answer > 0)
-      pen.path(slot, 'sector', d, at, { fill: colors.text }, 0.35 + (0.65 * answer) / all);
+    if (reachable > 0)
+      pen.path(slot, 'sector', d, at, { fill: colors.text }, 0.35 + (0.65 * reachable) / all);
     else if (all > 0)
       pen.path(
         slot,
@@ -51,11 +51,11 @@ export function drawSum(pen: Pen, { fleet, grid, options }: FleetPlan): void {
     if (heal > 0)
       pen.path(`${slot} heals`, 'sector', d, at, { fill: colors.page }, 0.3 + (0.7 * heal) / all);
     const dashed = { stroke: colors.failStroke, width: 2.5, dash: [4, 3] };
-    if (answer < all) pen.path(`${slot} harmed`, 'state', d, at, dashed);
+    if (reachable < all) pen.path(`${slot} harmed`, 'state', d, at, dashed);
     const middle = sectorCentre(slot, NAMED);
     const how = {
       face: 'name',
-      fill: answer > 0 ? colors.stage : colors.failText,
+      fill: reachable > 0 ? colors.stage : colors.failText,
       align: 'center',
     } as const;
     if (r > 60)

@@ -29,9 +29,9 @@ function drawNews(
   brief: boolean,
 ): void {
   const { colors } = pen;
-  const answered = write.passed.length === 5;
+  const isCommitted = write.passed.length === 5;
   const face = brief ? 'dense' : 'client';
-  if (answered) {
+  if (isCommitted) {
     const label = brief ? 'committed' : `committed in ${milliseconds(tookUs(write))}`;
     pen.text('news', label, x, y, { face, fill: colors.ackText });
   } else if (waits) pen.text('news', 'waiting', x, y, { face, fill: colors.redoText });
@@ -46,12 +46,13 @@ export function drawClient(pen: Pen, moment: SimpleMoment, layout: SimpleLayout)
   const write = moment.page ? null : moment.write;
   const waits = write !== null && moment.waits;
   pen.lines('way', 'edge', [x, y + DOT_PX, x, writer.y], { stroke: colors.wire, width: 1.25 });
-  const answered = write?.passed.length === 5;
+  const isCommitted = write?.passed.length === 5;
   pen.circle('client', 'port', x, y, DOT_PX, {
-    fill: answered ? colors.ack : waits ? colors.stage : colors.lineStrong,
+    fill: isCommitted ? colors.ack : waits ? colors.stage : colors.lineStrong,
     ...(waits ? { stroke: colors.redoStroke, width: 2.5 } : {}),
   });
-  if (answered) pen.path('heard', 'mark', CHECK, [x, y, 1], { stroke: colors.onAck, width: 1.8 });
+  if (isCommitted)
+    pen.path('heard', 'mark', CHECK, [x, y, 1], { stroke: colors.onAck, width: 1.8 });
   const face = narrow ? 'dense' : 'client';
   const beside = { face, fill: colors.muted, align: 'right' } as const;
   pen.text('client-name', 'client', x - 17, y + 5, beside);

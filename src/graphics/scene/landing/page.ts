@@ -90,7 +90,7 @@ export function drawPage(
   lifecycle: PageReadLifecycle,
   layout: SimpleLayout,
   card: Rect,
-  asked: Lsn | null,
+  selectedLsn: Lsn | null,
 ): void {
   const { colors } = pen;
   const { rows, wroteBy } = lifecycle;
@@ -103,7 +103,7 @@ export function drawPage(
     const lsn = wroteBy.get(row.key);
     const isWritten = lsn !== undefined;
     if (isWritten) pen.rect(`row-${k}-lit`, 'drama', place, 3, { fill: colors.redo }, 0.28);
-    if (isWritten && lsn === asked) {
+    if (isWritten && lsn === selectedLsn) {
       pen.rect(`row-${k}-asked`, 'drama', place, 3, { stroke: colors.redoStroke, width: 2 });
     }
     pen.text(`row-${k}`, textOf(row), place.x + 6, place.y + place.h / 2 + 4.5, {

@@ -23,7 +23,7 @@ export interface NodeCard {
   /** The writer knows that this copy has the newest write. */
   readonly acked: boolean;
   /** The record that somebody wants to know more about. */
-  readonly asked: Lsn | null;
+  readonly selectedLsn: Lsn | null;
   readonly label?: NodeCardLabel | undefined;
 }
 
@@ -73,7 +73,7 @@ function drawState(pen: Pen, { away }: NodeCard, box: Rect, pad: number): void {
 /** Its log: a tick for each of the newest records that it holds, in colour those of the newest write. */
 function drawLog(pen: Pen, card: NodeCard, box: Rect, pad: number): void {
   const { colors } = pen;
-  const { places, fresh, acked, away, segment, asked } = card;
+  const { places, fresh, acked, away, segment, selectedLsn } = card;
   const base = bottom(box) - pad + 1;
   const [left, end] = [box.x + pad, right(box) - pad];
   const quiet = away ? colors.ghost : colors.tick;
@@ -89,7 +89,7 @@ function drawLog(pen: Pen, card: NodeCard, box: Rect, pad: number): void {
   const size = { w: Math.min(5, pitch - 1.5), h: height };
   for (const { lsn, x } of held)
     if (fresh.includes(lsn))
-      drawRecord(pen, lsn, { x, y: base - 1, ...size }, acked, lsn === asked ? 3 : 1);
+      drawRecord(pen, lsn, { x, y: base - 1, ...size }, acked, lsn === selectedLsn ? 3 : 1);
 }
 
 /** A change on the ruler of a copy that has it: green once the writer knows. `x` is its middle, `y` its foot. */

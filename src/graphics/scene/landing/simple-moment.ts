@@ -15,7 +15,7 @@ export interface SimpleMoment {
   /** The newest write stands still: too few copies are left to answer for it. */
   readonly waits: boolean;
   /** The record that somebody wants to know more about. */
-  readonly asked: Lsn | null;
+  readonly selectedLsn: Lsn | null;
   /** The user is stepping through the write, so the picture also shows its LSNs. */
   readonly stepping?: boolean;
 }

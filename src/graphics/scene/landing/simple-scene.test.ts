@@ -34,7 +34,7 @@ function momentAt(
   const lifecycles = new LifecycleTracker(player).now();
   return readMoment(player.view(), lifecycles, null, {
     page: showsPage ? lifecycles.page : null,
-    asked: null,
+    selectedLsn: null,
   }).moment;
 }
 

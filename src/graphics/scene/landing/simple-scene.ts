@@ -65,7 +65,7 @@ function labelsOf(moment: SimpleMoment): ReadonlyMap<string | undefined, NodeCar
 }
 
 function buildNodeCards(moment: SimpleMoment, { slots }: Tally): readonly NodeCard[] {
-  const { view, write, page, asked } = moment;
+  const { view, write, page, selectedLsn } = moment;
   const labels = labelsOf(moment);
   const segments = membersInSlots(moment);
   const places = newest(segments);
@@ -77,7 +77,7 @@ function buildNodeCards(moment: SimpleMoment, { slots }: Tally): readonly NodeCa
     const off = host !== undefined && isOff(host);
     const acked = seat?.state === 'acked';
     const label = labels.get(segment.host);
-    return { name: segment.host, away, off, segment, places, fresh, acked, asked, label };
+    return { name: segment.host, away, off, segment, places, fresh, acked, selectedLsn, label };
   });
 }
 
@@ -171,9 +171,9 @@ export function createSimpleScene(measure: Measure) {
       drawWave(pen, moment, layout, options);
       drawTravellers(pen, moment, hosts, routes, layout, options);
       drawTags(pen, moment, hosts, routes, layout, options);
-      const { page, asked } = moment;
+      const { page, selectedLsn } = moment;
       const card = page && segmentCardRect(moment, layout, page.segment);
-      if (page && card) withPage?.(pen, page, layout, card, asked);
+      if (page && card) withPage?.(pen, page, layout, card, selectedLsn);
       const size = { width: layout.widthPx, height: layout.heightPx, background: colors.stage };
       const scene: Scene = { ...size, ground, actors: acted.actors, front: pen.items };
       return { scene, dirty: { ground: isFresh, actors: isFresh || isNew, front: true } };

@@ -13,7 +13,12 @@ import {
   segmentSectorsOf,
   shapeOf,
 } from '../world/copies.ts';
-import { answersOf, type MemberSector, type QuorumReading, readingsOf } from './quorum-readings.ts';
+import {
+  type MemberSector,
+  type QuorumReading,
+  readingsOf,
+  recoveryQuorumSets,
+} from './quorum-readings.ts';
 
 const LOOKS: Readonly<Record<MemberSector['state'], SegmentAppearance>> = {
   acked: 'safe',
@@ -116,7 +121,7 @@ function drawIdle(
 
 /** What the hexagon tells: who has answered a recovery, or who has the newest record; nothing before the first. */
 function displayedQuorumSets(group: GroupView, recovery: RecoveryView | null) {
-  if (recovery) return answersOf(group, recovery);
+  if (recovery) return recoveryQuorumSets(group, recovery);
   return group.meter ? readingsOf(group, group.meter) : [];
 }
 

@@ -103,12 +103,15 @@ export const readingsOf = (group: GroupView, meter: MeterView): readonly QuorumR
   readings(group, group.write, meter.slots);
 
 /** Who has answered the present question of a recovery, against the quorum that it needs. */
-export function answersOf(group: GroupView, recovery: RecoveryView): readonly QuorumReading[] {
-  const asked = recovery.groups.find(({ id }) => id === group.id);
+export function recoveryQuorumSets(
+  group: GroupView,
+  recovery: RecoveryView,
+): readonly QuorumReading[] {
+  const groupRecovery = recovery.groups.find(({ id }) => id === group.id);
   const ackStates = group.segments.map((segment): Known => {
     const { id, slot, member } = segment;
-    const answered = asked?.answered.includes(id) ?? false;
-    return { slot, member, state: answered ? 'acked' : isOff(segment) ? 'down' : 'sent' };
+    const hasResponded = groupRecovery?.answered.includes(id) ?? false;
+    return { slot, member, state: hasResponded ? 'acked' : isOff(segment) ? 'down' : 'sent' };
   });
   return readings(group, recovery.phase === 'polling' ? group.read : group.write, ackStates);
 }

@@ -33,11 +33,11 @@ function knownLsns(group: GroupView): readonly Lsn[] {
 
 /** Up to here a group is at rest: a quorum has said so, and every copy that answers has it. */
 export function settledIn(view: ClusterView, { pgcl, segments }: GroupView): Lsn {
-  const asked = segments.filter(({ state, host }) => {
+  const reachable = segments.filter(({ state, host }) => {
     const node = hostIn(view, host);
     return state === 'complete' && node !== undefined && isNodeReachable(node);
   });
-  return Math.min(pgcl, ...asked.map(({ scl }) => scl));
+  return Math.min(pgcl, ...reachable.map(({ scl }) => scl));
 }
 
 type Held = 'solid' | 'ahead' | 'missing';

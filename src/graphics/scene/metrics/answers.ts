@@ -29,7 +29,7 @@ const lateOf = ({ acks, returned, queuedUs }: CommitMetric): readonly Late[] =>
     .map(({ host, atUs }) => ({ host, atUs, queuedUs }));
 
 /** Commits below, and on the same scale above them the answers that they did not wait for. */
-export function answersPlot(
+export function lateAcksPlot(
   metrics: Metrics,
   range: TimeRange,
   nowUs: Micros,
@@ -45,9 +45,9 @@ export function answersPlot(
   const late = drawn.flatMap(lateOf);
   const stalls = stallsIn(late, longUs);
   const commits = drawn.map(({ queuedUs, waitedUs }): Mark2 => [queuedUs, msOf(waitedUs)]);
-  const answers = late.map(placeOf);
+  const ackPoints = late.map(placeOf);
   const open = waiting.map(({ sinceUs }): Mark2 => [nowUs, msOf(Math.max(0, nowUs - sinceUs))]);
-  const highest = max([...commits, ...answers, ...open], ([, ms]) => ms) ?? 0;
+  const highest = max([...commits, ...ackPoints, ...open], ([, ms]) => ms) ?? 0;
   return {
     id: 'answers',
     name: 'Commits and late acks',
@@ -67,7 +67,7 @@ export function answersPlot(
         notes: stalls.map((first) => ({ at: placeOf(first), text: `${first.host} stalls` })),
         marks: [
           ...stalls.map(slopeOf),
-          { kind: 'rings', series: 'late answer', label: null, points: answers },
+          { kind: 'rings', series: 'late answer', label: null, points: ackPoints },
           { kind: 'stems', series: 'commit', label: null, points: commits },
           { kind: 'rings', series: 'waiting', label: null, points: open },
         ],
@@ -85,7 +85,7 @@ export function answersPlot(
   };
 }
 
-const placeOf = (answer: Late): Mark2 => [answer.queuedUs, msOf(tookUs(answer))];
+const placeOf = (ack: Late): Mark2 => [ack.queuedUs, msOf(tookUs(ack))];
 
 /** Whoever asks a stalled copy later waits less for it: its answers lie on a slope. */
 const slopeOf = (first: Late): PlotMark => ({
@@ -102,10 +102,10 @@ const slopeOf = (first: Late): PlotMark => ({
 /** The first answer of each stall, the longest first: it took long, and others of its node came with it. */
 function stallsIn(late: readonly Late[], longUs: Micros): readonly Late[] {
   const firsts = groups(late, ({ host }) => host).flatMap(([, all]) =>
-    all.filter((answer, i) => {
+    all.filter((ack, i) => {
       const isWith = (other?: Late): boolean =>
-        other !== undefined && Math.abs(other.atUs - answer.atUs) <= TOGETHER_US;
-      const isLong = tookUs(answer) > longUs && answer.queuedUs + longUs < (all[i + 1]?.atUs ?? 0);
+        other !== undefined && Math.abs(other.atUs - ack.atUs) <= TOGETHER_US;
+      const isLong = tookUs(ack) > longUs && ack.queuedUs + longUs < (all[i + 1]?.atUs ?? 0);
       return isLong && !isWith(all[i - 1]) && isWith(all[i + 1]);
     }),
   );
@@ -130,9 +130,7 @@ function findingOf(
   const latestUs = max(late, tookUs) ?? 0;
   if (latestUs <= slowestUs)
     return `Commits took ${lengthText(slowestUs)} at most, and no ack took longer`;
-  const hosts = [
-    ...new Set(late.filter((answer) => tookUs(answer) > longUs).map(({ host }) => host)),
-  ];
+  const hosts = [...new Set(late.filter((ack) => tookUs(ack) > longUs).map(({ host }) => host))];
   const who =
     hosts.length > 1
       ? `Acks from ${spellNumber(hosts.length)} nodes`

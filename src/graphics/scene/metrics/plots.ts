@@ -1,5 +1,5 @@
 import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
-import { answersPlot } from './answers.ts';
+import { lateAcksPlot } from './answers.ts';
 import { type Needs, segmentHealthPlot } from './copies.ts';
 import { fanPlot } from './fan.ts';
 import { frontierPlot } from './frontier.ts';
@@ -22,7 +22,7 @@ export const plotsOf = (
   range: TimeRange,
   { nowUs, needs, waiting }: ChartedMoment,
 ): readonly Plot[] => [
-  answersPlot(metrics, range, nowUs, waiting),
+  lateAcksPlot(metrics, range, nowUs, waiting),
   latencyPlot(metrics, range, nowUs, waiting),
   fanPlot(metrics, range, nowUs),
   frontierPlot(metrics, range, nowUs),

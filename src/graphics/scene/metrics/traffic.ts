@@ -24,7 +24,7 @@ export function trafficPlot(metrics: Metrics, range: TimeRange, nowUs: number): 
   const newest = known.at(-1);
   const none = () => 0;
   const writes = ({ writes }: CommitCost) => writes;
-  const answered = (cost: CommitCost) => cost.writes + cost.acks;
+  const writesAndAcks = (cost: CommitCost) => cost.writes + cost.acks;
   const kilobytes = ({ bytes }: CommitCost) => bytes / 1_000;
   return {
     id: 'traffic',
@@ -44,8 +44,8 @@ export function trafficPlot(metrics: Metrics, range: TimeRange, nowUs: number): 
         guides: [],
         marks: [
           area('redo', 'writes', stacked(none, writes)),
-          area('ack', 'acks', stacked(writes, answered)),
-          area('stream', 'replicas', stacked(answered, messageCount)),
+          area('ack', 'acks', stacked(writes, writesAndAcks)),
+          area('stream', 'replicas', stacked(writesAndAcks, messageCount)),
         ],
       },
       {

@@ -46,17 +46,18 @@ export function followed(
   const since = messages.slice(first);
   const segments = groups[commit.group ?? -1]?.segments ?? [];
   const trips = segments.flatMap(({ id, slot }): readonly Trip[] => {
-    const heard = acks.find(({ segment }) => segment === id);
-    const answers = since.filter(
+    const receivedAck = acks.find(({ segment }) => segment === id);
+    const ackMessages = since.filter(
       ({ kind, from, last }) => kind === 'ack' && from === id && (last ?? 0) >= lsn,
     );
-    const back = answers.find(({ dueUs }) => dueUs === heard?.atUs) ?? answers[0] ?? null;
+    const back =
+      ackMessages.find(({ dueUs }) => dueUs === receivedAck?.atUs) ?? ackMessages[0] ?? null;
     const sent = since.filter((message) => message.to === id && carries(message, lsn));
     const brought = sent.find(
       (each) => each.lost === null && each.dueUs <= (back?.sentUs ?? each.dueUs),
     );
     const there = brought ?? sent[0] ?? null;
-    return there || back ? [{ there, back, slot, part: partOf(commit, heard) }] : [];
+    return there || back ? [{ there, back, slot, part: partOf(commit, receivedAck) }] : [];
   });
   const reply = since.find(({ kind, txns }) => kind === 'reply' && txns.includes(txn)) ?? null;
   const isQuery = ({ kind, from, to }: SentMessage): boolean =>
@@ -70,12 +71,12 @@ const carries = ({ kind, first, last }: SentMessage, lsn: number): boolean =>
 
 function partOf(
   { quorumUs, acks }: CommitLife,
-  heard: CommitLife['acks'][number] | undefined,
+  receivedAck: CommitLife['acks'][number] | undefined,
 ): Trip['part'] {
-  if (quorumUs === null) return heard ? 'counted' : 'open';
-  if (!heard || heard.atUs > quorumUs) return 'late';
-  if (heard.seals) return 'decides';
+  if (quorumUs === null) return receivedAck ? 'counted' : 'open';
+  if (!receivedAck || receivedAck.atUs > quorumUs) return 'late';
+  if (receivedAck.seals) return 'decides';
   // Two may come in one microsecond.
   const deciding = acks.findIndex(({ seals }) => seals);
-  return deciding >= 0 && acks.indexOf(heard) > deciding ? 'late' : 'counted';
+  return deciding >= 0 && acks.indexOf(receivedAck) > deciding ? 'late' : 'counted';
 }

@@ -28,20 +28,20 @@ function describeMark({ view, lanes }: SpacetimePlan, mark: LocalEvent | SentMes
   return `${messageKindLabel(mark.kind)} from ${who(mark.from)} to ${who(mark.to)}.`;
 }
 
-const answers = (count: number): string => spellCount(count, 'ack');
+const formatAckCount = (count: number): string => spellCount(count, 'ack');
 
 function describeWrite({ commit, trips }: FollowedWrite): string {
   const { quorumUs, durableUs, brokenUs, acks } = commit;
   if (brokenUs !== null) return 'The writer stopped before this write was durable.';
   if (quorumUs === null && durableUs === null)
-    return `This write is waiting for a write quorum: ${answers(acks.length)} so far.`;
+    return `This write is waiting for a write quorum: ${formatAckCount(acks.length)} so far.`;
   const deciding = acks.findIndex(({ seals }) => seals);
   const count = deciding + 1 || acks.filter(({ atUs }) => atUs <= (quorumUs ?? atUs)).length;
   if (durableUs === null)
-    return `This write has ${answers(count)}, but earlier writes are not durable yet.`;
+    return `This write has ${formatAckCount(count)}, but earlier writes are not durable yet.`;
   if (durableUs !== quorumUs)
-    return `This write had ${answers(count)}, then waited for earlier writes to be durable.`;
-  if (deciding < 0) return `This write is durable with ${answers(count)}.`;
+    return `This write had ${formatAckCount(count)}, then waited for earlier writes to be durable.`;
+  if (deciding < 0) return `This write is durable with ${formatAckCount(count)}.`;
   return `The ${nth(count)} ack completed the write quorum.${describeRemainingAcks({ commit, trips }, count)}`;
 }
 
@@ -56,7 +56,7 @@ function describeRemainingAcks(
     ({ back }) => back?.lost === null && back.dueUs < (commit.quorumUs ?? 0),
   );
   if (early.length > 0)
-    return ` ${capitalize(answers(early.length))} did not count because of a gap.`;
+    return ` ${capitalize(formatAckCount(early.length))} did not count because of a gap.`;
   if (late.length === 0) return '';
   if (commit.acks.length === count + late.length)
     return ` ${capitalize(spellNumber(late.length))} more arrived later.`;

@@ -7,7 +7,7 @@ import { meteredGroup } from '../machines/quorum-readings.ts';
 import { routeOf, wireOf } from '../travel/routes.ts';
 
 /** Who has answered whoever opens the volume. */
-const answeredIn = ({ recovery }: InstanceView): ReadonlySet<string> =>
+const recoveryResponders = ({ recovery }: InstanceView): ReadonlySet<string> =>
   new Set(recovery?.groups.flatMap(({ answered }) => answered));
 
 /** From the group at hand to each of its copies: green who has answered a recovery, dotted who cannot. */
@@ -19,7 +19,7 @@ function drawSegmentWires(
   options: DisplayOptions,
 ): void {
   const { colors } = pen;
-  const answered = answeredIn(lead);
+  const responders = recoveryResponders(lead);
   for (const { id, host } of meteredGroup(view, options.focusGroup)?.segments ?? []) {
     if (!layout.hosts.has(host)) continue;
     const { samples } = wireOf(layout, lead.id, id, host);
@@ -27,7 +27,7 @@ function drawSegmentWires(
     const stroke =
       !node || isOff(node)
         ? { stroke: colors.lineStrong, width: 1.25, dash: [2, 6] }
-        : answered.has(id)
+        : responders.has(id)
           ? { stroke: colors.ackStroke, width: 2 }
           : { stroke: colors.lineStrong, width: 1.25 };
     pen.for(`wire:${id}`, 0.85, () => pen.poly('wire', 'edge', samples, stroke));

@@ -82,8 +82,11 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: Moment): voi
 }
 
 /** The reader, as far as it is shown. */
-const readerPlace = ({ asks, reader }: SegmentPictureLayout): Readonly<Record<string, Rect>> =>
-  asks && reader ? { [asks.id]: reader } : {};
+const readerPlace = ({
+  requesterView,
+  reader,
+}: SegmentPictureLayout): Readonly<Record<string, Rect>> =>
+  requesterView && reader ? { [requesterView.id]: reader } : {};
 
 function placesOf(layout: SegmentPictureLayout): Readonly<Record<string, Rect>> {
   const { segment, frame, group, pageBox, contents, focus, pages } = layout;
@@ -101,7 +104,7 @@ function described({
   segment,
   contents,
   focus,
-  asks,
+  requesterView,
   shown: [page],
 }: SegmentPictureLayout): string {
   const log = `The segment on ${segment.host} has a log of ${formatCount(contents.records, 'redo record')}`;
@@ -112,7 +115,7 @@ function described({
   );
   const newer = page.changes.filter(({ isApplied }) => !isApplied).length;
   const pending = `${capitalize(spellCount(newer, 'record is', 'records are'))} waiting to be applied to page ${page.no}.`;
-  const reader = asks ? ` The page is for ${asks.id}.` : '';
+  const reader = requesterView ? ` The page is for ${requesterView.id}.` : '';
   return `${log}. ${pending}${reader} Its contents: ${rows.join('; ') || 'empty'}.`;
 }
 

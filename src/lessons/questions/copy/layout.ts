@@ -50,7 +50,7 @@ export interface SegmentPictureLayout extends StorageNodeLayout {
   /** The page that is looked at, or all. */
   readonly shown: readonly PageDescription[];
   readonly rebuild: RebuildView | null;
-  readonly asks: InstanceView | null;
+  readonly requesterView: InstanceView | null;
 }
 
 export function layoutOf(
@@ -91,7 +91,7 @@ export function layoutOf(
     }),
     shown,
     rebuild,
-    asks: focus.reader === undefined ? null : (instanceIn(view, focus.reader) ?? null),
+    requesterView: focus.reader === undefined ? null : (instanceIn(view, focus.reader) ?? null),
   };
 }
 

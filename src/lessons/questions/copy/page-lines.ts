@@ -113,7 +113,7 @@ function chosen(
 /** A page as it is to be read, with `maxLines` lines. */
 export function describePageContents(
   page: CopiedPage,
-  isAsked: boolean,
+  isRequested: boolean,
   maxLines: number,
 ): PageDescription {
   const { no, stored, later, made } = page;
@@ -136,7 +136,7 @@ export function describePageContents(
         was: old && old.text !== line.text ? old.text : null,
       };
     }),
-    is: made.lsn > stored.lsn ? 'made' : isAsked ? 'asked' : 'stored',
+    is: made.lsn > stored.lsn ? 'made' : isRequested ? 'asked' : 'stored',
     changes,
   };
 }

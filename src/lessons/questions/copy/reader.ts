@@ -22,15 +22,15 @@ function requestRoute({ pageBox, reader, frame }: SegmentPictureLayout): Route {
 
 /** Whoever reads the page, at the door of the machine that has it. */
 export function drawReader(pen: Pen, layout: SegmentPictureLayout): void {
-  const { asks, reader } = layout;
-  if (!asks || !reader) return;
-  const dead = isOff(asks);
-  const writes = asks.role === 'writer';
+  const { requesterView, reader } = layout;
+  if (!requesterView || !reader) return;
+  const dead = isOff(requesterView);
+  const writes = requesterView.role === 'writer';
   const role = writes ? 'writer' : 'replica';
-  pen.for(asks.id, 1, () => {
+  pen.for(requesterView.id, 1, () => {
     const stroke = { stroke: pen.colors.wire, width: 1.5 };
     if (!dead) pen.poly('way', 'edge', requestRoute(layout).samples, stroke);
-    drawInstance(pen, reader, { name: `${role} ${asks.id}`, writes, dead, strung: false });
+    drawInstance(pen, reader, { name: `${role} ${requesterView.id}`, writes, dead, strung: false });
   });
 }
 

@@ -57,8 +57,8 @@ function fill(
 ): Omit<QuestionAction, 'label'> {
   const first = 5_000 + 300 * run.interventions.length;
   // The writer knows it is safe, and its answer is on the way to the client.
-  const answered = { ...commits(times, millis(200)), lingersUs: 700 };
-  const until = rateUs === undefined ? answered : { ...answered, rateUs };
+  const untilCommitted = { ...commits(times, millis(200)), lingersUs: 700 };
+  const until = rateUs === undefined ? untilCommitted : { ...untilCommitted, rateUs };
   return { acts: [fillAt(writer, first, times, rows)], until };
 }
 
@@ -120,7 +120,7 @@ function caption(moment: Moment): QuestionCaption | null {
         : `${formatCount(length, 'protection group')} hold up to ${formatNumber(length * GROUP_GB)} GB.`,
     why: `Each has its own six segments. Existing data does not move. The gray grid shows the ${VOLUME_LIMIT.size} limit: ${formatNumber(VOLUME_LIMIT.groups)} groups.`,
     action: { label: 'Keep inserting', ...fill(moment, writer.id, MANY, 12_000) },
-    answers: true,
+    isAnswered: true,
   };
 }
 

@@ -29,11 +29,11 @@ function pickSegment(
   host: string | null,
 ): SegmentView | undefined {
   const { segments } = group;
-  const answers = ({ host: id, kind }: SegmentView): boolean => {
+  const canServePages = ({ host: id, kind }: SegmentView): boolean => {
     const node = hostIn(moment.view, id);
     return kind === 'full' && node !== undefined && isNodeReachable(node);
   };
-  return segments.find((each) => each.host === host) ?? segments.find(answers) ?? segments[0];
+  return segments.find((each) => each.host === host) ?? segments.find(canServePages) ?? segments[0];
 }
 
 /** How high a question itself looks. */

@@ -69,7 +69,7 @@ function decided({ aurora, mysql }: Race, moment: Moment, isSlow: boolean): Ques
     return {
       headline: `With one slow disk, Aurora takes ${msText(aurora.waitedUs)} ms and MySQL ${msText(mysql.waitedUs)} ms.`,
       why: `Aurora waits only for the four fastest acks. AWS measured ${times} times as many transactions (SIGMOD 2017, Table 1).`,
-      answers: true,
+      isAnswered: true,
     };
   }
   return {
@@ -80,7 +80,7 @@ function decided({ aurora, mysql }: Race, moment: Moment, isSlow: boolean): Ques
       target: SLOWED,
       on: true,
     }),
-    answers: true,
+    isAnswered: true,
   };
 }
 

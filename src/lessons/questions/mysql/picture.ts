@@ -45,7 +45,7 @@ interface ArcStyle {
   /** What it encloses when it is over. */
   readonly area?: { readonly fill: string; readonly alpha: number };
   /** It is an answer all the way. */
-  readonly answers?: boolean;
+  readonly isAck?: boolean;
 }
 
 function standOf(moment: Moment, viewport: QuestionViewport): Stand {
@@ -90,8 +90,8 @@ function drawArc(pen: Pen, clock: Clock, swing: Swing, nowUs: number, style: Arc
   pen.poly('way', 'edge', points, style.stroke);
   if (isOver) return;
   const { x, y } = pointAt(clock, swing, nowUs);
-  const answers = swing.side === 'up' ? nowUs > swing.toUs / 2 : style.answers === true;
-  drawGlyph(pen, answers ? 'ack' : 'redo', x, y, { scale: 1.5 });
+  const isAck = swing.side === 'up' ? nowUs > swing.toUs / 2 : style.isAck === true;
+  drawGlyph(pen, isAck ? 'ack' : 'redo', x, y, { scale: 1.5 });
 }
 
 /** The six ways of Aurora; what came after the fourth answer made no difference. */
@@ -116,10 +116,10 @@ function drawSteps(pen: Pen, { clock, race }: Stand, nowUs: number): void {
   const { colors } = pen;
   for (const { block, step, fromUs, toUs } of race?.mysql.steps ?? []) {
     if (nowUs <= fromUs) break;
-    const answers = step === 'ack';
+    const isAck = step === 'ack';
     const style: ArcStyle = {
       stroke: { stroke: colors.redoStroke, width: clock.narrow ? 2 : 2.75 },
-      ...(answers ? { answers } : { area: { fill: colors.redo, alpha: 0.16 } }),
+      ...(isAck ? { isAck } : { area: { fill: colors.redo, alpha: 0.16 } }),
     };
     const swing: Swing = { fromUs, toUs, side: 'down' };
     pen.for(`${block} ${step}`, 1, () => {

@@ -1,4 +1,4 @@
-import { AnsweredCommits } from '../../../analysis/history/commits/answered-commits.ts';
+import { AckedCommitHistory } from '../../../analysis/history/commits/answered-commits.ts';
 import { type Hop, MirroredCommits } from '../../../analysis/history/commits/mirrored-commits.ts';
 import { openMirrored } from '../../../scenario/comparison/mirrored.ts';
 import { openTimeline } from '../../../scenario/open.ts';
@@ -56,7 +56,7 @@ function* since<S extends System>(timeline: Timeline<S>, fromUs: Micros): Genera
 }
 
 function onAurora(run: Run, fromUs: Micros) {
-  const commits = new AnsweredCommits();
+  const commits = new AckedCommitHistory();
   for (const event of since(openTimeline(run), fromUs)) {
     commits.read(event);
     const last = commits.all.at(-1);

@@ -8,7 +8,7 @@ import { START } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
 import { hasSix, oddsPicture } from './picture.ts';
-import { askedFor, formatRiskSetting, risksFor, slidersFor } from './risks.ts';
+import { formatRiskSetting, quorumParamsFromSliders, risksFor, slidersFor } from './risks.ts';
 
 const GROUP_TB = 0.01;
 
@@ -25,7 +25,7 @@ const under = (quorumModel: '2/3' | '4/6'): Opening => ({
 
 /** What the figures rest on, beside what can be chosen. */
 function assumptions(chosen: readonly number[]): string {
-  const { groups, down, repair } = askedFor(chosen);
+  const { groups, down, repair } = quorumParamsFromSliders(chosen);
   return [
     `These figures are computed, not measured, for ${formatNumber(Number(groups))} protection groups of 10 GB.`,
     `A failed node loses its segment, and the repair takes ${formatRiskSetting('repair', repair)} (SIGMOD 2017, §2.2).`,
@@ -46,7 +46,7 @@ function caption(moment: Moment): QuestionCaption {
   const { chosen } = moment;
   const common = { fields: slidersFor(chosen), assumes: assumptions(chosen) };
   if (!hasSix(moment)) {
-    const terabytes = Number(askedFor(chosen).groups) * GROUP_TB;
+    const terabytes = Number(quorumParamsFromSliders(chosen).groups) * GROUP_TB;
     return {
       ...common,
       headline: `With three copies, data is lost ${oftenText(risksFor(chosen).three)}.`,
@@ -57,8 +57,8 @@ function caption(moment: Moment): QuestionCaption {
   return {
     ...common,
     headline: `Six copies are over ${timesSafer(chosen)} times safer than three.`,
-    why: `Assuming independent failures and repair in ${formatRiskSetting('repair', askedFor(chosen).repair)}.`,
-    answers: true,
+    why: `Assuming independent failures and repair in ${formatRiskSetting('repair', quorumParamsFromSliders(chosen).repair)}.`,
+    isAnswered: true,
   };
 }
 

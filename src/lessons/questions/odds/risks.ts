@@ -1,8 +1,8 @@
 import { outlookUnder } from '../../../analysis/experiments/quorum/exact.ts';
 import {
-  failuresAsked,
+  failureTimesFromParams,
   lengthOf,
-  type QuorumAsked,
+  type QuorumExperimentParams,
   readQuorum,
   type SettingName,
   STEPS,
@@ -23,7 +23,7 @@ const SLIDERS: readonly (readonly [label: string, setting: 'node' | 'zone'])[] =
 ];
 
 /** All that the laboratory is asked; what nobody can choose here is as usual there. */
-export function askedFor(chosen: readonly number[]): QuorumAsked {
+export function quorumParamsFromSliders(chosen: readonly number[]): QuorumExperimentParams {
   const settings = SLIDERS.flatMap(([, name], i) => {
     const step = STEPS[name][0][chosen[i] ?? -1];
     return step ? [[name, step] as const] : [];
@@ -36,14 +36,14 @@ export const formatRiskSetting = (name: SettingName, value: string): string =>
   settingText(name, lengthOf(value));
 
 export function slidersFor(chosen: readonly number[]): readonly Field[] {
-  const asked = askedFor(chosen);
+  const params = quorumParamsFromSliders(chosen);
   return SLIDERS.map(([label, name]) => {
     const steps: readonly string[] = STEPS[name][0];
     return {
       kind: 'slider',
       label,
       steps: steps.map((step) => formatRiskSetting(name, step)),
-      at: steps.indexOf(asked[name]),
+      at: steps.indexOf(params[name]),
     };
   });
 }
@@ -52,10 +52,10 @@ const known = new Map<string, Risks>();
 
 /** Computed once for each place of the sliders: it takes a good part of a frame. */
 export function risksFor(chosen: readonly number[]): Risks {
-  const asked = askedFor(chosen);
-  const key = `${asked.node} ${asked.zone}`;
+  const params = quorumParamsFromSliders(chosen);
+  const key = `${params.node} ${params.zone}`;
   const perYear = (rule: '2/3' | '4/6'): number =>
-    outlookUnder(rule, failuresAsked(asked), Number(asked.groups)).data.perYear;
+    outlookUnder(rule, failureTimesFromParams(params), Number(params.groups)).data.perYear;
   const risks = known.get(key) ?? { three: perYear('2/3'), six: perYear('4/6') };
   known.set(key, risks);
   return risks;

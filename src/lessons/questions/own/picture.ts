@@ -27,8 +27,8 @@ import type { DrawMoment, Moment } from '../question.ts';
 function segmentAppearance({ view, group }: Moment, { id, host }: SegmentView): SegmentAppearance {
   const opens = recoveringIn(view);
   if (opens) {
-    const asked = opens.recovery?.groups.find((each) => each.id === group.id);
-    return asked?.answered.includes(id) ? 'safe' : 'rest';
+    const groupRecovery = opens.recovery?.groups.find((each) => each.id === group.id);
+    return groupRecovery?.answered.includes(id) ? 'safe' : 'rest';
   }
   const seat = group.meter?.slots.find((slot) => slot.host === host);
   const looks = {

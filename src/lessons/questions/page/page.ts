@@ -46,7 +46,7 @@ const comes =
     notes.some((note) => note.type === type && note.page === page && note.instance === replica);
 
 /** A second of the screen shows so much: messages take some tenths of a millisecond, a record some microseconds. */
-const PACE = { query: 1_000, question: 300, silence: 1_000, answer: 250 };
+const PACE = { query: 1_000, question: 300, silence: 1_000, response: 250 };
 /** However many changes there are, the page is built in two seconds or so. */
 const buildingPace = (changes: number): Micros => 4 + 3 * changes;
 
@@ -63,7 +63,7 @@ const isBuilt = ({ row, changes }: Next, isSilent: boolean): Until => ({
       comes: comes(row, 'page-answered'),
       withinUs: 100,
       rateUs: buildingPace(changes),
-      next: { comes: comes(row, 'page-admitted'), withinUs: millis(5), rateUs: PACE.answer },
+      next: { comes: comes(row, 'page-admitted'), withinUs: millis(5), rateUs: PACE.response },
     },
   },
 });
@@ -128,9 +128,9 @@ function pendingReadCaption(
 }
 
 /** The copy that is shown has no power; what is read meanwhile has to come from another. */
-function aboutDead({ id, state }: HostView, others: number, isAsked: boolean): QuestionCaption {
+function aboutDead({ id, state }: HostView, others: number, isRequested: boolean): QuestionCaption {
   const why = othersText(others);
-  if (isAsked) return { headline: `${id} does not respond.`, why };
+  if (isRequested) return { headline: `${id} does not respond.`, why };
   return state === 'lost'
     ? { headline: `${id} was destroyed, along with its disk.`, why }
     : { headline: `${id} is down. Its log and pages are still on disk.`, why };
@@ -139,12 +139,12 @@ function aboutDead({ id, state }: HostView, others: number, isAsked: boolean): Q
 /** Nobody has read anything yet. */
 function before({ page, focus }: Seen, host: string): QuestionCaption {
   const count = page?.later.length ?? 0;
-  const asks = `Read replica ${focus.reader} has not cached this page, so it must ask a storage node.`;
+  const cacheMissText = `Read replica ${focus.reader} has not cached this page, so it must ask a storage node.`;
   return count === 0
-    ? { headline: `${host} has the latest version of this page.`, why: asks }
+    ? { headline: `${host} has the latest version of this page.`, why: cacheMissText }
     : {
         headline: `${host} has an old page and ${spellCount(count, 'newer redo record')}.`,
-        why: `The numbers on its log are LSNs. ${asks}`,
+        why: `The numbers on its log are LSNs. ${cacheMissText}`,
       };
 }
 
@@ -179,15 +179,15 @@ const after = ({ changes }: PageReadLifecycle, { page }: Seen, host: string): Qu
 function segmentCaption(moment: Moment, seen: Seen, node: HostView): QuestionCaption {
   const { read } = seen;
   const isPending = read !== null && read.passed.length < BUILT;
-  const answers = read !== null && !isPending;
+  const isAnswered = read !== null && !isPending;
   if (isOff(node)) {
     const others = othersIn(moment, seen);
     const action = isPending || others === 0 ? {} : reading(seen, true);
-    return { ...aboutDead(node, others, isPending), answers, ...action };
+    return { ...aboutDead(node, others, isPending), isAnswered, ...action };
   }
   if (isPending) return pendingReadCaption(read, node.id);
   const baseCaption = read ? after(read, seen, node.id) : before(seen, node.id);
-  return { ...baseCaption, answers, ...reading(seen, false) };
+  return { ...baseCaption, isAnswered, ...reading(seen, false) };
 }
 
 function caption(moment: Moment): QuestionCaption | null {

@@ -49,14 +49,14 @@ const pageOf = ({ see }: Moment, { segment, page }: SegmentFocus): CopiedPage | 
 
 /** What came of the reader's own last read: the writer fetches pages, too. */
 function readIn({ run, view, back }: Moment): PageReadLifecycle | null {
-  const asked = run.interventions.findLast(
+  const lastQuery = run.interventions.findLast(
     ({ act, at }) => act.op === 'sql' && at.timeUs <= view.timeUs,
   );
-  if (asked?.act.op !== 'sql') return null;
-  const { endpoint } = asked.act;
+  if (lastQuery?.act.op !== 'sql') return null;
+  const { endpoint } = lastQuery.act;
   const since: AuroraEvent[] = [];
   for (const event of back()) {
-    if (event.timeUs < asked.at.timeUs) break;
+    if (event.timeUs < lastQuery.at.timeUs) break;
     since.push(event);
   }
   return since.reduceRight<PageReadLifecycle | null>((lifecycle, { notes, ...at }) => {

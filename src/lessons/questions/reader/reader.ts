@@ -107,7 +107,7 @@ function slow({ reader, changes }: Pursuit, sinceUs: number): QuestionCaption {
     headline: 'Replica lag grows, and the writer does not wait.',
     why: isKnown ? `Commits still take ${half(since)}. ${stale}` : stale,
     action: speedUp(reader.id),
-    answers: true,
+    isAnswered: true,
   };
 }
 
@@ -128,13 +128,13 @@ function follows(moment: Moment, pursuit: Pursuit): QuestionCaption {
       headline: `${id} is catching up.`,
       why: 'The redo records sent while it was slow have yet to arrive.',
       action: { label: 'Let it catch up', until: caughtUp(id) },
-      answers: true,
+      isAnswered: true,
     };
   }
   return {
     headline: `${id} has caught up: replica lag is ${msText(lateUs)}.`,
     why: `AWS measured ${REPLICA_LAG} on real clusters under load (SIGMOD 2017, Table 4).`,
-    answers: true,
+    isAnswered: true,
   };
 }
 
@@ -156,7 +156,7 @@ function caption(moment: Moment): QuestionCaption | null {
         acts: [{ op: 'restore', target: reader.id }],
         until: { ...shows(reader.id, () => true, 3), withinUs: millis(300), rateUs: millis(40) },
       },
-      answers: true,
+      isAnswered: true,
     };
   }
   return {
@@ -166,7 +166,7 @@ function caption(moment: Moment): QuestionCaption | null {
       label: 'Continue',
       until: { ...shows(reader.id, () => true, 3), withinUs: millis(300), rateUs: millis(40) },
     },
-    answers: true,
+    isAnswered: true,
   };
 }
 

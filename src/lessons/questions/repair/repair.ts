@@ -117,7 +117,7 @@ function finished({ host, sources, tookUs, gossipPeer }: LastRepair): QuestionCa
   return {
     headline: `${host} copied the 10 GB segment from ${from} in ${took}.`,
     why: `${gossip} The repair needed no operator.`,
-    answers: true,
+    isAnswered: true,
   };
 }
 
@@ -131,7 +131,7 @@ function whole(moment: Moment): QuestionCaption {
     return {
       headline: `${newest.host} now holds the sixth segment.`,
       why: 'The repair needed no operator.',
-      answers: true,
+      isAnswered: true,
     };
   }
   const starts = view.hosts.find(isStarting);
@@ -154,7 +154,7 @@ function whole(moment: Moment): QuestionCaption {
       headline: `${target} is back and keeps its segment.`,
       why: 'It catches up by gossip. Any unfinished replacement is canceled.',
       action: { label: `Kill ${target} again`, acts: [kill(target)], until: settled('forward') },
-      answers: true,
+      isAnswered: true,
     };
   }
   return {

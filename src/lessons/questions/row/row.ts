@@ -85,7 +85,7 @@ function found({ leaf, group, holders }: FoundRow, { view }: Moment): QuestionCa
   const why = away
     ? `${away.id} is down. Once it restarts, it will catch up by gossip.`
     : `PG ${group.id} holds pages ${group.firstPage} to ${group.lastPage}. Only its six segments receive the row’s redo record.`;
-  return { headline, why, answers: true };
+  return { headline, why, isAnswered: true };
 }
 
 function caption(moment: Moment): QuestionCaption | null {
@@ -94,16 +94,16 @@ function caption(moment: Moment): QuestionCaption | null {
   if (!writer || !isNodeReachable(writer) || view.groups.some(({ writesOk }) => !writesOk))
     return null;
   const row = foundRow(moment);
-  const isAsked = view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
-  if (row && row.group.pgcl >= row.leaf.lsn && !isAsked)
+  const isQueryPending = view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
+  if (row && row.group.pgcl >= row.leaf.lsn && !isQueryPending)
     return { ...found(row, moment), ...typing(moment, writer.id, 'Insert another row') };
-  if (row && isAsked) {
+  if (row && isQueryPending) {
     return {
       headline: `The row goes on page ${row.leaf.no}, in key order.`,
       why: `That page is in protection group ${row.group.id}, so the redo record goes to that group’s six segments.`,
     };
   }
-  if (isAsked)
+  if (isQueryPending)
     return {
       headline: 'The writer looks up the page for the new row.',
       why: 'A B+tree keeps the rows in key order.',

@@ -15,16 +15,16 @@ const REPLY_STYLES = {
   missing: ['fail', CROSS, '“no such row”'],
 } as const;
 
-export type Heard = keyof typeof REPLY_STYLES;
+export type ClientReplyKind = keyof typeof REPLY_STYLES;
 
 /** A client and what it heard, beside it to the left or to the right. */
-export function drawHeard(
+export function drawClientReply(
   pen: Pen,
   { x, y }: Point,
-  heard: Heard,
+  reply: ClientReplyKind,
   { side, sizePx }: { readonly side: 1 | -1; readonly sizePx: number },
 ): void {
-  const [colour, sign, label] = REPLY_STYLES[heard];
+  const [colour, sign, label] = REPLY_STYLES[reply];
   const { fill, stroke, text, on } = tint(pen.colors, colour);
   const isSuccess = colour === 'ack';
   const inside = isSuccess ? fill : pen.colors.surface;

@@ -20,7 +20,7 @@ import { layered } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
 import type { DrawMoment, Moment } from '../question.ts';
 import { drawHalf, type Half, halvesOf, placesOfHalves } from './halves.ts';
-import { drawHeard, type Heard } from './heard.ts';
+import { type ClientReplyKind, drawClientReply } from './heard.ts';
 import { holdersOf, isTorn, neededIn, reachedBy } from './holders.ts';
 
 /** A group that hangs together, or its two halves. */
@@ -41,7 +41,7 @@ function sectorsAt(moment: Moment): readonly SegmentSector[] {
 }
 
 /** What the client of an instance was told of the row; null for one that is not asked. */
-function heardAt(id: string, moment: Moment): Heard | null {
+function clientReplyAt(id: string, moment: Moment): ClientReplyKind | null {
   if (id === 'W') return moment.write?.passed.length === 5 ? 'committed' : 'waits';
   if (writerOf(moment.view)?.id !== id) return null;
   const reached = reachedBy(id, moment);
@@ -56,15 +56,15 @@ function drawClient(
   { narrow, k }: QuestionViewport,
   { side, aside }: { readonly side: 1 | -1; readonly aside: number },
 ): void {
-  const heard = lead && heardAt(lead.instance.id, moment);
-  if (!heard) return;
+  const reply = lead && clientReplyAt(lead.instance.id, moment);
+  if (!reply) return;
   const { instance, box } = lead;
   const x = box.x + box.w / 2 + aside;
   const sizePx = narrow ? 13 : Math.max(15, Math.round(19 * k));
   pen.for('client-0', 1, () => {
     if (!isOff(instance))
       pen.lines('way', 'edge', [x, y + 9, x, box.y], { stroke: pen.colors.wire, width: 1.25 });
-    drawHeard(pen, { x, y }, heard, { side, sizePx });
+    drawClientReply(pen, { x, y }, reply, { side, sizePx });
   });
 }
 

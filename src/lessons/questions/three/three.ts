@@ -138,14 +138,14 @@ function handedOver(newWriter: string, { lost, write, group }: Moment): Question
       headline: 'A committed row was lost.',
       why: `Two sets of three nodes need not overlap: ${newWriter} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,
       action: { label: 'Try a quorum of four', opens: written(4) },
-      answers: true,
+      isAnswered: true,
     };
   }
   if (write?.passed.length !== 5) {
     return {
       headline: 'No commit was lost.',
       why: 'The client was never told that the row had committed.',
-      answers: true,
+      isAnswered: true,
     };
   }
   return {
@@ -154,7 +154,7 @@ function handedOver(newWriter: string, { lost, write, group }: Moment): Question
       neededIn(group) > 3
         ? `Any write quorum (4 of 6) overlaps any read quorum (3 of 6), so ${newWriter} always finds the row.`
         : `${newWriter} happened to reach a node that had it. A write quorum of three does not guarantee that.`,
-    answers: true,
+    isAnswered: true,
   };
 }
 

@@ -117,7 +117,7 @@ function writeStageCaption(write: WriteLifecycle, moment: Moment): QuestionCapti
       return {
         headline: 'Committed. A write sends redo records, never pages.',
         why: `The writer sent each storage node ${formatCount(bytesOf(write, moment), 'byte')} instead of a 16 KB page.`,
-        answers: true,
+        isAnswered: true,
       };
   }
 }
@@ -129,10 +129,10 @@ function caption(moment: Moment): QuestionCaption | null {
   const { waits, writesOk } = groupQuorumStatus(view, group, write);
   if (!writer || !isNodeReachable(writer) || waits || !writesOk) return null;
   if (write) return writeStageCaption(write, moment);
-  const isAsked = view.clients.some(
+  const isQueryPending = view.clients.some(
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
   );
-  return isAsked
+  return isQueryPending
     ? { headline: 'Your UPDATE is on its way to the writer.', why: 'Nothing has changed yet.' }
     : before(moment, writer.id);
 }

@@ -81,7 +81,7 @@ function handedOver({ id, epoch }: InstanceView, moment: Moment): QuestionCaptio
     return {
       headline: `${id} now writes to the same six storage nodes.`,
       why: `No data was copied. The nodes now reject writes from any epoch before ${epoch}.`,
-      answers: true,
+      isAnswered: true,
     };
   }
   const tookUs = failoverUs(moment, id);
@@ -93,7 +93,7 @@ function handedOver({ id, epoch }: InstanceView, moment: Moment): QuestionCaptio
     headline: `Failover: ${id} is promoted, and no commit is lost.`,
     why: `${pause}${id} raised the epoch to ${epoch}, which fences off the old writer. It replays no log.`,
     action: { label: `Update a row on ${id}`, ...writeAt(id, run) },
-    answers: true,
+    isAnswered: true,
   };
 }
 

@@ -110,8 +110,8 @@ function lacking(
 ): QuestionCaption {
   const brokeUs = doneIn(moment).findLast(({ act }) => breaks(act))?.at.timeUs ?? 0;
   const { page } = moment;
-  const [askedAt] = page?.passed ?? [];
-  const isRead = page !== null && page.passed.length > 2 && (askedAt?.timeUs ?? 0) >= brokeUs;
+  const [requestStage] = page?.passed ?? [];
+  const isRead = page !== null && page.passed.length > 2 && (requestStage?.timeUs ?? 0) >= brokeUs;
   if (!isRead) {
     return {
       headline:
@@ -120,7 +120,7 @@ function lacking(
           : `${capitalize(spellCount(left, 'node'))} left: writes stop, but the data survives.`,
       why: `${capitalize(spellCount(left, 'copy', 'copies'))} are a read quorum, the minimum needed for recovery. A fourth can be rebuilt from them.`,
       action: readAll(writer),
-      answers: true,
+      isAnswered: true,
     };
   }
   const from = moment.group.segments.find(({ id }) => id === page.segment)?.host;
@@ -128,22 +128,22 @@ function lacking(
     headline: 'Reads continue. Writes wait for one more node.',
     why: `${from} sent a page: a normal read needs one up-to-date node. A write needs ${spellCount(needed, 'ack')}.`,
     ...bringBack(moment),
-    answers: true,
+    isAnswered: true,
   };
 }
 
 /** One of the dead is back, and enough are left again. */
 function returned({ write, lost }: Moment, host: string, sinceUs: Micros): QuestionCaption {
-  const heard = write?.passed[4];
-  if (!write || !heard || write.sinceUs > sinceUs) {
+  const responseStage = write?.passed[4];
+  if (!write || !responseStage || write.sinceUs > sinceUs) {
     const why = 'Its peers send it any missed redo records by gossip.';
-    return { headline: `${host} is back, and writes continue.`, why, answers: true };
+    return { headline: `${host} is back, and writes continue.`, why, isAnswered: true };
   }
-  const waited = `The write waited ${Math.round((heard.timeUs - write.sinceUs) / 1_000)} ms.`;
+  const waited = `The write waited ${Math.round((responseStage.timeUs - write.sinceUs) / 1_000)} ms.`;
   return {
     headline: `${host} is back, and the write commits.`,
     why: lost === null ? `${waited} Nothing was lost.` : waited,
-    answers: true,
+    isAnswered: true,
   };
 }
 

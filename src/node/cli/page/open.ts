@@ -53,14 +53,15 @@ function answering(folder: string): RequestListener {
       .filter((path) => extname(path) in TYPES)
       .map((path) => [`/${path.replaceAll('\\', '/')}`, readFileSync(join(folder, path))]),
   );
-  return ({ method, url = '/' }, answer) => {
+  return ({ method, url = '/' }, response) => {
     const [address = ''] = url.split('?');
     const path = address.endsWith('/') ? `${address}index.html` : address;
     const file = files.get(path);
-    if (method !== 'GET' && method !== 'HEAD') answer.writeHead(405, { allow: 'GET, HEAD' }).end();
-    else if (file === undefined) answer.writeHead(404).end('Not found');
+    if (method !== 'GET' && method !== 'HEAD')
+      response.writeHead(405, { allow: 'GET, HEAD' }).end();
+    else if (file === undefined) response.writeHead(404).end('Not found');
     else
-      answer
+      response
         .writeHead(200, { 'content-type': TYPES[extname(path)], 'cache-control': 'no-cache' })
         .end(method === 'GET' ? file : undefined);
   };

@@ -48,19 +48,19 @@ interface Gathered {
 /** Answers a question from the results of several machines, in whatever order their files come. */
 export async function joinCommand(
   paths: readonly string[],
-  asked: (words: readonly string[], older?: EngineVersion) => Result<ShardedQuestion>,
+  createJob: (words: readonly string[], older?: EngineVersion) => Result<ShardedQuestion>,
 ): Promise<Result<Joined>> {
   const gathered = await gather(paths);
   if (!gathered.ok) return gathered;
   const { first, lines } = gathered.value;
   const engine = engineFor(first.header.engine);
-  const question = asked(first.header.asked, engine);
+  const question = createJob(first.header.asked, engine);
   const now = question.ok && headerOf(question.value.argv, WHOLE_SHARD);
   if (!question.ok || !now || !isSame({ ...now, engine }, first.header))
     return err(
       `${first.path} was made by another version of Redoscope: use that version to join it.`,
     );
-  const { size, answer, remarks } = question.value;
+  const { size, buildReport, remarks } = question.value;
   const inOrder = [...lines.values()].toSorted((a, b) => a.from - b.from);
   const batches = inOrder.map(({ batch }) => batch);
   const missing = missingOf(size, gathered.value).map(
@@ -68,7 +68,7 @@ export async function joinCommand(
   );
   const by = engine === ENGINE_VERSION ? '' : ` with a Redoscope release that has engine ${engine}`;
   return ok({
-    report: answer(batches),
+    report: buildReport(batches),
     remarks: [
       ...batches.flatMap(remarks),
       tookText(inOrder, size),
@@ -117,12 +117,12 @@ const isSame = (a: ResultsHeader, b: ResultsHeader): boolean =>
   isDeepStrictEqual({ ...a, shard: '' }, { ...b, shard: '' });
 
 function differText(a: Source, b: Source): string {
-  const [asked, other] = [a, b].map(({ header }) =>
+  const [command, other] = [a, b].map(({ header }) =>
     header.asked.map((arg) => inShell(arg)).join(' '),
   );
-  return asked === other
+  return command === other
     ? `${a.path} and ${b.path} were made by different versions of Redoscope.`
-    : `${a.path} and ${b.path} come from different commands:\n  ${asked}\n  ${other}`;
+    : `${a.path} and ${b.path} come from different commands:\n  ${command}\n  ${other}`;
 }
 
 /** The shards that lack something, of as many as there are at most, and the file of each. */

@@ -11,11 +11,11 @@ export interface ShardedQuestion {
   /** What has to be said of some parts at once. */
   remarks(batch: unknown): readonly string[];
   /** What is known from some parts, in their order. */
-  answer(batches: Iterable<unknown>): unknown;
+  buildReport(batches: Iterable<unknown>): unknown;
 }
 
 /** What an experiment is asked, and how its result is told. */
-export interface Asking<Setup, Batch, Result> {
+export interface ExperimentSpec<Setup, Batch, Result> {
   readonly experiment: Experiment<Setup, Batch, Result>;
   readonly setup: Setup;
   readonly report: (result: Result) => unknown;
@@ -24,13 +24,13 @@ export interface Asking<Setup, Batch, Result> {
 
 export const shardedQuestion = <Setup, Batch, Result>(
   argv: readonly string[],
-  { experiment, setup, report, remarks }: Asking<Setup, Batch, Result>,
+  { experiment, setup, report, remarks }: ExperimentSpec<Setup, Batch, Result>,
 ): ShardedQuestion => ({
   argv,
   size: experiment.size(setup),
   order: ({ from, to }) => ({ experiment: experiment.id, setup, from, to }),
   remarks: (batch) => remarks?.(batch as Batch) ?? [],
-  answer: (batches) => {
+  buildReport: (batches) => {
     let result = experiment.begin(setup);
     for (const batch of batches) result = experiment.add(result, batch as Batch);
     return report(result);

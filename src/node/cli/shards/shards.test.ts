@@ -72,7 +72,7 @@ describe('files of results', () => {
   it.each([FUZZ, RULES])('give the answer of one machine in any order: %s', async (line) => {
     const question = asked(line);
     const whole = doneHere(question.order({ from: 1, to: question.size }));
-    const expected = JSON.stringify(question.answer([whole.data]));
+    const expected = JSON.stringify(question.buildReport([whole.data]));
     const [a, b, c] = [1, 2, 3].map((number) => write(`${number}.jsonl`, question, number, 3));
     const twice = write('half.jsonl', question, 2, 2);
     for (const files of [
@@ -207,7 +207,7 @@ describe('the program', () => {
       stderr: '2 of 3 done\n3 of 3 done\n',
     });
     const whole = doneHere(question.order({ from: 1, to: 3 }));
-    const report = `${JSON.stringify(question.answer([whole.data]), null, 2)}\n`;
+    const report = `${JSON.stringify(question.buildReport([whole.data]), null, 2)}\n`;
     expect(sim(`join ${path}`)).toMatchObject({ status: 0, stdout: report });
   }, 120_000);
 });

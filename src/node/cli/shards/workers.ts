@@ -77,7 +77,7 @@ export async function carriedOut(
       const { value: order, done: isOver } = left.next();
       if (isOver) break;
       thread ??= threads.thread();
-      const done = await answerOf(thread, order, stop);
+      const done = await sendRequest(thread, order, stop);
       if (done === null) fatal = order;
       goesOn = done !== null && take(done, order) && goesOn;
     }
@@ -88,7 +88,7 @@ export async function carriedOut(
 }
 
 /** A thread's answer; null when it dies or `stop` is aborted first. */
-const answerOf = (thread: Thread, order: PartsOrder, stop?: AbortSignal): Promise<Done | null> =>
+const sendRequest = (thread: Thread, order: PartsOrder, stop?: AbortSignal): Promise<Done | null> =>
   new Promise((resolve) => {
     const finish = (done: Done | null): void => {
       stop?.removeEventListener('abort', abandon);

@@ -16,7 +16,7 @@ export interface PendingRead {
   readonly readPoint: Lsn;
   /** Last record of the group at or below the read point. */
   readonly tail: Lsn;
-  readonly asked: readonly { readonly segment: SegmentId; readonly atUs: Micros }[];
+  readonly attempts: readonly { readonly segment: SegmentId; readonly atUs: Micros }[];
   readonly sinceUs: Micros;
   readonly sessions: readonly SessionId[];
 }
@@ -50,17 +50,19 @@ export interface Knowledge {
  * Asks the best member not asked yet, now and then a second one, and sets the time after which the
  * answer counts as overdue (SIGMOD'18 §3.1). When all have been asked, the round begins again.
  */
-export function askMembers(
+export function sendPageRead(
   instance: ActorId,
   read: PendingRead,
   members: readonly Member[],
   atUs: Micros,
   knowledge: Knowledge,
 ): { readonly read: PendingRead; readonly effects: readonly Effect[] } {
-  const untried = members.filter((m) => !read.asked.some(({ segment }) => segment === m.segment));
-  const again = untried.length === 0 && members.length > 0 && read.asked.length > 0;
+  const untried = members.filter(
+    (m) => !read.attempts.some(({ segment }) => segment === m.segment),
+  );
+  const again = untried.length === 0 && members.length > 0 && read.attempts.length > 0;
   const inOrder = untried.toSorted((a, b) => a.latencyUs - b.latencyUs);
-  const first = read.asked.length === 0;
+  const first = read.attempts.length === 0;
   const count = first && read.request % PROBE_EVERY === 0 ? 2 : 1;
   const chosen = inOrder.slice(0, count);
   const waitUs = (chosen[0]?.latencyUs ?? RETRY_US / HEDGE_FACTOR) * HEDGE_FACTOR;
@@ -69,9 +71,9 @@ export function askMembers(
   chosen.forEach(({ segment }, i) => {
     effects.push(...question(instance, read, segment, i > 0 || !first, knowledge));
   });
-  const kept = again ? [] : read.asked;
-  const asked = [...kept, ...chosen.map(({ segment }) => ({ segment, atUs }))];
-  return { read: { ...read, asked }, effects };
+  const kept = again ? [] : read.attempts;
+  const attempts = [...kept, ...chosen.map(({ segment }) => ({ segment, atUs }))];
+  return { read: { ...read, attempts }, effects };
 }
 
 function question(
@@ -82,8 +84,8 @@ function question(
   { epochs, ranges }: Knowledge,
 ): readonly Effect[] {
   const message: ReadPage = { type: 'READ_PAGE', request, page, readPoint, tail, epochs, ranges };
-  const asked = { instance, page, group, readPoint, segment, hedged };
-  return [send(segment, message), note({ type: 'page-requested', ...asked })];
+  const details = { instance, page, group, readPoint, segment, hedged };
+  return [send(segment, message), note({ type: 'page-requested', ...details })];
 }
 
 /** A smoothed latency after one more sample: seven parts old, one part new. */
@@ -96,9 +98,9 @@ export const silentIn = (
   engine: EngineVersion,
 ): readonly SegmentId[] =>
   type === 'OVERDUE' && playsBy(engine, 'silence counts as slow')
-    ? read.asked.map(({ segment }) => segment)
+    ? read.attempts.map(({ segment }) => segment)
     : [];
 
 /** When a segment was asked for a read, if it was. */
-export const askedAt = (read: PendingRead, segment: SegmentId): Micros | null =>
-  read.asked.find((each) => each.segment === segment)?.atUs ?? null;
+export const readSentAtUs = (read: PendingRead, segment: SegmentId): Micros | null =>
+  read.attempts.find((each) => each.segment === segment)?.atUs ?? null;

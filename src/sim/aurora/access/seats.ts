@@ -1,7 +1,7 @@
 import { type ActorId, type Effect, NO_EFFECTS, send } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ReadRefused } from '../messages/messages.ts';
-import type { AskMembership, MembershipIs } from '../messages/messages-membership.ts';
+import type { MembershipIs, MembershipRequest } from '../messages/messages-membership.ts';
 import { type Epochs, FIRST_EPOCHS } from '../volume/epochs.ts';
 import { isNewer, type Membership, membersOf } from '../volume/membership.ts';
 import {
@@ -56,24 +56,24 @@ export function seatsOf(membership: Membership, instance: ActorId, hostsPerZone:
 }
 
 /** A segment knows a newer membership than a refused read claimed: it is asked for it (SIGMOD'18 §4.1). */
-export function askIfStale(
+export function refreshMembershipOnRefusal(
   seats: Seats | undefined,
   message: ReadRefused | Overdue,
 ): readonly Effect[] {
   if (seats === undefined || message.type !== 'READ_REFUSED') return NO_EFFECTS;
-  return askWhoKnows(seats, message.segment, message.epochs);
+  return requestMembershipIfStale(seats, message.segment, message.epochs);
 }
 
 /** One more request, to whoever presented newer epochs of the group. */
-export function askWhoKnows(
+export function requestMembershipIfStale(
   { membership: { group }, epochs }: Seats,
   who: ActorId,
   presented: Epochs,
 ): readonly Effect[] {
   if (presented.membership <= epochs.membership && presented.geometry <= epochs.geometry)
     return NO_EFFECTS;
-  const ask: AskMembership = { type: 'ASK_MEMBERSHIP', group };
-  return [send(who, ask)];
+  const request: MembershipRequest = { type: 'ASK_MEMBERSHIP', group };
+  return [send(who, request)];
 }
 
 /** Whether a membership says anything that is not known. */

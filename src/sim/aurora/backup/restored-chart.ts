@@ -12,7 +12,7 @@ import type { Mutable } from '../../engine/mutable.ts';
 import { type Signals, signal } from '../../engine/signal.ts';
 import type { Query } from '../messages/messages.ts';
 import type { Restore, RestoredGroup } from '../messages/messages-upkeep.ts';
-import { answered, unanswered } from '../messages/reply.ts';
+import { replyWithResult, unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import {
   cloneRestoredVolume,
@@ -108,14 +108,14 @@ function query(
   const { session, statement, text } = message;
   const known = volume.sessions.find(({ id }) => id === session);
   const database = known?.database ?? volume.firstDatabase;
-  const asked = note({ type: 'statement', instance: volume.id, session, text });
+  const statementNote = note({ type: 'statement', instance: volume.id, session, text });
   const started = startSelect(statement, database, { atUs, lastId: 0 });
   if (!started.ok)
     return failed(
       volume,
       session,
       statement.kind === 'system' ? started.problem : READ_ONLY,
-      asked,
+      statementNote,
     );
   const view = { lsn: pointOf(volume), own: null, history: volume.history };
   const read = advanceSelect(started.value, (no) => pageIn(volume, no), view);
@@ -124,7 +124,7 @@ function query(
       read.kind === 'failed'
         ? read.problem
         : 'A page is missing from the restored volume. Restore it again.';
-    return failed(volume, session, problem, asked);
+    return failed(volume, session, problem, statementNote);
   }
   const next = cloneRestoredVolume(volume);
   const now = statement.kind === 'use' ? statement.database : database;
@@ -133,7 +133,10 @@ function query(
     { id: session, database: now },
   ];
   const replied = { instance: volume.id, session, rows: rowsIn(read.result) };
-  return [next, [asked, note({ type: 'replied', ...replied }), answered(session, read.result)]];
+  return [
+    next,
+    [statementNote, note({ type: 'replied', ...replied }), replyWithResult(session, read.result)],
+  ];
 }
 
 const rowsIn = (result: QueryResult): number => (result.kind === 'rows' ? result.rows.length : 0);
@@ -142,11 +145,11 @@ const failed = (
   volume: RestoredVolume,
   session: number,
   problem: string,
-  asked: Effect,
+  statementNote: Effect,
 ): Outcome<RestoredVolume> => [
   volume,
   [
-    asked,
+    statementNote,
     note({ type: 'statement-failed', instance: volume.id, session, problem }),
     unanswered(session, problem),
   ],

@@ -89,11 +89,11 @@ export function found(client: Client, delivery: Delivery<Endpoint>): Outcome<Cli
   const owed = playsBy(engine, 'late replies are dropped') ? [endpoint] : [];
   return [
     { ...next, unresponsive: [...next.unresponsive, ...owed] },
-    [...effects, send(id, given(client, NO_ANSWER))],
+    [...effects, send(id, given(client, WRITER_REPLACED_MESSAGE))],
   ];
 }
 
-const NO_ANSWER =
+const WRITER_REPLACED_MESSAGE =
   'The writer stopped responding and was replaced. If a commit was in progress, its outcome is unknown.';
 const NO_WRITER = 'Could not connect to a writer within one minute. The statement was not run.';
 

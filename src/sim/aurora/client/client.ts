@@ -61,18 +61,21 @@ function enqueue(client: Client, message: Submit): Client {
 function next(client: Client, atUs: Micros): Outcome<Client> {
   const first = client.queue[0];
   const current = first === undefined ? null : routed(client, first);
-  const asking = cloneClient(client);
-  asking.current = current;
-  asking.sinceUs = null;
-  asking.tries = 0;
-  if (current === null) return [asking, NO_EFFECTS];
-  asking.queue = client.queue.slice(1);
-  asking.sinceUs = atUs;
-  return ask(asking, current);
+  const next = cloneClient(client);
+  next.current = current;
+  next.sinceUs = null;
+  next.tries = 0;
+  if (current === null) return [next, NO_EFFECTS];
+  next.queue = client.queue.slice(1);
+  next.sinceUs = atUs;
+  return sendStatement(next, current);
 }
 
 /** The present statement, to whoever its endpoint names; the first one there opens a connection. */
-function ask(client: Mutable<Client>, { endpoint, statement, text }: Waiting): Outcome<Client> {
+function sendStatement(
+  client: Mutable<Client>,
+  { endpoint, statement, text }: Waiting,
+): Outcome<Client> {
   const address = endpoint === CLUSTER ? client.writer : endpoint;
   const { session, connected, inTransaction } = client;
   const isStrict = playsBy(client.engine, 'transactions belong to connections');
@@ -107,15 +110,15 @@ const stillOwed = ({ session }: Client, instance: ActorId): Effect =>
   );
 
 /** The answer is here: the next statement goes out, if there is one. */
-function answered(client: Client, delivery: Delivery<Reply>): Outcome<Client> {
+function onReply(client: Client, delivery: Delivery<Reply>): Outcome<Client> {
   const { message, atUs } = delivery;
-  const heard = cloneClient(client);
-  heard.queue = queueAfter(client, message);
-  heard.inTransaction = transactionAfter(client, message);
-  if (message.lost) heard.connected = null;
-  if (message.fault === undefined) return withReadTimer(next(heard, atUs));
-  const [asking, asked] = next(heard, atUs);
-  return [asking, [...beginSimulation(message.fault, atUs), ...asked]];
+  const updated = cloneClient(client);
+  updated.queue = queueAfter(client, message);
+  updated.inTransaction = transactionAfter(client, message);
+  if (message.lost) updated.connected = null;
+  if (message.fault === undefined) return withReadTimer(next(updated, atUs));
+  const [asking, sendEffects] = next(updated, atUs);
+  return [asking, [...beginSimulation(message.fault, atUs), ...sendEffects]];
 }
 
 /**
@@ -131,18 +134,18 @@ function queueAfter({ queue, current, application }: Client, reply: Reply): read
 }
 
 /** The connection was gone before the statement came: a new one is opened for it. */
-function askAnew(client: Client): Outcome<Client> {
+function resendOnNewConnection(client: Client): Outcome<Client> {
   if (client.current === null) return [client, NO_EFFECTS];
   const again = cloneClient(client);
   again.connected = null;
-  return ask(again, client.current);
+  return sendStatement(again, client.current);
 }
 
 /** The writer was looked up: the statement goes there. */
-function askAt(client: Client, delivery: Delivery<Endpoint>): Outcome<Client> {
+function resendToResolvedWriter(client: Client, delivery: Delivery<Endpoint>): Outcome<Client> {
   const [known, lookupEffects] = learnWriter(client, delivery);
-  const [asking, asked] = askAnew(known);
-  return [asking, [...lookupEffects, ...asked]];
+  const [next, sendEffects] = resendOnNewConnection(known);
+  return [next, [...lookupEffects, ...sendEffects]];
 }
 
 export type ClientEvent =
@@ -192,10 +195,10 @@ export const clientMachine = setup({
         SUBMIT: { actions: step(submit) },
         REPLY: [
           { guard: 'isForeign', actions: step(dropLateReply) },
-          { guard: 'isConnectionGone', actions: step(askAnew) },
+          { guard: 'isConnectionGone', actions: step(resendOnNewConnection) },
           { guard: 'isToRetry', target: 'reconnecting', actions: step(retryElsewhere) },
-          { guard: 'hasMore', actions: step(answered) },
-          { target: 'idle', actions: step(answered) },
+          { guard: 'hasMore', actions: step(onReply) },
+          { target: 'idle', actions: step(onReply) },
         ],
         PATIENCE_OVER: { actions: step(onReplyTimeout) },
         SIMULATION: { actions: step(endSimulation) },
@@ -211,7 +214,7 @@ export const clientMachine = setup({
           { guard: 'isHopeless', target: 'waiting', actions: step(loseHope) },
           { actions: step(retryEndpointLookup) },
         ],
-        ENDPOINT: { target: 'waiting', actions: step(askAt) },
+        ENDPOINT: { target: 'waiting', actions: step(resendToResolvedWriter) },
         PATIENCE_OVER: { actions: step(onReplyTimeout) },
         SIMULATION: { actions: step(endSimulation) },
       },

@@ -32,8 +32,8 @@ export function withCandidate(
   if (work === undefined || wanted === undefined) return repair;
   const silent = wanted.silent + 1;
   const waited = wanted.waited + 1;
-  const isAsked = wanted.candidate !== null && silent < REPAIR_TIMEOUT_ROUNDS;
-  if (wanted.added || wanted.joined || isAsked)
+  const isAwaitingHost = wanted.candidate !== null && silent < REPAIR_TIMEOUT_ROUNDS;
+  if (wanted.added || wanted.joined || isAwaitingHost)
     return withWanted(repair, work, { ...wanted, silent, waited });
   const membership = membershipIn(repair, group);
   const host = hostFor(repair, membership, wanted);
@@ -68,13 +68,13 @@ function ordered(
     effects.push(
       note({ type: 'host-chosen', group, segment: candidate, instead: segment, reason }),
     );
-  const asked = tried.includes(host) ? [host] : [...tried, host];
+  const triedHosts = tried.includes(host) ? [host] : [...tried, host];
   const waited = wanted.waited + 1;
   const next = withWanted(repair, work, {
     ...wanted,
     number,
     candidate,
-    tried: asked,
+    tried: triedHosts,
     silent: 0,
     waited,
   });

@@ -19,9 +19,9 @@ import { type Control, type Failover, isZoneAvailableFor } from './control-state
 import { failoverOrder } from './failover-order.ts';
 
 /** An order to take over that is not followed is given again after this long (protocol choice). */
-const ASK_AGAIN_US = 500_000;
+const TAKEOVER_RETRY_US = 500_000;
 /** So often; then another instance is tried. */
-const ASKED_ENOUGH = 10;
+const MAX_TAKEOVER_ATTEMPTS = 10;
 /**
  * A new machine takes so many times as long as a failure takes to be noticed: two minutes by default,
  * where the service's documents say "typically less than ten" (protocol choice).
@@ -30,8 +30,8 @@ const LAUNCH_FACTOR = 24;
 
 export const launchUsOf = ({ detection }: Control): Micros => LAUNCH_FACTOR * detection.instanceUs;
 
-const heardOf = ({ heardUs, instances }: Control, id: ActorId): Micros =>
-  heardUs[instances.indexOf(id)] ?? 0;
+const lastHeartbeatUsOf = ({ lastHeartbeatUs, instances }: Control, id: ActorId): Micros =>
+  lastHeartbeatUs[instances.indexOf(id)] ?? 0;
 
 const failoverNote = (step: FailoverStep, { from, target }: Failover): Effect =>
   note({ type: 'failover', step, from, to: target });
@@ -47,24 +47,25 @@ export function heartbeat(
   const { instance, role, epoch } = message;
   const at = control.instances.indexOf(instance);
   if (at < 0) return [control, []];
-  const heard: Control = { ...control, heardUs: control.heardUs.with(at, atUs) };
+  const updated: Control = { ...control, lastHeartbeatUs: control.lastHeartbeatUs.with(at, atUs) };
   const { failover } = control;
   const isBack = failover?.from === instance && failover.target === null;
   if (isBack && failover !== null)
-    return [{ ...heard, failover: null }, [failoverNote('cancelled', failover)]];
+    return [{ ...updated, failover: null }, [failoverNote('cancelled', failover)]];
   const isLate = epoch < control.endpointEpoch && instance !== failover?.target;
-  if (!isLate || (role === 'writer' && instance === control.writer)) return [heard, []];
-  return [heard, [send(instance, endpointOf(control))]];
+  if (!isLate || (role === 'writer' && instance === control.writer)) return [updated, []];
+  return [updated, [send(instance, endpointOf(control))]];
 }
 
 /** A look at who has been silent for too long. */
 export function watch(control: Control, { atUs }: Delivery<Signal<'WATCH'>>): Outcome<Control> {
   const { detection, failover } = control;
   const effects: Effect[] = [arm('watch', detection.heartbeatUs, signal('WATCH'))];
-  const silent = (id: ActorId): boolean => atUs - heardOf(control, id) >= detection.instanceUs;
+  const silent = (id: ActorId): boolean =>
+    atUs - lastHeartbeatUsOf(control, id) >= detection.instanceUs;
   if (failover === null || failover.phase === 'reconnecting') {
     const { writer } = control;
-    const missed = atUs - heardOf(control, writer) > 2 * detection.heartbeatUs;
+    const missed = atUs - lastHeartbeatUsOf(control, writer) > 2 * detection.heartbeatUs;
     if (!missed) return [control, effects];
     const begun = beginning(writer, 'detecting', atUs);
     effects.push(failoverNote('detecting', begun), disarm('reconnected'));
@@ -86,7 +87,7 @@ const beginning = (from: ActorId, phase: Failover['phase'], atUs: Micros): Failo
   from,
   target: null,
   tried: [],
-  asked: 0,
+  attempts: 0,
   startsUntilUs: 0,
   claimed: false,
   isBlocked: false,
@@ -134,7 +135,7 @@ export function elect(
 ): Outcome<Control> {
   const { detection, instances, launches } = control;
   const lives = (id: ActorId): boolean =>
-    !detection.on || atUs - heardOf(control, id) < detection.instanceUs;
+    !detection.on || atUs - lastHeartbeatUsOf(control, id) < detection.instanceUs;
   const able = instances.filter(
     (id) =>
       id !== failover.from &&
@@ -183,7 +184,7 @@ function launch(
   const next: Control = {
     ...control,
     instances: [...control.instances, target],
-    heardUs: [...control.heardUs, atUs],
+    lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
   };
   // It is not missed before it can have started.
   const startsUntilUs = atUs + launchUs + control.detection.instanceUs;
@@ -199,15 +200,15 @@ function appoint(
 ): Outcome<Control> {
   const chosen = {
     ...inPhase(failover, 'recovering', atUs),
-    asked: 0,
+    attempts: 0,
     claimed: false,
     isBlocked: false,
   };
   effects.push(failoverNote(step, chosen));
-  return askToTakeOver({ ...control, failover: chosen }, chosen, effects);
+  return sendTakeover({ ...control, failover: chosen }, chosen, effects);
 }
 
-function askToTakeOver(control: Control, failover: Failover, effects: Effect[]): Outcome<Control> {
+function sendTakeover(control: Control, failover: Failover, effects: Effect[]): Outcome<Control> {
   const { target } = failover;
   if (target === null) return [control, effects];
   const order: TakeOver = {
@@ -215,20 +216,20 @@ function askToTakeOver(control: Control, failover: Failover, effects: Effect[]):
     epoch: control.volumeEpoch,
     launchUs: launchUsOf(control),
   };
-  effects.push(send(target, order), arm('take over', ASK_AGAIN_US, signal('ASK_AGAIN')));
-  return [{ ...control, failover: { ...failover, asked: failover.asked + 1 } }, effects];
+  effects.push(send(target, order), arm('take over', TAKEOVER_RETRY_US, signal('ASK_AGAIN')));
+  return [{ ...control, failover: { ...failover, attempts: failover.attempts + 1 } }, effects];
 }
 
 /** The order may have been lost. Whoever does not follow it for long is passed over. */
-export function askAgain(
+export function retryTakeover(
   control: Control,
   { atUs }: Delivery<Signal<'ASK_AGAIN'>>,
 ): Outcome<Control> {
   const { failover } = control;
   if (failover === null || failover.target === null || failover.claimed) return [control, []];
-  const isPatient = failover.asked < ASKED_ENOUGH || atUs < failover.startsUntilUs;
+  const isPatient = failover.attempts < MAX_TAKEOVER_ATTEMPTS || atUs < failover.startsUntilUs;
   if (isPatient && isZoneAvailableFor(control, failover.target))
-    return askToTakeOver(control, failover, []);
+    return sendTakeover(control, failover, []);
   return electAnother(control, failover, atUs, []);
 }
 
@@ -272,8 +273,14 @@ export function watchAgain(control: Control, atUs: Micros): Outcome<Control> {
   const effects: Effect[] = [];
   if (detection.on) effects.push(arm('watch', detection.heartbeatUs, signal('WATCH')));
   if (failover?.phase === 'recovering' && !failover.claimed)
-    effects.push(arm('take over', ASK_AGAIN_US, signal('ASK_AGAIN')));
+    effects.push(arm('take over', TAKEOVER_RETRY_US, signal('ASK_AGAIN')));
   if (failover?.phase === 'reconnecting')
     effects.push(arm('reconnected', detection.endpointUs, signal('RECONNECTED')));
-  return [{ ...control, heardUs: control.heardUs.map((heard) => Math.max(heard, atUs)) }, effects];
+  return [
+    {
+      ...control,
+      lastHeartbeatUs: control.lastHeartbeatUs.map((lastUs) => Math.max(lastUs, atUs)),
+    },
+    effects,
+  ];
 }

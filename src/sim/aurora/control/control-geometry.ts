@@ -2,17 +2,20 @@
 import { arm, type Delivery, type Effect, type Outcome } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import { signal } from '../../engine/signal.ts';
-import type { AskGeometry } from '../messages/messages-growth.ts';
+import type { GeometryRequest } from '../messages/messages-growth.ts';
 import { type HostId, partsOf } from '../volume/topology.ts';
 import { type Control, type Growth, growsOnQuorum } from './control-state.ts';
 
 export const lazyControlGrowth = new Lazy<typeof import('./control-growth.ts')>();
 export const lazyQuorumChange = new Lazy<typeof import('./control-reform.ts')>();
 
-export function askGeometry(control: Control, delivery: Delivery<AskGeometry>): Outcome<Control> {
+export function onGeometryRequest(
+  control: Control,
+  delivery: Delivery<GeometryRequest>,
+): Outcome<Control> {
   const { full, groups } = delivery.message;
   const hasWork = full || groups < control.repair.groups;
-  return hasWork ? lazyControlGrowth.module.askGeometry(control, delivery) : [control, []];
+  return hasWork ? lazyControlGrowth.module.serveGeometryRequest(control, delivery) : [control, []];
 }
 
 export const growthReclaimed = (control: Control): Outcome<Control> =>

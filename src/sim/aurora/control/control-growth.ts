@@ -11,8 +11,8 @@ import {
 import { type Signal, signal } from '../../engine/signal.ts';
 import { without } from '../cluster/network.ts';
 import type {
-  AskGeometry,
   GeometryIs,
+  GeometryRequest,
   Host,
   Hosted,
   NewGroup,
@@ -40,9 +40,9 @@ export const QUICK_RETRY_US = 50_000;
 const QUICK_RETRY_HOSTS = 12;
 
 /** An instance wants to know the volume's geometry, or has filled what it knows of it. */
-export function askGeometry(
+export function serveGeometryRequest(
   control: Control,
-  { message, from }: Delivery<AskGeometry>,
+  { message, from }: Delivery<GeometryRequest>,
 ): Outcome<Control> {
   const { groups } = control.repair;
   if (message.groups < groups) return [control, [geometry(control, from, message.groups)]];
@@ -73,7 +73,7 @@ function begin(control: Control, by: ActorId | null): Outcome<Control> {
   const membership = placed(control, firstMembership(control.repair.settings, groups), [], []);
   const growth: Growth = { group: groups, membership, hosted: [], tried: [], by };
   const effects: Effect[] = [note({ type: 'growth-asked', group: groups, by })];
-  effects.push(...ask(control, growth));
+  effects.push(...requestMissingSegments(control, growth));
   return [{ ...control, growth }, effects];
 }
 
@@ -100,7 +100,10 @@ const hostsOf = (membership: Membership): readonly HostId[] =>
   membersOf(membership).map((id) => partsOf(id).host ?? '');
 
 /** Tells each host that has not answered which segment it is to carry. */
-function ask(control: Control, { group, membership, hosted, tried }: Growth): readonly Effect[] {
+function requestMissingSegments(
+  control: Control,
+  { group, membership, hosted, tried }: Growth,
+): readonly Effect[] {
   const isQuick = growsOnQuorum(control) && tried.length < QUICK_RETRY_HOSTS;
   const missing = membersOf(membership).filter((id) => !hosted.includes(id));
   return [
@@ -143,7 +146,7 @@ function cannotWaitLonger(
 }
 
 /** Asks again for members that were missing when their group was founded. They start empty and catch up by gossip. */
-function askLateMembers(control: Control): Outcome<Control> {
+function retryLateMembers(control: Control): Outcome<Control> {
   const membershipOf = (id: SegmentId) => membershipIn(control.repair, partsOf(id).group);
   const lateMembers = control.lateMembers.filter((id) => placeOf(membershipOf(id), id));
   const effects = lateMembers.flatMap((id) =>
@@ -180,7 +183,7 @@ export function hosted(control: Control, { message }: Delivery<Hosted>): Outcome
  */
 export function growAgain(control: Control, _: Delivery<Signal<'GROW_AGAIN'>>): Outcome<Control> {
   const { growth } = control;
-  if (growth === null) return askLateMembers(control);
+  if (growth === null) return retryLateMembers(control);
   const isThere = (id: SegmentId): boolean => growth.hosted.includes(id);
   const missing = membersOf(growth.membership).filter((id) => !isThere(id));
   const tried = [...growth.tried, ...missing.map((id) => partsOf(id).host ?? '')];
@@ -188,7 +191,7 @@ export function growAgain(control: Control, _: Delivery<Signal<'GROW_AGAIN'>>): 
   const next: Growth = { ...growth, membership, tried };
   if (cannotWaitLonger(control, next, (host) => tried.includes(host)))
     return founded(control, growth);
-  return [{ ...control, growth: next }, ask(control, next)];
+  return [{ ...control, growth: next }, requestMissingSegments(control, next)];
 }
 
 /** The group exists from now on: the map is in the metadata, under the next geometry epoch. */
@@ -220,5 +223,5 @@ export function growthReclaimed(control: Control): Outcome<Control> {
   const { growth } = control;
   if (growth === null) return [control, []];
   const again: Growth = { ...growth, hosted: [] };
-  return [{ ...control, growth: again }, ask(control, again)];
+  return [{ ...control, growth: again }, requestMissingSegments(control, again)];
 }

@@ -48,16 +48,20 @@ export function withHealthChecks([control, effects]: Outcome<Control>): Outcome<
     playsBy(control.repair.settings.engine, 'repair needs no writer') &&
     lacksWriter(control);
   if (!isDue) return [control, effects];
-  const [next, asked] = beginCheck(control);
-  return [next, [...effects, ...asked]];
+  const [next, checkEffects] = beginCheck(control);
+  return [next, [...effects, ...checkEffects]];
 }
 
 function beginCheck(control: Control): Outcome<Control> {
   const hosts = new Set(unsuspectedMembers(control).map((id) => hostOf(control, id)));
-  return ask(control, [...hosts], 1);
+  return sendHealthChecks(control, [...hosts], 1);
 }
 
-function ask(control: Control, silent: readonly HostId[], attempt: number): Outcome<Control> {
+function sendHealthChecks(
+  control: Control,
+  silent: readonly HostId[],
+  attempt: number,
+): Outcome<Control> {
   const intervalUs: Micros = Math.ceil(control.detection.segmentUs / ATTEMPTS);
   const effects: Effect[] = silent.map((host) => send(host, signal('HEALTH_CHECK')));
   effects.push(arm('health check', intervalUs, signal('HEALTH_CHECK_DUE')));
@@ -77,7 +81,7 @@ export function healthCheckDue(control: Control): Outcome<Control> {
   const check = control.healthCheck;
   if (check === null || !lacksWriter(control))
     return [{ ...control, healthCheck: null }, NO_EFFECTS];
-  if (check.attempt < ATTEMPTS) return ask(control, check.silent, check.attempt + 1);
+  if (check.attempt < ATTEMPTS) return sendHealthChecks(control, check.silent, check.attempt + 1);
   const segments = unsuspectedMembers(control).filter((id) =>
     check.silent.includes(hostOf(control, id)),
   );

@@ -91,8 +91,8 @@ const promisedSegments = ({ works }: Repair): readonly SegmentId[] =>
 function suspectedHosts({ works, settings }: Repair): ReadonlySet<HostId> {
   const hosts = new Set<HostId>();
   for (const { wanted } of works)
-    for (const { segment, reason, answered } of wanted)
-      if (reason === 'suspected' && !answered)
+    for (const { segment, reason, isResponding } of wanted)
+      if (reason === 'suspected' && !isResponding)
         hosts.add(hostOfSegment(settings.hostsPerZone, segment));
   return hosts;
 }

@@ -20,7 +20,7 @@ export function addInstance(
   const next: Control = {
     ...control,
     instances: [...control.instances, instance],
-    heardUs: [...control.heardUs, atUs],
+    lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
     launches: [...control.launches, { instance, readyUs: atUs + order.launchUs }],
   };
   const effects: Effect[] = [send(instance, order)];
@@ -33,7 +33,7 @@ export function zoneStatus(
   { message, atUs }: Delivery<ZoneStatus>,
 ): Outcome<Control> {
   const next: Control = { ...control, unavailableZones: message.unavailable };
-  const { failover, detection, instances, heardUs } = next;
+  const { failover, detection, instances, lastHeartbeatUs } = next;
   if (!failover?.isBlocked || !detection.on || !isZoneAvailableFor(next, WRITER))
     return [next, NO_EFFECTS];
   // The old writer probably returns with its zone, and is ready long before a new instance would be.
@@ -41,7 +41,7 @@ export function zoneStatus(
     {
       ...next,
       failover: { ...failover, phase: 'detecting', phaseSinceUs: atUs, isBlocked: false },
-      heardUs: heardUs.with(instances.indexOf(failover.from), atUs),
+      lastHeartbeatUs: lastHeartbeatUs.with(instances.indexOf(failover.from), atUs),
     },
     NO_EFFECTS,
   ];

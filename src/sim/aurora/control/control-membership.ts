@@ -6,13 +6,13 @@ import {
   send,
 } from '../../engine/effect.ts';
 import type {
-  Answers,
   Erase,
   Joined,
   MembershipIs,
   Recorded,
   Retiring,
   Round,
+  SuspectRespondingMessage,
 } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
@@ -98,13 +98,16 @@ export function recorded(control: Control, { message }: Delivery<Recorded>): Out
 }
 
 /** A suspected member acknowledges again: the change goes back, if it has not gone too far. */
-export function answers(control: Control, { message }: Delivery<Answers>): Outcome<Control> {
+export function onSuspectResponding(
+  control: Control,
+  { message }: Delivery<SuspectRespondingMessage>,
+): Outcome<Control> {
   const { group, segment } = message;
   const work = workIn(control.repair, group);
   const wanted = work?.wanted.find((each) => each.segment === segment);
   if (work === undefined || wanted === undefined || wanted.reason !== 'suspected')
     return [control, []];
-  const repair = withWanted(control.repair, work, { ...wanted, answered: true });
+  const repair = withWanted(control.repair, work, { ...wanted, isResponding: true });
   return proceed({ ...control, repair }, group, [], false);
 }
 

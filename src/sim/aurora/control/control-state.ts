@@ -36,7 +36,7 @@ export interface Failover {
   /** Those that were asked to and did not. */
   readonly tried: readonly ActorId[];
   /** How often the target was asked. */
-  readonly asked: number;
+  readonly attempts: number;
   /** Until when the target cannot be expected to live: it is only being started. */
   readonly startsUntilUs: Micros;
   /** Whether the target has claimed the volume. */
@@ -72,7 +72,7 @@ export interface Control {
   readonly endpointSinceUs: Micros;
   /** Every instance, and when it was last heard of. */
   readonly instances: readonly ActorId[];
-  readonly heardUs: readonly Micros[];
+  readonly lastHeartbeatUs: readonly Micros[];
   readonly failover: Failover | null;
   /** Instances that the user added and that have not registered yet. */
   readonly launches: readonly { readonly instance: ActorId; readonly readyUs: Micros }[];

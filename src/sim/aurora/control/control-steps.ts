@@ -118,9 +118,9 @@ function stepFor(
   work: GroupWork,
   wanted: Wanted,
 ): Step | null {
-  const { answered, joined, candidate, segment, reason, slot } = wanted;
+  const { isResponding, joined, candidate, segment, reason, slot } = wanted;
   if (!wanted.added) {
-    if (answered || isMistaken(control, work, wanted)) return dropped(membership, work, wanted);
+    if (isResponding || isMistaken(control, work, wanted)) return dropped(membership, work, wanted);
     const others = work.wanted.filter((each) => each.added).length;
     if (!joined || candidate === null || others >= MAX_CONCURRENT_REPLACEMENTS) return null;
     const next = added(membership, slot, candidate, reason);
@@ -135,7 +135,7 @@ function stepFor(
     };
   }
   if (candidate === null) return null;
-  if (answered || wanted.silent >= REPAIR_TIMEOUT_ROUNDS) return back(membership, work, wanted);
+  if (isResponding || wanted.silent >= REPAIR_TIMEOUT_ROUNDS) return back(membership, work, wanted);
   return fill(control, membership, work, wanted) ?? finish(control, membership, work, wanted);
 }
 
@@ -164,7 +164,7 @@ function dropped(membership: Membership, work: GroupWork, { slot, candidate }: W
 
 /** The member is back, or the new one is gone: the old one keeps its place (SIGMOD'18 §4.1). */
 function back(membership: Membership, work: GroupWork, wanted: Wanted): Step {
-  const { slot, candidate, segment, answered } = wanted;
+  const { slot, candidate, segment, isResponding } = wanted;
   const next = backwards(membership, slot);
   const again = {
     ...wanted,
@@ -174,7 +174,9 @@ function back(membership: Membership, work: GroupWork, wanted: Wanted): Step {
     added: false,
     silent: 0,
   };
-  const left = answered ? work.wanted.filter((each) => each.slot !== slot) : replaced(work, again);
+  const left = isResponding
+    ? work.wanted.filter((each) => each.slot !== slot)
+    : replaced(work, again);
   const retired = candidate === null ? work.retired : [...work.retired, candidate];
   return {
     membership: next,

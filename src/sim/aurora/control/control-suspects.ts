@@ -126,7 +126,7 @@ function newWanted(repair: Repair, segment: SegmentId, reason: ReplaceReason): W
     joined: false,
     added: false,
     tried: [],
-    answered: false,
+    isResponding: false,
     silent: 0,
     waited: 0,
     priorReport: findReport(work, segment),

@@ -44,20 +44,20 @@ export function openVolume(
     instance,
     atUs,
   );
-  const [after, asked] = growthReclaimed(next);
+  const [after, growthEffects] = growthReclaimed(next);
   return [
     after,
     [
       opened(after, instance, boot),
       note({ type: 'epoch-raised', instance, epoch: after.volumeEpoch }),
-      ...asked,
+      ...growthEffects,
     ],
   ];
 }
 
 function opened(control: Control, instance: ActorId, boot: number): Effect {
   const { volumeEpoch, geometryEpoch, ranges, instances, repair } = control;
-  const answer: VolumeOpened = {
+  const reply: VolumeOpened = {
     type: 'VOLUME_OPENED',
     boot,
     epoch: volumeEpoch,
@@ -66,7 +66,7 @@ function opened(control: Control, instance: ActorId, boot: number): Effect {
     ranges,
     instances,
   };
-  return send(instance, answer);
+  return send(instance, reply);
 }
 
 function refused(control: Control, { instance, boot, expected }: OpenVolume): Outcome<Control> {
@@ -95,8 +95,8 @@ export function recordRange(
   const isKnown = control.ranges.some(({ epoch }) => epoch === range.epoch);
   const ranges = isKnown ? control.ranges : [...control.ranges, range];
   const ends = isKnown ? control.ends : [...control.ends, tails];
-  const answer: RangeRecorded = { type: 'RANGE_RECORDED', epoch: range.epoch, ranges };
-  const effects: Effect[] = [send(instance, answer)];
+  const reply: RangeRecorded = { type: 'RANGE_RECORDED', epoch: range.epoch, ranges };
+  const effects: Effect[] = [send(instance, reply)];
   if (!isKnown) effects.push(note({ type: 'range-recorded', ...range }));
   return [{ ...control, ranges, ends }, effects];
 }
@@ -108,8 +108,8 @@ export function volumeReady(
 ): Outcome<Control> {
   const { instance, epoch } = message;
   if (epoch !== control.volumeEpoch) return [control, []];
-  const answer = endpointOf({ ...control, writer: instance });
-  if (control.endpointEpoch === epoch) return [control, [send(instance, answer)]];
+  const reply = endpointOf({ ...control, writer: instance });
+  if (control.endpointEpoch === epoch) return [control, [send(instance, reply)]];
   const moved: Control = {
     ...control,
     writer: instance,
@@ -117,7 +117,7 @@ export function volumeReady(
     endpointSinceUs: control.writer === instance ? control.endpointSinceUs : atUs,
   };
   const effects: Effect[] = [
-    ...[...control.instances, LOAD].map((id) => send(id, answer)),
+    ...[...control.instances, LOAD].map((id) => send(id, reply)),
     note({ type: 'endpoint', writer: instance, epoch }),
   ];
   return settledOn(moved, instance, atUs, effects);

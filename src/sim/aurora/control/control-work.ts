@@ -41,7 +41,7 @@ export interface Wanted {
   /** Hosts that were asked and did not answer. */
   readonly tried: readonly HostId[];
   /** The member acknowledges again. */
-  readonly answered: boolean;
+  readonly isResponding: boolean;
   /** Rounds since the candidate was last heard of. */
   readonly silent: number;
   /** Rounds since it was wanted. */

@@ -10,9 +10,8 @@ import {
 import { Lazy } from '../../engine/lazy.ts';
 import type { Signals } from '../../engine/signal.ts';
 import type { ExtendedLoss, Patch, Promote, Replace } from '../messages/messages.ts';
-import type { AskGeometry, Hosted } from '../messages/messages-growth.ts';
+import type { GeometryRequest, Hosted } from '../messages/messages-growth.ts';
 import type {
-  Answers,
   HostLost,
   HostMissed,
   Joined,
@@ -21,6 +20,7 @@ import type {
   Retiring,
   Round,
   Suspect,
+  SuspectRespondingMessage,
 } from '../messages/messages-membership.ts';
 import type {
   AddInstance,
@@ -37,22 +37,29 @@ import type { DetectionConfig } from '../settings/config.ts';
 import { CONTROL, WRITER } from '../volume/topology.ts';
 import { register, resolve } from './control-endpoint.ts';
 import {
-  askAgain,
   heartbeat,
   promote,
   reconnected,
+  retryTakeover,
   watch,
   watchAgain,
 } from './control-failover.ts';
 import {
-  askGeometry,
   growthResumed,
   lazyControlGrowth,
   lazyQuorumChange,
+  onGeometryRequest,
 } from './control-geometry.ts';
 import { healthCheckDue, healthy, withHealthChecks } from './control-health.ts';
 import { addInstance, zoneStatus } from './control-instances.ts';
-import { answers, joined, recorded, resumed, retiring, round } from './control-membership.ts';
+import {
+  joined,
+  onSuspectResponding,
+  recorded,
+  resumed,
+  retiring,
+  round,
+} from './control-membership.ts';
 import type { Control, GrowthSettings } from './control-state.ts';
 import { hostLost, hostMissed, missedAgain, replace, suspect } from './control-suspects.ts';
 import { openVolume, recordRange, volumeReady } from './control-volume.ts';
@@ -80,7 +87,7 @@ const newControl = ({ instances, detection, repair, groups, settings }: ControlI
   endpointEpoch: 1,
   endpointSinceUs: 0,
   instances,
-  heardUs: instances.map(() => 0),
+  lastHeartbeatUs: instances.map(() => 0),
   failover: null,
   launches: [],
   unavailableZones: [],
@@ -130,11 +137,11 @@ export type ControlEvent =
   | Delivery<Resolve>
   | Delivery<Heartbeat>
   | Delivery<Promote>
-  | Delivery<AskGeometry>
+  | Delivery<GeometryRequest>
   | Delivery<Hosted>
   | Signals<'GROW' | 'GROW_AGAIN'>
   | Delivery<Suspect>
-  | Delivery<Answers>
+  | Delivery<SuspectRespondingMessage>
   | Delivery<Replace>
   | Delivery<Joined>
   | Delivery<Recorded>
@@ -170,14 +177,14 @@ export const controlMachine = setup({
         ZONE_STATUS: { actions: step(checkZones) },
         ADD_INSTANCE: { actions: step(addInstance) },
         PROMOTE: { actions: step(promote) },
-        ASK_AGAIN: { actions: step(askAgain) },
-        ASK_GEOMETRY: { actions: step(askGeometry) },
+        ASK_AGAIN: { actions: step(retryTakeover) },
+        ASK_GEOMETRY: { actions: step(onGeometryRequest) },
         HOSTED: { actions: step(lazyControlGrowth.forward('hosted')) },
         GROW: { actions: step(lazyControlGrowth.forward('grow')) },
         GROW_AGAIN: { actions: step(lazyControlGrowth.forward('growAgain')) },
         RECONNECTED: { actions: step(reconnected) },
         SUSPECT: { actions: step(suspect) },
-        ANSWERS: { actions: step(answers) },
+        ANSWERS: { actions: step(onSuspectResponding) },
         REPLACE: { actions: step(replace) },
         JOINED: { actions: step(joined) },
         RECORDED: { actions: step(recorded) },

@@ -7,7 +7,7 @@ import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Query } from '../messages/messages.ts';
 import type { Forward } from '../messages/messages-forwarding.ts';
-import { answered } from '../messages/reply.ts';
+import { replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import type { Forwarder } from '../replica/forwarder-state.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
@@ -86,7 +86,7 @@ function setLevel(
 
 const done = ({ id: instance }: Replica, session: SessionId, text: string): readonly Effect[] => [
   note({ type: 'replied', instance, session, rows: 0 }),
-  answered(session, messageResult(text)),
+  replyWithResult(session, messageResult(text)),
 ];
 
 /** Sends a statement on its route. */
@@ -137,7 +137,7 @@ function hold(
   };
   keep(replica, {
     ...forwarder,
-    held: { query, request, needs: writtenBy(forwarder), heardUs: askedUs },
+    held: { query, request, needs: writtenBy(forwarder), lastProgressUs: askedUs },
   });
   return [...(request ? [send(writer, request)] : []), dueIn(session, AGAIN_US)];
 }
@@ -155,13 +155,14 @@ function awaitView(
   const { id: session, level } = forwarder;
   const { vdl } = replica;
   const hasView = (sessionAt(replica, session).txn?.view ?? null) !== null;
-  const asks = level === 'global' && (!hasView || query.message.statement.kind === 'begin');
-  const needs = asks ? null : writtenBy(forwarder);
+  const needsWriterVdl =
+    level === 'global' && (!hasView || query.message.statement.kind === 'begin');
+  const needs = needsWriterVdl ? null : writtenBy(forwarder);
   const mayBeStale = level === 'eventual' && (forwarder.undone ?? 0) <= vdl;
   if (mayBeStale || (needs !== null && needs <= vdl))
     return admit(replica, forwarder, query, query.atUs, effects);
   effects.push(note({ type: 'read-held', replica: replica.id, session, vdl, needs }));
-  return [replica, [...effects, ...hold(replica, forwarder, query, asks ? 'vdl' : null)]];
+  return [replica, [...effects, ...hold(replica, forwarder, query, needsWriterVdl ? 'vdl' : null)]];
 }
 
 /** The replica is as far as the level demands: the read begins, as any other does. */
@@ -191,15 +192,15 @@ function runHere(
 ): Outcome<Replica> {
   const { id, lastId } = forwarder;
   const { message, atUs } = query;
-  const { statement: asked } = message;
+  const { statement: original } = message;
   const session = sessionAt(replica, id);
-  const readOnly = asked.kind === 'begin' ? asked.readOnly === true : forwarder.readOnly;
+  const readOnly = original.kind === 'begin' ? original.readOnly === true : forwarder.readOnly;
   keep(replica, { ...forwarder, readOnly, held: null });
-  if (asked.kind === 'begin') {
-    changeSession(replica, id, { ...transactionStep(session, asked, replica)?.session });
+  if (original.kind === 'begin') {
+    changeSession(replica, id, { ...transactionStep(session, original, replica)?.session });
     return [replica, [...effects, ...done(replica, id, 'Transaction started.')]];
   }
   const statement =
-    asked.kind === 'values' ? settled(asked, session.database, { atUs, lastId }) : asked;
+    original.kind === 'values' ? settled(original, session.database, { atUs, lastId }) : original;
   return readHere(replica, { ...query, message: { ...message, statement } }, effects);
 }

@@ -49,7 +49,10 @@ export const readsDue = (replica: Replica): readonly Effect[] =>
   replica.forwarders.filter(({ held }) => isReady(replica, held)).map(({ id }) => dueIn(id, 0));
 
 /** The writer has said something of a request. */
-export function hear(before: Replica, { message, atUs }: Delivery<Forwarded>): Outcome<Replica> {
+export function onForwardResponse(
+  before: Replica,
+  { message, atUs }: Delivery<Forwarded>,
+): Outcome<Replica> {
   const { session, askedUs, answer } = message;
   const forwarder = forwarderOf(before, session);
   const held = forwarder?.held;
@@ -57,11 +60,14 @@ export function hear(before: Replica, { message, atUs }: Delivery<Forwarded>): O
   const replica = cloneReplica(before);
   switch (answer.kind) {
     case 'working':
-      keep(replica, { ...forwarder, held: { ...held, heardUs: atUs } });
+      keep(replica, { ...forwarder, held: { ...held, lastProgressUs: atUs } });
       return [replica, []];
     case 'vdl': {
       const needs = Math.max(held.needs, answer.vdl);
-      keep(replica, { ...forwarder, held: { ...held, request: null, needs, heardUs: atUs } });
+      keep(replica, {
+        ...forwarder,
+        held: { ...held, request: null, needs, lastProgressUs: atUs },
+      });
       return [replica, readsDue(replica)];
     }
     case 'refused':
@@ -121,10 +127,10 @@ export function waitOn(before: Replica, { message, atUs }: Delivery<ForwardDue>)
   const { session } = message;
   const forwarder = forwarderOf(before, session);
   if (!forwarder?.held) return [before, []];
-  const { query, request, heardUs } = forwarder.held;
+  const { query, request, lastProgressUs } = forwarder.held;
   const replica = cloneReplica(before);
   if (atUs - query.atUs >= LONGEST_US) return [replica, breakOff(replica, forwarder, TOO_LONG)];
-  if (atUs - heardUs < GIVE_UP_US)
+  if (atUs - lastProgressUs < GIVE_UP_US)
     return [before, [...(request ? [send(before.writer, request)] : []), dueIn(session, AGAIN_US)]];
   if (request) return [replica, breakOff(replica, forwarder, SILENT)];
   keep(replica, { ...forwarder, held: null });

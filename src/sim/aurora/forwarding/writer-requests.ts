@@ -30,13 +30,13 @@ import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { startHere } from '../writer/writer-sessions.ts';
 import { dueIn, IDLE, notDue, replacing } from './forwarder.ts';
 
-type Answer = Forwarded['answer'];
+type ForwardResult = Forwarded['answer'];
 
 /** The default of `aurora_fwd_writer_idle_timeout` (AWS documentation: Write forwarding). */
 const IDLE_US = 60_000_000;
 
-const WORKING: Answer = { kind: 'working' };
-const lost = (problem: string): Answer => ({ kind: 'lost', problem });
+const WORKING: ForwardResult = { kind: 'working' };
+const lost = (problem: string): ForwardResult => ({ kind: 'lost', problem });
 const RESTARTED = lost('The writer stopped. Any open transaction is lost.');
 const GIVEN_UP = 'The writer rolled back the forwarded transaction. Start it again.';
 const openAt = (instance: ActorId): string =>
@@ -45,11 +45,14 @@ const openAt = (instance: ActorId): string =>
 const knownOf = ({ forwarded }: Writer, id: SessionId) => forwarded.find((each) => each.id === id);
 
 /** Whether the writer's end of the connection is the replica's for now. */
-const isInUse = ({ answer }: ForwardedSession): boolean =>
-  answer.kind === 'working' || (answer.kind === 'ran' && answer.open !== null);
+const isInUse = ({ response }: ForwardedSession): boolean =>
+  response.kind === 'working' || (response.kind === 'ran' && response.open !== null);
 
-function sendResult({ id: session, replica, askedUs }: ForwardedSession, answer: Answer): Effect {
-  const message: Forwarded = { type: 'FORWARDED', session, askedUs, answer };
+function sendResult(
+  { id: session, replica, requestedUs }: ForwardedSession,
+  answer: ForwardResult,
+): Effect {
+  const message: Forwarded = { type: 'FORWARDED', session, askedUs: requestedUs, answer };
   return send(replica, message);
 }
 
@@ -62,36 +65,36 @@ export function takeDirect(writer: Writer, query: Delivery<Query>): Outcome<Writ
 
 /** A replica asks for one of its sessions, perhaps not for the first time. */
 export function takeRequest(writer: Writer, delivery: Delivery<Forward>): Outcome<Writer> {
-  const { session: id, epoch, askedUs, begunUs, wants } = delivery.message;
-  const asked = { id, replica: delivery.from, askedUs, begunUs, answer: WORKING };
-  if (wants === 'end') return end(writer, asked);
-  if (epoch !== writer.epoch) return [writer, [sendResult(asked, RESTARTED)]];
+  const { session: id, epoch, askedUs: requestedUs, begunUs, wants } = delivery.message;
+  const request = { id, replica: delivery.from, requestedUs, begunUs, response: WORKING };
+  if (wants === 'end') return end(writer, request);
+  if (epoch !== writer.epoch) return [writer, [sendResult(request, RESTARTED)]];
   if (wants === 'vdl')
-    return [writer, [sendResult(asked, { kind: 'vdl', vdl: writer.volume.vdl })]];
+    return [writer, [sendResult(request, { kind: 'vdl', vdl: writer.volume.vdl })]];
   const known = knownOf(writer, id);
   const forgetsAnswer =
-    known?.answer.kind === 'ran' && mutated(writer.settings.mutations, 'forward-runs-twice');
-  if (!known || known.askedUs < askedUs || forgetsAnswer)
-    return hindered(writer, asked) ?? run(writer, asked, wants, delivery);
-  const alive = known.answer.kind === 'working' ? [dueIn(id, IDLE_US)] : [];
-  return [writer, [sendResult(known, known.answer), ...alive]];
+    known?.response.kind === 'ran' && mutated(writer.settings.mutations, 'forward-runs-twice');
+  if (!known || known.requestedUs < requestedUs || forgetsAnswer)
+    return hindered(writer, request) ?? run(writer, request, wants, delivery);
+  const alive = known.response.kind === 'working' ? [dueIn(id, IDLE_US)] : [];
+  return [writer, [sendResult(known, known.response), ...alive]];
 }
 
 /** What happens instead when a new request cannot be run now; null when it can. */
-function hindered(writer: Writer, asked: ForwardedSession): Outcome<Writer> | null {
-  const { id, replica, askedUs, begunUs } = asked;
+function hindered(writer: Writer, request: ForwardedSession): Outcome<Writer> | null {
+  const { id, replica, requestedUs, begunUs } = request;
   const known = knownOf(writer, id);
   const refused = (problem: string): Outcome<Writer> => [
     writer,
-    [sendResult(asked, { kind: 'refused', problem })],
+    [sendResult(request, { kind: 'refused', problem })],
   ];
   if (known && isInUse(known)) {
     if (known.replica !== replica) return refused(openAt(known.replica));
-    if (begunUs === known.begunUs && known.answer.kind === 'ran') return null;
+    if (begunUs === known.begunUs && known.response.kind === 'ran') return null;
     // Word of its end was lost. The request comes again, and finds the connection free.
     return cancel(writer, known, 'given up');
   }
-  if (begunUs !== null && begunUs < askedUs) return refused(GIVEN_UP);
+  if (begunUs !== null && begunUs < requestedUs) return refused(GIVEN_UP);
   const isBusy =
     hasWork(writer.db, id) || [...writer.commits].some(({ session }) => session === id);
   return isBusy || get(writer.db.sessions, id)?.txn ? refused(openAt('the writer')) : null;
@@ -99,13 +102,13 @@ function hindered(writer: Writer, asked: ForwardedSession): Outcome<Writer> | nu
 
 function run(
   before: Writer,
-  asked: ForwardedSession,
+  request: ForwardedSession,
   statement: Statement,
   delivery: Delivery<Forward>,
 ): Outcome<Writer> {
-  const { id, begunUs } = asked;
+  const { id, begunUs } = request;
   const writer = cloneWriter(before);
-  writer.forwarded = replacing(before.forwarded, asked);
+  writer.forwarded = replacing(before.forwarded, request);
   if (!get(writer.db.sessions, id))
     writer.db = openSession(writer.db, id, writer.settings.firstDatabase);
   if (begunUs !== null) writer.db = withTransaction(writer.db, sessionOf(writer.db, id), true).db;
@@ -116,16 +119,17 @@ function run(
 }
 
 /** The replica has given up. Its word may overtake the request that it is about, which is then not run. */
-function end(writer: Writer, asked: ForwardedSession): Outcome<Writer> {
-  const known = knownOf(writer, asked.id);
+function end(writer: Writer, request: ForwardedSession): Outcome<Writer> {
+  const known = knownOf(writer, request.id);
   if (known && isInUse(known)) {
     const isMeant =
-      known.replica === asked.replica && (known.begunUs ?? known.askedUs) <= asked.askedUs;
+      known.replica === request.replica &&
+      (known.begunUs ?? known.requestedUs) <= request.requestedUs;
     return isMeant ? cancel(writer, known, 'given up') : [writer, []];
   }
-  if (known && known.askedUs >= asked.askedUs) return [writer, []];
+  if (known && known.requestedUs >= request.requestedUs) return [writer, []];
   const next = cloneWriter(writer);
-  next.forwarded = replacing(writer.forwarded, { ...asked, answer: lost(GIVEN_UP) });
+  next.forwarded = replacing(writer.forwarded, { ...request, response: lost(GIVEN_UP) });
   return [next, []];
 }
 
@@ -147,7 +151,7 @@ function cancel(
   const next = cloneWriter(writer);
   const busy = work === null ? submit(writer.db, id, { kind: 'rollback' }) : writer.db;
   next.db = rollingBack(busy, id, cause === 'idle' ? IDLE : GIVEN_UP);
-  next.forwarded = replacing(writer.forwarded, { ...known, answer: WORKING });
+  next.forwarded = replacing(writer.forwarded, { ...known, response: WORKING });
   return [next, [note({ type: 'forward-cancelled', replica, session: id, cause }), runSoon(id)]];
 }
 
@@ -155,16 +159,16 @@ function cancel(
 function redirect(
   writer: Mutable<Writer>,
   effects: Effect[],
-  answerTo: (known: ForwardedSession, reply: Reply) => Answer,
+  toResult: (known: ForwardedSession, reply: Reply) => ForwardResult,
 ): void {
   for (const known of writer.forwarded) {
-    if (known.answer.kind !== 'working') continue;
+    if (known.response.kind !== 'working') continue;
     const at = effects.findIndex((each) => each.kind === 'send' && each.to === clientOf(known.id));
     const effect = effects[at];
     if (effect?.kind !== 'send') continue;
-    const done = { ...known, answer: answerTo(known, effect.message as Reply) };
+    const done = { ...known, response: toResult(known, effect.message as Reply) };
     writer.forwarded = replacing(writer.forwarded, done);
-    effects[at] = sendResult(done, done.answer);
+    effects[at] = sendResult(done, done.response);
     effects.push(isInUse(done) ? dueIn(done.id, IDLE_US) : notDue(done.id));
   }
 }

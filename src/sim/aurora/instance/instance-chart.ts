@@ -10,9 +10,9 @@ import type {
   Attached,
   FallenBehind,
   Feedback,
-  PageAnswer,
   Query,
   Raw,
+  ReadPageResponse,
   ReadRefused,
   Refused,
   Resumed,
@@ -21,7 +21,7 @@ import type {
 import type { Crash } from '../messages/messages-faults.ts';
 import type { Forward, ForwardDue, Forwarded } from '../messages/messages-forwarding.ts';
 import type { GeometryIs } from '../messages/messages-growth.ts';
-import type { AskMembership, MembershipIs } from '../messages/messages-membership.ts';
+import type { MembershipIs, MembershipRequest } from '../messages/messages-membership.ts';
 import type {
   Endpoint,
   Launch,
@@ -41,12 +41,22 @@ import {
   readyKnown,
   undoPageArrived,
 } from '../recovery/recovery-open.ts';
-import { decide, heard, membersChanged, pollAgain } from '../recovery/recovery-poll.ts';
+import {
+  decide,
+  membersChanged,
+  onRecoveryReadResponse,
+  pollAgain,
+} from '../recovery/recovery-poll.ts';
 import { rangeRecorded, truncateAgain, truncated } from '../recovery/recovery-truncate.ts';
 import { newReplica, type ReplicaInput } from '../replica/replica.ts';
 import { lazyReplicaForwarding } from '../replica/replica-forwarding.ts';
 import * as reader from '../replica/replica-sessions.ts';
-import { askToAttach, attached, receiveStream, sendFeedback } from '../replica/replica-stream.ts';
+import {
+  attached,
+  receiveStream,
+  requestStreamAttach,
+  sendFeedback,
+} from '../replica/replica-stream.ts';
 import { newWriter, type Writer, type WriterInput } from '../writer/writer.ts';
 import { acknowledge } from '../writer/writer-acks.ts';
 import { lazyWriterForwarding } from '../writer/writer-forwarding.ts';
@@ -80,7 +90,7 @@ import {
   restart,
   standBack,
 } from './instance-life.ts';
-import { answerMembership, followMembership } from './instance-membership.ts';
+import { followMembership, onMembershipRequest } from './instance-membership.ts';
 import { lazyInstancePatching, mindingPatch } from './patching.ts';
 import { claimAgain, recoverInPlace, takeOver, volumeOpened } from './recovery-claim.ts';
 import { onReplicaConnection, refuseAndClose } from './replica-connections.ts';
@@ -96,7 +106,7 @@ type InstanceEvent =
   | Delivery<RunSession>
   | Delivery<Raw>
   | Delivery<Flush>
-  | Delivery<PageAnswer>
+  | Delivery<ReadPageResponse>
   | Delivery<ReadRefused>
   | Delivery<Overdue>
   | Delivery<Feedback>
@@ -118,7 +128,7 @@ type InstanceEvent =
   | Signals<'SEND_STREAM' | 'PURGE' | 'PROBE' | 'RESEND' | 'READY_AGAIN' | 'START_OVER'>
   | Delivery<GeometryIs>
   | Delivery<MembershipIs>
-  | Delivery<AskMembership>
+  | Delivery<MembershipRequest>
   | Signals<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH'>
   | Signals<'RECOVERY_AGAIN' | 'GRACE_OVER' | 'TRUNCATION_DONE' | 'COMPLETED' | 'OPENED'>
   | Signals<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH'>
@@ -178,8 +188,8 @@ const takeRequest = asWriter<Delivery<Forward>>((...args) =>
 const expire = asWriter<Delivery<ForwardDue>>((...args) =>
   lazyWriterForwarding.module.expire(...args),
 );
-const hear = asReplica<Delivery<Forwarded>>((...args) =>
-  lazyReplicaForwarding.module.hear(...args),
+const onForwardResponse = asReplica<Delivery<Forwarded>>((...args) =>
+  lazyReplicaForwarding.module.onForwardResponse(...args),
 );
 const goOn = asReplica<Delivery<ForwardDue>>((...args) =>
   lazyReplicaForwarding.module.goOn(...args),
@@ -201,8 +211,8 @@ const OPEN = {
     FLUSH: { actions: step(asWriter(flush)) },
     ACK: { actions: step(asWriter(acknowledge)) },
     PAGE: { actions: step(asWriter(writer.pageArrived)) },
-    READ_REFUSED: [FENCED, { actions: step(asWriter(writer.askAnother)) }],
-    OVERDUE: { actions: step(asWriter(writer.askAnother)) },
+    READ_REFUSED: [FENCED, { actions: step(asWriter(writer.retryPageRead)) }],
+    OVERDUE: { actions: step(asWriter(writer.retryPageRead)) },
     SEND_STREAM: { actions: step(asWriter(sendStream)) },
     PROBE: { actions: step(asWriter(probe)) },
     FEEDBACK: { actions: step(asWriter(heed)) },
@@ -213,10 +223,10 @@ const OPEN = {
     RESEND: { actions: step(asWriter(resend)) },
     WATCH: { actions: step(asWriter(watch)) },
     MEMBERSHIP: { actions: step(asWriter(adoptMembership)) },
-    ASK_MEMBERSHIP: { actions: step(asWriter(answerMembership)) },
+    ASK_MEMBERSHIP: { actions: step(asWriter(onMembershipRequest)) },
     TELL_POINTS: { actions: step(asWriter(sendPointsToIdleGroups)) },
     GEOMETRY: { actions: step(asWriter(lazyWriterGrowth.forward('adoptGeometry'))) },
-    ASK_AGAIN_TO_GROW: { actions: step(asWriter(lazyWriterGrowth.forward('askForGroupAgain'))) },
+    ASK_AGAIN_TO_GROW: { actions: step(asWriter(lazyWriterGrowth.forward('retryVolumeGrowth'))) },
     READY_AGAIN: { actions: step(asWriter(readyAgain)) },
     ENDPOINT: [FENCED, { actions: step(asWriter(readyKnown)) }],
     REFUSED: [FENCED, { actions: step(asWriter(refresh)) }],
@@ -236,7 +246,7 @@ const RECOVERING = {
     QUERY: { actions: step(mindingPatch(refuse)) },
     REFUSED: [FENCED, { actions: step(asWriter(refresh)) }],
     MEMBERSHIP: { actions: step(asWriter(membersChanged)) },
-    ASK_MEMBERSHIP: { actions: step(asWriter(answerMembership)) },
+    ASK_MEMBERSHIP: { actions: step(asWriter(onMembershipRequest)) },
     VOLUME_REFUSED: {
       guard: isForThisBoot,
       target: 'restarting',
@@ -256,7 +266,7 @@ const RECOVERING = {
     },
     polling: {
       on: {
-        RECOVERY_STATE: { actions: step(asWriter(heard)) },
+        RECOVERY_STATE: { actions: step(asWriter(onRecoveryReadResponse)) },
         RECOVERY_AGAIN: { actions: step(asWriter(pollAgain)) },
         GRACE_OVER: { target: 'truncating', actions: step(asWriter(decide)) },
       },
@@ -283,9 +293,9 @@ const RECOVERING = {
         // It only reads by now: nothing else would tell it.
         READ_REFUSED: [
           { ...FENCED, target: '#instance.fenced' },
-          { actions: step(asWriter(writer.askAnother)) },
+          { actions: step(asWriter(writer.retryPageRead)) },
         ],
-        OVERDUE: { actions: step(asWriter(writer.askAnother)) },
+        OVERDUE: { actions: step(asWriter(writer.retryPageRead)) },
         OPENED: { target: '#instance.open', actions: step(mindingPatch(asWriter(opened))) },
       },
     },
@@ -305,14 +315,14 @@ const FOLLOWING = {
     PAGE: { actions: step(asReplica(reader.pageArrived)) },
     READ_REFUSED: [
       { guard: isBelowFloor, target: 'attaching', actions: step(asReplica(fallOut)) },
-      { actions: step(asReplica(reader.askAnother)) },
+      { actions: step(asReplica(reader.retryReplicaPageRead)) },
     ],
-    OVERDUE: { actions: step(asReplica(reader.askAnother)) },
+    OVERDUE: { actions: step(asReplica(reader.retryReplicaPageRead)) },
     FEEDBACK_DUE: { actions: step(asReplica(sendFeedback)) },
-    FORWARDED: { actions: step(hear) },
+    FORWARDED: { actions: step(onForwardResponse) },
     FORWARD_DUE: { actions: step(goOn) },
     MEMBERSHIP: { actions: step(asReplica(followMembership)) },
-    ASK_MEMBERSHIP: { actions: step(asReplica(answerMembership)) },
+    ASK_MEMBERSHIP: { actions: step(asReplica(onMembershipRequest)) },
     STREAM_GAP: { target: 'attaching', actions: step(asReplica(fallOut)) },
     ENDPOINT: {
       guard: isNews,
@@ -341,8 +351,8 @@ const ATTACHING = {
     STREAM: { actions: step(asReplica(keepEarly)) },
     QUERY: { actions: step(asReplica(refuseAndClose)) },
     MEMBERSHIP: { actions: step(asReplica(followMembership)) },
-    ATTACH_AGAIN: { actions: step(asReplica(askToAttach)) },
-    FORWARDED: { actions: step(hear) },
+    ATTACH_AGAIN: { actions: step(asReplica(requestStreamAttach)) },
+    FORWARDED: { actions: step(onForwardResponse) },
     FORWARD_DUE: { actions: step(waitOn) },
     ENDPOINT: { guard: leadsElsewhere, actions: step(asReplica(followEndpoint)) },
     TAKE_OVER: { target: 'recovering', actions: step(asReplica(takeOver)) },

@@ -5,7 +5,7 @@ import type { Endpoint } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import type { Replica } from '../replica/replica.ts';
 import { abandonReads, interruptReads } from '../replica/replica-sessions.ts';
-import { askToAttach } from '../replica/replica-stream.ts';
+import { requestStreamAttach } from '../replica/replica-stream.ts';
 import { heartbeatSoon } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
 import { emptied } from './instance-life.ts';
@@ -54,16 +54,21 @@ export const followEndpoint = (
 
 function attachTo(replica: Replica, writer: string, epoch: number): Outcome<Replica> {
   const [abandoned, clientEffects] = abandonReads(replica, REPLACED);
-  const [next, asked] = askToAttach({ ...abandoned, writer, epoch, early: [] });
-  const effects: Effect[] = [disarm('*'), ...heartbeatSoon(next), ...clientEffects, ...asked];
+  const [next, attachEffects] = requestStreamAttach({ ...abandoned, writer, epoch, early: [] });
+  const effects: Effect[] = [
+    disarm('*'),
+    ...heartbeatSoon(next),
+    ...clientEffects,
+    ...attachEffects,
+  ];
   return [{ ...next, feedbackDue: false }, effects];
 }
 
 /** Part of the stream is lost, or storage has given up what is read here: the writer knows how to go on. */
 export function fallOut(replica: Replica): Outcome<Replica> {
   const [next, clientEffects] = interruptReads(replica, OUT_OF_STREAM);
-  const [asking, asked] = askToAttach(next);
-  return [asking, [...clientEffects, ...asked]];
+  const [attaching, attachEffects] = requestStreamAttach(next);
+  return [attaching, [...clientEffects, ...attachEffects]];
 }
 
 /** The stream may begin before the writer's answer arrives: kept for then. */

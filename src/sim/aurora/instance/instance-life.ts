@@ -18,7 +18,7 @@ import { disconnected, refusedAt } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { newReplica, type Replica, type ReplicaSession } from '../replica/replica.ts';
 import { abandonReads } from '../replica/replica-sessions.ts';
-import { askToAttach } from '../replica/replica-stream.ts';
+import { requestStreamAttach } from '../replica/replica-stream.ts';
 import { newSession } from '../replica/replica-transactions.ts';
 import { CONTROL } from '../volume/topology.ts';
 import type { Writer } from '../writer/writer.ts';
@@ -148,8 +148,8 @@ export function becomeReader(instance: Instance, { message }: Delivery<Role>): O
   const { writer, epoch } = message;
   const reader = instance.role === 'replica' ? instance : readerOf(instance);
   const effects: Effect[] = [disarm('boot')];
-  const [next, asked] = askToAttach({ ...reader, writer, epoch });
-  return [next, [...effects, ...asked]];
+  const [next, attachEffects] = requestStreamAttach({ ...reader, writer, epoch });
+  return [next, [...effects, ...attachEffects]];
 }
 
 function readerOf(writer: Writer): Replica {

@@ -1,6 +1,6 @@
 import { type Delivery, NO_EFFECTS, type Outcome, send } from '../../engine/effect.ts';
 import { informed, isNews } from '../access/seats.ts';
-import type { AskMembership, MembershipIs } from '../messages/messages-membership.ts';
+import type { MembershipIs, MembershipRequest } from '../messages/messages-membership.ts';
 import { cloneReplica, groupAt, type Replica } from '../replica/replica.ts';
 import type { Instance } from './instance.ts';
 
@@ -18,14 +18,14 @@ export function followMembership(
 }
 
 /** A segment has seen a newer epoch in a request, and asks what it stands for. */
-export function answerMembership<I extends Instance>(
+export function onMembershipRequest<I extends Instance>(
   instance: I,
-  { message, from }: Delivery<AskMembership>,
+  { message, from }: Delivery<MembershipRequest>,
 ): Outcome<I> {
   const group = instance.groups.at(message.group);
   if (group === undefined) return [instance, NO_EFFECTS];
   const { membership, epochs } = group;
   const { geometry, volume } = epochs;
-  const answer: MembershipIs = { type: 'MEMBERSHIP', membership, geometry, volume };
-  return [instance, [send(from, answer)]];
+  const reply: MembershipIs = { type: 'MEMBERSHIP', membership, geometry, volume };
+  return [instance, [send(from, reply)]];
 }

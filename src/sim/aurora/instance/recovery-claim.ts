@@ -82,18 +82,18 @@ function claim(
   const next = { ...writer, recovery: newRecovery(expected, atUs, warm) };
   const effects: Effect[] = [disarm('*'), ...heartbeatSoon(next)];
   effects.push(note({ type: 'recovery', instance: writer.id, phase: 'claiming', epoch: expected }));
-  askForVolume(next, effects);
+  sendOpenVolume(next, effects);
   return [next, effects];
 }
 
 /** The answer may have been lost: the same claim again. */
 export function claimAgain(writer: Writer, _: Delivery<Signal<'RECOVERY_AGAIN'>>): Outcome<Writer> {
   const effects: Effect[] = [];
-  askForVolume(writer, effects);
+  sendOpenVolume(writer, effects);
   return [writer, effects];
 }
 
-function askForVolume(writer: Writer, effects: Effect[]): void {
+function sendOpenVolume(writer: Writer, effects: Effect[]): void {
   const { id, boot } = writer;
   const { expected } = recoveryOf(writer);
   const message: OpenVolume = { type: 'OPEN_VOLUME', instance: id, boot, expected };
@@ -118,7 +118,7 @@ export function volumeOpened(writer: Writer, { message }: Delivery<VolumeOpened>
   next.groups = Vector.of(groups);
   next.recovery = {
     ...recoveryOf(writer),
-    polls: groups.map(() => ({ answers: [], truncated: [] })),
+    polls: groups.map(() => ({ responses: [], truncated: [] })),
     others: instances.filter((other) => other !== id),
   };
   const effects: Effect[] = [note({ type: 'recovery', instance: id, phase: 'polling', epoch })];

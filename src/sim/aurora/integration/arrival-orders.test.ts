@@ -7,7 +7,7 @@ import type { RecoveryState } from '../messages/recovery-messages.ts';
 import type { PgclRule } from '../settings/config.ts';
 import { ENGINE_VERSION } from '../settings/engine-version.ts';
 import { newSegment, type Segment } from '../storage/segment.ts';
-import { answerRecovery, truncate } from '../storage/segment-recovery.ts';
+import { onRecoveryReadRequest, truncate } from '../storage/segment-recovery.ts';
 import { persist, receive } from '../storage/segment-write.ts';
 import { FIRST_EPOCHS } from '../volume/epochs.ts';
 import { firstMembership } from '../volume/membership.ts';
@@ -15,10 +15,10 @@ import { acknowledged, type GroupPoints, issued, newGroupPoints } from '../volum
 import type { Quorum } from '../volume/quorum.ts';
 import type { LogRecord } from '../volume/record.ts';
 import {
+  type RecoveryResponse,
   type RecoveryRule,
   rangeAfter,
   recoverPoints,
-  type SurveyAnswer,
 } from '../volume/recovery-points.ts';
 import { SLOTS, type Slot, segmentId } from '../volume/topology.ts';
 
@@ -103,7 +103,7 @@ class Member {
     this.#reach('before');
   }
 
-  answer(epochs: typeof OLD): SurveyAnswer {
+  answer(epochs: typeof OLD): RecoveryResponse {
     const message = {
       type: 'RECOVERY_READ',
       group: 0,
@@ -111,7 +111,7 @@ class Member {
       ranges: [],
       above: null,
     } as const;
-    const [segment, effects] = answerRecovery(this.#segment, delivery(message, 'R1'));
+    const [segment, effects] = onRecoveryReadRequest(this.#segment, delivery(message, 'R1'));
     this.#segment = segment;
     const state = sent<RecoveryState>(effects, 'RECOVERY_STATE');
     if (state === undefined) throw new Error('No answer.');
@@ -186,7 +186,7 @@ function answerOf(
   records: readonly LogRecord[],
   masks: readonly number[],
   at: number,
-): SurveyAnswer {
+): RecoveryResponse {
   const held = records.filter((_, i) => ((masks[i] ?? 0) & (1 << at)) !== 0);
   let scl = 0;
   for (const { lsn, prevSegmentLsn } of held) if (prevSegmentLsn === scl) scl = lsn;

@@ -217,7 +217,7 @@ function recoveringIn(phase: string): Trial {
 
 function inRecovery(): readonly Hand[] {
   const epochs = { ...FIRST_EPOCHS, volume: 2 };
-  const answer = { segment: '0/a', group: 0, epochs, scl: 1 };
+  const replyFields = { segment: '0/a', group: 0, epochs, scl: 1 };
   return (
     [
       ['claiming', message('RECOVERY_AGAIN'), ''],
@@ -226,8 +226,8 @@ function inRecovery(): readonly Hand[] {
       ['polling', message('HEARTBEAT_DUE'), ' HEARTBEAT_DUE'],
       ['truncating', message('RECOVERY_AGAIN'), ''],
       ['completing', message('RECOVERY_AGAIN'), ''],
-      ['completing', message('TRUNCATED', answer), ''],
-      ['completing', message('ACK', { ...answer, got: [] }), ''],
+      ['completing', message('TRUNCATED', replyFields), ''],
+      ['completing', message('ACK', { ...replyFields, got: [] }), ''],
       ['opening', message('READ_REFUSED', { ...readRefused, epochs }), ''],
       [
         'opening',

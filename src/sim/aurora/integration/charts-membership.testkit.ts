@@ -89,7 +89,7 @@ const three = forwards(two, 'f');
 const epochs = { volume: 1, membership: 1, geometry: 1 };
 const newer = { volume: 1, membership: 3, geometry: 1 };
 const order = { membership: one, kind: 'full', sources: ['0/a'], copyUs: 16 };
-const asks = { type: 'ASK_MEMBERSHIP', group: 0 };
+const membershipRequest = { type: 'ASK_MEMBERSHIP', group: 0 };
 const membershipMessage = { type: 'MEMBERSHIP', membership: three, geometry: 1, volume: 1 };
 const writes = { type: 'WRITE', group: 0, batch: 1, records: [], epochs, ranges: [] };
 const reads = { type: 'READ_PAGE', request: 1, page: 1, readPoint: 1, tail: 1, epochs, ranges: [] };
@@ -106,7 +106,7 @@ const HANDED: readonly Handed[] = [
   ),
   ...['complete', 'catchingUp'].flatMap((state): readonly Handed[] => [
     ['0/f', 'segment', state, join],
-    ['0/f', 'segment', state, asks],
+    ['0/f', 'segment', state, membershipRequest],
     ['0/f', 'segment', state, membershipMessage],
     ['0/f', 'segment', state, stale],
     ['0/f', 'segment', state, { type: 'COPY', segment: '0/g@C3', part: 0 } as Handed[3]],
@@ -115,12 +115,12 @@ const HANDED: readonly Handed[] = [
     ['0/f', 'segment', state, plain('LOST'), 'absent'],
   ]),
   ['0/g@C3', 'segment', 'hydrating', join],
-  ['0/g@C3', 'segment', 'hydrating', asks],
+  ['0/g@C3', 'segment', 'hydrating', membershipRequest],
   ['0/g@C3', 'segment', 'hydrating', reads],
   ['0/g@C3', 'segment', 'hydrating', plain('LOST'), 'absent'],
   ['0/g@C3', 'segment', 'hydrating', plain('ERASE'), 'absent'],
   ['0/g@C3', 'segment', 'hydrating', plain('COPY_AGAIN')],
-  ['0/f', 'segment', 'retired', asks],
+  ['0/f', 'segment', 'retired', membershipRequest],
   ['0/f', 'segment', 'retired', writes],
   ['0/f', 'segment', 'retired', reads],
   ['0/f', 'segment', 'retired', gossips],
@@ -129,12 +129,12 @@ const HANDED: readonly Handed[] = [
   ['0/f', 'segment', 'retired', plain('LOST'), 'absent'],
   ['0/f', 'segment', 'retired', plain('HOST_DOWN'), 'down'],
   ['0/f', 'segment', 'down', plain('HOST_UP'), 'retired', { retired: true }],
-  ['W', 'instance', 'open', asks],
+  ['W', 'instance', 'open', membershipRequest],
   ['W', 'instance', 'open', stale],
-  ['W', 'instance', 'recovering', asks],
+  ['W', 'instance', 'recovering', membershipRequest],
   ['W', 'instance', 'recovering', stale],
   ['W', 'instance', 'recovering', membershipMessage],
-  ['R1', 'instance', 'following', asks],
+  ['R1', 'instance', 'following', membershipRequest],
   ['R1', 'instance', 'following', membershipMessage],
   ['R1', 'instance', 'attaching', membershipMessage],
   ['A1', 'storage node', 'restarting', plain('LOSE'), 'lost'],

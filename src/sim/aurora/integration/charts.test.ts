@@ -177,8 +177,8 @@ function refused(): readonly string[] {
   const trial = new Trial(config({ cachePages: 16 }));
   expect(trial.until(() => trial.writer.reads.length > 0)).toBe(true);
   const { machine, snapshot, context } = trial.kernel.actor('W')!;
-  const { request, asked } = trial.writer.reads[0]!;
-  const { segment } = asked[0]!;
+  const { request, attempts } = trial.writer.reads[0]!;
+  const { segment } = attempts[0]!;
   const { epochs } = trial.writer.groups.at(0)!;
   const message = { type: 'READ_REFUSED', request, segment, reason: 'behind', epochs };
   const event = { type: 'READ_REFUSED', message, from: segment, to: 'W', atUs: 0 };

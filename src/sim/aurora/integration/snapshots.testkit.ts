@@ -12,7 +12,7 @@ type Values = readonly Value[];
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 
 /** A SELECT under way, and the point it has to be true at. */
-interface Asked {
+interface PendingSelect {
   readonly select: Select;
   readonly view: Lsn;
   readonly held: boolean;
@@ -30,7 +30,7 @@ export class Snapshots {
   /** Committed versions of each row by commit LSN; null where the row was deleted. */
   readonly #rows = new Map<Key, { readonly lsn: Lsn; readonly values: Values | null }[]>();
   readonly #open = new Map<TxnId, Map<Key, Values | null>>();
-  readonly #asked = new Map<number, Asked>();
+  readonly #pending = new Map<number, PendingSelect>();
   /** The read view of each session's last SELECT. */
   readonly #views = new Map<number, Lsn>();
 
@@ -46,7 +46,7 @@ export class Snapshots {
   #see({ envelope, accepted, notes, sent }: AuroraEvent): void {
     for (const note of notes)
       if (note.type === 'mtr-closed') for (const record of note.records) this.#wrote(record);
-    if (envelope.type === 'QUERY' && accepted) this.#ask(envelope.to, envelope.message);
+    if (envelope.type === 'QUERY' && accepted) this.#onQuery(envelope.to, envelope.message);
     for (const { type, message } of sent) if (type === 'REPLY') this.#onReply(message);
   }
 
@@ -69,13 +69,13 @@ export class Snapshots {
     return versions;
   }
 
-  #ask(instance: string, { session, statement }: Query): void {
+  #onQuery(instance: string, { session, statement }: Query): void {
     if (statement.kind !== 'select') return;
     const view =
       instance === WRITER ? this.#viewAtWriter(session) : this.#viewAtReplica(instance, session);
     const held = view !== null && this.#views.get(session) === view;
     if (view === null) return;
-    this.#asked.set(session, { select: statement, view, held });
+    this.#pending.set(session, { select: statement, view, held });
     this.#views.set(session, view);
   }
 
@@ -93,18 +93,18 @@ export class Snapshots {
 
   #onReply({ session, result }: Reply): void {
     if (session === null) return;
-    const asked = this.#asked.get(session);
-    this.#asked.delete(session);
-    if (asked === undefined || result?.kind !== 'rows') return;
-    const expected = this.#expected(asked);
+    const pending = this.#pending.get(session);
+    this.#pending.delete(session);
+    if (pending === undefined || result?.kind !== 'rows') return;
+    const expected = this.#expected(pending);
     this.checked++;
-    if (asked.held) this.held++;
+    if (pending.held) this.held++;
     if (isDeepStrictEqual(result.rows, expected)) return;
     const text = `${JSON.stringify(result.rows)}, not ${JSON.stringify(expected)}`;
-    throw new Error(`I21: session ${session} at ${asked.view} sees ${text}`);
+    throw new Error(`I21: session ${session} at ${pending.view} sees ${text}`);
   }
 
-  #expected({ select, view }: Asked): readonly Values[] {
+  #expected({ select, view }: PendingSelect): readonly Values[] {
     const inOrder = [...this.#rows].toSorted(([a], [b]) => Number(a) - Number(b));
     return inOrder.flatMap(([key, versions]) => {
       const values = versions.findLast(({ lsn }) => lsn <= view)?.values ?? null;

@@ -7,9 +7,9 @@ import type { Ack, GossipFill, Refused, Write } from '../messages/messages.ts';
 import type { RecoveryState } from '../messages/recovery-messages.ts';
 import { ENGINE_VERSION } from '../settings/engine-version.ts';
 import { newSegment, type Segment } from '../storage/segment.ts';
-import { answerGossip, receiveFill } from '../storage/segment-gossip.ts';
+import { onGossipRequest, receiveFill } from '../storage/segment-gossip.ts';
 import { hold } from '../storage/segment-hold.ts';
-import { answerRecovery, truncate } from '../storage/segment-recovery.ts';
+import { onRecoveryReadRequest, truncate } from '../storage/segment-recovery.ts';
 import { persist, receive } from '../storage/segment-write.ts';
 import { FIRST_EPOCHS, type TruncationRange } from '../volume/epochs.ts';
 import { FIRST, HELD, members, recordOf, threeOf } from '../volume/figure-three.testkit.ts';
@@ -122,7 +122,7 @@ class Figure {
         ranges: [],
         above: null,
       } as const;
-      const outcome = answerRecovery(this.segment(member), delivery(asked, 'R1'));
+      const outcome = onRecoveryReadRequest(this.segment(member), delivery(asked, 'R1'));
       const state = sent<RecoveryState>(this.#after(member, outcome), 'RECOVERY_STATE');
       if (state === undefined) throw new Error(`${member} does not answer.`);
       return [groupOf(member), state] as const;
@@ -171,7 +171,10 @@ class Figure {
   gossip(asking: string, asked: string): Refused['reason'] | 'taught' | null {
     const { id, scl, epochs, ranges } = this.segment(asking);
     const message = { type: 'GOSSIP', segment: id, scl, epochs, ranges } as const;
-    const answered = this.#after(asked, answerGossip(this.segment(asked), delivery(message, id)));
+    const answered = this.#after(
+      asked,
+      onGossipRequest(this.segment(asked), delivery(message, id)),
+    );
     const fill = sent<GossipFill>(answered, 'GOSSIP_FILL');
     if (fill === undefined) return sent<Refused>(answered, 'REFUSED')?.reason ?? null;
     this.#after(asking, receiveFill(this.segment(asking), delivery(fill, idOf(asked))));

@@ -6,7 +6,7 @@ import { millis } from '../../engine/time.ts';
 import type { AuroraEvent } from '../aurora-happening.ts';
 import { latest, upToOf } from '../backup/object-store.ts';
 import { pageIn, type RestoredVolume } from '../backup/restored-volume.ts';
-import type { PageAnswer, Reply } from '../messages/messages.ts';
+import type { ReadPageResponse, Reply } from '../messages/messages.ts';
 import { storeIn } from '../view/view-actors.ts';
 import { storeView } from '../view/view-backup.ts';
 import type { LogRecord } from '../volume/record.ts';
@@ -19,7 +19,7 @@ vi.setConfig({ testTimeout: 60_000 });
 /** Every record that was issued, and every answer of a page, in order. */
 class Book {
   readonly issued: LogRecord[] = [];
-  readonly answers: PageAnswer[] = [];
+  readonly answers: ReadPageResponse[] = [];
   readonly replies: Reply[] = [];
   readonly trial: Trial;
 

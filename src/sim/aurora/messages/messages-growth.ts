@@ -6,7 +6,7 @@ import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
 /** An instance to the control plane: what the volume consists of, and one more group if `full`. */
-export interface AskGeometry {
+export interface GeometryRequest {
   readonly type: 'ASK_GEOMETRY';
   /** Groups that it knows of. */
   readonly groups: number;

@@ -12,7 +12,7 @@ export interface Suspect {
 }
 
 /** The writer to the control plane: the member that is being replaced acknowledges again. */
-export interface Answers {
+export interface SuspectRespondingMessage {
   readonly type: 'ANSWERS';
   readonly group: GroupId;
   readonly segment: SegmentId;
@@ -59,7 +59,7 @@ export interface CopyPart {
 }
 
 /** A peer's answer: this part of its pages is on its way. */
-export interface CopyAnswer {
+export interface CopyChunkResponse {
   readonly type: 'COPY_PART';
   readonly segment: SegmentId;
   readonly part: number;
@@ -92,7 +92,7 @@ export interface Recorded {
 }
 
 /** "Who keeps this group?" to anybody who knows of a newer epoch. */
-export interface AskMembership {
+export interface MembershipRequest {
   readonly type: 'ASK_MEMBERSHIP';
   readonly group: GroupId;
 }

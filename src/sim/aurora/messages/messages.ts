@@ -53,7 +53,7 @@ export interface ReadPage {
   readonly ranges: readonly TruncationRange[];
 }
 
-export interface PageAnswer {
+export interface ReadPageResponse {
   readonly type: 'PAGE';
   readonly request: number;
   readonly segment: SegmentId;

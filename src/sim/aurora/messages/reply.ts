@@ -19,7 +19,11 @@ export const withStatus = (reply: Reply, endsTransaction = false): Reply =>
   endsTransaction ? { ...reply, endsTransaction } : reply;
 
 /** A statement's result, to the client's end of the connection. */
-export function answered(session: SessionId, result: QueryResult, endsTransaction = false): Effect {
+export function replyWithResult(
+  session: SessionId,
+  result: QueryResult,
+  endsTransaction = false,
+): Effect {
   return send(clientOf(session), withStatus({ ...NOTHING, session, result }, endsTransaction));
 }
 

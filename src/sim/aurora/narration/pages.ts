@@ -53,13 +53,13 @@ function requested(note: NoteOf<'page-requested'>, setting: Setting): NoteDescri
     sentence: hedged
       ? `${who} also requests page ${page} from ${host}: the first reply wins`
       : `${who} requests page ${page} from ${host}, as of LSN ${readPoint}`,
-    ...reasonToAsk(note, `${host}’s segment of ${pg(group)}`, writer),
+    ...explainSegmentChoice(note, `${host}’s segment of ${pg(group)}`, writer),
     refs: { segments: [segment], groups: [group], pages: [page], instances: [instance] },
   };
 }
 
 /** The writer hears every acknowledgement; a replica has to try, and takes a refusal for an answer. */
-function reasonToAsk(
+function explainSegmentChoice(
   { instance, readPoint, hedged }: NoteOf<'page-requested'>,
   segmentLabel: string,
   writer: string,

@@ -17,7 +17,7 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { PageAnswer } from '../messages/messages.ts';
+import type { ReadPageResponse } from '../messages/messages.ts';
 import type { VolumeReady } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
@@ -111,7 +111,7 @@ const pageOf = (pages: readonly Page[], no: PageNo): Page | undefined =>
 /** One of the pages is here, as of the recovered VDL. */
 export function undoPageArrived(
   writer: Writer,
-  { message, atUs }: Delivery<PageAnswer>,
+  { message, atUs }: Delivery<ReadPageResponse>,
 ): Outcome<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
   const recovery = recoveryOf(writer);

@@ -16,13 +16,13 @@ import { placeOf } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
 import { rangeAfter, recoverPoints } from '../volume/recovery-points.ts';
 import {
-  countedAnswers,
+  eligibleResponses,
   hasReadQuorum,
   RECOVERY_AGAIN_US,
   recountsQuorums,
   recoveryOf,
 } from '../writer/recovery.ts';
-import type { GroupPoll, Heard } from '../writer/recovery-state.ts';
+import type { GroupPoll, SegmentRecoveryResponse } from '../writer/recovery-state.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
 import { adoptInRecovery } from '../writer/writer-membership.ts';
 import { recordRange } from './recovery-truncate.ts';
@@ -39,7 +39,7 @@ export function poll(writer: Writer, effects: Effect[]): void {
   const { polls, warm } = recoveryOf(writer);
   const { ranges, settings, epoch } = writer;
   const isPromise = !mutated(settings.mutations, 'epoch-after-recovery-read');
-  polls.forEach(({ answers }, id) => {
+  polls.forEach(({ responses }, id) => {
     const group = writer.groups.at(id);
     if (group === undefined) return;
     const epochs = { ...group.epochs, volume: isPromise ? epoch : epoch - 1 };
@@ -51,7 +51,7 @@ export function poll(writer: Writer, effects: Effect[]): void {
       above: warm?.vdl ?? null,
     };
     for (const member of group.members)
-      if (!answers.some(({ segment }) => segment === member)) effects.push(send(member, message));
+      if (!responses.some(({ segment }) => segment === member)) effects.push(send(member, message));
   });
   effects.push(arm('recovery', RECOVERY_AGAIN_US, signal('RECOVERY_AGAIN')));
 }
@@ -73,7 +73,10 @@ export function pollAgain(writer: Writer, _: Delivery<Signal<'RECOVERY_AGAIN'>>)
 }
 
 /** A member's answer. With a read quorum of every group the volume's points can be computed. */
-export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>): Outcome<Writer> {
+export function onRecoveryReadResponse(
+  writer: Writer,
+  { message, atUs }: Delivery<RecoveryState>,
+): Outcome<Writer> {
   const recovery = recoveryOf(writer);
   const group = writer.groups.at(message.group);
   const before = recovery.polls[message.group];
@@ -81,7 +84,7 @@ export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>
     message.epochs.volume === writer.epoch || message.epochs.volume === writer.epoch - 1;
   if (group === undefined || before === undefined || !isMine) return [writer, []];
   if (recountsQuorums(writer) && !isCurrent(writer, group, message)) return [writer, []];
-  const after = withAnswer(before, message);
+  const after = withResponse(before, message);
   const polls = recovery.polls.with(message.group, after);
   const next = cloneWriter(writer);
   const effects: Effect[] = [
@@ -92,7 +95,7 @@ export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>
       group: message.group,
       scl: message.scl,
       records: message.records.filter(({ lsn }) => lsn > message.hint).length,
-      answers: after.answers.length,
+      answers: after.responses.length,
       hasReadQuorum: hasReadQuorum(group, after),
     }),
   ];
@@ -100,7 +103,7 @@ export function heard(writer: Writer, { message, atUs }: Delivery<RecoveryState>
   const hasAll = everyGroup(
     next,
     polls,
-    ({ members }, { answers }) => answers.length === members.length,
+    ({ members }, { responses }) => responses.length === members.length,
   );
   // Answers of former members may make the number full.
   const mayDecide = isEnough || !playsBy(writer.settings.engine, 'the read quorum is of now');
@@ -145,7 +148,7 @@ function withoutEarlyReplies(before: Writer, after: Writer, id: GroupId): Writer
   const next = cloneWriter(after);
   next.recovery = {
     ...recovery,
-    polls: recovery.polls.with(id, { ...poll, answers: countedAnswers(group, poll) }),
+    polls: recovery.polls.with(id, { ...poll, responses: eligibleResponses(group, poll) }),
   };
   return next;
 }
@@ -165,10 +168,13 @@ function pollIfQuorumLost(adopted: Writer): Outcome<Writer> {
   return [next, effects];
 }
 
-function withAnswer({ answers, truncated }: GroupPoll, state: RecoveryState): GroupPoll {
+function withResponse({ responses, truncated }: GroupPoll, state: RecoveryState): GroupPoll {
   const { segment, scl, hint, tail, records } = state;
-  const answer: Heard = { segment, scl, hint, tail, records };
-  return { answers: [...answers.filter((each) => each.segment !== segment), answer], truncated };
+  const response: SegmentRecoveryResponse = { segment, scl, hint, tail, records };
+  return {
+    responses: [...responses.filter((each) => each.segment !== segment), response],
+    truncated,
+  };
 }
 
 function everyGroup(
@@ -186,8 +192,8 @@ function everyGroup(
  * A member that was filled after the last writer had gone was never told a VDL. What is in its pages was durable
  * before they were made.
  */
-const byPages = (answer: Heard): Heard =>
-  answer.tail > answer.hint ? { ...answer, hint: answer.tail } : answer;
+const byPages = (response: SegmentRecoveryResponse): SegmentRecoveryResponse =>
+  response.tail > response.hint ? { ...response, hint: response.tail } : response;
 
 /**
  * Enough was heard: the points of the volume are what the answers give (SIGMOD'17 §4.3). Everything
@@ -197,13 +203,13 @@ export function decide(writer: Writer, _: Delivery<Signal<'GRACE_OVER'>>): Outco
   const recovery = recoveryOf(writer);
   const { epoch, ranges, settings } = writer;
   const { mutations, allocationLimit } = settings;
-  const answers = [...writer.groups].map((group, id) => {
+  const responses = [...writer.groups].map((group, id) => {
     const each = recovery.polls[id];
-    const counted = each === undefined ? [] : countedAnswers(group, each);
+    const counted = each === undefined ? [] : eligibleResponses(group, each);
     return playsBy(settings.engine, 'pages tell what is durable') ? counted.map(byPages) : counted;
   });
   const rule = mutated(mutations, 'per-record-with-max-scl') ? 'max-scl' : 'union';
-  const found = recoverPoints(answers, rule);
+  const found = recoverPoints(responses, rule);
   const range = rangeAfter(epoch, found.vdl, ranges, allocationLimit);
   const effects: Effect[] = [
     note({
@@ -221,7 +227,7 @@ export function decide(writer: Writer, _: Delivery<Signal<'GRACE_OVER'>>): Outco
   let { groups } = writer;
   found.groups.forEach(({ tail }, id) => {
     const group = groups.at(id);
-    if (group !== undefined) groups = groups.with(id, ended(group, tail, answers[id] ?? []));
+    if (group !== undefined) groups = groups.with(id, ended(group, tail, responses[id] ?? []));
   });
   next.groups = groups;
   next.recovery = { ...recovery, found, range };
@@ -230,10 +236,14 @@ export function decide(writer: Writer, _: Delivery<Signal<'GRACE_OVER'>>): Outco
 }
 
 /** A group that ends where recovery cut it: whoever is complete to there is known by its answer. */
-function ended(group: WriterGroup, tail: number, answers: readonly Heard[]): WriterGroup {
+function ended(
+  group: WriterGroup,
+  tail: number,
+  responses: readonly SegmentRecoveryResponse[],
+): WriterGroup {
   const next = cloneWriterGroup(group);
   const sclOf = (member: string): number =>
-    answers.find(({ segment }) => segment === member)?.scl ?? 0;
+    responses.find(({ segment }) => segment === member)?.scl ?? 0;
   const scl = group.members.map((member) => Math.min(sclOf(member), tail));
   next.points = { scl, pgcl: tail, tail, held: [] };
   next.durableTail = tail;

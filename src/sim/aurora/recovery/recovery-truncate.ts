@@ -117,9 +117,9 @@ export function recorded(
   const group = writer.groups.at(id);
   const before = recovery.polls[id];
   if (group === undefined || before === undefined || epochs.volume !== writer.epoch) return null;
-  const { answers, truncated: known } = before;
+  const { responses, truncated: known } = before;
   const after: GroupPoll = {
-    answers,
+    responses,
     truncated: known.includes(segment) ? known : [...known, segment],
   };
   const next = cloneWriter(writer);

@@ -11,7 +11,7 @@ export interface Held {
   readonly request: Forward | null;
   readonly needs: Lsn;
   /** When it came, or the writer last said something of it. */
-  readonly heardUs: Micros;
+  readonly lastProgressUs: Micros;
 }
 
 /**

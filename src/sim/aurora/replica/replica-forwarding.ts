@@ -9,7 +9,7 @@ import type { Replica } from './replica.ts';
 /** A replica's part in write forwarding, from `protocol/forwarding`: nothing but a typed SET leads there. */
 export const lazyReplicaForwarding = new Lazy<{
   takeStatement(replica: Replica, query: Delivery<Query>, effects: Effect[]): Outcome<Replica>;
-  hear(replica: Replica, answer: Delivery<Forwarded>): Outcome<Replica>;
+  onForwardResponse(replica: Replica, answer: Delivery<Forwarded>): Outcome<Replica>;
   goOn(replica: Replica, due: Delivery<ForwardDue>): Outcome<Replica>;
   waitOn(replica: Replica, due: Delivery<ForwardDue>): Outcome<Replica>;
   readsDue(replica: Replica): readonly Effect[];

@@ -10,18 +10,18 @@ import { type Delivery, disarm, type Effect, type Outcome } from '../../engine/e
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import {
-  askedAt,
-  askMembers,
   type Member,
   type Overdue,
+  readSentAtUs,
+  sendPageRead,
   silentIn,
   smoothed,
 } from '../access/page-fetch.ts';
 import { reserveVcpu } from '../access/processors.ts';
-import { askIfStale } from '../access/seats.ts';
+import { refreshMembershipOnRefusal } from '../access/seats.ts';
 import { statusTimer } from '../access/status-query.ts';
-import type { PageAnswer, Query, ReadRefused } from '../messages/messages.ts';
-import { answered, disconnected, refusedAt, unanswered } from '../messages/reply.ts';
+import type { Query, ReadPageResponse, ReadRefused } from '../messages/messages.ts';
+import { disconnected, refusedAt, replyWithResult, unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
@@ -72,7 +72,7 @@ export function readHere(
   if (step !== null) {
     effects.push(note({ type: 'replied', instance: replica.id, session: id, rows: 0 }));
     const { session, ...outcome } = step;
-    effects.push(answered(id, { kind: 'done', changed: 0, ...outcome }));
+    effects.push(replyWithResult(id, { kind: 'done', changed: 0, ...outcome }));
     return [withSession(replica, session), effects];
   }
   const started = startSelect(statement, known.database, { atUs, lastId: 0 });
@@ -170,7 +170,7 @@ function progress(
       const rows = step.result.kind === 'rows' ? step.result.rows.length : 0;
       effects.push(
         note({ type: 'replied', instance: replica.id, session: session.id, rows }),
-        answered(session.id, step.result),
+        replyWithResult(session.id, step.result),
       );
       return withSession(next, { ...session, database, work: null });
     }
@@ -203,7 +203,7 @@ function fetchPage(
     group,
     readPoint: replica.vdl,
     tail: replica.groups.at(group)?.tail ?? 0,
-    asked: [],
+    attempts: [],
     sinceUs: atUs,
     sessions: [session],
     meanwhile: [],
@@ -212,7 +212,7 @@ function fetchPage(
   next.nextRequest++;
   next.reads = [...replica.reads, read];
   next.misses++;
-  return ask(next, read, atUs, effects);
+  return sendReplicaPageRead(next, read, atUs, effects);
 }
 
 function withRead(replica: Replica, read: ReplicaRead): Replica {
@@ -233,28 +233,33 @@ export function pageHolders(group: ReplicaGroup | undefined): readonly Member[] 
 }
 
 /** A replica hears no acks, so it asks the nearest member and goes on when that one is behind. */
-function ask(replica: Replica, read: ReplicaRead, atUs: Micros, effects: Effect[]): Replica {
+function sendReplicaPageRead(
+  replica: Replica,
+  read: ReplicaRead,
+  atUs: Micros,
+  effects: Effect[],
+): Replica {
   const group = replica.groups.at(read.group);
-  const asked = askMembers(replica.id, read, pageHolders(group), atUs, {
+  const sent = sendPageRead(replica.id, read, pageHolders(group), atUs, {
     epochs: epochsOf(group),
     ranges: replica.ranges,
   });
-  effects.push(...asked.effects);
-  return withRead(replica, { ...read, asked: asked.read.asked });
+  effects.push(...sent.effects);
+  return withRead(replica, { ...read, attempts: sent.read.attempts });
 }
 
 /** Slow, lost or refused: another member is asked as well, and the first answer wins. */
-export function askAnother(
+export function retryReplicaPageRead(
   replica: Replica,
   { message, atUs }: Delivery<Overdue> | Delivery<ReadRefused>,
 ): Outcome<Replica> {
   const read = replica.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [replica, []];
-  const effects: Effect[] = [...askIfStale(replica.groups.at(read.group), message)];
+  const effects: Effect[] = [...refreshMembershipOnRefusal(replica.groups.at(read.group), message)];
   let next = replica;
   for (const segment of silentIn(read, message, replica.settings.engine))
     next = measured(next, segment, read, atUs);
-  return [ask(next, read, atUs, effects), effects];
+  return [sendReplicaPageRead(next, read, atUs, effects), effects];
 }
 
 /**
@@ -263,7 +268,7 @@ export function askAnother(
  */
 export function pageArrived(
   replica: Replica,
-  { message, atUs }: Delivery<PageAnswer>,
+  { message, atUs }: Delivery<ReadPageResponse>,
 ): Outcome<Replica> {
   const read = replica.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [replica, []];
@@ -313,7 +318,7 @@ function measured(
   atUs: Micros,
 ): Mutable<Replica> {
   const next = cloneReplica(replica);
-  const sentUs = askedAt(read, segment);
+  const sentUs = readSentAtUs(read, segment);
   const { group: id } = partsOf(segment);
   const group = replica.groups.at(id);
   const at = group?.members.indexOf(segment) ?? -1;

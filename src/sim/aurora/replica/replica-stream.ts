@@ -231,7 +231,7 @@ export function oldestReadPoint(replica: Replica): Lsn {
 }
 
 /** A part of the stream did not come: the writer is asked for it, or for a place to begin at. */
-export function askToAttach(replica: Replica): Outcome<Replica> {
+export function requestStreamAttach(replica: Replica): Outcome<Replica> {
   const { id, cache, epoch, streamEpoch } = replica;
   const known = cache.size > 0 && streamEpoch === epoch;
   const sequence = known ? replica.sequence : null;

@@ -88,7 +88,7 @@ export function backedUp(segment: Segment, { message }: Delivery<Staged>): Outco
 export function heedPoints(segment: Segment, delivery: Delivery<Points>): Outcome<Segment> {
   const { message, from } = delivery;
   return asWriterBids(segment, delivery, (next, effects) => {
-    hear(next, message);
+    applyConsistencyPoints(next, message);
     if (from !== segment.writer) effects.push(send(from, ackOf(next, [])));
     return inBackground(next, effects);
   });
@@ -99,7 +99,7 @@ export const meetWriter = (segment: Segment, delivery: Delivery<Points>): Outcom
   asWriterBids(segment, delivery, (next, effects) => [next, effects]);
 
 /** Takes over the points that come with every batch. */
-export function hear(
+export function applyConsistencyPoints(
   segment: Mutable<Segment>,
   {
     vdl,

@@ -67,8 +67,8 @@ export function startBlockRepair(
   const { lsn } = version;
   const page = segment.firstPage + pageIndex;
   if (isKnownBad(segment, page, lsn)) return;
-  const bad: BadBlock = { page, lsn, sinceUs: atUs, asked: 1 };
-  if (segment.scrub.bad.length === 0) effects.push(askAgainSoon());
+  const bad: BadBlock = { page, lsn, sinceUs: atUs, attempts: 1 };
+  if (segment.scrub.bad.length === 0) effects.push(armRepairRetry());
   segment.scrub = { ...segment.scrub, bad: [...segment.scrub.bad, bad] };
   const { id } = segment;
   const { crcOf } = lazyChecksums.module;
@@ -79,11 +79,11 @@ export function startBlockRepair(
   );
 }
 
-const askAgainSoon = (): Effect => arm('repair', REPAIR_AGAIN_US, signal('REPAIR_AGAIN'));
+const armRepairRetry = (): Effect => arm('repair', REPAIR_AGAIN_US, signal('REPAIR_AGAIN'));
 
 /** Peers take turns, beginning with another one for each page. */
-function question(segment: Segment, { page, lsn, asked }: BadBlock): readonly Effect[] {
-  const peer = segment.peers[(page + asked) % segment.peers.length];
+function question(segment: Segment, { page, lsn, attempts }: BadBlock): readonly Effect[] {
+  const peer = segment.peers[(page + attempts) % segment.peers.length];
   if (peer === undefined) return [];
   const wanted: FetchBlock = { type: 'FETCH_BLOCK', segment: segment.id, page, lsn };
   return [send(peer, wanted)];
@@ -96,11 +96,11 @@ export function repairAgain(
 ): Outcome<Segment> {
   const bad = segment.scrub.bad
     .filter((each) => isStored(segment, each))
-    .map((each) => ({ ...each, asked: each.asked + 1 }));
+    .map((each) => ({ ...each, attempts: each.attempts + 1 }));
   const next = cloneSegment(segment);
   next.scrub = { ...segment.scrub, bad };
   if (bad.length === 0) return [next, []];
-  return [next, [...bad.flatMap((each) => question(segment, each)), askAgainSoon()]];
+  return [next, [...bad.flatMap((each) => question(segment, each)), armRepairRetry()]];
 }
 
 /** Whether a bad version is still there: newer ones may have made it superfluous. */

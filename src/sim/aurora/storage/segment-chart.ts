@@ -13,12 +13,12 @@ import type {
 } from '../messages/messages.ts';
 import type { Found } from '../messages/messages-growth.ts';
 import type {
-  AskMembership,
-  CopyAnswer,
+  CopyChunkResponse,
   CopyPart,
   Erase,
   Join,
   MembershipIs,
+  MembershipRequest,
 } from '../messages/messages-membership.ts';
 import type { Block, FetchBlock, Points, Staged } from '../messages/messages-upkeep.ts';
 import type { RecoveryRead, Truncate } from '../messages/recovery-messages.ts';
@@ -27,9 +27,9 @@ import { later } from './segment-background.ts';
 import { backedUp, backUp, heedPoints, meetWriter } from './segment-backup.ts';
 import { coalesce, collect } from './segment-collect.ts';
 import {
-  answerGossip,
   gossip,
   gossipToCatchUp,
+  onGossipRequest,
   persistFill,
   persistFillToCatchUp,
   receiveFill,
@@ -48,10 +48,10 @@ import {
 } from './segment-hydrate.ts';
 import {
   adoptMembership,
-  answerMembership,
   eraseAll,
   lost,
   refresh,
+  replyWithMembership,
   retire,
   wishAgain,
 } from './segment-membership.ts';
@@ -63,7 +63,7 @@ import {
   refuseRetired,
   startRead,
 } from './segment-read.ts';
-import { answerRecovery, truncate } from './segment-recovery.ts';
+import { onRecoveryReadRequest, truncate } from './segment-recovery.ts';
 import { lazyBlockRepair, scrub } from './segment-scrub.ts';
 import { caughtUp, hostDown, hostUp, persist, receive, refuseWrite } from './segment-write.ts';
 
@@ -84,11 +84,11 @@ export type SegmentEvent =
   | Delivery<Corrupt>
   | Delivery<Refused>
   | Delivery<MembershipIs>
-  | Delivery<AskMembership>
+  | Delivery<MembershipRequest>
   | Delivery<Erase>
   | Delivery<Join>
   | Delivery<CopyPart>
-  | Delivery<CopyAnswer>
+  | Delivery<CopyChunkResponse>
   | Signals<'COPY_AGAIN' | 'PART_DONE' | 'COPIED' | 'RETIRED' | 'RETIRE_AGAIN' | 'LOST'>
   | Signals<
       | 'GOSSIP_TICK'
@@ -136,7 +136,7 @@ const upkeep = {
 
 /** What ends a copy, or its host's day, whatever it is doing. */
 const leaving = {
-  ASK_MEMBERSHIP: { actions: step(answerMembership) },
+  ASK_MEMBERSHIP: { actions: step(replyWithMembership) },
   ERASE: { target: 'absent', actions: step(eraseAll) },
   LOST: { target: 'absent', actions: step(lost) },
   HOST_DOWN: { target: 'down', actions: step(hostDown) },
@@ -153,8 +153,8 @@ const everywhere = {
   WRITE: { actions: step(receive) },
   READ_PAGE: { actions: step(startRead) },
   APPLY_NEXT: { actions: step(applyNext) },
-  GOSSIP: { actions: step(answerGossip) },
-  RECOVERY_READ: { actions: step(answerRecovery) },
+  GOSSIP: { actions: step(onGossipRequest) },
+  RECOVERY_READ: { actions: step(onRecoveryReadRequest) },
   TRUNCATE: { actions: step(truncate) },
 } as const;
 
@@ -219,7 +219,7 @@ const machineFrom = (initial: 'complete' | 'absent') =>
           ...leaving,
           WRITE: { actions: step(refuseWrite) },
           READ_PAGE: { actions: step(refuseRetired) },
-          GOSSIP: { actions: step(answerGossip) },
+          GOSSIP: { actions: step(onGossipRequest) },
           RETIRE_AGAIN: { actions: step(wishAgain) },
         },
       },

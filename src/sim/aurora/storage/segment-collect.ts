@@ -82,7 +82,7 @@ export function collect(segment: Segment, { atUs, random }: Delivery<DiskDone>):
   const next = cloneSegment(segment);
   next.heldSinceUs = heldSinceUs;
   const mayDrop = foldedElsewhere(segment, target);
-  const effects: Effect[] = mayDrop < target ? askFull(segment, random) : [];
+  const effects: Effect[] = mayDrop < target ? gossipWithFullPeer(segment, random) : [];
   foldTo(next, mayDrop, atUs, effects);
   const dropped = segment.log.length - next.log.length;
   if (dropped > 0)
@@ -110,7 +110,7 @@ const foldedElsewhere = ({ kind, folded, mutations }: Segment, target: Lsn): Lsn
   kind === 'full' || mutated(mutations, 'tail-drops-first') ? target : Math.min(target, folded);
 
 /** A tail asks one of the full members how far it is. */
-function askFull(segment: Segment, random: number): Effect[] {
+function gossipWithFullPeer(segment: Segment, random: number): Effect[] {
   const full = segment.peers.filter((peer) => isFull(segment.membership, peer));
   const peer = full[below(redraw(random, WHICH_FULL), full.length)];
   return peer === undefined ? [] : [...question(segment, peer)];

@@ -12,7 +12,7 @@ import { cloneSegment, counted, type Segment, STEP } from './segment.ts';
 import { ackOf, diskJob, GOSSIP_PERIOD, inBackground, mayLack } from './segment-background.ts';
 import { knowsLess, learnt, liveOf, refusal, refusalNote, staleness } from './segment-epochs.ts';
 import { hold } from './segment-hold.ts';
-import { askIfNewer, isBased } from './segment-membership.ts';
+import { isBased, requestMembershipIfNewer } from './segment-membership.ts';
 import { storedAs } from './stored-page.ts';
 
 /** Once so many ticks have taught nothing, the period is ten times as long: a dead peer costs little. */
@@ -40,14 +40,14 @@ export function gossipToCatchUp(
   return turn(segment, random, true);
 }
 
-function turn(segment: Segment, random: number, ask: boolean): Outcome<Segment> {
+function turn(segment: Segment, random: number, isCatchingUp: boolean): Outcome<Segment> {
   const next = cloneSegment(segment);
-  if ((!ask && !mayLack(segment)) || mutated(segment.mutations, 'silent-gossip')) {
+  if ((!isCatchingUp && !mayLack(segment)) || mutated(segment.mutations, 'silent-gossip')) {
     next.gossiping = false;
     next.quietTicks = 0;
     return [next, []];
   }
-  const peers = ask || segment.ahead.length > 0 ? segment.peers : behind(segment);
+  const peers = isCatchingUp || segment.ahead.length > 0 ? segment.peers : behind(segment);
   const peer = peers[below(redraw(random, WHICH_PEER), peers.length)];
   const quiet = segment.quietTicks >= TICKS_BEFORE_BACKOFF;
   const effects: Effect[] = [
@@ -70,9 +70,9 @@ function behind(segment: Segment): readonly SegmentId[] {
 /** Asks a peer what this segment lacks; the answer also says what the peer has folded. */
 export function question(segment: Segment, peer: SegmentId): readonly Effect[] {
   const { id, scl, epochs, ranges } = segment;
-  const asked: Gossip = { type: 'GOSSIP', segment: id, scl, epochs, ranges };
+  const request: Gossip = { type: 'GOSSIP', segment: id, scl, epochs, ranges };
   return [
-    send(peer, asked),
+    send(peer, request),
     note({ type: 'gossip-asked', segment: segment.id, peer, scl: segment.scl }),
   ];
 }
@@ -81,12 +81,12 @@ export function question(segment: Segment, peer: SegmentId): readonly Effect[] {
  * A peer says how far it is complete: give it what it lacks, or say how far this segment is. A peer that
  * knows less of the volume's epochs is refused, and told: it has to drop what was annulled first.
  */
-export function answerGossip(segment: Segment, { message }: Delivery<Gossip>): Outcome<Segment> {
+export function onGossipRequest(segment: Segment, { message }: Delivery<Gossip>): Outcome<Segment> {
   const { segment: peer, epochs, scl } = message;
   if (knowsLess(message, segment)) return [segment, taught(segment, peer, 'GOSSIP', epochs)];
   const reason = staleness(segment, epochs);
   if (reason !== null) return refusal(segment, { from: peer, what: 'GOSSIP', reason, epochs });
-  const effects: Effect[] = [...askIfNewer(segment, peer, epochs)];
+  const effects: Effect[] = [...requestMembershipIfNewer(segment, peer, epochs)];
   const next = withPeerScl(learnt(segment, message, effects), peer, scl);
   effects.push(send(peer, fillFor(next, scl)));
   return [next, effects];
@@ -122,7 +122,7 @@ export function receiveFill(segment: Segment, { message }: Delivery<GossipFill>)
   if (knowsLess(message, segment)) return [segment, taught(segment, peer, 'GOSSIP_FILL', epochs)];
   const reason = staleness(segment, epochs);
   if (reason !== null) return refusal(segment, { from: peer, what: 'GOSSIP_FILL', reason, epochs });
-  const effects: Effect[] = [...askIfNewer(segment, peer, epochs)];
+  const effects: Effect[] = [...requestMembershipIfNewer(segment, peer, epochs)];
   const known = withPeerScl(learnt(segment, message, effects), peer, scl);
   const next = withFolded(known, message.folded);
   if (scl > next.scl) {

@@ -9,7 +9,7 @@ import {
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Gossip } from '../messages/messages.ts';
-import type { CopyAnswer, CopyPart, Join, Joined } from '../messages/messages-membership.ts';
+import type { CopyChunkResponse, CopyPart, Join, Joined } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import type { SegmentKind } from '../volume/quorum-model.ts';
 import { CONTROL } from '../volume/topology.ts';
@@ -37,7 +37,7 @@ export function join(segment: Segment, { message }: Delivery<Join>): Outcome<Seg
   const partUs = Math.ceil(copyUs / PARTS);
   next.hydration = { sources, part: 0, parts, partUs, sinceUs: null };
   const stateNote = note({ type: 'segment-state', segment: next.id, state: 'hydrating' });
-  return [next, [stateNote, joined(next), ...askPart(next)]];
+  return [next, [stateNote, joined(next), ...requestChunk(next)]];
 }
 
 /** Asked once more to begin: it has begun. */
@@ -48,25 +48,25 @@ function joined({ id, group }: Segment): Effect {
   return send(CONTROL, message);
 }
 
-function askPart({ id, epochs, hydration, upkeep }: Segment): readonly Effect[] {
+function requestChunk({ id, epochs, hydration, upkeep }: Segment): readonly Effect[] {
   const source = hydration?.sources[0];
   if (hydration === null || source === undefined) return NO_EFFECTS;
   const { part, parts } = hydration;
-  const ask: CopyPart = { type: 'COPY', segment: id, part, parts, epochs };
-  return [send(source, ask), arm('copy', upkeep.repairRoundUs, signal('COPY_AGAIN'))];
+  const request: CopyPart = { type: 'COPY', segment: id, part, parts, epochs };
+  return [send(source, request), arm('copy', upkeep.repairRoundUs, signal('COPY_AGAIN'))];
 }
 
 /** A peer sends what it is asked for: a copy in the background, beside its other work. */
 export function givePart(segment: Segment, { message }: Delivery<CopyPart>): Outcome<Segment> {
   const { part } = message;
-  const answer: CopyAnswer = { type: 'COPY_PART', segment: segment.id, part };
-  return [segment, [send(message.segment, answer)]];
+  const response: CopyChunkResponse = { type: 'COPY_PART', segment: segment.id, part };
+  return [segment, [send(message.segment, response)]];
 }
 
 /** The part is on its way: it takes its share of the time that the whole takes. */
 export function partComes(
   segment: Segment,
-  { message, atUs }: Delivery<CopyAnswer>,
+  { message, atUs }: Delivery<CopyChunkResponse>,
 ): Outcome<Segment> {
   const { hydration } = segment;
   if (hydration === null || hydration.sinceUs !== null || message.part !== hydration.part)
@@ -86,7 +86,7 @@ export function partDone(segment: Segment): Outcome<Segment> {
   const next = cloneSegment(segment);
   const progressNote = note({ type: 'copied', segment: id, source, part, parts });
   next.hydration = { ...hydration, part, sinceUs: null };
-  if (part < parts) return [next, [progressNote, ...askPart(next)]];
+  if (part < parts) return [next, [progressNote, ...requestChunk(next)]];
   return [next, [progressNote, send(id, signal('COPIED'))]];
 }
 
@@ -103,7 +103,7 @@ export function copyAgain(segment: Segment): Outcome<Segment> {
   const next = cloneSegment(segment);
   const sources = inTurn.filter((source) => members.includes(source));
   next.hydration = { ...hydration, sources };
-  return [next, askPart(next)];
+  return [next, requestChunk(next)];
 }
 
 /** All parts are here: what they amount to, and the log above it, is handed over in one exchange. */
@@ -117,8 +117,8 @@ export function copied(segment: Segment): Outcome<Segment> {
     note({ type: 'segment-state', segment: id, state: 'catching up' }),
     arm('gossip', { fromUs: 20_000, toUs: 40_000 }, signal('GOSSIP_TICK')),
   ];
-  const asked: Gossip = { type: 'GOSSIP', segment: id, scl, epochs, ranges };
-  if (source !== undefined) effects.push(send(source, asked));
+  const request: Gossip = { type: 'GOSSIP', segment: id, scl, epochs, ranges };
+  if (source !== undefined) effects.push(send(source, request));
   return [next, effects];
 }
 
@@ -130,7 +130,7 @@ export function goOnCopying(segment: Segment): Outcome<Segment> {
   next.hydration = { ...hydration, sinceUs: null };
   return [
     next,
-    [note({ type: 'segment-state', segment: id, state: 'hydrating' }), ...askPart(next)],
+    [note({ type: 'segment-state', segment: id, state: 'hydrating' }), ...requestChunk(next)],
   ];
 }
 

@@ -11,9 +11,9 @@ import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Refused } from '../messages/messages.ts';
 import type {
-  AskMembership,
   Gone,
   MembershipIs,
+  MembershipRequest,
   Recorded,
   Retiring,
 } from '../messages/messages-membership.ts';
@@ -113,31 +113,31 @@ function begin(segment: Mutable<Segment>, effects: Effect[]): void {
 }
 
 /** Somebody knows a newer membership: it is asked for it, with one more message. */
-export function askIfNewer(
+export function requestMembershipIfNewer(
   { epochs, group }: Segment,
   from: string,
   presented: Epochs,
 ): readonly Effect[] {
   if (presented.membership <= epochs.membership && presented.geometry <= epochs.geometry)
     return NO_EFFECTS;
-  const ask: AskMembership = { type: 'ASK_MEMBERSHIP', group };
-  return [send(from, ask)];
+  const request: MembershipRequest = { type: 'ASK_MEMBERSHIP', group };
+  return [send(from, request)];
 }
 
 /** A peer refused this segment for an old membership: it asks that peer for the present one. */
 export function refresh(segment: Segment, { message, from }: Delivery<Refused>): Outcome<Segment> {
-  return [segment, askIfNewer(segment, from, message.epochs)];
+  return [segment, requestMembershipIfNewer(segment, from, message.epochs)];
 }
 
 /** Tells whoever asks who keeps the group. */
-export function answerMembership(
+export function replyWithMembership(
   segment: Segment,
-  { from }: Delivery<AskMembership>,
+  { from }: Delivery<MembershipRequest>,
 ): Outcome<Segment> {
   const { membership, epochs } = segment;
   const { geometry, volume } = epochs;
-  const answer: MembershipIs = { type: 'MEMBERSHIP', membership, geometry, volume };
-  return [segment, [send(from, answer)]];
+  const reply: MembershipIs = { type: 'MEMBERSHIP', membership, geometry, volume };
+  return [segment, [send(from, reply)]];
 }
 
 /** Others keep the group now: this copy serves nobody, and waits for leave to go (SIGMOD'18 §4.1). */

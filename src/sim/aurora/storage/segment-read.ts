@@ -5,7 +5,7 @@ import type { Page } from '../../database/pages/page.ts';
 import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { DiskDone, PageAnswer, ReadPage, ReadRefused } from '../messages/messages.ts';
+import type { DiskDone, ReadPage, ReadPageResponse, ReadRefused } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { mutated } from '../settings/mutations.ts';
 import { isAsWritten } from './block-check.ts';
@@ -13,7 +13,7 @@ import { chainOf, indexAt, versionAt } from './rebuild-page.ts';
 import { cloneSegment, isKnownBad, type Rebuild, type Segment } from './segment.ts';
 import { diskJob } from './segment-background.ts';
 import { learnt, staleness } from './segment-epochs.ts';
-import { askIfNewer } from './segment-membership.ts';
+import { requestMembershipIfNewer } from './segment-membership.ts';
 import { startBlockRepair } from './segment-scrub.ts';
 
 /** "Apply the next record of this read", one timer for each read under way. */
@@ -34,7 +34,7 @@ export function startRead(segment: Segment, delivery: Delivery<ReadPage>): Outco
   const { message, from } = delivery;
   const reason = staleness(segment, message.epochs);
   if (reason !== null) return refuse(segment, message, from, reason);
-  const learning: Effect[] = [...askIfNewer(segment, from, message.epochs)];
+  const learning: Effect[] = [...requestMembershipIfNewer(segment, from, message.epochs)];
   const [next, effects] = rebuild(learnt(segment, message, learning), delivery);
   return [next, learning.length > 0 ? [...learning, ...effects] : effects];
 }
@@ -138,16 +138,16 @@ function refuseCorruptBase(segment: Segment, read: Rebuild, atUs: Micros): Outco
   const effects: Effect[] = [];
   const index = read.base.no - segment.firstPage;
   startBlockRepair(next, index, read.base.lsn, 'read', atUs, effects);
-  const asked = { request: read.request, page: read.base.no };
-  return [next, [...effects, ...refusal(segment, asked, read.instance, 'corrupt')]];
+  const request = { request: read.request, page: read.base.no };
+  return [next, [...effects, ...refusal(segment, request, read.instance, 'corrupt')]];
 }
 
 /** What the read needs was collected while the disk was busy: its reader had been given up. */
 function goneMeanwhile(segment: Segment, read: Rebuild): Outcome<Segment> {
   const next = cloneSegment(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
-  const asked = { request: read.request, page: read.base.no };
-  return [next, refusal(segment, asked, read.instance, 'below-floor')];
+  const request = { request: read.request, page: read.base.no };
+  return [next, refusal(segment, request, read.instance, 'below-floor')];
 }
 
 const baseNote = (segment: Segment, read: Rebuild): Effect =>
@@ -217,7 +217,7 @@ function proceed(segment: Mutable<Segment>, read: Rebuild, effects: Effect[]): O
   }
   const { image, hit, readPoint, request, instance } = read;
   const applied = read.done.length;
-  const answer: PageAnswer = {
+  const response: ReadPageResponse = {
     type: 'PAGE',
     request,
     segment: segment.id,
@@ -226,7 +226,7 @@ function proceed(segment: Mutable<Segment>, read: Rebuild, effects: Effect[]): O
     applied,
   };
   effects.push(
-    send(instance, answer),
+    send(instance, response),
     note({
       type: 'page-answered',
       segment: segment.id,

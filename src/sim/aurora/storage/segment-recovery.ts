@@ -14,7 +14,7 @@ import { asWriterBids } from './segment-epochs.ts';
  * once: whatever arrives of an older epoch after this is refused, so nothing can become durable that
  * the answer does not show (protocol choice: promise on read).
  */
-export function answerRecovery(
+export function onRecoveryReadRequest(
   segment: Segment,
   delivery: Delivery<RecoveryRead>,
 ): Outcome<Segment> {
@@ -50,8 +50,8 @@ function stateOf(
 export function truncate(segment: Segment, delivery: Delivery<Truncate>): Outcome<Segment> {
   return asWriterBids(segment, delivery, (next, effects) => {
     const { id, group, scl, epochs } = next;
-    const answer: Truncated = { type: 'TRUNCATED', segment: id, group, epochs, scl };
-    effects.push(send(delivery.from, answer));
+    const response: Truncated = { type: 'TRUNCATED', segment: id, group, epochs, scl };
+    effects.push(send(delivery.from, response));
     return inBackground(next, effects);
   });
 }

@@ -14,10 +14,10 @@ import { mutated } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { cloneSegment, counted, type Segment, STEP } from './segment.ts';
 import { ackOf, diskJob, inBackground } from './segment-background.ts';
-import { hear } from './segment-backup.ts';
+import { applyConsistencyPoints } from './segment-backup.ts';
 import { learnt, refusal, staleness } from './segment-epochs.ts';
 import { hold } from './segment-hold.ts';
-import { askIfNewer, reportIfNew } from './segment-membership.ts';
+import { reportIfNew, requestMembershipIfNewer } from './segment-membership.ts';
 
 /**
  * Step 1: into the incoming queue, in memory; the disk is asked to persist (SIGMOD'17 §3.3). A writer
@@ -27,10 +27,10 @@ export function receive(segment: Segment, { message, from }: Delivery<Write>): O
   const { records, epochs } = message;
   const reason = staleness(segment, epochs);
   if (reason !== null) return refusal(segment, { from, what: 'WRITE', reason, epochs });
-  const learning: Effect[] = [...askIfNewer(segment, from, epochs)];
+  const learning: Effect[] = [...requestMembershipIfNewer(segment, from, epochs)];
   const next = cloneSegment(learnt(segment, message, learning));
   next.writer = from;
-  hear(next, message);
+  applyConsistencyPoints(next, message);
   next.steps = counted(segment.steps, STEP.receive);
   const job = { kind: 'write', write: message, from } as const;
   const effects = [

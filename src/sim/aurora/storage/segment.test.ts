@@ -22,7 +22,7 @@ import { newSegment, type Segment } from './segment.ts';
 import { ackOf } from './segment-background.ts';
 import { giveBlock } from './segment-block-repair.ts';
 import { coalesce, collect } from './segment-collect.ts';
-import { answerGossip, persistFill } from './segment-gossip.ts';
+import { onGossipRequest, persistFill } from './segment-gossip.ts';
 import { hold } from './segment-hold.ts';
 import { storedAs } from './stored-page.ts';
 
@@ -310,7 +310,7 @@ describe('a page that was mended with an image from above the floor', () => {
       epochs: FIRST_EPOCHS,
       ranges: [],
     } as const;
-    return answerGossip(segment, delivery(asked))[1];
+    return onGossipRequest(segment, delivery(asked))[1];
   };
 
   it('is not there as of before, while one that was never used is empty', () => {

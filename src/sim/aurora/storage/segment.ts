@@ -70,7 +70,7 @@ export interface BadBlock {
   readonly lsn: Lsn;
   readonly sinceUs: Micros;
   /** How many peers have been asked. */
-  readonly asked: number;
+  readonly attempts: number;
 }
 
 interface SegmentScrub {

@@ -22,7 +22,7 @@ const MILLION = 1_000_000;
 const MAX_NAMED_TARGETS = 6;
 
 /** Only `CRASH NODE` also crashes the buffer cache. The instance is back before a failover would start. */
-export function crashAsAsked(
+export function executeCrashQuery(
   { id, role, settings }: Server,
   session: SessionId,
   { what }: Doing<'crash'>,
@@ -42,18 +42,22 @@ export function crashAsAsked(
 export function simulate(
   server: Server,
   session: SessionId,
-  { fault: asked, ppm, seconds: forS }: Doing<'simulate'>,
+  { fault: requested, ppm, seconds: forS }: Doing<'simulate'>,
   random: number,
 ): Result<readonly Effect[]> {
-  const isOfReplicas = asked.is === 'replica-failure';
-  const all = isOfReplicas ? replicasNamed(server, asked.replica) : segmentsIn(server, asked.in);
+  const isOfReplicas = requested.is === 'replica-failure';
+  const all = isOfReplicas
+    ? replicasNamed(server, requested.replica)
+    : segmentsIn(server, requested.in);
   if (!all.ok) return all;
   const targets = isOfReplicas ? all.value : share(all.value, ppm, random);
-  const [fromMs, toMs] = 'fromMs' in asked ? [asked.fromMs, asked.toMs] : [0, 0];
+  const [fromMs, toMs] = 'fromMs' in requested ? [requested.fromMs, requested.toMs] : [0, 0];
   const fault: SimulatedFault = {
-    is: asked.is,
+    is: requested.is,
     targets,
-    lossPpm: { 'replica-failure': ppm, 'disk-failure': MILLION, 'disk-congestion': 0 }[asked.is],
+    lossPpm: { 'replica-failure': ppm, 'disk-failure': MILLION, 'disk-congestion': 0 }[
+      requested.is
+    ],
     delayUs: [millis(fromMs), millis(toMs)],
     forUs: seconds(forS),
   };
@@ -65,7 +69,7 @@ export function simulate(
     'replica-failure': `${ppm / 10_000}% of the writer’s messages to ${formatList(targets)} are blocked`,
     'disk-failure': `requests to ${which} are blocked`,
     'disk-congestion': `requests to ${which} take ${fromMs} to ${toMs} ms longer`,
-  }[asked.is];
+  }[requested.is];
   const reply: Reply =
     ppm === 0
       ? {

@@ -22,7 +22,7 @@ export const pendingQuery = (server: Server, { session }: Query): StatusQuery | 
 export const hasAnswered = ({ feedback }: ReplicaLink, { sequence }: StatusQuery): boolean =>
   feedback !== undefined && feedback.sequence >= sequence;
 
-export const allAnswered = (server: Server, pending: StatusQuery): boolean =>
+export const isProbeComplete = (server: Server, pending: StatusQuery): boolean =>
   server.role === 'writer'
     ? server.replicas.every((link) => hasAnswered(link, pending))
     : server.sequence >= pending.sequence;
@@ -40,7 +40,7 @@ export function awaitProbe(server: Server, query: Delivery<Query>): Outcome<Serv
   const pending = pendingQuery(server, message);
   if (pending !== undefined) {
     const waitedUs = atUs - pending.probedAtUs;
-    const isOver = waitedUs >= TIMEOUT_US || allAnswered(server, pending);
+    const isOver = waitedUs >= TIMEOUT_US || isProbeComplete(server, pending);
     return isOver ? null : [server, [again(waitedUs)]];
   }
   if (server.role === 'writer' && server.replicas.length === 0) return null;
@@ -53,10 +53,10 @@ export function awaitProbe(server: Server, query: Delivery<Query>): Outcome<Serv
 function probe(server: Server, atUs: number): Outcome<Server> {
   const [next, effects] =
     server.role === 'writer' ? streamToAll(cloneWriter(server), atUs, []) : sendFeedback(server);
-  return [next, effects.map(askingForReply)];
+  return [next, effects.map(withReplyRequest)];
 }
 
-function askingForReply(effect: Effect): Effect {
+function withReplyRequest(effect: Effect): Effect {
   if (effect.kind !== 'send') return effect;
   const message = { ...effect.message, asks: true };
   return send(effect.to, message);

@@ -1,5 +1,5 @@
 import type { Value } from '../../database/ids.ts';
-import { answerOf, planAnswer } from '../../database/reads/answer.ts';
+import { buildResult, planResult } from '../../database/reads/answer.ts';
 import { satisfies } from '../../database/reads/check.ts';
 import { planChecks } from '../../database/reads/where.ts';
 import type { ColumnType } from '../../database/statements/column-type.ts';
@@ -14,7 +14,7 @@ import type { StatusQuery } from '../access/status-query.ts';
 import { hostIds } from '../volume/topology.ts';
 import type { ReplicaLink, Writer } from '../writer/writer.ts';
 import type { Server } from './server.ts';
-import { allAnswered, hasAnswered } from './status-probe.ts';
+import { hasAnswered, isProbeComplete } from './status-probe.ts';
 
 const NAME: ColumnType = { kind: 'varchar', length: 100 };
 const COLUMNS: Readonly<Record<string, ColumnType>> = {
@@ -65,7 +65,7 @@ function hostsKnownTo(
   if (server.role === 'replica') {
     const { id, writer, lagUs, knownAtUs, contactUs } = server;
     if (!pending) return [rowOf(writer, 'writer', null, 0), rowOf(id, 'replica', atUs, lagUs)];
-    const own = allAnswered(server, pending)
+    const own = isProbeComplete(server, pending)
       ? rowOf(id, 'replica', atUs, recentLag(lagUs, knownAtUs, atUs))
       : rowOf(id, 'replica', contactUs, atUs - contactUs);
     return [rowOf(writer, 'writer', contactUs, 0), own];
@@ -108,10 +108,10 @@ export function replicaStatus(
 ): Result<QueryResult> {
   const checks = planChecks(REPLICA_HOST_STATUS, select.where);
   if (!checks.ok) return checks;
-  const answer = planAnswer(REPLICA_HOST_STATUS, select);
-  if (!answer.ok) return answer;
+  const plan = planResult(REPLICA_HOST_STATUS, select);
+  if (!plan.ok) return plan;
   const rows = hostsKnownTo(server, atUs, pending).filter((row) => satisfies(row, checks.value));
-  return ok(answerOf(answer.value, rows));
+  return ok(buildResult(plan.value, rows));
 }
 
 /** What a fault can be aimed at: a disk is a protection group there. */

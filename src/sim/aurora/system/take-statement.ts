@@ -6,10 +6,10 @@ import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
 import { ok, type Result } from '../../engine/result.ts';
 import { refusal } from '../forwarding/forwarder.ts';
 import type { Query } from '../messages/messages.ts';
-import { answered } from '../messages/reply.ts';
+import { replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
-import { crashAsAsked, simulate } from './inject.ts';
+import { executeCrashQuery, simulate } from './inject.ts';
 import type { Server } from './server.ts';
 import { replicaStatus, volumeStatus } from './status.ts';
 import { awaitProbe, pendingQuery, withoutQuery } from './status-probe.ts';
@@ -20,8 +20,8 @@ export function takeStatement(before: Server, query: Delivery<Query>): Outcome<S
   const { session, statement, text } = query.message;
   const server = connected(before, query.message);
   if (server === null || statement.kind !== 'system') return null;
-  const asking = statement.does === 'select-replicas' ? awaitProbe(server, query) : null;
-  if (asking) return asking;
+  const deferred = statement.does === 'select-replicas' ? awaitProbe(server, query) : null;
+  if (deferred) return deferred;
   const begun = note({ type: 'statement', instance: server.id, session, text });
   const effects = done(server, statement, query);
   const pending = pendingQuery(server, query.message);
@@ -55,7 +55,7 @@ function done(
     if (!result.ok) return result;
     const rows = result.value.kind === 'rows' ? result.value.rows.length : 0;
     const replied = note({ type: 'replied', instance: server.id, session, rows });
-    return ok([replied, answered(session, result.value)]);
+    return ok([replied, replyWithResult(session, result.value)]);
   };
   switch (statement.does) {
     case 'select-variables':
@@ -69,7 +69,7 @@ function done(
         replicaStatus(server, statement.select, atUs, pendingQuery(server, message)),
       );
     case 'crash':
-      return crashAsAsked(server, session, statement);
+      return executeCrashQuery(server, session, statement);
     case 'simulate':
       return simulate(server, session, statement, random);
   }

@@ -55,8 +55,8 @@ function cacheView(
 }
 
 const readsView = (reads: readonly PendingRead[]): InstanceView['pendingReads'] =>
-  reads.flatMap(({ page, readPoint, asked }) =>
-    asked.map(({ segment }) => ({ page, readPoint, segment })),
+  reads.flatMap(({ page, readPoint, attempts }) =>
+    attempts.map(({ segment }) => ({ page, readPoint, segment })),
   );
 
 /** How much of the network an instance reaches. */

@@ -80,7 +80,7 @@ export function suspectedHosts(world: World): readonly string[] {
   const { works } = controlIn(world).context.repair;
   const suspected = works.flatMap(({ wanted }: GroupWork): readonly SegmentId[] =>
     wanted
-      .filter(({ reason, answered }) => reason === 'suspected' && !answered)
+      .filter(({ reason, isResponding }) => reason === 'suspected' && !isResponding)
       .map((w) => w.segment),
   );
   return [...new Set(suspected.map((id) => segmentIn(world, id).context.host))];

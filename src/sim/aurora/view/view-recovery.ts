@@ -25,7 +25,7 @@ const PHASES: readonly RecoveryPhase[] = [
 ];
 
 /** Steps that end with an answer. */
-const ASKING: readonly RecoveryPhase[] = ['polling', 'truncating', 'completing'];
+const QUORUM_WAIT_PHASES: readonly RecoveryPhase[] = ['polling', 'truncating', 'completing'];
 
 /** Whether an instance is about to take the next step. */
 const goesOn = (world: World, id: ActorId): boolean =>
@@ -47,7 +47,7 @@ export function recoveryView(world: World, writer: Writer, chart: string): Recov
     groups,
     hangs:
       !recountsQuorums(writer) &&
-      ASKING.includes(phase) &&
+      QUORUM_WAIT_PHASES.includes(phase) &&
       groups.every(({ complete }) => complete) &&
       !goesOn(world, writer.id),
     vcl: recovery.found?.vcl ?? null,
@@ -63,7 +63,7 @@ function groupView(
 ): RecoveryView['groups'][number] {
   const quorum: Quorum<SegmentId> =
     phase === 'polling' ? readSet(group.membership) : writeSet(group.membership);
-  const answered = answeredIn(group, poll, phase);
+  const answered = respondersInPhase(group, poll, phase);
   return {
     id: group.id,
     answered,
@@ -73,16 +73,16 @@ function groupView(
 }
 
 /** Members whose answer to the present step is in. */
-function answeredIn(
+function respondersInPhase(
   { members, points }: WriterGroup,
-  { answers, truncated }: GroupPoll,
+  { responses, truncated }: GroupPoll,
   phase: RecoveryPhase,
 ): readonly SegmentId[] {
   switch (phase) {
     case 'claiming':
       return [];
     case 'polling':
-      return answers.map(({ segment }) => segment);
+      return responses.map(({ segment }) => segment);
     case 'truncating':
       return truncated;
     default:
@@ -103,10 +103,10 @@ type Watching = Pick<ControlView, 'failover' | 'failoverOrder' | 'suspects' | 'l
 
 /** Whom the control plane misses, and how far it has come with replacing the writer. */
 export function watchView(world: World): Watching {
-  const { failover, detection, instances, heardUs, launches } = controlIn(world).context;
+  const { failover, detection, instances, lastHeartbeatUs, launches } = controlIn(world).context;
   const nowUs = world.position.timeUs;
   const isMissed = (_: ActorId, i: number): boolean =>
-    nowUs - (heardUs[i] ?? 0) > 2 * detection.heartbeatUs;
+    nowUs - (lastHeartbeatUs[i] ?? 0) > 2 * detection.heartbeatUs;
   return {
     failover: failover && {
       phase: failover.phase,

@@ -1,6 +1,6 @@
 import type { Lsn } from '../../database/ids.ts';
 import type { LogRecord } from './record.ts';
-import type { SurveyAnswer } from './recovery-points.ts';
+import type { RecoveryResponse } from './recovery-points.ts';
 
 /**
  * Figure 3 of the 2018 paper, filled cell by filled cell: odd LSNs belong to the first group, even ones
@@ -39,7 +39,7 @@ export const recordOf = (lsn: Lsn, epoch = 1): LogRecord => ({
 });
 
 /** What a member of the figure answers. */
-export function answerOf(member: string): SurveyAnswer {
+export function recoveryResponseOf(member: string): RecoveryResponse {
   const held = HELD[member] ?? [];
   let scl = FIRST;
   for (const lsn of held) if (Math.max(lsn - 2, FIRST) === scl) scl = lsn;

@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Lsn } from '../../database/ids.ts';
-import { answerOf, members, recordOf, threeOf } from './figure-three.testkit.ts';
+import { members, recordOf, recoveryResponseOf, threeOf } from './figure-three.testkit.ts';
 import type { LogRecord } from './record.ts';
 import {
   isAnnulled,
   type Recovered,
+  type RecoveryResponse,
   type RecoveryRule,
   rangeAfter,
   recoverPoints,
-  type SurveyAnswer,
 } from './recovery-points.ts';
 
 const recover = (one: readonly string[], two: readonly string[], rule: RecoveryRule): Recovered =>
-  recoverPoints([one.map(answerOf), two.map(answerOf)], rule);
+  recoverPoints([one.map(recoveryResponseOf), two.map(recoveryResponseOf)], rule);
 
 /** How often each VCL is recovered, over all pairs of read quorums. */
 function tally(rule: RecoveryRule): Readonly<Record<number, number>> {
@@ -120,7 +120,7 @@ describe('recovery from any read quorums', () => {
       fc.property(stored, fc.nat(19), fc.nat(19), ({ records, masks }, one, two) => {
         const heldBy = (slot: number, group: number): readonly LogRecord[] =>
           records.filter((r, i) => r.group === group && ((masks[i] ?? 0) & (1 << slot)) !== 0);
-        const answer = (slot: number, group: number): SurveyAnswer => {
+        const answer = (slot: number, group: number): RecoveryResponse => {
           const held = heldBy(slot, group);
           let scl = 0;
           for (const { lsn, prevSegmentLsn } of held) if (prevSegmentLsn === scl) scl = lsn;

@@ -3,7 +3,7 @@ import type { TruncationRange } from './epochs.ts';
 import type { LogRecord } from './record.ts';
 
 /** What one member told recovery of its log: annulled records are not in it. */
-export interface SurveyAnswer {
+export interface RecoveryResponse {
   readonly scl: Lsn;
   /** The writer's VDL as the member last heard of it: everything up to there is durable. */
   readonly hint: Lsn;
@@ -50,22 +50,22 @@ export interface Recovered {
  * answers must be those of a read quorum.
  */
 export function recoverPoints(
-  groups: readonly (readonly SurveyAnswer[])[],
+  groups: readonly (readonly RecoveryResponse[])[],
   rule: RecoveryRule,
 ): Recovered {
   const floor = Math.max(...groups.flat().map(({ hint }) => hint));
   const found = groups.map(unionOf);
-  const complete = groups.map((answers, i) => completeOf(answers, found[i] ?? [], rule));
+  const complete = groups.map((responses, i) => completeOf(responses, found[i] ?? [], rule));
   const inOrder = found.flat().sort(byLsn);
   const { vcl, vdl } = alongTheVolume(inOrder, floor, ({ group }) => complete[group] ?? 0);
   return {
     vcl,
     vdl,
     floor,
-    groups: groups.map((answers, i) => {
+    groups: groups.map((responses, i) => {
       const records = (found[i] ?? []).filter(({ lsn }) => lsn <= vdl);
       const last = records[records.length - 1]?.lsn ?? 0;
-      const tail = Math.max(last, ...answers.map((answer) => answer.tail));
+      const tail = Math.max(last, ...responses.map((response) => response.tail));
       const surviving = records.filter(({ lsn }) => lsn > floor);
       return { complete: complete[i] ?? 0, tail, surviving, records };
     }),
@@ -76,19 +76,19 @@ export function recoverPoints(
 const byLsn = (a: LogRecord, b: LogRecord): number => a.lsn - b.lsn;
 
 /** The records that the answers hold together, each once, in order. */
-function unionOf(answers: readonly SurveyAnswer[]): readonly LogRecord[] {
+function unionOf(responses: readonly RecoveryResponse[]): readonly LogRecord[] {
   const found = new Map<Lsn, LogRecord>();
-  for (const { records } of answers) for (const record of records) found.set(record.lsn, record);
+  for (const { records } of responses) for (const record of records) found.set(record.lsn, record);
   return [...found.values()].sort(byLsn);
 }
 
 /** Whoever has the greatest SCL has everything up to there; the others may continue its chain. */
 function completeOf(
-  answers: readonly SurveyAnswer[],
+  responses: readonly RecoveryResponse[],
   found: readonly LogRecord[],
   rule: RecoveryRule,
 ): Lsn {
-  let complete = Math.max(0, ...answers.map(({ scl }) => scl));
+  let complete = Math.max(0, ...responses.map(({ scl }) => scl));
   if (rule === 'max-scl') return complete;
   for (const { lsn, prevSegmentLsn } of found) {
     if (prevSegmentLsn > complete) break;

@@ -7,7 +7,7 @@ import type { Forwarded } from '../messages/messages-forwarding.ts';
 export interface ForwardedSession {
   readonly id: SessionId;
   readonly replica: ActorId;
-  readonly askedUs: Micros;
+  readonly requestedUs: Micros;
   readonly begunUs: Micros | null;
-  readonly answer: Forwarded['answer'];
+  readonly response: Forwarded['answer'];
 }

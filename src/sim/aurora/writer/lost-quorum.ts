@@ -9,12 +9,16 @@ import type { SegmentId } from '../volume/topology.ts';
 import type { StuckGroup, Writer, WriterGroup } from './writer.ts';
 
 /** An acknowledgement from a member of a group that is short of its quorum. */
-export function heardOf(writer: Mutable<Writer>, group: GroupId, segment: SegmentId): void {
+export function trackStuckGroupAck(
+  writer: Mutable<Writer>,
+  group: GroupId,
+  segment: SegmentId,
+): void {
   if (writer.stuck.length === 0) return;
   writer.stuck = writer.stuck.map((each) =>
-    each.group !== group || each.heard.includes(segment)
+    each.group !== group || each.responders.includes(segment)
       ? each
-      : { ...each, heard: [...each.heard, segment] },
+      : { ...each, responders: [...each.responders, segment] },
   );
 }
 
@@ -42,7 +46,7 @@ export function watchQuorums(
       still.push({
         group,
         sinceUs: atUs,
-        heard: [],
+        responders: [],
         writeLossReported: false,
         readLossReported: false,
       });
@@ -50,10 +54,10 @@ export function watchQuorums(
 }
 
 function looked(group: WriterGroup, stuck: StuckGroup, effects: Effect[]): StuckGroup {
-  const isHeard = (id: SegmentId): boolean => stuck.heard.includes(id);
-  const writes = satisfies(group.quorum, (at) => isHeard(group.members[at] ?? '0/a'));
-  const reads = satisfies(readSet(group.membership), isHeard);
-  const details = { group: group.id, heard: stuck.heard };
+  const hasAcked = (id: SegmentId): boolean => stuck.responders.includes(id);
+  const writes = satisfies(group.quorum, (at) => hasAcked(group.members[at] ?? '0/a'));
+  const reads = satisfies(readSet(group.membership), hasAcked);
+  const details = { group: group.id, heard: stuck.responders };
   if (!writes && !stuck.writeLossReported)
     effects.push(note({ type: 'write-quorum-lost', ...details }));
   if (!reads && !stuck.readLossReported)
@@ -64,7 +68,7 @@ function looked(group: WriterGroup, stuck: StuckGroup, effects: Effect[]): Stuck
   return {
     group: id,
     sinceUs,
-    heard: [],
+    responders: [],
     writeLossReported: writeLossReported || !writes,
     readLossReported: !reads,
   };
@@ -72,9 +76,10 @@ function looked(group: WriterGroup, stuck: StuckGroup, effects: Effect[]): Stuck
 
 /** Its records have a quorum now. */
 function regained(stuck: StuckGroup, atUs: Micros): readonly Effect[] {
-  const { group, sinceUs, heard, writeLossReported, readLossReported } = stuck;
+  const { group, sinceUs, responders, writeLossReported, readLossReported } = stuck;
   const effects: Effect[] = [];
-  if (readLossReported) effects.push(note({ type: 'read-quorum-regained', group, heard }));
+  if (readLossReported)
+    effects.push(note({ type: 'read-quorum-regained', group, heard: responders }));
   if (writeLossReported)
     effects.push(note({ type: 'write-quorum-regained', group, waitedUs: atUs - sinceUs }));
   return effects;

@@ -3,17 +3,17 @@ import type { Page } from '../../database/pages/page.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
-import type { Recovered, SurveyAnswer } from '../volume/recovery-points.ts';
+import type { Recovered, RecoveryResponse } from '../volume/recovery-points.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
 /** One member's answer to the recovery read. */
-export interface Heard extends SurveyAnswer {
+export interface SegmentRecoveryResponse extends RecoveryResponse {
   readonly segment: SegmentId;
 }
 
 /** What recovery has heard of one group. */
 export interface GroupPoll {
-  readonly answers: readonly Heard[];
+  readonly responses: readonly SegmentRecoveryResponse[];
   /** Members that have recorded the truncation range. */
   readonly truncated: readonly SegmentId[];
 }

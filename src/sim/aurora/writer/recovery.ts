@@ -5,7 +5,7 @@ import { type Membership, placeOf, readSet } from '../volume/membership.ts';
 import { satisfies } from '../volume/quorum.ts';
 import type { Recovered } from '../volume/recovery-points.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import type { GroupPoll, Heard, Recovery, Warm } from './recovery-state.ts';
+import type { GroupPoll, Recovery, SegmentRecoveryResponse, Warm } from './recovery-state.ts';
 import type { Writer, WriterGroup } from './writer.ts';
 
 /** What was not heard is asked again after this long (protocol choice). */
@@ -50,14 +50,15 @@ const counts = (membership: Membership, segment: SegmentId): boolean => {
 };
 
 /** The answers that the points of a group may be computed from. */
-export const countedAnswers = (
+export const eligibleResponses = (
   { membership }: WriterGroup,
-  { answers }: GroupPoll,
-): readonly Heard[] => answers.filter(({ segment }) => counts(membership, segment));
+  { responses }: GroupPoll,
+): readonly SegmentRecoveryResponse[] =>
+  responses.filter(({ segment }) => counts(membership, segment));
 
 /** Whether a read quorum of the group has answered (SIGMOD'17 §4.3). */
-export const hasReadQuorum = ({ membership }: WriterGroup, { answers }: GroupPoll): boolean =>
-  satisfies(readSet(membership), (member) => answers.some(({ segment }) => segment === member));
+export const hasReadQuorum = ({ membership }: WriterGroup, { responses }: GroupPoll): boolean =>
+  satisfies(readSet(membership), (member) => responses.some(({ segment }) => segment === member));
 
 /** Whether the members for which a predicate holds are a write quorum of the group. */
 export const isWriteQuorum = (

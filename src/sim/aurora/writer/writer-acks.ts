@@ -13,7 +13,7 @@ import { acknowledged, advanced, type VolumePoints } from '../volume/points.ts';
 import { minQuorumSize } from '../volume/quorum.ts';
 import type { GroupId } from '../volume/record.ts';
 import { LOAD } from '../volume/topology.ts';
-import { heardOf } from './lost-quorum.ts';
+import { trackStuckGroupAck } from './lost-quorum.ts';
 import {
   cloneWriter,
   cloneWriterGroup,
@@ -24,7 +24,7 @@ import {
 } from './writer.ts';
 import { lazyWriterForwarding } from './writer-forwarding.ts';
 import { streamSoon } from './writer-stream.ts';
-import { askMembership, isBack } from './writer-suspects.ts';
+import { isBack, requestNewerMembership } from './writer-suspects.ts';
 import { durableMoved } from './writer-wake.ts';
 
 /**
@@ -37,19 +37,19 @@ export function acknowledge(writer: Writer, { message, atUs }: Delivery<Ack>): O
   const group = writer.groups.at(message.group);
   if (group === undefined || isOfAnotherEpoch(writer, message)) return [writer, NO_EFFECTS];
   if (message.epochs.membership > group.epochs.membership)
-    return [writer, askMembership(group, message.segment, message.epochs)];
+    return [writer, requestNewerMembership(group, message.segment, message.epochs)];
   const at = group.members.indexOf(message.segment);
   if (at < 0) return [writer, NO_EFFECTS];
   const points = acknowledged(group.points, group.quorum, writer.settings.pgclRule, at, message);
   const effects: Effect[] = [ackNote(group, points.scl, message, at)];
   const acked = cloneWriterGroup(group);
   acked.points = points;
-  acked.heard |= 1 << at;
+  acked.ackMask |= 1 << at;
   if (group.members.length > group.membership.places.length)
     effects.push(...isBack(group, at, points));
   const next = cloneWriter(writer);
   next.groups = writer.groups.with(group.id, acked);
-  heardOf(next, group.id, message.segment);
+  trackStuckGroupAck(next, group.id, message.segment);
   if (points.pgcl === group.points.pgcl) return [next, effects];
   effects.push(note({ type: 'pgcl', group: group.id, from: group.points.pgcl, to: points.pgcl }));
   moveVolume(next, atUs, effects);
@@ -112,7 +112,7 @@ function replyToAcked(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]):
     return record !== undefined && lsn <= (groups.at(record.group)?.points.pgcl ?? 0);
   };
   const all = [...commits];
-  for (const commit of all.filter(isAcked)) effects.push(...answer(commit, atUs));
+  for (const commit of all.filter(isAcked)) effects.push(...commitReplyEffects(commit, atUs));
   writer.commits = AppendLog.of(all.filter((commit) => !isAcked(commit)));
   if (writer.forwarded.length > 0) lazyWriterForwarding.module.relay(writer, atUs, effects);
 }
@@ -138,20 +138,20 @@ function withTails(
 /** Answers every client whose commit record lies at or below VDL (SIGMOD'17 §4.2.2). */
 function replyToDurable(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { commits, volume } = writer;
-  let answered = 0;
+  let replied = 0;
   for (let next = commits.at(0); next !== undefined && next.lsn <= volume.vdl; ) {
-    effects.push(...answer(next, atUs));
-    answered++;
-    next = commits.at(answered);
+    effects.push(...commitReplyEffects(next, atUs));
+    replied++;
+    next = commits.at(replied);
   }
-  if (answered === 0) return;
-  writer.commits = commits.drop(answered);
-  count(writer, 'commits', answered);
+  if (replied === 0) return;
+  writer.commits = commits.drop(replied);
+  count(writer, 'commits', replied);
   if (writer.forwarded.length > 0) lazyWriterForwarding.module.relay(writer, atUs, effects);
 }
 
 /** The commit's reply and its account. */
-export function answer(commit: WaitingCommit, atUs: Micros): readonly Effect[] {
+export function commitReplyEffects(commit: WaitingCommit, atUs: Micros): readonly Effect[] {
   const { txn, lsn, session, sinceUs, result } = commit;
   const reply: Reply = {
     type: 'REPLY',

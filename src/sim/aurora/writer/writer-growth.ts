@@ -11,7 +11,7 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import { seatsOf } from '../access/seats.ts';
-import type { AskGeometry, GeometryIs } from '../messages/messages-growth.ts';
+import type { GeometryIs, GeometryRequest } from '../messages/messages-growth.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { CONTROL } from '../volume/topology.ts';
@@ -26,26 +26,26 @@ import { streamSoon } from './writer-stream.ts';
 import { wake } from './writer-wake.ts';
 
 /** The control plane may be away: it is asked again (protocol choice). */
-const ASK_AGAIN_US = 1_000_000;
+const GROWTH_RETRY_US = 1_000_000;
 
 /** No free page is left: the control plane is asked for one more group (SIGMOD'17 §2.2). */
-export function askForGroup(writer: Mutable<Writer>, effects: Effect[]): void {
+export function requestVolumeGrowth(writer: Mutable<Writer>, effects: Effect[]): void {
   if (writer.growing) return;
   writer.growing = true;
   effects.push(...question(writer));
 }
 
 function question(writer: Writer): readonly Effect[] {
-  return [whatIsThere(writer, true), arm('grow', ASK_AGAIN_US, signal('ASK_AGAIN_TO_GROW'))];
+  return [whatIsThere(writer, true), arm('grow', GROWTH_RETRY_US, signal('ASK_AGAIN_TO_GROW'))];
 }
 
 function whatIsThere({ groups }: Writer, full: boolean): Effect {
-  const ask: AskGeometry = { type: 'ASK_GEOMETRY', groups: groups.length, full };
-  return send(CONTROL, ask);
+  const request: GeometryRequest = { type: 'ASK_GEOMETRY', groups: groups.length, full };
+  return send(CONTROL, request);
 }
 
 /** The control plane has not answered: the question may have been lost. */
-export const askForGroupAgain = (
+export const retryVolumeGrowth = (
   writer: Writer,
   _: Delivery<Signal<'ASK_AGAIN_TO_GROW'>>,
 ): Outcome<Writer> => [writer, question(writer)];

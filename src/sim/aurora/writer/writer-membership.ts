@@ -1,7 +1,7 @@
 import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
-import { askWhoKnows, informed, isNews } from '../access/seats.ts';
+import { informed, isNews, requestMembershipIfStale } from '../access/seats.ts';
 import type { Refused } from '../messages/messages.ts';
-import type { AskGeometry } from '../messages/messages-growth.ts';
+import type { GeometryRequest } from '../messages/messages-growth.ts';
 import type { MembershipIs } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { writeSetByIndex } from '../volume/membership.ts';
@@ -69,7 +69,7 @@ function regrouped(
   next.epochs = seats.epochs;
   next.quorum = quorum;
   next.points = remembered(group.points, quorum, settings.pgclRule, from);
-  next.heard = (1 << seats.members.length) - 1;
+  next.ackMask = (1 << seats.members.length) - 1;
   return next;
 }
 
@@ -90,9 +90,9 @@ export function adoptInRecovery(
 export function refresh(writer: Writer, { message }: Delivery<Refused>): Outcome<Writer> {
   const group = writer.groups.at(message.group);
   if (group === undefined) return [writer, []];
-  const asked = askWhoKnows(group, message.segment, message.epochs);
-  if (message.epochs.geometry <= group.epochs.geometry) return [writer, asked];
+  const requests = requestMembershipIfStale(group, message.segment, message.epochs);
+  if (message.epochs.geometry <= group.epochs.geometry) return [writer, requests];
   // A newer map may have more groups than this writer knows: only the control plane has all of it.
-  const map: AskGeometry = { type: 'ASK_GEOMETRY', groups: writer.groups.length, full: false };
-  return [writer, [...asked, send(CONTROL, map)]];
+  const map: GeometryRequest = { type: 'ASK_GEOMETRY', groups: writer.groups.length, full: false };
+  return [writer, [...requests, send(CONTROL, map)]];
 }

@@ -5,16 +5,16 @@ import { type Delivery, disarm, type Effect, type Outcome } from '../../engine/e
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import {
-  askedAt,
-  askMembers,
   type Member,
   type Overdue,
   type PendingRead,
+  readSentAtUs,
+  sendPageRead,
   silentIn,
   smoothed,
 } from '../access/page-fetch.ts';
-import { askIfStale } from '../access/seats.ts';
-import type { PageAnswer, ReadRefused } from '../messages/messages.ts';
+import { refreshMembershipOnRefusal } from '../access/seats.ts';
+import type { ReadPageResponse, ReadRefused } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { FIRST_EPOCHS } from '../volume/epochs.ts';
 import { isFull } from '../volume/membership.ts';
@@ -46,26 +46,31 @@ export function fetchPage(
     group,
     readPoint: writer.volume.vdl,
     tail: writer.groups.at(group)?.durableTail ?? 0,
-    asked: [],
+    attempts: [],
     sinceUs: atUs,
     sessions: session === null ? [] : [session],
   };
   writer.nextRequest++;
   writer.reads = [...writer.reads, read];
   count(writer, 'misses', 1);
-  ask(writer, read, atUs, effects);
+  startPageRead(writer, read, atUs, effects);
 }
 
 function replaceRead(writer: Mutable<Writer>, read: PendingRead): void {
   writer.reads = writer.reads.map((each) => (each.request === read.request ? read : each));
 }
 
-function ask(writer: Mutable<Writer>, read: PendingRead, atUs: Micros, effects: Effect[]): void {
+function startPageRead(
+  writer: Mutable<Writer>,
+  read: PendingRead,
+  atUs: Micros,
+  effects: Effect[],
+): void {
   const epochs = writer.groups.at(read.group)?.epochs ?? FIRST_EPOCHS;
   const knowledge = { epochs, ranges: writer.ranges };
-  const asked = askMembers(writer.id, read, eligible(writer, read), atUs, knowledge);
-  effects.push(...asked.effects);
-  replaceRead(writer, asked.read);
+  const sent = sendPageRead(writer.id, read, eligible(writer, read), atUs, knowledge);
+  effects.push(...sent.effects);
+  replaceRead(writer, sent.read);
 }
 
 /** Members with pages that the writer knows to be complete to the group's tail at the read point. */
@@ -81,17 +86,17 @@ function eligible(writer: Writer, { group: id, tail }: PendingRead): readonly Me
 }
 
 /** Slow, lost or refused: another member is asked as well, and the first answer wins. */
-export function askAnother(
+export function retryPageRead(
   writer: Writer,
   { message, atUs }: Delivery<Overdue> | Delivery<ReadRefused>,
 ): Outcome<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
-  const effects: Effect[] = [...askIfStale(writer.groups.at(read.group), message)];
+  const effects: Effect[] = [...refreshMembershipOnRefusal(writer.groups.at(read.group), message)];
   const next = cloneWriter(writer);
   for (const segment of silentIn(read, message, writer.settings.engine))
     measure(next, segment, read, atUs);
-  ask(next, read, atUs, effects);
+  startPageRead(next, read, atUs, effects);
   return [next, effects];
 }
 
@@ -99,7 +104,7 @@ export function askAnother(
 export const admission = (
   { id }: Writer,
   { request, page, sinceUs }: PendingRead,
-  { message, atUs }: Pick<Delivery<PageAnswer>, 'message' | 'atUs'>,
+  { message, atUs }: Pick<Delivery<ReadPageResponse>, 'message' | 'atUs'>,
 ): Effect[] => [
   disarm(`overdue #${request}`),
   note({
@@ -114,7 +119,7 @@ export const admission = (
 /** The page is here: it enters the cache, and those who waited for it go on. */
 export function pageArrived(
   writer: Writer,
-  { message, atUs }: Delivery<PageAnswer>,
+  { message, atUs }: Delivery<ReadPageResponse>,
 ): Outcome<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
@@ -134,7 +139,7 @@ function measure(
   read: PendingRead,
   atUs: Micros,
 ): void {
-  const sentUs = askedAt(read, segment);
+  const sentUs = readSentAtUs(read, segment);
   const { group: id } = partsOf(segment);
   const group = writer.groups.at(id);
   const at = group?.members.indexOf(segment) ?? -1;

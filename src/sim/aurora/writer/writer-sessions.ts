@@ -25,7 +25,7 @@ import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import { reserveVcpu } from '../access/processors.ts';
 import type { Query, Raw } from '../messages/messages.ts';
-import { answered, refusedAt, unanswered } from '../messages/reply.ts';
+import { refusedAt, replyWithResult, unanswered } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import { mutated } from '../settings/mutations.ts';
@@ -38,7 +38,7 @@ import {
   type WaitingCommit,
   type Writer,
 } from './writer.ts';
-import { answer } from './writer-acks.ts';
+import { commitReplyEffects } from './writer-acks.ts';
 import { evictions } from './writer-cache.ts';
 import { lazyWriterForwarding } from './writer-forwarding.ts';
 import { lazyWriterGrowth } from './writer-geometry.ts';
@@ -126,7 +126,8 @@ function progress(
     case 'wait':
       effects.push(...waitNote(before, session, step.on));
       writer.db = minded(step.db, session, atUs, effects);
-      if (step.reason === 'volume-growth') lazyWriterGrowth.module.askForGroup(writer, effects);
+      if (step.reason === 'volume-growth')
+        lazyWriterGrowth.module.requestVolumeGrowth(writer, effects);
       if (step.on.reason === 'undo-full') probeSoon(writer, effects);
       return;
     case 'deadlock':
@@ -243,7 +244,7 @@ function done(
     const rows = result.kind === 'rows' ? result.rows.length : result.changed;
     effects.push(
       note({ type: 'replied', instance: writer.id, session, rows }),
-      answered(session, result, endsTransaction),
+      replyWithResult(session, result, endsTransaction),
     );
     readViewEnded(writer, effects);
     return;
@@ -264,7 +265,7 @@ function queue(
     writer.commits = writer.commits.push(waiting);
     return;
   }
-  effects.push(...answer(waiting, atUs));
+  effects.push(...commitReplyEffects(waiting, atUs));
   count(writer, 'commits', 1);
 }
 

@@ -69,7 +69,7 @@ function streamTo(
   );
   if (!writer.probing) effects.push(arm('probe', PROBE_EVERY_US, signal('PROBE')));
   writer.replicas = writer.replicas.map((link) =>
-    link.silentSinceUs === null ? heard(link, link.readPoint, atUs) : link,
+    link.silentSinceUs === null ? updateLink(link, link.readPoint, atUs) : link,
   );
   keepPart(writer, stream, atUs);
   writer.outbox = [];
@@ -100,7 +100,7 @@ const isForgotten = ({ silentSinceUs }: ReplicaLink, atUs: Micros): boolean =>
   silentSinceUs !== null && atUs - silentSinceUs >= FORGET_REPLICA_US;
 
 /** The link after word from its replica, or none. Written out, because this goes on all the time. */
-const heard = (
+const updateLink = (
   { id, sequence, attached, feedback }: ReplicaLink,
   readPoint: Lsn,
   silentSinceUs: Micros | null,
@@ -160,7 +160,7 @@ export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): Out
         ? { ...link, feedback }
         : link;
     return {
-      ...heard(
+      ...updateLink(
         link,
         Math.max(link.readPoint, readPoint),
         silentSince(writer, link, sequence, atUs),

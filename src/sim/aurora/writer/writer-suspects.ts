@@ -9,8 +9,8 @@ import {
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
-import { askWhoKnows } from '../access/seats.ts';
-import type { Answers, Suspect } from '../messages/messages-membership.ts';
+import { requestMembershipIfStale } from '../access/seats.ts';
+import type { Suspect, SuspectRespondingMessage } from '../messages/messages-membership.ts';
 import type { Epochs } from '../volume/epochs.ts';
 import type { GroupPoints } from '../volume/points.ts';
 import { CONTROL, type SegmentId } from '../volume/topology.ts';
@@ -48,9 +48,9 @@ export function watch(writer: Writer, _: Delivery<Signal<'WATCH'>>): Outcome<Wri
 }
 
 /** Members in places of their own: the control plane itself looks after those being added. */
-function silentIn({ membership, points, heard, due }: WriterGroup): readonly SegmentId[] {
+function silentIn({ membership, points, ackMask, due }: WriterGroup): readonly SegmentId[] {
   return membership.places.flatMap(({ member }, at) =>
-    (points.scl[at] ?? 0) < due && (heard & (1 << at)) === 0 ? [member] : [],
+    (points.scl[at] ?? 0) < due && (ackMask & (1 << at)) === 0 ? [member] : [],
   );
 }
 
@@ -59,10 +59,10 @@ function lookedAt(
   group: WriterGroup,
   top: number,
 ): Vector<WriterGroup> {
-  if (group.due === top && group.heard === 0) return groups;
+  if (group.due === top && group.ackMask === 0) return groups;
   const next = cloneWriterGroup(group);
   next.due = top;
-  next.heard = 0;
+  next.ackMask = 0;
   return groups.with(group.id, next);
 }
 
@@ -71,13 +71,17 @@ export function isBack(group: WriterGroup, at: number, points: GroupPoints): rea
   const place = group.membership.places[at];
   if (place === undefined || place.replacement?.reason !== 'suspected') return NO_EFFECTS;
   if ((points.scl[at] ?? 0) < points.pgcl) return NO_EFFECTS;
-  const answers: Answers = { type: 'ANSWERS', group: group.id, segment: place.member };
-  return [send(CONTROL, answers)];
+  const message: SuspectRespondingMessage = {
+    type: 'ANSWERS',
+    group: group.id,
+    segment: place.member,
+  };
+  return [send(CONTROL, message)];
 }
 
 /** A member knows a newer membership: the writer asks it for that (SIGMOD'18 §4.1). */
-export const askMembership = (
+export const requestNewerMembership = (
   group: WriterGroup,
   who: SegmentId,
   presented: Epochs,
-): readonly Effect[] => askWhoKnows(group, who, presented);
+): readonly Effect[] => requestMembershipIfStale(group, who, presented);

@@ -32,7 +32,7 @@ export interface StuckGroup {
   readonly group: GroupId;
   readonly sinceUs: Micros;
   /** Members that acknowledged anything since the last turn. */
-  readonly heard: readonly SegmentId[];
+  readonly responders: readonly SegmentId[];
   /** It was told that writes, or reads, have no quorum. */
   readonly writeLossReported: boolean;
   readonly readLossReported: boolean;
@@ -52,7 +52,7 @@ export interface WriterGroup extends Seats {
   /** When the last batch left. */
   readonly sentAtUs: Micros;
   /** Who has acknowledged anything since the last look at silent members, one bit each. */
-  readonly heard: number;
+  readonly ackMask: number;
   /** The newest SCL of any member at that look: what all should have acknowledged by the next. */
   readonly due: Lsn;
 }
@@ -241,7 +241,7 @@ export function newGroup(
     boxcar: [],
     batch: 0,
     sentAtUs: 0,
-    heard: 0,
+    ackMask: 0,
     due: 0,
     latencyUs,
   };
@@ -306,7 +306,7 @@ export const cloneWriterGroup = (group: WriterGroup): Mutable<WriterGroup> => ({
   boxcar: group.boxcar,
   batch: group.batch,
   sentAtUs: group.sentAtUs,
-  heard: group.heard,
+  ackMask: group.ackMask,
   due: group.due,
   latencyUs: group.latencyUs,
 });

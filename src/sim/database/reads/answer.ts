@@ -33,7 +33,7 @@ export interface Sorting {
 }
 
 /** What is made of the rows that a scan finds. */
-export interface Answer {
+export interface ResultPlan {
   readonly parts: readonly Part[];
   /** All rows make one. */
   readonly sums: boolean;
@@ -43,7 +43,7 @@ export interface Answer {
   readonly limit: number | null;
 }
 
-export function planAnswer(table: Table, select: Select): Result<Answer> {
+export function planResult(table: Table, select: Select): Result<ResultPlan> {
   const { columns, limit, offset = 0, distinct = false } = select;
   const parts = columns === 'count' ? ok([COUNT]) : planParts(table, columns);
   if (!parts.ok) return parts;
@@ -136,12 +136,12 @@ export function planOrder(table: Table, order: readonly Order[]): Result<readonl
 }
 
 /** After so many rows the scan may end; null when all have to be seen. */
-export const enoughRows = ({ sums, order, distinct, offset, limit }: Answer): number | null =>
+export const enoughRows = ({ sums, order, distinct, offset, limit }: ResultPlan): number | null =>
   sums || distinct || order.length > 0 || limit === null ? null : offset + limit;
 
 /** The answer from the rows found, in key order. */
-export function answerOf(answer: Answer, found: readonly Row[]): QueryResult {
-  const { parts, sums, order, distinct, offset, limit } = answer;
+export function buildResult(plan: ResultPlan, found: readonly Row[]): QueryResult {
+  const { parts, sums, order, distinct, offset, limit } = plan;
   const rows = sums
     ? [parts.map((part) => valueForAll(part, found))]
     : inOrder(found, order).map((row) => parts.map((part) => valueIn(part, row)));

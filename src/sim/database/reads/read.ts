@@ -9,7 +9,7 @@ import type { Show } from '../statements/definition.ts';
 import { widened } from '../statements/schema.ts';
 import type { QueryResult, Statement } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
-import type { Answer } from './answer.ts';
+import type { ResultPlan } from './answer.ts';
 import type { Check } from './check.ts';
 import type { Survey } from './explain.ts';
 import type { Circumstances } from './given.ts';
@@ -49,7 +49,7 @@ interface Scan {
   readonly table: Table;
   readonly checks: readonly Check[];
   /** null: the rows as they are. */
-  readonly answer: Answer | null;
+  readonly answer: ResultPlan | null;
   /** What is still to be read; null at the end. */
   readonly rest: KeyRange | null;
   /** So many rows are enough; null when all have to be seen. */
@@ -135,13 +135,14 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
   if (work.scan !== null) return scanOn(work, work.scan, getPage, view);
   if (work.survey) return goThrough(work, work.survey, getPage);
   const { statement, database } = work;
-  if (statement.kind === 'values') return answered(ok(lazyQueries.module.valuesOf(statement)));
+  if (statement.kind === 'values')
+    return toReadProgress(ok(lazyQueries.module.valuesOf(statement)));
   const page = getPage(CATALOGUE);
   if (page === undefined) return { kind: 'miss', page: CATALOGUE, work };
   const catalogue = catalogueOf(page);
   switch (statement.kind) {
     case 'use':
-      return answered(chosenDatabase(catalogue, statement.database));
+      return toReadProgress(chosenDatabase(catalogue, statement.database));
     case 'explain': {
       const survey = lazyQueries.module.startSurvey(statement, catalogue, database);
       return survey.ok
@@ -155,11 +156,11 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
         : { kind: 'failed', problem: scan.problem };
     }
     default:
-      return answered(lazyQueries.module.shown(statement, catalogue, database));
+      return toReadProgress(lazyQueries.module.shown(statement, catalogue, database));
   }
 }
 
-function answered(result: Result<QueryResult>): ReadProgress {
+function toReadProgress(result: Result<QueryResult>): ReadProgress {
   return result.ok
     ? { kind: 'done', result: result.value }
     : { kind: 'failed', problem: result.problem };
@@ -233,7 +234,7 @@ function startScan(
   if (!where.ok) return where;
   const { columns, order, offset, distinct, limit } = statement;
   const asTheyAre = columns === 'all' && !order && !offset && !distinct;
-  const answer = asTheyAre ? ok(null) : lazyQueries.module.planAnswer(table.value, statement);
+  const answer = asTheyAre ? ok(null) : lazyQueries.module.planResult(table.value, statement);
   if (!answer.ok) return answer;
   return ok({
     table: table.value,
@@ -250,7 +251,7 @@ function resultOf({ table, answer, found }: Scan): QueryResult {
   const rows: (readonly Value[])[] = [];
   for (let each = found; each !== null; each = each.before) rows.push(each.values);
   rows.reverse();
-  if (answer) return lazyQueries.module.answerOf(answer, rows);
+  if (answer) return lazyQueries.module.buildResult(answer, rows);
   const { columns } = table;
   return {
     kind: 'rows',

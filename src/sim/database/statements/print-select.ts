@@ -5,7 +5,7 @@ import type { Term } from './statement.ts';
 export function printSelect(select: Select): string {
   const { table, columns, where: conditions, order = [], limit, offset } = select;
   const distinct = select.distinct ? 'DISTINCT ' : '';
-  const from = `${answerText(columns)} FROM ${tableText(table)}${where(conditions)}`;
+  const from = `${printSelectList(columns)} FROM ${tableText(table)}${where(conditions)}`;
   return `SELECT ${distinct}${from}${ordered(order, select)}${limitText(limit, offset)}${lockText(select)}`;
 }
 
@@ -30,7 +30,7 @@ export function termText(term: Term, isInner = false): string {
   return isInner ? `(${text})` : text;
 }
 
-function answerText(columns: Select['columns']): string {
+function printSelectList(columns: Select['columns']): string {
   if (columns === 'all') return '*';
   return columns === 'count' ? 'COUNT(*)' : columns.map(outputText).join(', ');
 }

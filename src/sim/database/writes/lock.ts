@@ -3,7 +3,7 @@ import type { Value } from '../ids.ts';
 import { goesByManual } from '../manual.ts';
 import { CATALOGUE } from '../pages/layout.ts';
 import { catalogueOf } from '../pages/page.ts';
-import { answerOf, enoughRows, planAnswer } from '../reads/answer.ts';
+import { buildResult, enoughRows, planResult } from '../reads/answer.ts';
 import { satisfies } from '../reads/check.ts';
 import { findTable } from '../reads/plan.ts';
 import { type GetPage, miss } from '../reads/read-view.ts';
@@ -28,7 +28,7 @@ export function startLock(db: Database, session: Session, select: Select, getPag
   if (!table.ok) return failed(db, session, table.problem);
   const where = planWhere(table.value, select.where);
   if (!where.ok) return failed(db, session, where.problem);
-  const answer = planAnswer(table.value, select);
+  const answer = planResult(table.value, select);
   if (!answer.ok) return failed(db, session, answer.problem);
   const { checks, range: rest } = where.value;
   const phase: Lock = {
@@ -50,7 +50,7 @@ export function runLock(before: Database, session: Session, phase: Lock, getPage
   const { table, checks, answer, found, rest } = phase;
   const enough = enoughRows(answer);
   if (rest === null || found.length === enough) {
-    return finished(before, session, answerOf(answer, found));
+    return finished(before, session, buildResult(answer, found));
   }
   const opened = withTransaction(before, session, false);
   const { id } = opened.session;

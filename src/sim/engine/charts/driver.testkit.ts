@@ -21,7 +21,10 @@ const add = (c: Context, e: EventObject): Outcome<Context> => [
   [{ kind: 'disarm', timer: `${c.n}` }],
 ];
 const noOp = (c: Context): Outcome<Context> => [c, []];
-const ask = (c: Context): Outcome<Context> => [c, [{ kind: 'disarm', timer: `asked ${c.n}` }]];
+const emitEffect = (c: Context): Outcome<Context> => [
+  c,
+  [{ kind: 'disarm', timer: `asked ${c.n}` }],
+];
 const everyThird = ({ context }: { context: Context }): boolean => context.n % 3 === 0;
 
 /** Everything at once: parallel regions, nesting, inheritance, guards, always, after, re-entry. */
@@ -43,7 +46,7 @@ export const everything = setup({
             GUARDED: { guard: ({ context }) => context.n % 2 === 0, actions: step(add) },
             HOP: { target: 'two', actions: step(add) },
             GO: { target: 'two', actions: step(add) },
-            TWICE: { actions: [step(add), step(ask)] },
+            TWICE: { actions: [step(add), step(emitEffect)] },
             FOREIGN: { actions: assign({ n: ({ context }) => context.n + 10 }) },
             PLAIN: { actions: step(add) },
             NOTHING: { actions: [] },
@@ -52,19 +55,23 @@ export const everything = setup({
         },
         two: {
           initial: 'upper',
-          entry: step(ask),
-          on: { BACK: 'one', INHERITED: { actions: step(ask) }, PLAIN: { actions: step(noOp) } },
+          entry: step(emitEffect),
+          on: {
+            BACK: 'one',
+            INHERITED: { actions: step(emitEffect) },
+            PLAIN: { actions: step(noOp) },
+          },
           states: {
             upper: {
               on: {
                 BOTH: [{ guard: everyThird, actions: step(add) }, { actions: step(noOp) }],
-                DOWN: { target: 'lower', actions: step(ask) },
+                DOWN: { target: 'lower', actions: step(emitEffect) },
                 AGAIN: { target: 'upper', reenter: true, actions: step(add) },
               },
               after: { 70: { target: 'lower', actions: step(add) } },
             },
             lower: {
-              exit: step(ask),
+              exit: step(emitEffect),
               on: { 'FAMILY.*': { actions: step(add) }, LOOK: { guard: everyThird } },
             },
           },
@@ -87,7 +94,7 @@ export const everything = setup({
           on: {
             OTHER: { actions: step(add) },
             BACK: { target: 'q', reenter: true },
-            SECOND: [{ guard: everyThird, actions: step(ask) }, { actions: step(add) }],
+            SECOND: [{ guard: everyThird, actions: step(emitEffect) }, { actions: step(add) }],
           },
         },
         unreached: { on: { NEVER: { actions: step(add) } } },
@@ -143,7 +150,7 @@ const guarded = setup({
         GO: [
           { guard: 'everyThird', actions: step(add) },
           { guard: 'odd', target: 'b', actions: step(add) },
-          { target: 'b', actions: step(ask) },
+          { target: 'b', actions: step(emitEffect) },
         ],
         BOTH: { guard: { type: 'above', params: 3 }, target: 'b', actions: step(add) },
         HOP: [{ guard: 'neither', target: 'b' }, { actions: step(add) }],
@@ -171,7 +178,7 @@ export const regions = setup({
           initial: 'a',
           states: {
             a: { on: { GO: { target: 'b', actions: step(add) }, BOTH: 'b' } },
-            b: { on: { BACK: { target: 'a', actions: step(ask) }, BOTH: 'a' } },
+            b: { on: { BACK: { target: 'a', actions: step(emitEffect) }, BOTH: 'a' } },
           },
         },
         right: {
@@ -207,28 +214,31 @@ export const charts: readonly (readonly [string, AnyStateMachine])[] = [
   ['everything at once', everything],
   ['a guard', single({ PLAIN: { guard: everyThird, actions: step(add) }, BOTH: step(add) })],
   ['a target', single({ PLAIN: { target: 'b', actions: step(add) } })],
-  ['a target that is the state itself', single({ PLAIN: { target: 'a', actions: step(ask) } })],
+  [
+    'a target that is the state itself',
+    single({ PLAIN: { target: 'a', actions: step(emitEffect) } }),
+  ],
   ['a guard before a target', guarded],
   ['parallel states that move alone', regions],
-  ['a target that has something to do on entry', entered({ entry: step(ask) })],
-  ['a target that has something to do on exit', entered({ exit: step(ask) })],
+  ['a target that has something to do on entry', entered({ entry: step(emitEffect) })],
+  ['a target that has something to do on exit', entered({ exit: step(emitEffect) })],
   ['a target with a timer', entered({ after: { 30: 'a' } })],
   ['a target that moves on at once', entered({ always: { guard: everyThird, target: 'a' } })],
   ['a target that ends it', entered({ type: 'final' })],
   [
     'a target that begins with an action',
     entered({
-      initial: { target: 'c', actions: step(ask) },
+      initial: { target: 'c', actions: step(emitEffect) },
       states: { c: { on: { PLAIN: { actions: step(add) } } } },
     }),
   ],
   ['a target that is remembered', remembering],
-  ['two actions', single({ PLAIN: { actions: [step(add), step(ask)] } })],
+  ['two actions', single({ PLAIN: { actions: [step(add), step(emitEffect)] } })],
   ['an action that is no step', single({ PLAIN: { actions: assign({ n: 3 }) } })],
   ['no action', single({ PLAIN: {}, BOTH: { actions: step(add) } })],
   [
     'two candidates',
-    single({ PLAIN: [{ guard: everyThird, actions: step(add) }, { actions: step(ask) }] }),
+    single({ PLAIN: [{ guard: everyThird, actions: step(add) }, { actions: step(emitEffect) }] }),
   ],
   [
     'an always',

@@ -33,10 +33,10 @@ export type Driver = (
 ) => Stepped;
 
 /** What XState hands an executor: our own `effects`, or the timers that `after` compiles to. */
-type Asked = { readonly type: string; readonly params?: unknown };
+type MachineAction = { readonly type: string; readonly params?: unknown };
 
 /** Reads an XState action as effects. `after` becomes a timer the kernel owns, in microseconds. */
-function effectsOf({ type, params }: Asked): readonly Effect[] {
+function effectsOf({ type, params }: MachineAction): readonly Effect[] {
   switch (type) {
     case 'effects':
       return params as readonly Effect[];
@@ -76,7 +76,7 @@ export function begin(machine: AnyStateMachine, input: unknown): Stepped {
     return { snapshot: { ...beginning, context }, context, effects: NO_EFFECTS, accepted: true };
   }
   const [snapshot, actions] = initialTransition(machine, input);
-  const effects = actions.flatMap((action) => effectsOf(action as Asked));
+  const effects = actions.flatMap((action) => effectsOf(action as MachineAction));
   return { snapshot, context: snapshot.context, effects, accepted: true };
 }
 
@@ -87,7 +87,7 @@ export function begin(machine: AnyStateMachine, input: unknown): Stepped {
 export function interpreted(): Driver {
   let effects: readonly Effect[] = NO_EFFECTS;
   const collect = (action: unknown): void => {
-    const more = effectsOf(action as Asked);
+    const more = effectsOf(action as MachineAction);
     effects = effects.length === 0 ? more : [...effects, ...more];
   };
   const scopes = new WeakMap<AnyStateMachine, AnyActorScope>();
@@ -141,8 +141,8 @@ export function compiled(reference: Driver = interpreted()): Driver {
     if (plan === 'interpret') return reference(machine, snapshot, context, event);
     const branch = chosen(plan, context, event);
     if (branch === undefined) return { snapshot, context, effects: NO_EFFECTS, accepted: false };
-    if (!branch.moves) return answered(snapshot, branch.rule, context, event);
-    if (branch.to !== null) return answered(branch.to, branch.rule, context, event);
+    if (!branch.moves) return applyRule(snapshot, branch.rule, context, event);
+    if (branch.to !== null) return applyRule(branch.to, branch.rule, context, event);
     const stepped = reference(machine, snapshot, context, event);
     branch.to = stepped.snapshot;
     return stepped;
@@ -155,7 +155,7 @@ function chosen(plan: readonly Branch[], context: unknown, event: EventObject): 
   return undefined;
 }
 
-function answered(
+function applyRule(
   snapshot: AnyMachineSnapshot,
   rule: Branch['rule'],
   context: unknown,

@@ -1,13 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { arm } from '../effect.ts';
-import { act, armA, busy, byName, heard, played, scripted, world } from './kernel.testkit.ts';
+import {
+  act,
+  armA,
+  busy,
+  byName,
+  played,
+  runAndListReceived,
+  scripted,
+  world,
+} from './kernel.testkit.ts';
 
 describe('an action from outside', () => {
   const three = byName({ GO: [armA(5), arm('b', 5, { type: 'B' }), arm('c', 5, { type: 'C' })] });
   const kill = (timeUs: number, n: number) => act(timeUs, n, 'KILL', 'it');
 
   it('happens between the very events that its position names', () => {
-    const at = (n: number) => heard(scripted(three, [kill(5, n)]));
+    const at = (n: number) => runAndListReceived(scripted(three, [kill(5, n)]));
     expect(at(0)).toEqual(['GO 0', 'A 5', 'B 5', 'C 5', 'KILL 5']);
     const orderOf = (n: number) =>
       played(scripted(three, [kill(5, n)]), 9).map(({ envelope }) => envelope.type);

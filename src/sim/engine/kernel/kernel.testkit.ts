@@ -56,26 +56,26 @@ export const busy: readonly Act[] = [
 
 /** A world of one actor that answers each event by its name. */
 export function scripted(
-  answer: (type: string) => readonly Effect[],
+  respond: (type: string) => readonly Effect[],
   acts: readonly Act[] = [],
   delayUs = 1,
 ): Kernel<Scripted> {
-  const rule = (heard: readonly string[], { type, atUs }: Delivery): Outcome<readonly string[]> => [
-    [...heard, `${type} ${atUs}`],
-    answer(type),
-  ];
+  const rule = (
+    received: readonly string[],
+    { type, atUs }: Delivery,
+  ): Outcome<readonly string[]> => [[...received, `${type} ${atUs}`], respond(type)];
   const machine = setup({
-    types: {} as { context: { heard: readonly string[] }; events: Delivery },
+    types: {} as { context: { received: readonly string[] }; events: Delivery },
     actions: protocolActions,
   }).createMachine({
-    context: { heard: [] },
+    context: { received: [] },
     on: Object.fromEntries(
       ['GO', 'A', 'B', 'C', 'KILL'].map((type) => [
         type,
         {
-          actions: step((c: { heard: readonly string[] }, d: Delivery) => {
-            const [heard, effects] = rule(c.heard, d);
-            return [{ heard }, effects];
+          actions: step((c: { received: readonly string[] }, d: Delivery) => {
+            const [received, effects] = rule(c.received, d);
+            return [{ received }, effects];
           }),
         },
       ]),
@@ -97,10 +97,10 @@ export function scripted(
 }
 
 /** What that actor has heard by the end, each with its time. */
-export const heard = (kernel: Kernel<Scripted>): readonly string[] => {
+export const runAndListReceived = (kernel: Kernel<Scripted>): readonly string[] => {
   played(kernel, 100);
-  const context = kernel.actor('it')?.context as { heard: readonly string[] } | undefined;
-  return context?.heard ?? [];
+  const context = kernel.actor('it')?.context as { received: readonly string[] } | undefined;
+  return context?.received ?? [];
 };
 
 /** Arms timer `a`, which is heard as `A`. */

@@ -19,7 +19,6 @@ import type {
 import type { Mysql } from './mysql.ts';
 import { pageRead } from './mysql-reads.ts';
 import {
-  askAgain,
   beginRecovery,
   crash,
   logRead,
@@ -27,6 +26,7 @@ import {
   pageForReplay,
   refuse,
   replay,
+  retryRecoveryIo,
   takeOver,
   writtenInRecovery,
 } from './mysql-recovery.ts';
@@ -37,12 +37,12 @@ import {
   copyOver,
   greet,
   greeting,
-  hear,
   inSync,
   prepare,
   readmit,
   receiveCopy,
   repeatWrites,
+  resetFailoverTimer,
   retryRoleRequest,
   stage,
   startSync,
@@ -52,7 +52,7 @@ import {
 import { flushDue, giveUp, staged, written } from './mysql-writes.ts';
 
 /** Power is back: who is active now? */
-const startAsking = (mysql: Mysql): Outcome<Mysql> => [mysql, greeting(mysql)];
+const startRoleRequests = (mysql: Mysql): Outcome<Mysql> => [mysql, greeting(mysql)];
 
 /** Nobody took over. */
 const resume = (mysql: Mysql, delivery: Delivery<Role>): Outcome<Mysql> => {
@@ -113,7 +113,7 @@ const down = chart.createStateConfig({
     QUERY: { actions: step(refuse) },
     RESTORE: [
       { guard: 'alone', target: 'recovering', actions: step(beginRecovery) },
-      { target: 'starting', actions: step(startAsking) },
+      { target: 'starting', actions: step(startRoleRequests) },
     ],
   },
 });
@@ -155,7 +155,7 @@ const instance = (initial: 'open' | 'standing by') =>
           OPEN: { target: 'open', actions: step(open) },
           BEAT: { actions: step(beat) },
           HELLO: { actions: step(greet) },
-          VOLUME_UP: { actions: step(askAgain) },
+          VOLUME_UP: { actions: step(retryRecoveryIo) },
           CRASH: { target: 'down', actions: step(crash) },
         },
       },
@@ -164,7 +164,7 @@ const instance = (initial: 'open' | 'standing by') =>
           QUERY: { actions: step(refuse) },
           STAGE: { actions: step(stage) },
           WRITTEN: { actions: step(stored) },
-          HEARTBEAT: { actions: step(hear) },
+          HEARTBEAT: { actions: step(resetFailoverTimer) },
           HELLO: { actions: step(greet) },
           VOLUME_UP: { actions: step(repeatWrites) },
           SILENCE: { target: 'recovering', actions: step(takeOver) },
@@ -182,7 +182,7 @@ const instance = (initial: 'open' | 'standing by') =>
           COPIED: { actions: step(writeCopy) },
           HELLO: { actions: step(greet) },
           VOLUME_UP: { actions: step(repeatWrites) },
-          IN_SYNC: { target: 'standing by', actions: step(hear) },
+          IN_SYNC: { target: 'standing by', actions: step(resetFailoverTimer) },
           CRASH: { target: 'down', actions: step(crash) },
         },
       },

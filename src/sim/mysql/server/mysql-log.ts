@@ -6,7 +6,7 @@ import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { note } from '../notes.ts';
-import { answered } from '../reply.ts';
+import { sendResult } from '../reply.ts';
 import { type CommitGroup, count, type Mysql, type WaitingCommit } from './mysql.ts';
 import { writeBlock } from './mysql-io.ts';
 
@@ -106,7 +106,7 @@ function finish(
   mysql.committed = last;
   for (const { txn, lsn, session, sinceUs, result } of commits) {
     effects.push(note({ type: 'commit-returned', txn, lsn, session, waitedUs: atUs - sinceUs }));
-    if (session !== null && result !== null) effects.push(answered(session, result));
+    if (session !== null && result !== null) effects.push(sendResult(session, result));
   }
   count(mysql, 'commits', commits.length);
   if (mysql.commits.length > 0) writeLog(mysql, atUs, effects);

@@ -11,7 +11,7 @@ import { flushSoon } from './mysql-flush.ts';
 import { wake } from './mysql-wake.ts';
 
 /** Asks the instance's own volume; the mirrors are never read. */
-export function askVolume({ setup }: Mysql, what: Reading): Effect {
+export function requestVolumeRead({ setup }: Mysql, what: Reading): Effect {
   const read: ReadVolume = { type: 'READ_VOLUME', what };
   return send(setup.volume, read);
 }
@@ -26,7 +26,7 @@ export function fetchPage(
   const pending = mysql.reads.find((each) => each.page === page);
   if (pending === undefined) {
     mysql.reads = [...mysql.reads, { page, sessions: [session] }];
-    effects.push(askVolume(mysql, { kind: 'page', page }));
+    effects.push(requestVolumeRead(mysql, { kind: 'page', page }));
     count(mysql, 'misses', 1);
     return;
   }

@@ -30,7 +30,7 @@ import {
 } from './mysql.ts';
 import { pageWritten, writePages } from './mysql-flush.ts';
 import { writeBlock, writtenHere } from './mysql-io.ts';
-import { askVolume } from './mysql-reads.ts';
+import { requestVolumeRead } from './mysql-reads.ts';
 import { beating, repeatWrites } from './mysql-standby.ts';
 
 /** Redo is replayed in runs of so many records; the pages of a run are read together. */
@@ -87,7 +87,7 @@ export function beginRecovery(mysql: Mysql, { atUs }: Delivery): Outcome<Mysql> 
     pages: null,
     awaited: [],
   };
-  return [next, [askVolume(mysql, { kind: 'log' }), ...beating(mysql)]];
+  return [next, [requestVolumeRead(mysql, { kind: 'log' }), ...beating(mysql)]];
 }
 
 /** The standby has heard nothing for too long: it becomes the active instance, with its own volumes. */
@@ -119,7 +119,7 @@ function goOn(mysql: Mutable<Mysql>, effects: Effect[]): void {
   const needed = run.length > 0 ? run.map(({ page }) => page) : undoPages(mysql, recovery);
   const missing = [...new Set(needed)].filter((no) => get(recovery.pages, no) === undefined);
   mysql.recovery = { ...recovery, awaited: missing };
-  for (const page of missing) effects.push(askVolume(mysql, { kind: 'page', page }));
+  for (const page of missing) effects.push(requestVolumeRead(mysql, { kind: 'page', page }));
   if (missing.length > 0) return;
   const permille = 1_000 * run.length;
   effects.push(arm('replay', { table: 'applyRecord', permille }, signal('REPLAY')));
@@ -245,11 +245,11 @@ export function open(mysql: Mysql, { atUs }: Delivery<Signal<'OPEN'>>): Outcome<
 }
 
 /** The volume is back while recovery needs it: everything that is missing is asked for again. */
-export function askAgain(mysql: Mysql): Outcome<Mysql> {
+export function retryRecoveryIo(mysql: Mysql): Outcome<Mysql> {
   const { recovery } = mysql;
   const [, writes] = repeatWrites(mysql);
   if (recovery === null) return [mysql, writes];
-  const reads = recovery.awaited.map((page) => askVolume(mysql, { kind: 'page', page }));
-  const log = recovery.checkpoint === 0 ? [askVolume(mysql, { kind: 'log' })] : [];
+  const reads = recovery.awaited.map((page) => requestVolumeRead(mysql, { kind: 'page', page }));
+  const log = recovery.checkpoint === 0 ? [requestVolumeRead(mysql, { kind: 'log' })] : [];
   return [mysql, [...writes, ...reads, ...log]];
 }

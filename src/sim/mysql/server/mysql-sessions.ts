@@ -13,7 +13,7 @@ import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Query, Raw } from '../messages.ts';
 import { note } from '../notes.ts';
-import { answered, unanswered } from '../reply.ts';
+import { sendResult, unanswered } from '../reply.ts';
 import { cloneInstance, count, type Mysql } from './mysql.ts';
 import { flushSoon } from './mysql-flush.ts';
 import { commitSoon, hasLogSpace, stamp } from './mysql-log.ts';
@@ -117,7 +117,7 @@ function done(
   effects: Effect[],
 ): void {
   if (commit === null) {
-    effects.push(answered(session, result));
+    effects.push(sendResult(session, result));
     // A read view may have ended.
     if (mysql.db.undoOverflow > 0) purgeSoon(mysql, effects);
     return;

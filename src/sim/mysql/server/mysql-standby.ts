@@ -13,7 +13,7 @@ import { sizeOf } from '../blocks.ts';
 import type { AllRead, Hello, Role, Stage, Staged, Sync, Written } from '../messages.ts';
 import { cloneInstance, type Io, type Mysql } from './mysql.ts';
 import { toVolume, writeBlock } from './mysql-io.ts';
-import { askVolume } from './mysql-reads.ts';
+import { requestVolumeRead } from './mysql-reads.ts';
 import { letGo } from './mysql-writes.ts';
 
 /** Signs of life come ten times as often as their absence is noticed. */
@@ -37,10 +37,10 @@ export function stored(mysql: Mysql, { message }: Delivery<Written>): Outcome<My
   if (io === undefined) return [mysql, NO_EFFECTS];
   const next = cloneInstance(mysql);
   next.ios = remove(mysql.ios, io.id);
-  return [next, [send(mysql.setup.peer, answerTo(io, message))]];
+  return [next, [send(mysql.setup.peer, standbyAckFor(io, message))]];
 }
 
-function answerTo(
+function standbyAckFor(
   { block, origin, startedUs }: Io,
   { persistedUs, mirroredUs }: Written,
 ): Staged | Signal<'READY' | 'SYNCED'> {
@@ -50,7 +50,7 @@ function answerTo(
 }
 
 /** The active instance lives: the moment at which this one takes over is put off. */
-export const hear = (mysql: Mysql): Outcome<Mysql> => [mysql, listening(mysql)];
+export const resetFailoverTimer = (mysql: Mysql): Outcome<Mysql> => [mysql, listening(mysql)];
 
 const listening = ({ setup }: Mysql): readonly Effect[] => [
   arm('watch', setup.takeOverUs, signal('SILENCE')),
@@ -103,7 +103,7 @@ export function prepare(mysql: Mysql, { atUs }: Delivery<Signal<'PREPARE'>>): Ou
 
 /** The standby is ready: every new block goes to it as well, and the volume as it is now follows. */
 export function startSync(mysql: Mysql, { atUs }: Delivery<Signal<'READY'>>): Outcome<Mysql> {
-  const effects: Effect[] = [askVolume(mysql, { kind: 'all' })];
+  const effects: Effect[] = [requestVolumeRead(mysql, { kind: 'all' })];
   const next = cloneInstance(mysql);
   letGo(next, 'resyncing', atUs, effects);
   next.unconfirmed = [];
@@ -163,6 +163,7 @@ export function repeatWrites(mysql: Mysql): Outcome<Mysql> {
   each(mysql.ios, (id, { block, local }) => {
     if (local === null) effects.push(toVolume(mysql, id, block));
   });
-  for (const { page } of mysql.reads) effects.push(askVolume(mysql, { kind: 'page', page }));
+  for (const { page } of mysql.reads)
+    effects.push(requestVolumeRead(mysql, { kind: 'page', page }));
   return [mysql, effects];
 }

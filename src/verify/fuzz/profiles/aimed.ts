@@ -77,7 +77,7 @@ function oldLog(rng: SeededRng, cluster: ClusterConfig): TimedActs {
 
 const missing: f.Fault = (rng, cluster) =>
   cutWriter(rng.some(f.hostsOf(cluster), rng.between(1, 2)), rng.permille(700));
-const asked: f.Fault = (rng, cluster) => [request(rng, cluster)];
+const clientRequest: f.Fault = (rng, cluster) => [request(rng, cluster)];
 
 /**
  * Trouble in an order that random schedules seldom come to; who, when and how many is drawn. Runs are short, so that
@@ -126,7 +126,16 @@ export const AIMED_PROFILES: readonly Profile[] = [
       perSecond: 400,
     }),
     lengthMs: [20, 60],
-    faults: [asked, asked, asked, asked, missing, f.corrupt, f.slow, f.dropNext],
+    faults: [
+      clientRequest,
+      clientRequest,
+      clientRequest,
+      clientRequest,
+      missing,
+      f.corrupt,
+      f.slow,
+      f.dropNext,
+    ],
     count: [6, 20],
   },
   {
@@ -136,7 +145,7 @@ export const AIMED_PROFILES: readonly Profile[] = [
     says: 'Pages are corrupted on disk, and clients then query their rows.',
     changes: (rng) => ({ ...calm(rng), cachePages: 16 }),
     lengthMs: [20, 40],
-    faults: [asked, f.corrupt, f.corrupt, f.corrupt],
+    faults: [clientRequest, f.corrupt, f.corrupt, f.corrupt],
     count: [6, 30],
   },
   {

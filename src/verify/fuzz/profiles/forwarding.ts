@@ -43,7 +43,7 @@ function session(rng: SeededRng, replicas: number): readonly Act[] {
     ? { kind: 'begin', snapshot: true }
     : { kind: 'begin' };
   const end: Statement = { kind: rng.pick(['commit', 'commit', 'rollback', 'begin'] as const) };
-  const ask = (...statements: Statement[]): Act => ({
+  const sqlAct = (...statements: Statement[]): Act => ({
     op: 'sql',
     session: 120 + number,
     endpoint: `R${1 + (number % replicas)}`,
@@ -51,11 +51,11 @@ function session(rng: SeededRng, replicas: number): readonly Act[] {
     text: '',
   });
   return [
-    ask(
+    sqlAct(
       { kind: 'set-consistency', level },
       ...(rng.permille(500) ? work : [begin, ...work, end, READ_ROWS]),
     ),
-    ask({ kind: 'rollback' }),
+    sqlAct({ kind: 'rollback' }),
   ];
 }
 

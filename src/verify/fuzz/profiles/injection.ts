@@ -8,7 +8,11 @@ import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 
 /** Sessions of their own: others may be waiting for a row. */
-const asked = (rng: SeededRng, cluster: ClusterConfig, statement: Statement): readonly Act[] => [
+const statementActs = (
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  statement: Statement,
+): readonly Act[] => [
   {
     op: 'sql',
     session: rng.between(130, 139),
@@ -33,18 +37,18 @@ const simulate: f.Fault = (rng, cluster) => {
     { is: 'disk-congestion', in: disks(rng, cluster), fromMs, toMs: fromMs + rng.below(60) },
   ]);
   const ppm = rng.pick([100_000, 340_000, 500_000, 1_000_000]);
-  return asked(rng, cluster, { kind: 'system', does: 'simulate', fault, ppm, seconds: 1 });
+  return statementActs(rng, cluster, { kind: 'system', does: 'simulate', fault, ppm, seconds: 1 });
 };
 
 const crash: f.Fault = (rng, cluster) => {
   const what = rng.pick(['instance', 'dispatcher', 'node'] as const);
-  return asked(rng, cluster, { kind: 'system', does: 'crash', what });
+  return statementActs(rng, cluster, { kind: 'system', does: 'crash', what });
 };
 
 const status: f.Fault = (rng, cluster) => {
   const table = { database: 'information_schema', table: 'replica_host_status' };
   const select = { kind: 'select', table, columns: 'all', where: [], limit: null } as const;
-  return asked(rng, cluster, { kind: 'system', does: 'select-replicas', select });
+  return statementActs(rng, cluster, { kind: 'system', does: 'select-replicas', select });
 };
 
 export const INJECTION: Profile = {

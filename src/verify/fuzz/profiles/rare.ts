@@ -74,7 +74,7 @@ function leftBehind(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs 
 }
 
 /** The hosts of a zone are not heard by the control plane, which asks them again to carry a member. */
-function notHeard(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
+function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
   const zone = zoneOfHost(hostOf(hostsPerZone, 0, slot));
   const hosts = hostIds(hostsPerZone).filter((host) => zoneOfHost(host) === zone);
@@ -141,13 +141,13 @@ const LEFT_BEHIND: Profile = {
   lengthMs: [2_600, 3_600],
   always: (rng, cluster) =>
     rng
-      .some([leftBehind, notHeard, alone, outOfReach], rng.between(1, 2))
+      .some([leftBehind, oneWayPartitionScript, alone, outOfReach], rng.between(1, 2))
       .flatMap((story) => story(rng, cluster)),
   faults: [f.crashHost, f.restoreHost, f.restoreWriter, f.dropNext],
   count: [0, 3],
 };
 
-const NOBODY_TO_ASK: Profile = {
+const LONG_WRITER_OUTAGE_PROFILE: Profile = {
   id: 'nobody-to-ask',
   title: 'A long writer outage',
   says: 'The writer is down for longer than the clients’ timeout.',
@@ -173,4 +173,8 @@ const NOBODY_TO_ASK: Profile = {
  * What is rare by itself, done on purpose. Left out of the swarm: hosts are lost here, and every run takes
  * long.
  */
-export const RARE_PROFILES: readonly Profile[] = [ODD_MOMENTS, LEFT_BEHIND, NOBODY_TO_ASK];
+export const RARE_PROFILES: readonly Profile[] = [
+  ODD_MOMENTS,
+  LEFT_BEHIND,
+  LONG_WRITER_OUTAGE_PROFILE,
+];

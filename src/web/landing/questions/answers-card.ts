@@ -1,5 +1,5 @@
 import type { Command } from '../../../app/commands/command.ts';
-import type { Asking } from '../../../app/questions/asking.ts';
+import type { QuestionController } from '../../../app/questions/asking.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { button, element, svg } from '../../../graphics/host/dom.ts';
 import { withTerms } from '../../../graphics/host/terms.ts';
@@ -20,7 +20,7 @@ import { referenceLinks } from './reference-links.ts';
 
 interface CardParts {
   readonly player: RunPlayer;
-  readonly asking: Asking;
+  readonly questions: QuestionController;
   readonly commands: readonly Command[];
 }
 
@@ -50,7 +50,7 @@ export class AnswersCard {
 
   constructor(
     container: HTMLElement,
-    { player, asking, commands }: CardParts,
+    { player, questions: asking, commands }: CardParts,
     { header, stage }: Surrounding,
   ) {
     this.#container = container;
@@ -67,8 +67,8 @@ export class AnswersCard {
       if (next) void asking.open(next);
     };
     const bar = new QuestionBar(player, { go, skip: () => {} });
-    bar.show('answers', { headline: this.says, why: '', answers: true });
-    stage.append(this.#head(), ...this.#answers((name) => void asking.open(name)));
+    bar.show('answers', { headline: this.says, why: '', isAnswered: true });
+    stage.append(this.#head(), ...this.#createAnswerList((name) => void asking.open(name)));
     const regions = { header, stage, playback: bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = element(
@@ -103,14 +103,14 @@ export class AnswersCard {
     return element('div', styles['head'], title, invites, code ?? '');
   }
 
-  #answers(open: (name: QuestionName) => void): readonly HTMLElement[] {
+  #createAnswerList(open: (name: QuestionName) => void): readonly HTMLElement[] {
     const seen = new Set<CaptionTerm>();
-    const rows = QUESTIONS.map(({ name, asks, answer }) =>
+    const rows = QUESTIONS.map(({ name, question, answer }) =>
       element(
         'li',
         undefined,
         glyphOf(name),
-        questionLink(name, asks, open),
+        questionLink(name, question, open),
         element('h2', undefined, ...withTerms(answer, seen)),
       ),
     );

@@ -1,5 +1,5 @@
 import type { AppParts } from '../../../app/app.ts';
-import type { Asking } from '../../../app/questions/asking.ts';
+import type { QuestionController } from '../../../app/questions/asking.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import { openStoryList } from '../../../app/story/story-list.ts';
@@ -12,7 +12,10 @@ import { QuestionList } from './question-list.ts';
 import { listenForZoom } from './zoom-input.ts';
 
 /** From the first stage, too, one can look closer, or from farther away. */
-export function letZoom(first: Pick<SimpleStage, 'root' | 'displayList'>, asking: Asking): void {
+export function letZoom(
+  first: Pick<SimpleStage, 'root' | 'displayList'>,
+  asking: QuestionController,
+): void {
   const stage = first.root.querySelector('main');
   if (!stage) return;
   listenForZoom(stage, (by, at) => {
@@ -26,14 +29,14 @@ export function letZoom(first: Pick<SimpleStage, 'root' | 'displayList'>, asking
 /** Lists the questions over the first stage. `goOn` opens the second one, with a transition between the pictures. */
 export function openList(
   first: Pick<SimpleStage, 'root' | 'stopStepping'>,
-  { store, asking, story }: AppParts,
+  { store, questions, story }: AppParts,
   goOn: () => void,
 ): void {
   const list = new QuestionList({
-    open: (name) => (name === 'write' ? goOn() : void asking.open(name)),
+    open: (name) => (name === 'write' ? goOn() : void questions.open(name)),
     stay: () => first.stopStepping(),
     read: (page) => {
-      asking.keep();
+      questions.keep();
       openStoryList(store, story, page);
     },
   });

@@ -56,12 +56,12 @@ export class QuestionBar {
     if (event) this.#player.seek({ timeUs: event.timeUs, n: event.n });
   }
 
-  show(name: StopName, { answers = false, awaits, fields = [] }: QuestionCaption): void {
+  show(name: StopName, { isAnswered = false, awaits, fields = [] }: QuestionCaption): void {
     // What sliders tell is true at any time.
     const hasTime = !fields.some(({ kind }) => kind === 'slider');
     if (name !== this.#name) this.#turn(name, hasTime);
-    const filled = awaits === true || answers;
-    this.#on.dataset['answered'] = String(answers);
+    const filled = awaits === true || isAnswered;
+    this.#on.dataset['answered'] = String(isAnswered);
     this.#on.ariaDisabled = String(awaits === false);
     this.#on.className = `${simple['button']} ${simple[filled ? 'filled' : 'line']} ${styles['on']}`;
     this.#showTime();

@@ -1,6 +1,6 @@
 import type { SqlRunner } from '../../../app/answers/sql-runner.ts';
 import type { Playing } from '../../../app/player/begin-playing.ts';
-import type { Asking } from '../../../app/questions/asking.ts';
+import type { QuestionController } from '../../../app/questions/asking.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import { openStoryList } from '../../../app/story/story-list.ts';
 import type { StoryShelf } from '../../../app/story/story-shelf.ts';
@@ -48,7 +48,7 @@ const PREPARE_MS = 1_000;
 
 interface StageParts {
   readonly playing: Playing;
-  readonly asking: Asking;
+  readonly questions: QuestionController;
   readonly store: AppStore;
   readonly sqlRunner: SqlRunner;
   readonly story: StoryShelf;
@@ -79,7 +79,7 @@ export class QuestionStage {
   #drawn: { readonly question: Question; readonly draw: DrawMoment } | null = null;
 
   constructor(container: HTMLElement, parts: StageParts, { header, stage, openMenu }: Surrounding) {
-    const { playing, asking, store, story } = parts;
+    const { playing, questions, store, story } = parts;
     this.#container = container;
     this.#parts = parts;
     this.#captionBox = new QuestionCaptionBox({
@@ -87,25 +87,25 @@ export class QuestionStage {
       choose: (slider, step) => {
         // Where a slider leads is shown at once.
         this.#lastFrame = null;
-        asking.choose(slider, step);
+        questions.choose(slider, step);
       },
       undo: () => playing.player.undo(),
       readOn: (chapter) => {
-        asking.keep();
+        questions.keep();
         void story.open(readPlace(chapter));
       },
       list: () => this.#list.open(store.getState().question, store.getState().settings.seen),
     });
     this.#list = new QuestionList({
-      open: (name) => void asking.open(name),
+      open: (name) => void questions.open(name),
       read: (page) => {
-        asking.keep();
+        questions.keep();
         openStoryList(store, story, page);
       },
     });
     this.#bar = new QuestionBar(playing.player, {
       go: (by) => this.#go(by),
-      skip: () => void asking.skip(),
+      skip: () => void questions.skip(),
     });
     stage.setAttribute('aria-labelledby', 'says');
     const regions = { header, stage, playback: this.#bar.root };
@@ -120,7 +120,8 @@ export class QuestionStage {
     this.#host = new PictureHost(stage, {
       changed: () => this.#arrange(),
       // What has no power can be looked into.
-      press: ({ action, id }) => void (action?.act ? asking.act(action.act) : asking.zoom(1, id)),
+      press: ({ action, id }) =>
+        void (action?.act ? questions.act(action.act) : questions.zoom(1, id)),
       openMenu,
     });
     this.#camera = new Camera(this.#host.drawing, (on) => this.#host.cover(on));
@@ -132,8 +133,11 @@ export class QuestionStage {
       this.#host.viewport.heightPx,
     );
     playing.player.subscribe(() => this.paint());
-    asking.subscribe(() => this.paint());
-    listenForZoom(stage, (by, at) => void asking.zoom(by, at && entityIdAt(this.#lastFrame, at)));
+    questions.subscribe(() => this.paint());
+    listenForZoom(
+      stage,
+      (by, at) => void questions.zoom(by, at && entityIdAt(this.#lastFrame, at)),
+    );
     listenForClicker({
       isOn: () => this.#isShown && this.#isInHall,
       onward: () => this.#onward(),
@@ -152,8 +156,8 @@ export class QuestionStage {
 
   /** Does what is proposed; where nothing is, or it was done, the next question comes. */
   #onward(): void {
-    const { action, answers } = this.#currentCaption();
-    if (action && !answers) this.#press(action);
+    const { action, isAnswered } = this.#currentCaption();
+    if (action && !isAnswered) this.#press(action);
     else this.#go(1);
   }
 
@@ -204,21 +208,21 @@ export class QuestionStage {
   }
 
   #currentCaption(): QuestionCaption {
-    const { asking } = this.#parts;
-    return asking.caption() ?? fallbackCaption(asking.moment());
+    const { questions } = this.#parts;
+    return questions.caption() ?? fallbackCaption(questions.moment());
   }
 
   /** Paints the present moment: called for every frame in which something moves. */
   paint(): void {
-    const { playing, asking, store } = this.#parts;
-    const { question } = asking;
+    const { playing, questions, store } = this.#parts;
+    const { question } = questions;
     if (!this.#isShown || !question) return;
     const { player } = playing;
     if (this.#drawn?.question !== question) {
       this.#drawn = { question, draw: question.picture(this.#host.viewport.measure) };
     }
     const { draw } = this.#drawn;
-    const moment = asking.moment();
+    const moment = questions.moment();
     const time = {
       shownUs: player.shownUs(),
       rateUs: player.rateUs(),
@@ -229,7 +233,7 @@ export class QuestionStage {
     const caption = this.#currentCaption();
     this.#captionBox.show(name, caption, player.canUndo());
     this.#bar.show(name, caption);
-    if (caption.answers) store.getState().keepSeen(name);
+    if (caption.isAnswered) store.getState().keepSeen(name);
     this.#prepare(name);
     this.#sql.root.hidden = name !== 'own';
   }
@@ -239,7 +243,7 @@ export class QuestionStage {
     const next = stopBeside(name, 1);
     if (this.#prepared === name || !next) return;
     this.#prepared = name;
-    setTimeout(() => void this.#parts.asking.prepare(next), PREPARE_MS);
+    setTimeout(() => void this.#parts.questions.prepare(next), PREPARE_MS);
   }
 
   /** What stands elsewhere now than a moment ago goes there. */
@@ -255,13 +259,13 @@ export class QuestionStage {
   }
 
   #press(action: QuestionAction): void {
-    void this.#parts.asking.press(action);
+    void this.#parts.questions.press(action);
   }
 
   #go(by: 1 | -1): void {
-    const { asking, store } = this.#parts;
+    const { questions, store } = this.#parts;
     const next = stopBeside(store.getState().question, by);
-    if (next) void asking.open(next);
+    if (next) void questions.open(next);
   }
 
   /** The sentence about this moment. */

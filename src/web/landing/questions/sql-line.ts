@@ -1,4 +1,4 @@
-import { askTyped } from '../../../app/answers/answering.ts';
+import { submitSqlDraft } from '../../../app/answers/answering.ts';
 import { type SqlRunner, TAKEN_BACK } from '../../../app/answers/sql-runner.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore, SqlOutcome } from '../../../app/store/app-store.ts';
@@ -15,7 +15,7 @@ interface SqlParts {
 const EXAMPLE = "UPDATE shop.orders SET item = 'tea' WHERE id = 1000";
 
 /** What became of a statement, short enough to stand beside it. */
-function answerOf(outcome: SqlOutcome | undefined): string {
+function summarizeOutcome(outcome: SqlOutcome | undefined): string {
   // The history also holds statements from the other questions, which say nothing about this run.
   if (outcome === TAKEN_BACK) return '';
   switch (outcome?.kind) {
@@ -35,7 +35,7 @@ export class SqlLine {
   readonly root = element('form', styles['sql']);
   readonly #store: AppStore;
   readonly #input = element('input', undefined);
-  readonly #answer = element('output', undefined);
+  readonly #result = element('output', undefined);
   readonly #run: HTMLButtonElement;
 
   constructor(parts: SqlParts) {
@@ -43,14 +43,14 @@ export class SqlLine {
     this.#store = store;
     Object.assign(this.#input, { value: EXAMPLE, spellcheck: false, autocapitalize: 'none' });
     this.#input.ariaLabel = 'SQL';
-    this.#answer.ariaLive = 'polite';
+    this.#result.ariaLive = 'polite';
     this.#run = element('button', simple['link'], 'Run');
-    this.root.append(this.#input, this.#answer, this.#run);
+    this.root.append(this.#input, this.#result, this.#run);
     this.root.addEventListener('submit', (event) => {
       event.preventDefault();
       const { activeSession, setDraft } = store.getState();
       setDraft(activeSession, this.#input.value);
-      void askTyped(parts, activeSession);
+      void submitSqlDraft(parts, activeSession);
     });
     store.subscribe(() => this.#show());
   }
@@ -58,9 +58,9 @@ export class SqlLine {
   #show(): void {
     const { sessions, activeSession } = this.#store.getState();
     const last = sessions.find(({ id }) => id === activeSession)?.history.at(-1);
-    const answer = answerOf(last?.outcome);
-    if (this.#answer.textContent === answer) return;
-    this.#answer.textContent = answer;
-    this.#answer.dataset['is'] = last?.outcome.kind ?? '';
+    const summary = summarizeOutcome(last?.outcome);
+    if (this.#result.textContent === summary) return;
+    this.#result.textContent = summary;
+    this.#result.dataset['is'] = last?.outcome.kind ?? '';
   }
 }

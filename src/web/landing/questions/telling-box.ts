@@ -35,7 +35,7 @@ export class QuestionCaptionBox {
   readonly root = element('section', styles['telling']);
   readonly #acts: CaptionBoxCallbacks;
   readonly #number = element('b', undefined);
-  readonly #asks = new Text();
+  readonly #title = new Text();
   readonly #headline = element('h2', styles['says']);
   readonly #why = element('p', styles['why']);
   readonly #does = element('form', styles['does']);
@@ -55,7 +55,7 @@ export class QuestionCaptionBox {
       acts.list,
       svg('0 0 24 24', LINES),
       this.#number,
-      this.#asks,
+      this.#title,
     );
     list.ariaHasPopup = 'dialog';
     this.#headline.id = 'says';
@@ -74,7 +74,7 @@ export class QuestionCaptionBox {
   }
 
   show(name: StopName, caption: QuestionCaption, canUndo: boolean): void {
-    const { headline, why, action, fields = [], assumes, answers } = caption;
+    const { headline, why, action, fields = [], assumes, isAnswered } = caption;
     this.#caption = caption;
     this.#sliders.show(fields.filter((field) => field.kind === 'slider'));
     const typed = fields.find((field) => field.kind === 'text');
@@ -86,14 +86,14 @@ export class QuestionCaptionBox {
       typed,
       assumes,
       canUndo,
-      answers,
+      isAnswered,
     ]);
     if (key === this.#shown) return;
     this.#shown = key;
     this.#number.textContent = String(numberOf(name) ?? '');
-    this.#asks.data = titleOf(name);
+    this.#title.data = titleOf(name);
     this.#showCaption(headline, why);
-    this.#offer(caption, canUndo, caption.answers ? chapterAbout(name) : null);
+    this.#offer(caption, canUndo, caption.isAnswered ? chapterAbout(name) : null);
   }
 
   /** A line is rendered only when it changes, so a focused term keeps the focus and is not announced again. */
@@ -113,7 +113,7 @@ export class QuestionCaptionBox {
 
   /** Keys go on from the button that takes the place of the one that was pressed. */
   #offer(
-    { action, fields, assumes, answers }: QuestionCaption,
+    { action, fields, assumes, isAnswered }: QuestionCaption,
     canUndo: boolean,
     more: string | null,
   ): void {
@@ -121,7 +121,7 @@ export class QuestionCaptionBox {
     const typed = fields?.find((field) => field.kind === 'text');
     this.#keepInput(typed);
     // One button at a time is filled: once the answer is there, the way on.
-    const className = `${simple['button']} ${simple[answers ? 'line' : 'filled']} ${styles['deed']}`;
+    const className = `${simple['button']} ${simple[isAnswered ? 'line' : 'filled']} ${styles['deed']}`;
     const does = action && button(className, () => this.#press(), action.label);
     if (does) does.dataset['is'] = 'deed';
     this.#does.replaceChildren(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { asked } from '../../../app/questions/asking.testkit.ts';
+import { openTestQuestion } from '../../../app/questions/asking.testkit.ts';
 import { measure } from '../../../graphics/scene/measure.testkit.ts';
 import { createQuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import type { StopName } from '../../../lessons/questions/names.ts';
@@ -25,7 +25,7 @@ function rng(seed: number) {
   };
 }
 
-type Asked = Awaited<ReturnType<typeof asked>>;
+type Asked = Awaited<ReturnType<typeof openTestQuestion>>;
 
 const ROOMS = [
   createQuestionViewport(1_440, 900),
@@ -36,9 +36,9 @@ const ROOMS = [
 const MAX_FRAMES = 4_000;
 
 /** Checks the caption against the run, and against the picture at each screen size. */
-function expectTrue({ asking, player }: Asked, done: readonly string[]): void {
-  const moment = asking.moment();
-  const own = asking.caption();
+function expectTrue({ questions, player }: Asked, done: readonly string[]): void {
+  const moment = questions.moment();
+  const own = questions.caption();
   const told = own ?? fallbackCaption(moment);
   const about = `“${told.headline} ${told.why}” after ${done.join(', ')} (${player.position().timeUs} µs)`;
   expect.soft(isTrue(told, moment), about).toBe(true);
@@ -48,7 +48,7 @@ function expectTrue({ asking, player }: Asked, done: readonly string[]): void {
     rateUs: player.rateUs(),
     reducedMotion: false,
   } as const;
-  const draw = asking.question?.picture(measure);
+  const draw = questions.question?.picture(measure);
   if (!draw) throw new Error('no question is open');
   for (const room of ROOMS) {
     const found = disagreements(told, own !== null, draw(moment, room, look), moment);
@@ -58,12 +58,12 @@ function expectTrue({ asking, player }: Asked, done: readonly string[]): void {
 
 /** Plays until playback stops. Checks each headline when it appears, and the last one again at the end. */
 function playAndCheck(question: Asked, done: readonly string[]): void {
-  const { asking, player, frames } = question;
+  const { questions, player, frames } = question;
   let shown = '';
   for (let frame = 0; player.state() !== 'paused'; frame++) {
     if (frame > MAX_FRAMES) throw new Error('playback never stops');
     frames.pass(32);
-    const { headline } = asking.caption() ?? fallbackCaption(asking.moment());
+    const { headline } = questions.caption() ?? fallbackCaption(questions.moment());
     if (headline !== shown) expectTrue(question, done);
     shown = headline;
   }
@@ -71,7 +71,7 @@ function playAndCheck(question: Asked, done: readonly string[]): void {
 }
 
 async function askedWithSeed(name: StopName, seed: number): Promise<Asked> {
-  const question = await asked(name);
+  const question = await openTestQuestion(name);
   const { player, rest } = question;
   player.open({ ...player.run(), seed }, player.position());
   await player.settled();
@@ -88,11 +88,11 @@ it.each(CASES)(
     const question = await askedWithSeed(name, seed);
     const done: string[] = [];
     for (let step = 0; step < SUGGESTED_STEPS; step++) {
-      const { action, answers } = question.asking.caption() ?? {};
+      const { action, isAnswered } = question.questions.caption() ?? {};
       // Repeating an action after the answer shows no new caption, and is slow.
-      if (!action || (answers && done.includes(action.label))) break;
+      if (!action || (isAnswered && done.includes(action.label))) break;
       done.push(action.label);
-      await question.asking.press(action);
+      await question.questions.press(action);
       playAndCheck(question, done);
     }
   },
@@ -111,14 +111,14 @@ function anyAct({ hosts, instances }: ClusterView, roll: (sides: number) => numb
 
 it.each(CASES)('says only what is so, whatever somebody does: %s, seed %i', async (name, seed) => {
   const question = await askedWithSeed(name, seed);
-  const { asking, player } = question;
+  const { questions, player } = question;
   const roll = rng(seed);
   const done: string[] = [];
   for (let step = 0; step < STEPS; step++) {
-    const action = roll(2) === 0 ? asking.caption()?.action : undefined;
+    const action = roll(2) === 0 ? questions.caption()?.action : undefined;
     const act = anyAct(player.view(), roll);
     done.push(action?.label ?? JSON.stringify(act));
-    await (action ? asking.press(action) : asking.act(act));
+    await (action ? questions.press(action) : questions.act(act));
     playAndCheck(question, done);
   }
 });

@@ -31,7 +31,7 @@ import {
 } from './truth/run-facts.testkit.ts';
 
 /** Sentences that ask or propose something and claim nothing. */
-const ASKS = [
+const HEADLINES_WITHOUT_CLAIMS = [
   /^Type a word/,
   /^Two databases commit the same update/,
   /^Both are writing the update/,
@@ -273,6 +273,7 @@ export function isTrue(
   moment: Moment,
 ): boolean | null {
   const about = checked(FACTS, headline, moment);
-  if (about.length === 0 && !ASKS.some((each) => each.test(headline))) return null;
+  if (about.length === 0 && !HEADLINES_WITHOUT_CLAIMS.some((each) => each.test(headline)))
+    return null;
   return [...about, ...checked(WHYS, `${headline} ${why}`, moment)].every(Boolean);
 }

@@ -23,15 +23,15 @@ const turnOf = ({ deltaY, deltaMode, ctrlKey }: WheelEvent): number =>
 function listenForWheel(stage: HTMLElement, step: ZoomStep): void {
   let turned = 0;
   let steppedMs = -REST_MS;
-  let heardMs = 0;
+  let lastWheelMs = 0;
   stage.addEventListener(
     'wheel',
     (event) => {
       if (isOfText(event)) return;
       event.preventDefault();
       const { timeStamp } = event;
-      if (timeStamp - heardMs > REST_MS / 2) turned = 0;
-      heardMs = timeStamp;
+      if (timeStamp - lastWheelMs > REST_MS / 2) turned = 0;
+      lastWheelMs = timeStamp;
       if (timeStamp - steppedMs < REST_MS) return;
       turned += turnOf(event);
       if (Math.abs(turned) < WHEEL_PX) return;

@@ -66,7 +66,7 @@ export interface OriginQuestion {
 }
 
 /** Says where it came from. */
-export function askedOf(
+export function describeRecordOrigin(
   { lsn, holder }: Origin,
   { group }: SimpleMoment,
   reader: LifecycleTracker,

@@ -4,7 +4,7 @@ import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { drawPage } from '../../../graphics/scene/landing/page.ts';
 import type { Read } from '../read-moment.ts';
-import { askedOf, origins } from './origins.ts';
+import { describeRecordOrigin, origins } from './origins.ts';
 import { stepCaption } from './step-captions.ts';
 import { isStuck, Walk } from './walk.ts';
 
@@ -34,7 +34,7 @@ export function createStepping(
   const walk = new Walk(player, reader, modeChanged);
   return {
     walk,
-    askedOf,
+    describeRecordOrigin,
     origins,
     drawPage,
     stepCaption,

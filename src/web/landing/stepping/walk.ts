@@ -17,7 +17,7 @@ export const isStuck = (quorumStatus: GroupQuorumStatus, { hosts }: ClusterView)
   quorumStatus.waits && !quorumStatus.writesOk && !hosts.some(isStarting);
 
 /** A replica learns that a commit may be read. */
-const hearsOf =
+const replicaReceivesCommit =
   (commit: Lsn) =>
   ({ notes }: AuroraEvent): boolean =>
     notes.some((note) => note.type === 'stream-received' && note.vdl >= commit);
@@ -69,7 +69,7 @@ export class Walk {
       if (isOver(page)) this.#player.play();
       else this.#player.stepTo(nextOfPage(page));
     } else if (this.mode === 'write' && isOver(write) && lackedRow(this.#player)) {
-      void this.#askForPage(write?.commit ?? 0);
+      void this.#startPageRead(write?.commit ?? 0);
     } else {
       this.#turn('write');
       this.#player.stepTo(nextOfWrite(write));
@@ -84,14 +84,14 @@ export class Walk {
   }
 
   /** Reads at a replica what has just been written, once the replica has heard of it. */
-  async #askForPage(commit: Lsn): Promise<void> {
+  async #startPageRead(commit: Lsn): Promise<void> {
     const player = this.#player;
     this.#turn('page');
     const isBehind = player
       .view()
       .instances.some(({ role, readPoint }) => role === 'replica' && readPoint < commit);
     if (isBehind) {
-      player.stepTo(hearsOf(commit));
+      player.stepTo(replicaReceivesCommit(commit));
       if (!(await player.settled())) return;
       player.finishStep();
     }

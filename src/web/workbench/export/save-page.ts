@@ -10,9 +10,9 @@ const NOT_LOADED = 'The web page could not be created. Check your connection and
 
 /** The page that plays one run alone, of the same build as this one: whatever is kept in the browser has it, too. */
 async function emptyPage(): Promise<string> {
-  const answer = await fetch(`./standalone.html?${versionOnScreen()}`);
-  if (!answer.ok) throw new Error(answer.statusText);
-  return answer.text();
+  const response = await fetch(`./standalone.html?${versionOnScreen()}`);
+  if (!response.ok) throw new Error(response.statusText);
+  return response.text();
 }
 
 /** Saves the present moment as a web page that needs nothing else. */

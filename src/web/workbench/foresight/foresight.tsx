@@ -57,16 +57,16 @@ export function ForesightNote() {
       className={classes(popover['popover'], styles['beside'])}
       onPointerLeave={() => foresight.forget(prospect.asker)}
     >
-      <Foretold answer={prospect.answer} />
+      <Foretold result={prospect.result} />
     </span>,
     region,
   );
 }
 
 /** Left of the controls it stands among, so that it is in nobody's way; without room there, below or above. */
-function place(answer: HTMLElement, control: HTMLElement): void {
-  if (!answer.matches(':popover-open')) answer.showPopover();
-  const { width, height } = answer.getBoundingClientRect();
+function place(tooltip: HTMLElement, control: HTMLElement): void {
+  if (!tooltip.matches(':popover-open')) tooltip.showPopover();
+  const { width, height } = tooltip.getBoundingClientRect();
   const own = control.getBoundingClientRect();
   const group = control.closest('[role=group]')?.getBoundingClientRect() ?? own;
   const aside = group.left - GAP_PX - width;
@@ -77,6 +77,6 @@ function place(answer: HTMLElement, control: HTMLElement): void {
     aside >= EDGE_PX
       ? [aside, Math.min(own.top, highest)]
       : [Math.min(own.left, innerWidth - width - EDGE_PX), below <= highest ? below : above];
-  answer.style.setProperty('inset-inline-start', `${Math.max(EDGE_PX, left)}px`);
-  answer.style.setProperty('inset-block-start', `${top}px`);
+  tooltip.style.setProperty('inset-inline-start', `${Math.max(EDGE_PX, left)}px`);
+  tooltip.style.setProperty('inset-block-start', `${top}px`);
 }

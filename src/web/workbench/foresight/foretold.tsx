@@ -3,16 +3,16 @@ import { span } from '../../../sim/aurora/narration/words.ts';
 import styles from './foretold.module.css';
 
 /** What would come of an act: sentences, and how far ahead they were seen. */
-export function Foretold({ answer }: Pick<Prospect, 'answer'>) {
-  const sentences = answer?.sentences ?? [];
+export function Foretold({ result }: Pick<Prospect, 'result'>) {
+  const sentences = result?.sentences ?? [];
   return (
     <>
       <span className={styles['sentences']}>
         {sentences.length > 0 ? sentences.join(' ') : 'Simulating…'}
       </span>
       <span className={styles['ahead']}>
-        {answer?.done
-          ? `This is a preview of the next ${span(answer.aheadUs)}. Your run has not changed.`
+        {result?.done
+          ? `This is a preview of the next ${span(result.aheadUs)}. Your run has not changed.`
           : 'Previewing the outcome…'}
       </span>
     </>

@@ -4,7 +4,7 @@ import { useApp, usePage } from '../hooks/page.ts';
 import { foreseeable } from './foreseeable.ts';
 import styles from './foretold.module.css';
 import { Foretold } from './foretold.tsx';
-import { answerPlace, FORESEEN_ID } from './use-foresight.ts';
+import { FORESEEN_ID, previewPlacementOf } from './use-foresight.ts';
 
 /** As long as no item is pointed at, the first is asked for. */
 const FIRST = 'menu first';
@@ -23,17 +23,17 @@ export function MenuForesight({ first, all }: MenuForesightProps) {
   const isFree = foreseen === null || foreseen.asker === FIRST;
   // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
   useEffect(() => {
-    if (act && isFree) foresight.ask({ asker: FIRST, act, aloud: false });
+    if (act && isFree) foresight.request({ asker: FIRST, act, aloud: false });
   }, [key, isFree, foresight]);
   useEffect(() => () => foresight.forget(FIRST), [foresight]);
   if (!act) return null;
-  const menuPreview = foreseen && answerPlace(foreseen.asker) === 'menu' ? foreseen : null;
+  const menuPreview = foreseen && previewPlacementOf(foreseen.asker) === 'menu' ? foreseen : null;
   const previewedKey = JSON.stringify(menuPreview?.act);
   const what = all.find((action) => JSON.stringify(foreseeable(action)) === previewedKey) ?? first;
   return (
     <div className={styles['footer']} id={menuPreview ? FORESEEN_ID : undefined}>
       <span className={styles['what']}>{what?.description ?? what?.label}</span>
-      <Foretold answer={menuPreview?.answer ?? null} />
+      <Foretold result={menuPreview?.result ?? null} />
     </div>
   );
 }

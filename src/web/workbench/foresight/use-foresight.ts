@@ -9,15 +9,15 @@ export const FORESEEN_ID = 'foreseen';
  * Where the answer stands: in the line above the drawing, so that nothing of it is covered; at the foot of
  * the menu or of the palette; otherwise beside the control.
  */
-export type AnswerPlace = 'stage' | 'menu' | 'palette' | 'beside';
+export type PreviewPlacement = 'stage' | 'menu' | 'palette' | 'beside';
 
 /** Where the answer to a control's question stands, as its name says. */
-export const answerPlace = (asker: string): string => asker.slice(0, asker.indexOf(' '));
+export const previewPlacementOf = (asker: string): string => asker.slice(0, asker.indexOf(' '));
 
 /** Time to reach what is said, and to point at it. */
 const CLOSE_MS = 250;
 
-interface Asking {
+interface PreviewTriggerProps {
   readonly 'data-asks': string;
   readonly 'aria-describedby': string | undefined;
   onPointerEnter(event: PointerEvent): void;
@@ -27,27 +27,27 @@ interface Asking {
 }
 
 /** What a control needs so that pointing at it, or going to it, tells what it would do; null for what does nothing to the run. */
-export function useForesight(act: Act | null, place: AnswerPlace = 'beside') {
+export function useForesight(act: Act | null, place: PreviewPlacement = 'beside') {
   const { foresight } = usePage();
   const id = useId();
   const asker = `${place} ${id}`;
-  const asking = useRef(false);
+  const isActive = useRef(false);
   const timer = useRef(0);
   const described = useApp(({ foreseen }) => foreseen?.asker === asker);
-  const ask = (aloud: boolean): void => {
+  const requestPreview = (aloud: boolean): void => {
     clearTimeout(timer.current);
-    asking.current = true;
-    if (act) foresight.ask({ asker, act, aloud });
+    isActive.current = true;
+    if (act) foresight.request({ asker, act, aloud });
   };
   const leave = (): void => {
-    asking.current = false;
+    isActive.current = false;
     foresight.forget(asker);
   };
   // Once it is done the control does something else, and what came of it is what is of interest.
   const key = JSON.stringify(act);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
   useEffect(() => {
-    if (asking.current) leave();
+    if (isActive.current) leave();
   }, [key]);
   useEffect(
     () => () => {
@@ -56,11 +56,11 @@ export function useForesight(act: Act | null, place: AnswerPlace = 'beside') {
     },
     [asker, foresight],
   );
-  const props: Asking = {
+  const props: PreviewTriggerProps = {
     'data-asks': asker,
     'aria-describedby': described ? FORESEEN_ID : undefined,
     onPointerEnter: ({ pointerType }) => {
-      if (pointerType !== 'touch') ask(false);
+      if (pointerType !== 'touch') requestPreview(false);
     },
     onPointerLeave: ({ pointerType }) => {
       if (pointerType === 'touch') return;
@@ -73,8 +73,8 @@ export function useForesight(act: Act | null, place: AnswerPlace = 'beside') {
     },
     onFocus: ({ currentTarget }) => {
       // In a menu pointing moves the focus as well.
-      if (place === 'menu') ask(false);
-      else if (currentTarget.matches(':focus-visible')) ask(true);
+      if (place === 'menu') requestPreview(false);
+      else if (currentTarget.matches(':focus-visible')) requestPreview(true);
     },
     onBlur: leave,
   };

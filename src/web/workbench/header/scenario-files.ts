@@ -7,7 +7,7 @@ import { engineNotice } from '../../../scenario/links/link.ts';
 import { downloadText } from '../export/download.ts';
 import { LINK_HEAD } from '../export/table-text.ts';
 
-type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner' | 'asking'>;
+type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner' | 'questions'>;
 
 const TABLES = /\.(?:sql|csv|tsv)$/i;
 
@@ -33,7 +33,7 @@ export async function openGiven(page: Around, file: File): Promise<void> {
   else player.goOnIn(() => player.open(run));
   describeOpened(store, run.scenario, at);
   // A question's words are true of its own run only.
-  if (store.getState().simple) void page.asking.adopt('copies');
+  if (store.getState().simple) void page.questions.adopt('copies');
   if (lab !== '') {
     store.getState().setLab(lab);
     store.getState().setTab('lab');

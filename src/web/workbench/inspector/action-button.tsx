@@ -19,7 +19,7 @@ interface ActionButtonProps {
 export function ActionButton({ action, kind = 'plain' }: ActionButtonProps) {
   const perform = usePerform();
   const act = foreseeable(action);
-  const asking = useForesight(act);
+  const previewProps = useForesight(act);
   const { blocked, description, label, short = label, keys } = action;
   return (
     <Button
@@ -30,7 +30,7 @@ export function ActionButton({ action, kind = 'plain' }: ActionButtonProps) {
       aria-label={label.startsWith(short) ? label : undefined}
       aria-disabled={blocked !== undefined}
       onClick={() => perform(action)}
-      {...asking}
+      {...previewProps}
     >
       {short}
     </Button>

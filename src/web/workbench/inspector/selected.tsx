@@ -37,7 +37,7 @@ export function Selected({ view, selection, children }: PropsWithChildren<Select
   // What somebody looks at of one thing is of interest of the next one, too.
   const [tab, setTab] = useState<TabName | null>(null);
   const facts = factsOf(view, selection, (group) => owners().group(group));
-  useChartAsked(selection, () => setTab('Statechart'));
+  useChartRequest(selection, () => setTab('Statechart'));
   const top = useRef<HTMLDivElement>(null);
   const key = `${selection.kind} ${selection.id}`;
   // biome-ignore lint/correctness/useExhaustiveDependencies: another thing is read from its name on.
@@ -56,13 +56,13 @@ export function Selected({ view, selection, children }: PropsWithChildren<Select
 }
 
 /** Somebody asked for the statechart of what is selected. */
-function useChartAsked({ kind, id }: EntityRef, show: () => void): void {
+function useChartRequest({ kind, id }: EntityRef, show: () => void): void {
   const { store } = usePage();
-  const isAsked = useApp(({ chartAsked }) => chartAsked?.kind === kind && chartAsked.id === id);
+  const isRequested = useApp(({ chartAsked }) => chartAsked?.kind === kind && chartAsked.id === id);
   useEffect(() => {
-    if (!isAsked) return;
+    if (!isRequested) return;
     show();
-    store.getState().askChart(null);
+    store.getState().requestChart(null);
   });
 }
 

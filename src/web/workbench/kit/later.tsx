@@ -10,7 +10,7 @@ export function loadedLater<P extends object>(
   Meanwhile: ComponentType<P> = () => null,
 ): ComponentType<P> {
   let current = Meanwhile;
-  let asked = false;
+  let requested = false;
   let failed = false;
   const listeners = new Set<() => void>();
   const arrive = (component: ComponentType<P>): void => {
@@ -19,12 +19,12 @@ export function loadedLater<P extends object>(
   };
   const subscribe = (listener: () => void): (() => void) => {
     listeners.add(listener);
-    if (!asked) {
-      asked = true;
+    if (!requested) {
+      requested = true;
       // Thrown where it would have been shown, a failure reaches the boundary of its region.
       load().then(arrive, (error: unknown) => {
         if (listeners.size === 0) {
-          asked = false;
+          requested = false;
           return;
         }
         failed = true;
@@ -38,7 +38,7 @@ export function loadedLater<P extends object>(
       if (!failed || listeners.size > 0) return;
       // Whoever shows it again asks for its code again: there may be a network by then.
       current = Meanwhile;
-      asked = false;
+      requested = false;
       failed = false;
     };
   };

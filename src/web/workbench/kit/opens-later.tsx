@@ -19,7 +19,7 @@ interface OpensLaterProps extends Opened {
  * asked for before.
  */
 export function OpensLater({ what: What, trigger }: OpensLaterProps) {
-  const [asked, setAsked] = useState(false);
-  if (asked) return <What trigger={trigger} />;
-  return cloneElement(trigger, { onClick: () => setAsked(true) });
+  const [requested, setRequested] = useState(false);
+  if (requested) return <What trigger={trigger} />;
+  return cloneElement(trigger, { onClick: () => setRequested(true) });
 }

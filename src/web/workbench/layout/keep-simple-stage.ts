@@ -21,14 +21,14 @@ export function keepSimpleStage(
   first: FirstStage | undefined,
   loaded: Promise<void>,
 ): RestOfPage {
-  const { store, links, api, commands, asking } = app;
+  const { store, links, api, commands, questions } = app;
   let card: ShareCard | null = null;
   let stageRoot: HTMLElement | null = null;
   /** What lets time go on once the card is closed: each press of Share holds it. */
   const holds: (() => void)[] = [];
   const openCard = async (): Promise<void> => {
     // Safari lets a page copy only during the press, and not once something has been loaded.
-    const copying = loaded.then(() => links.copyHere(asking.address()));
+    const copying = loaded.then(() => links.copyHere(questions.address()));
     const [made] = await Promise.all([import('../../landing/share-card.ts'), loaded]);
     card ??= new made.ShareCard({
       share: (tab) => {

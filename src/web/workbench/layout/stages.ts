@@ -48,9 +48,9 @@ export class Stages {
 
   /** From the volume down to a row, and up again. */
   readonly #zoomable: Zoomable = {
-    zoomIn: () => void this.#app.asking.zoom(1, null),
-    zoomOut: () => void this.#app.asking.zoom(-1, null),
-    fit: () => void this.#app.asking.press({ label: '', returns: true }),
+    zoomIn: () => void this.#app.questions.zoom(1, null),
+    zoomOut: () => void this.#app.questions.zoom(-1, null),
+    fit: () => void this.#app.questions.press({ label: '', returns: true }),
   };
 
   constructor(
@@ -63,7 +63,7 @@ export class Stages {
     this.#simple = first;
     this.#surrounding = surrounding;
     this.#turned = turned;
-    app.asking.subscribe(() => void this.follow());
+    app.questions.subscribe(() => void this.follow());
   }
 
   /** Asks the second question: what both pictures show goes to its new place. */
@@ -71,7 +71,7 @@ export class Stages {
     // One that cannot be had is told when the question is asked.
     await import('../../landing/questions/question-stage.ts').catch(() => {});
     this.#left = this.#simple?.displayList();
-    await this.#app.asking.open('write');
+    await this.#app.questions.open('write');
   }
 
   /** Lists the questions over the first stage, which is the first of them. */
@@ -82,15 +82,15 @@ export class Stages {
 
   /** Shows what the store says. */
   async follow(): Promise<void> {
-    const { store, asking } = this.#app;
+    const { store, questions } = this.#app;
     // One that cannot be had is told where it was asked for.
-    await asking.coming?.catch(() => {});
+    await questions.coming?.catch(() => {});
     const state = store.getState();
     // Whoever has read on in the story comes back to the run of the question.
-    if (state.story !== null || state.puzzle !== null) this.#readsSince = asking.adopted;
-    else if (this.#readsSince === asking.adopted && isSimple(state)) {
+    if (state.story !== null || state.puzzle !== null) this.#readsSince = questions.adopted;
+    else if (this.#readsSince === questions.adopted && isSimple(state)) {
       this.#readsSince = null;
-      void this.#app.asking.open(state.question);
+      void this.#app.questions.open(state.question);
       return;
     }
     const next = isSimple(state) ? await this.#stageFor(state) : null;
@@ -107,8 +107,8 @@ export class Stages {
   }
 
   async #stageFor({ question, story }: AppState): Promise<Stage> {
-    const { asking, playing } = this.#app;
-    if ((question === 'copies' && asking.question === null) || story !== null) {
+    const { questions, playing } = this.#app;
+    if ((question === 'copies' && questions.question === null) || story !== null) {
       const first = this.#simple ?? new SimpleStage(document.body, playing, this.#surrounding());
       this.#simple = first;
       this.#extrasLoaded ??= this.#loadExtras(first);
@@ -126,12 +126,12 @@ export class Stages {
 
   /** What the first stage can do without for its first picture: a closer look, and a lecturer's keys. */
   async #loadExtras(first: SimpleStage): Promise<void> {
-    const { asking, player, store } = this.#app;
+    const { questions, player, store } = this.#app;
     const { letZoom, lectureOn } = await import('../../landing/questions/first-ways.ts');
-    letZoom(first, asking);
+    letZoom(first, questions);
     lectureOn(first, { player, store, goOn: () => void this.goOn() });
     // The next question is there before it is asked.
-    void asking.prepare('write');
+    void questions.prepare('write');
   }
 
   #turn(next: Stage | null): void {

@@ -39,7 +39,7 @@ export function watchBuild(store: AppStore): () => void {
   const checkBuild = async (): Promise<void> => {
     // Without a network it is the network's fault, and who could not be loaded says so.
     const page = await fetch('./', { cache: 'no-store' }).then(
-      (answer) => answer.text(),
+      (response) => response.text(),
       () => '',
     );
     const [, build] = /<meta name="build" content="([^"]+)"/.exec(page) ?? [];

@@ -46,7 +46,7 @@ export class ClusterPicture {
   /** The event that the last step back undid, once that has been painted. */
   #undid: number | null = null;
   /** The frame that was asked for to paint in; 0 without one. */
-  #asked = 0;
+  #frameRequest = 0;
 
   constructor(container: HTMLElement, player: RunPlayer) {
     container.prepend(this.frame);
@@ -95,12 +95,12 @@ export class ClusterPicture {
   }
 
   #paintSoon(): void {
-    if (this.#asked === 0) this.#asked = requestAnimationFrame(() => this.#paint());
+    if (this.#frameRequest === 0) this.#frameRequest = requestAnimationFrame(() => this.#paint());
   }
 
   #paint(): void {
-    cancelAnimationFrame(this.#asked);
-    this.#asked = 0;
+    cancelAnimationFrame(this.#frameRequest);
+    this.#frameRequest = 0;
     const layout = this.#layout;
     if (layout) this.host.show((viewport) => this.#draw(layout, viewport));
   }
@@ -142,13 +142,13 @@ export class ClusterPicture {
 
   /** Everything drawn last, bottom first. */
   displayList(): readonly DisplayItem[] {
-    if (this.#asked !== 0) this.#paint();
+    if (this.#frameRequest !== 0) this.#paint();
     return this.host.displayList();
   }
 
   destroy(): void {
     this.#stop();
-    cancelAnimationFrame(this.#asked);
+    cancelAnimationFrame(this.#frameRequest);
     this.#fade.destroy();
     this.host.destroy();
     this.frame.remove();

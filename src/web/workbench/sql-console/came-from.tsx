@@ -13,39 +13,39 @@ import styles from './sql-console.module.css';
 
 const LazyPagesPath = loadedLater(async () => (await import('../way/pages-way.tsx')).RowLocation);
 
-export type Answered = Extract<SqlOutcome, { readonly kind: 'result' }>;
+export type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;
 
 /** Whoever follows a way to a thing, which another panel shows, finds it open when they come back. */
-const expandedResults = new WeakSet<Answered>();
+const expandedResults = new WeakSet<SqlResultOutcome>();
 
 interface CameFromProps {
   readonly endpoint: HistoryEntry['endpoint'];
-  readonly answered: Answered;
+  readonly result: SqlResultOutcome;
 }
 
 /** In a line or two: how much there is, how long it took, who had it, and where it is. */
-export function CameFrom({ endpoint, answered }: CameFromProps) {
-  const { tables, heard, pages } = answered;
+export function CameFrom({ endpoint, result }: CameFromProps) {
+  const { tables, response, pages } = result;
   const view = useView();
-  const [isOpen, setOpen] = useState(expandedResults.has(answered));
+  const [isOpen, setOpen] = useState(expandedResults.has(result));
   const turn = (): void => {
-    if (isOpen) expandedResults.delete(answered);
-    else expandedResults.add(answered);
+    if (isOpen) expandedResults.delete(result);
+    else expandedResults.add(result);
     setOpen(!isOpen);
   };
   const last = tables.at(-1);
-  const place = view && placeText(answered, view);
+  const place = view && placeText(result, view);
   return (
     <>
       <p className={styles['by']}>
         {last && last.columns.length > 0 ? (
           <>
-            {last.sentence} in {durationText(heard.afterUs)}
-            <TermText text={sourceText(endpoint, answered)} />
+            {last.sentence} in {durationText(response.afterUs)}
+            <TermText text={sourceText(endpoint, result)} />
           </>
         ) : (
           <>
-            {last?.sentence} <Committed answered={answered} />
+            {last?.sentence} <Committed result={result} />
           </>
         )}{' '}
         {place ? (
@@ -60,18 +60,21 @@ export function CameFrom({ endpoint, answered }: CameFromProps) {
 }
 
 /** What was written has a way of its own. */
-const Committed = ({ answered: { heard } }: Pick<CameFromProps, 'answered'>) =>
-  heard.txn === null ? null : (
+const Committed = ({ result: { response } }: Pick<CameFromProps, 'result'>) =>
+  response.txn === null ? null : (
     <>
-      Committed in {durationText(heard.afterUs)}, as{' '}
-      <To kind="transaction" id={heard.txn}>
-        transaction {heard.txn}
+      Committed in {durationText(response.afterUs)}, as{' '}
+      <To kind="transaction" id={response.txn}>
+        transaction {response.txn}
       </To>
       .
     </>
   );
 
-function sourceText(endpoint: string, { heard: { from, fetched, waits } }: Answered): string {
+function sourceText(
+  endpoint: string,
+  { response: { from, fetched, waits } }: SqlResultOutcome,
+): string {
   if (from === RESTORED) return ', from the restored volume.';
   if (waits?.at(-1)?.type === 'forward-answered') return `, forwarded through ${from}.`;
   const who = endpoint === CLUSTER ? 'the writer' : from;
@@ -79,7 +82,7 @@ function sourceText(endpoint: string, { heard: { from, fetched, waits } }: Answe
 }
 
 /** The page of the rows, or how many such rows may be on; null where none were looked for. */
-function placeText({ pages, tables }: Answered, view: ClusterView): string | null {
+function placeText({ pages, tables }: SqlResultOutcome, view: ClusterView): string | null {
   const leaves = pages.filter(({ kind }) => kind === 'leaf');
   const [leaf, other] = leaves;
   if (!leaf) return null;

@@ -19,7 +19,7 @@ export function Forwarding({ entry: { text, outcome } }: { readonly entry: Histo
     // Its code may come after the history has scrolled to the newest answer.
     box.current?.closest('article:last-child')?.scrollIntoView({ block: 'end' });
   }, []);
-  const waits = outcome.kind === 'result' ? outcome.heard.waits : undefined;
+  const waits = outcome.kind === 'result' ? outcome.response.waits : undefined;
   if (!waits && !CHANGE.test(text)) return null;
   return (
     <div ref={box} className={styles['forwarding']}>

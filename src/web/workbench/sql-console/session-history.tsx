@@ -7,7 +7,7 @@ import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
 import { loadedLater } from '../kit/later.tsx';
 import { keepFocusInRegion } from '../layout/regions.ts';
-import { type Answered, CameFrom } from './came-from.tsx';
+import { CameFrom, type SqlResultOutcome } from './came-from.tsx';
 import styles from './sql-console.module.css';
 
 const LazyExplainPath = loadedLater(
@@ -57,7 +57,7 @@ const isWaiting = (entry: HistoryEntry | undefined): boolean => entry?.outcome.k
 /** True if the statement was forwarded or held, or was refused by a replica that could forward it. */
 const isOfForwarding = ({ outcome }: HistoryEntry): boolean =>
   outcome.kind === 'result'
-    ? 'waits' in outcome.heard
+    ? 'waits' in outcome.response
     : outcome.kind === 'problem' && outcome.canForward === true;
 
 /** Each goes into the box, to be run or changed. */
@@ -102,10 +102,13 @@ interface EntryProps {
 
 function Entry({ entry, waits, offersSkip }: EntryProps) {
   const { text, endpoint, at, outcome } = entry;
-  const asked = ENDPOINT_NAMES[endpoint] ?? endpoint;
+  const endpointName = ENDPOINT_NAMES[endpoint] ?? endpoint;
   return (
     <article className={styles['entry']} aria-label={text}>
-      <code className={styles['asked']} title={`Sent to ${asked} at ${clockText(at.timeUs)}`}>
+      <code
+        className={styles['asked']}
+        title={`Sent to ${endpointName} at ${clockText(at.timeUs)}`}
+      >
         {text}
       </code>
       {outcome.kind === 'waiting' ? (
@@ -115,7 +118,7 @@ function Entry({ entry, waits, offersSkip }: EntryProps) {
       ) : outcome.kind === 'problem' ? (
         <p className={styles['problem']}>{outcome.sentence}</p>
       ) : (
-        <Answer endpoint={endpoint} answered={outcome} />
+        <QueryResponse endpoint={endpoint} result={outcome} />
       )}
       {isOfForwarding(entry) ? <Forwarding entry={entry} /> : null}
     </article>
@@ -138,13 +141,13 @@ function Skip() {
   );
 }
 
-interface AnswerProps {
+interface QueryResponseProps {
   readonly endpoint: HistoryEntry['endpoint'];
-  readonly answered: Answered;
+  readonly result: SqlResultOutcome;
 }
 
-function Answer({ endpoint, answered }: AnswerProps) {
-  const { tables } = answered;
+function QueryResponse({ endpoint, result }: QueryResponseProps) {
+  const { tables } = result;
   // What stores the restored volume is not on the stage.
   const showsPagePath = ({ explains }: ResultTable): boolean => explains && endpoint !== RESTORED;
   return (
@@ -158,7 +161,7 @@ function Answer({ endpoint, answered }: AnswerProps) {
           <Result key={index} table={table} isLast={index === tables.length - 1} />
         ),
       )}
-      {tables.at(-1)?.explains ? null : <CameFrom endpoint={endpoint} answered={answered} />}
+      {tables.at(-1)?.explains ? null : <CameFrom endpoint={endpoint} result={result} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, useRef } from 'react';
-import { askTyped } from '../../../app/answers/answering.ts';
+import { submitSqlDraft } from '../../../app/answers/answering.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../status/components/machines.ts';
@@ -22,7 +22,7 @@ export function SqlBox({ session }: { readonly session: SqlSession }) {
   const submit = (event?: FormEvent): void => {
     event?.preventDefault();
     if (draft.trim() === '') store.getState().setDraft(id, EXAMPLE);
-    void askTyped(page, id);
+    void submitSqlDraft(page, id);
     recall.reset();
   };
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {

@@ -5,7 +5,7 @@ import { AT_HAND, actionsFor } from '../actions/actions.ts';
 import type { Action, ActionGroup } from '../actions/power-action.ts';
 import { foreseeable } from '../foresight/foreseeable.ts';
 import { MenuForesight } from '../foresight/menu-foresight.tsx';
-import { type AnswerPlace, useForesight } from '../foresight/use-foresight.ts';
+import { type PreviewPlacement, useForesight } from '../foresight/use-foresight.ts';
 import { useApp, useCommand, usePage, useView } from '../hooks/page.ts';
 import { useMedia } from '../hooks/use-media.ts';
 import { usePanel } from '../hooks/use-panel.ts';
@@ -113,7 +113,7 @@ function Looks({ subject }: { readonly subject: EntityRef }) {
   const isSelected = useApp(
     ({ selection }) => selection?.kind === subject.kind && selection.id === subject.id,
   );
-  const { select, askChart, openPanel } = store.getState();
+  const { select, requestChart, openPanel } = store.getState();
   const inspect = (show: (subject: EntityRef) => void): void => {
     show(subject);
     openPanel('inspect');
@@ -126,7 +126,7 @@ function Looks({ subject }: { readonly subject: EntityRef }) {
         </DropdownMenu.Item>
       )}
       {view && factsOf(view, subject)?.chart ? (
-        <DropdownMenu.Item className={styles['item']} onSelect={() => inspect(askChart)}>
+        <DropdownMenu.Item className={styles['item']} onSelect={() => inspect(requestChart)}>
           Show statechart
         </DropdownMenu.Item>
       ) : null}
@@ -150,19 +150,19 @@ function Looks({ subject }: { readonly subject: EntityRef }) {
 interface ItemProps {
   readonly action: Action;
   /** Where it says what it would do. */
-  readonly place: AnswerPlace;
+  readonly place: PreviewPlacement;
   choose(action: Action): void;
 }
 
 /** What cannot be done now can still be reached, and says why. */
 function Item({ action, place, choose }: ItemProps) {
   const { label, keys, blocked, description } = action;
-  const asking = useForesight(foreseeable(action), place);
+  const previewHandlers = useForesight(foreseeable(action), place);
   return (
     <DropdownMenu.Item
       className={styles['item']}
       aria-disabled={blocked !== undefined}
-      {...asking}
+      {...previewHandlers}
       onSelect={(event) => {
         if (blocked) event.preventDefault();
         else choose(action);

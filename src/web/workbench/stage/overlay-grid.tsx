@@ -7,7 +7,7 @@ import { meteredGroup } from '../../../graphics/scene/machines/quorum-readings.t
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { type Action, powerAction } from '../actions/power-action.ts';
 import { foreseeable } from '../foresight/foreseeable.ts';
-import { type AnswerPlace, useForesight } from '../foresight/use-foresight.ts';
+import { type PreviewPlacement, useForesight } from '../foresight/use-foresight.ts';
 import { useApp, usePage, useSummary } from '../hooks/page.ts';
 import { useMedia } from '../hooks/use-media.ts';
 import { usePerform } from '../hooks/use-perform.ts';
@@ -32,7 +32,7 @@ interface OverlayGridProps {
  */
 export function OverlayGrid({ hitTargets, hexagon, transform: { k, x, y } }: OverlayGridProps) {
   const slowView = useSlowSummary(1_000).view;
-  const place = useAnswerPlace();
+  const place = usePreviewPlacement();
   const [current, setCurrent] = useState('');
   const grid = useRef<HTMLDivElement>(null);
   const rows = useMemo(() => rowsOf(hitTargets), [hitTargets]);
@@ -100,7 +100,7 @@ function GroupAtHand({ view, hexagon: { x, y, r } }: GroupAtHandProps) {
 }
 
 /** In the line above the stage; where that has no room of its own, beside the control. */
-function useAnswerPlace(): AnswerPlace {
+function usePreviewPlacement(): PreviewPlacement {
   const killMode = useApp((state) => state.killMode);
   const isLow = useMedia('(max-height: 639px)');
   return isLow && !killMode ? 'beside' : 'stage';
@@ -126,7 +126,7 @@ interface CellProps {
   readonly name: string;
   readonly tabStop: boolean;
   /** Where it says what it would do. */
-  readonly place: AnswerPlace;
+  readonly place: PreviewPlacement;
 }
 
 /** Everything about it stands still while time runs on: it is not rendered again for each summary. */
@@ -149,7 +149,7 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
   );
   const killable = !isGroup && subject.kind !== 'client' && subject.kind !== 'service';
   const kills = usePower(killMode && killable ? (view) => killTargetId(view, subject) : null);
-  const { onPointerEnter, onPointerLeave, ...asking } = useForesight(
+  const { onPointerEnter, onPointerLeave, ...previewHandlers } = useForesight(
     kills && foreseeable(kills),
     place,
   );
@@ -180,7 +180,7 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
         onDoubleClick={() => {
           if (!killMode) store.getState().zoomable?.show?.(subject);
         }}
-        {...asking}
+        {...previewHandlers}
         onPointerEnter={(event) => {
           setHover(subject);
           onPointerEnter(event);
@@ -205,7 +205,7 @@ function killTargetId(view: ClusterView, { kind, id }: EntityRef): string {
 function PowerButton({ hitTarget, place }: Pick<CellProps, 'hitTarget' | 'place'>) {
   const perform = usePerform();
   const action = usePower(() => hitTarget.id);
-  const asking = useForesight(action && foreseeable(action), place);
+  const previewHandlers = useForesight(action && foreseeable(action), place);
   if (!hitTarget.power || !action) return null;
   return (
     <button
@@ -216,7 +216,7 @@ function PowerButton({ hitTarget, place }: Pick<CellProps, 'hitTarget' | 'place'
       aria-label={action.label}
       title={action.blocked}
       aria-disabled={action.blocked !== undefined}
-      {...asking}
+      {...previewHandlers}
       onClick={() => perform(action)}
     />
   );

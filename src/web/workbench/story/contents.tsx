@@ -59,7 +59,7 @@ function ChapterLine({
         <span className={styles['number']}>{numberOf(chapter)}</span>
         <span>
           <span className={styles['title']}>{chapter.title}</span>
-          <span className={styles['subtitle']}>{chapter.asks}</span>
+          <span className={styles['subtitle']}>{chapter.question}</span>
         </span>
         {isRead ? (
           <Check className={styles['icon']} data-good aria-label="completed" />
@@ -84,7 +84,7 @@ function PuzzlesLine({ done }: { readonly done: readonly string[] }) {
         <span className={styles['number']}>{numberOf(PUZZLES_CHAPTER)}</span>
         <span>
           <span className={styles['title']}>{PUZZLES_CHAPTER.title}</span>
-          <span className={styles['subtitle']}>{PUZZLES_CHAPTER.asks}</span>
+          <span className={styles['subtitle']}>{PUZZLES_CHAPTER.question}</span>
         </span>
         {solved === PUZZLES.length ? (
           <Check className={styles['icon']} data-good aria-label="all solved" />

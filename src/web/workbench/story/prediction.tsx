@@ -6,23 +6,23 @@ import { Prose } from './prose.tsx';
 import styles from './story.module.css';
 
 interface PredictionFormProps {
-  readonly asked: Prediction;
+  readonly prediction: Prediction;
   readonly controller: Storyteller;
   /** The step's text, shown above the prediction. */
   readonly after: string;
 }
 
 /** A guess before the run. It is never counted; what is said to it comes at once. */
-export function PredictionForm({ asked, controller, after }: PredictionFormProps) {
+export function PredictionForm({ prediction, controller, after }: PredictionFormProps) {
   const choice = useApp((state) => state.story?.choice ?? null);
-  const chosen = choice === null ? null : (asked.choices[choice] ?? null);
+  const chosen = choice === null ? null : (prediction.choices[choice] ?? null);
   return (
     <section className={styles['prediction']} aria-label="Your prediction">
       <p className={styles['asks']} id="story-asks">
-        <Prose text={asked.asks} after={after} />
+        <Prose text={prediction.question} after={after} />
       </p>
       <ul aria-labelledby="story-asks">
-        {asked.choices.map(({ text, right }, i) => (
+        {prediction.choices.map(({ text, right }, i) => (
           <li key={text}>
             <button
               type="button"

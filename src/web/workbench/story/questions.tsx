@@ -18,7 +18,7 @@ const LISTS: readonly (readonly [page: StoryPage, title: string])[] = [
 
 /** The twelve questions, each with a stage of its own; below them, quietly, all else there is to read. */
 export function Questions() {
-  const { asking, store } = usePage();
+  const { questions, store } = usePage();
   const seen = useApp((state) => state.settings.seen);
   const heading = useArrival();
   return (
@@ -27,12 +27,12 @@ export function Questions() {
         Twelve questions
       </h2>
       <ol className={styles['questions']}>
-        {QUESTIONS.map(({ name, asks }) => (
+        {QUESTIONS.map(({ name, question }) => (
           <li key={name}>
-            <button type="button" onClick={() => void asking.show(name)}>
+            <button type="button" onClick={() => void questions.show(name)}>
               <Glyph of={name} />
               {seen.includes(name) ? <Check role="img" aria-label="Viewed:" /> : null}
-              <span>{asks}</span>
+              <span>{question}</span>
             </button>
           </li>
         ))}

@@ -83,7 +83,7 @@ function Text({ reading: { now, step }, controller }: StepProps) {
         {now.done ? <Prose text={step.out} figures={now.figures} /> : <Prose text={step.intro} />}
       </p>
       {step.predict && !now.done ? (
-        <PredictionForm asked={step.predict} controller={controller} after={step.intro} />
+        <PredictionForm prediction={step.predict} controller={controller} after={step.intro} />
       ) : null}
     </>
   );

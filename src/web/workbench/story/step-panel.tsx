@@ -62,13 +62,13 @@ export function StepPanel({ reading, controller }: StepPanelProps) {
         <h2 ref={heading} tabIndex={-1}>
           {stepNumber === 0 ? chapter.title : step.title}
         </h2>
-        {stepNumber === 0 ? <p className={styles['question']}>{chapter.asks}</p> : null}
+        {stepNumber === 0 ? <p className={styles['question']}>{chapter.question}</p> : null}
         <ChapterTerms key={chapter.id} terms={terms} />
         <p>
           <Prose text={step.intro} />
         </p>
         {step.predict ? (
-          <PredictionForm asked={step.predict} controller={controller} after={step.intro} />
+          <PredictionForm prediction={step.predict} controller={controller} after={step.intro} />
         ) : null}
         <StepActionPrompt reading={reading} controller={controller} />
         {now.done ? <Outcome reading={reading} /> : null}

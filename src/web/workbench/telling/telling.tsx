@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Prospect, Toast } from '../../../app/store/app-store.ts';
 import { VIEWS } from '../../../app/store/views.ts';
-import { answerPlace, FORESEEN_ID } from '../foresight/use-foresight.ts';
+import { FORESEEN_ID, previewPlacementOf } from '../foresight/use-foresight.ts';
 import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { useDoneBelow } from '../hooks/use-done-below.ts';
 import { useHelp } from '../hooks/use-help.ts';
@@ -15,17 +15,18 @@ import styles from './telling.module.css';
 /** One sentence below the picture, with the button that helps; what the thing pointed at would do takes its place. */
 export function CaptionBar() {
   const foreseen = useApp((state) => state.foreseen);
-  const answer = foreseen && answerPlace(foreseen.asker) === 'stage' ? foreseen.answer : null;
+  const answer =
+    foreseen && previewPlacementOf(foreseen.asker) === 'stage' ? foreseen.result : null;
   return (
     <div className={styles['telling']}>
-      {answer ? <Foreseen answer={answer} /> : <StatusCaption />}
+      {answer ? <Foreseen preview={answer} /> : <StatusCaption />}
       <Rules />
     </div>
   );
 }
 
-function Foreseen({ answer }: { readonly answer: NonNullable<Prospect['answer']> }) {
-  const [first, ...more] = answer.sentences;
+function Foreseen({ preview }: { readonly preview: NonNullable<Prospect['result']> }) {
+  const [first, ...more] = preview.sentences;
   return (
     <div id={FORESEEN_ID} className={styles['words']}>
       <p className={styles['says']}>{first ?? 'Previewing the outcome…'}</p>

@@ -19,7 +19,7 @@ export function simpleShots(player: RunPlayer, group: GroupId | null, setting: S
     const view = player.view();
     const lifecycles = reader.now();
     if (read?.view !== view || read.lifecycles !== lifecycles)
-      read = readMoment(view, lifecycles, group, { page: null, asked: null });
+      read = readMoment(view, lifecycles, group, { page: null, selectedLsn: null });
     const display = { theme, shownUs, rateUs, reducedMotion: false };
     const now = player.position();
     const done = interventionsUpTo(player.run(), now);

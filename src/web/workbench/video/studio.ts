@@ -27,7 +27,7 @@ export class Studio {
   readonly screen = document.createElement('div');
   readonly #surface = createSurface(this.screen);
   /** The stretch that was asked for last. */
-  asked: WrittenStretch | null = null;
+  lastRangeInput: WrittenStretch | null = null;
   readonly #listeners = new Set<() => void>();
   #run: Run | null = null;
   #player: RunPlayer | null = null;

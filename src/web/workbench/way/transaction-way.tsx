@@ -48,7 +48,7 @@ const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
 };
 
 function TimelineStages({ following }: { readonly following: Following }) {
-  const { txn, session, records, answers, stages, failure } = following;
+  const { txn, session, records, acks, stages, failure } = following;
   const groups = [...new Set(records.map(({ group }) => group))];
   const startUs = stages[0]?.doneAt?.timeUs ?? null;
   const [statement] = stages;
@@ -67,7 +67,7 @@ function TimelineStages({ following }: { readonly following: Following }) {
           <GroupAcks
             key={group}
             group={group}
-            answers={answers.filter(({ segment }) => partsOf(segment).group === group)}
+            acks={acks.filter(({ segment }) => partsOf(segment).group === group)}
             startUs={startUs}
           />
         ))}
@@ -106,18 +106,18 @@ function Stage({ kind, of: { stages, failure }, children }: StageProps) {
 
 interface GroupAcksProps {
   readonly group: GroupId;
-  readonly answers: readonly SegmentAck[];
+  readonly acks: readonly SegmentAck[];
   readonly startUs: number | null;
 }
 
 /** Who answered and when, the first of them first. */
-const GroupAcks = ({ group, answers, startUs }: GroupAcksProps) => (
+const GroupAcks = ({ group, acks, startUs }: GroupAcksProps) => (
   <div className={styles['group']}>
     <To kind="group" id={group}>
       PG {group}
     </To>
     <ol className={styles['answers']}>
-      {answers.map(({ segment, host, at, seals }) => (
+      {acks.map(({ segment, host, at, seals }) => (
         <li key={segment} data-seals={seals || undefined}>
           <To kind="node" id={host} mark>
             {host}

@@ -69,7 +69,7 @@ export const patchWriter: Disruption = (_, cluster) => ({
 });
 
 /** Forwarded statements reach the writer, but their answers are lost. */
-export const dropAnswers: Disruption = (_, cluster) => {
+export const dropForwardedReplies: Disruption = (_, cluster) => {
   const link = { op: 'partition', from: [WRITER], to: f.replicasOf(cluster) } as const;
   return { start: [{ ...link, on: true }], end: [{ ...link, on: false }] };
 };

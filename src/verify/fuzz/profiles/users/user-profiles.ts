@@ -147,7 +147,12 @@ const WRITER_FAULTS = [
   d.alterSystemCrash,
 ] as const;
 const FAILOVERS = [d.promote, d.promoteBehindPartition, ...WRITER_FAULTS] as const;
-const FORWARDING_FAULTS = [d.dropAnswers, d.crashReplica, d.isolateReplica, ...FAILOVERS] as const;
+const FORWARDING_FAULTS = [
+  d.dropForwardedReplies,
+  d.crashReplica,
+  d.isolateReplica,
+  ...FAILOVERS,
+] as const;
 
 export const USER_PROFILES: readonly Profile[] = [
   userProfile(

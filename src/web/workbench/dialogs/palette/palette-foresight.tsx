@@ -28,22 +28,22 @@ export function PaletteForesight({ lines, actions }: PaletteForesightProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
   useEffect(() => {
     // The page outside of a dialog is not heard: what is found out is said in here.
-    if (act) foresight.ask({ asker: ASKER, act, aloud: false });
+    if (act) foresight.request({ asker: ASKER, act, aloud: false });
     else foresight.forget(ASKER);
   }, [key, foresight]);
   useEffect(() => () => foresight.forget(ASKER), [foresight]);
-  const answer = foreseen?.asker === ASKER ? foreseen.answer : null;
+  const result = foreseen?.asker === ASKER ? foreseen.result : null;
   return (
     <>
       {act ? (
         <div className={styles['foot']} id={FORESEEN_ID}>
-          <Foretold answer={answer} />
+          <Foretold result={result} />
         </div>
       ) : hint ? (
         <p className={styles['foot']}>{hint}</p>
       ) : null}
       <span role="status" aria-label="Predicted effect" className="visually-hidden">
-        {answer?.done ? answer.sentences.join(' ') : ''}
+        {result?.done ? result.sentences.join(' ') : ''}
       </span>
     </>
   );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { answersTo, type PaletteLine } from './palette-lines.ts';
+import { type PaletteLine, rankEntries } from './palette-lines.ts';
 
 const line = (name: string, more: Partial<PaletteLine> = {}): PaletteLine => ({
   item: name,
@@ -17,7 +17,7 @@ const LINES = [
   line('Requests for more rum'),
 ];
 
-const found = (typed: string) => answersTo(typed, LINES).map(({ name }) => name);
+const found = (typed: string) => rankEntries(typed, LINES).map(({ name }) => name);
 
 it('puts the best answer first, and leaves out mere letters beside words', () => {
   expect(found('quorum')).toEqual(['Quorum', 'Pause on a lost quorum']);
@@ -34,7 +34,7 @@ it('says why a line matched, unless its name shows that', () => {
     line('Epoch', { others: ['term', 'fencing token'] }),
     line('Failover', { description: 'A replica is promoted. Fencing stops the old writer.' }),
   ];
-  expect(answersTo('fencing', lines).map(({ reason }) => reason)).toEqual([
+  expect(rankEntries('fencing', lines).map(({ reason }) => reason)).toEqual([
     undefined,
     'Keyword: fencing token',
     'Fencing stops the old writer.',

@@ -24,7 +24,7 @@ export interface PaletteLine extends Findable {
 const BLOCKED = 0.98;
 
 /** The lines that match the query, the best first, each with the reason for its match. */
-export function answersTo(typed: string, lines: readonly PaletteLine[]): readonly PaletteLine[] {
+export function rankEntries(typed: string, lines: readonly PaletteLine[]): readonly PaletteLine[] {
   const ranked = lines
     .map((line) => ({ line, ...matchOf(line, typed) }))
     .filter(({ score }) => score > 0)

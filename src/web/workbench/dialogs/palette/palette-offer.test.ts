@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { testApp } from '../../../../app/app.testkit.ts';
 import { NOTHING_CHECKED } from '../../../../app/reading/verdict.ts';
 import { findPaletteActions } from './palette-deeds.ts';
-import { answersTo, type PaletteLine } from './palette-lines.ts';
+import { type PaletteLine, rankEntries } from './palette-lines.ts';
 import { offerOf } from './palette-offer.ts';
 import { CHAPTER_KEYWORDS, COMMAND_KEYWORDS } from './palette-words.ts';
 
@@ -23,7 +23,7 @@ function offer(text: string): readonly PaletteLine[] {
 }
 
 /** What somebody gets who types and presses Enter. */
-const first = (typed: string): string | undefined => answersTo(typed, offer(typed))[0]?.item;
+const first = (typed: string): string | undefined => rankEntries(typed, offer(typed))[0]?.item;
 
 it.each([
   ['where is my row', 'question row'],
@@ -186,17 +186,17 @@ it.each([
   ['Figure 4', ['SIGMOD 2017 §3.3', 'SIGMOD 2018 §2.4']],
   ['fig. 4 2018', ['SIGMOD 2018 §2.4']],
 ])('“%s” finds only the sections that have it', (typed, sections) => {
-  expect([...new Set(answersTo(typed, offer(typed)).map(({ is }) => is))]).toEqual(sections);
+  expect([...new Set(rankEntries(typed, offer(typed)).map(({ is }) => is))]).toEqual(sections);
 });
 
 it.each(['cockroach', 'kafka', 'mongo atlas', 'table 99'])('“%s” finds nothing', (typed) => {
-  expect(answersTo(typed, offer(typed))).toEqual([]);
+  expect(rankEntries(typed, offer(typed))).toEqual([]);
 });
 
 it.each(['clone', 'czone', 'rplc', 'kz', 'giv', 'isol', 'corru'])(
   '“%s” does nothing to the run',
   (typed) => {
-    expect(answersTo(typed, offer(typed))[0]?.acts).toBeFalsy();
+    expect(rankEntries(typed, offer(typed))[0]?.acts).toBeFalsy();
   },
 );
 

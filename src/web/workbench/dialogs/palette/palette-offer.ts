@@ -10,7 +10,7 @@ import { type PageParts, usePage, useSummary } from '../../hooks/page.ts';
 import { usePerform } from '../../hooks/use-perform.ts';
 import { commandLines, searchKeywordsFor } from './palette-commands.ts';
 import type { PaletteAction } from './palette-deeds.ts';
-import { answersTo, type PaletteLine } from './palette-lines.ts';
+import { type PaletteLine, rankEntries } from './palette-lines.ts';
 import { pageLines } from './palette-page.ts';
 import { PAPER_LINES } from './palette-papers.ts';
 import {
@@ -20,7 +20,10 @@ import {
   QUESTION_PLACES,
 } from './palette-places.ts';
 
-type Around = Pick<PageParts, 'asking' | 'commands' | 'player' | 'sqlRunner' | 'store' | 'story'>;
+type Around = Pick<
+  PageParts,
+  'questions' | 'commands' | 'player' | 'sqlRunner' | 'store' | 'story'
+>;
 
 /** A moment, record, transaction or page that was typed: there whatever else is found. */
 function useDestinations(text: string): readonly PaletteLine[] {
@@ -69,11 +72,11 @@ export function useFound(text: string, actions: readonly PaletteAction[]): reado
     ? USEFUL.flatMap((item) => lines.find((line) => line.item === item) ?? [])
     : [
         ...destinations,
-        ...answersTo(text, [...lines, ...eventLines(page, summary.eventRows, text)]),
+        ...rankEntries(text, [...lines, ...eventLines(page, summary.eventRows, text)]),
       ];
 }
 
-interface Asked {
+interface EntrySources {
   readonly actions: readonly PaletteAction[];
   readonly summary: Pick<Summary, 'view' | 'branches' | 'checker'>;
   perform(action: Action): void;
@@ -82,7 +85,7 @@ interface Asked {
 /** Everything that can be found. */
 export function offerOf(
   page: Around,
-  { actions, perform, summary }: Asked,
+  { actions, perform, summary }: EntrySources,
 ): readonly PaletteLine[] {
   const { commands, player, store } = page;
   const { view, branches, checker } = summary;

@@ -12,7 +12,7 @@ import type { PaletteLine } from './palette-lines.ts';
 
 /** What can be done to the page and has no key: whoever wants it looks for it here. */
 export const pageLines = (
-  page: Pick<PageParts, 'asking' | 'player' | 'store' | 'sqlRunner'>,
+  page: Pick<PageParts, 'questions' | 'player' | 'store' | 'sqlRunner'>,
 ): readonly PaletteLine[] => [
   fullScreenLine(page),
   {
@@ -42,7 +42,7 @@ export const pageLines = (
     is: 'Lab',
     others,
     inTools: true,
-    choose: () => ask(page, question),
+    choose: () => openExperiment(page, question),
   })),
   ...THEMES.map(({ theme, name, others }) => ({
     item: `page theme ${theme}`,
@@ -286,7 +286,7 @@ const QUESTIONS = [
   },
 ] as const;
 
-function ask({ store }: Pick<PageParts, 'store'>, question: string): void {
+function openExperiment({ store }: Pick<PageParts, 'store'>, question: string): void {
   turnTo(store, question);
   store.getState().setTab('lab');
 }

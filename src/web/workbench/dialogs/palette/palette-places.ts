@@ -11,7 +11,7 @@ import type { PageParts } from '../../hooks/page.ts';
 import type { PaletteLine } from './palette-lines.ts';
 import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palette-words.ts';
 
-type Around = Pick<PageParts, 'asking' | 'player' | 'story' | 'store'>;
+type Around = Pick<PageParts, 'questions' | 'player' | 'story' | 'store'>;
 
 /** Somewhere to go and read. */
 export interface PalettePlace
@@ -20,12 +20,12 @@ export interface PalettePlace
 }
 
 const chapterPlace = (chapter: Chapter): PalettePlace => {
-  const { id, title, asks, steps } = chapter;
+  const { id, title, question, steps } = chapter;
   return {
     item: `chapter ${id}`,
     name: title,
     is: `chapter · ${numberOf(chapter)}`,
-    description: asks,
+    description: question,
     others: [
       `chapter ${numberOf(chapter)}`,
       ...(CHAPTER_KEYWORDS[id] ?? []),
@@ -39,7 +39,7 @@ const PUZZLES_PLACE: PalettePlace = {
   item: `chapter ${PUZZLES_CHAPTER.id}`,
   name: PUZZLES_CHAPTER.title,
   is: `chapter · ${numberOf(PUZZLES_CHAPTER)}`,
-  description: PUZZLES_CHAPTER.asks,
+  description: PUZZLES_CHAPTER.question,
   others: [`chapter ${numberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
   open: ({ store, story }) => openStoryList(store, story, 'puzzles'),
 };
@@ -88,15 +88,15 @@ export const GLOSSARY_DESTINATIONS: readonly PalettePlace[] = Object.keys(GLOSSA
   });
 
 /** The twelve questions, each as it begins. */
-export const QUESTION_PLACES: readonly PalettePlace[] = QUESTIONS.map(({ name, asks }, i) => ({
+export const QUESTION_PLACES: readonly PalettePlace[] = QUESTIONS.map(({ name, question }, i) => ({
   item: `question ${name}`,
-  name: asks,
+  name: question,
   is: `question · ${i + 1}`,
   others: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
-  open: ({ asking, story, store }) => {
+  open: ({ questions, story, store }) => {
     story.close();
     store.getState().setSimple(true);
-    void asking.open(name, true);
+    void questions.open(name, true);
   },
 }));
 

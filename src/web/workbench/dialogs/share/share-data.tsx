@@ -36,15 +36,15 @@ const FORMATS = [
 ] as const satisfies readonly (readonly [string, (table: ExportedTable) => string, string])[];
 
 /** What the Lab view has found out. */
-const laboratory = ({ run, ...answer }: OfferedRows, lab: string): (typeof TABLES)[number] => [
+const laboratory = ({ run, ...labRows }: OfferedRows, lab: string): (typeof TABLES)[number] => [
   'Lab results',
   'The numbers behind the current experiment.',
   (player, here) => {
     const of = run ?? player.run();
     const { scenario, seed } = of;
-    const asked = { run: of, at: null, play: false, title: '', ui: { view: 'lab', lab } };
-    const link = of === player.run() ? here : here.replace(/#.*/s, encodeLink(asked));
-    return { ...answer, name: 'answer', link, scenario: scenario.title, seed };
+    const linkData = { run: of, at: null, play: false, title: '', ui: { view: 'lab', lab } };
+    const link = of === player.run() ? here : here.replace(/#.*/s, encodeLink(linkData));
+    return { ...labRows, name: 'answer', link, scenario: scenario.title, seed };
   },
 ];
 
@@ -53,8 +53,8 @@ export function ShareData() {
   const page = usePage();
   const { player, links, store } = page;
   const isLong = useSummary(({ count }) => count > player.kept().to - player.kept().from + 1);
-  const answer = page.showing.answer?.() ?? null;
-  const tables = answer ? [laboratory(answer, store.getState().lab), ...TABLES] : TABLES;
+  const labRows = page.showing.answer?.() ?? null;
+  const tables = labRows ? [laboratory(labRows, store.getState().lab), ...TABLES] : TABLES;
   const save = (
     title: string,
     make: Make,

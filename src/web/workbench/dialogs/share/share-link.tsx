@@ -35,8 +35,8 @@ const LONGEST_TITLE = 60;
 
 /** The run as a link: everything is in it, nothing is kept anywhere else. */
 export function ShareLink() {
-  const { asking, links } = usePage();
-  const [question] = useState(() => asking.address());
+  const { questions, links } = usePage();
+  const [question] = useState(() => questions.address());
   const [start, setStart] = useState<Start>(question ? 'question' : 'paused');
   const [extras, setExtras] = useState<LinkExtras>({
     title: '',

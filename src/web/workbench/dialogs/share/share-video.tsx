@@ -39,7 +39,7 @@ export function ShareVideo() {
   const page = usePage();
   const studio = studioOf(page);
   // Who comes back to a video that is being made finds what it is of.
-  const [asked, setAsked] = useState(studio.making() ? studio.asked : null);
+  const [rangeInput, setRangeInput] = useState(studio.making() ? studio.lastRangeInput : null);
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
     const { player } = page;
@@ -48,7 +48,7 @@ export function ShareVideo() {
       .with(player.run(), (second) => worthWatching(player, second))
       .then(
         ({ fromUs, toUs }) =>
-          setAsked({
+          setRangeInput({
             from: writtenMoment(fromUs),
             to: writtenMoment(toUs),
             rateUs: player.rateUs(),
@@ -56,7 +56,7 @@ export function ShareVideo() {
         (error: unknown) => setProblem(error instanceof Error ? error.message : String(error)),
       );
   }, [page, studio]);
-  if (asked) return <Choices page={page} studio={studio} first={asked} />;
+  if (rangeInput) return <Choices page={page} studio={studio} first={rangeInput} />;
   return <p role="status">{problem ?? 'Replaying the run up to this moment…'}</p>;
 }
 
@@ -67,22 +67,23 @@ interface ChoicesProps {
 }
 
 function Choices({ page, studio, first }: ChoicesProps) {
-  const [asked, setAsked] = useState(first);
+  const [rangeInput, setRangeInput] = useState(first);
   const [form, setForm] = useState(FORMS[0]);
   const [include, setInclude] = useState({ words: true, light: false });
   const shown = useTheme();
   const palette = useApp((state) => state.settings.palette);
-  const stretch = stretchIn(asked);
-  const set = (change: Partial<WrittenStretch>): void => setAsked({ ...asked, ...change });
+  const stretch = stretchIn(rangeInput);
+  const set = (change: Partial<WrittenStretch>): void =>
+    setRangeInput({ ...rangeInput, ...change });
   useEffect(() => {
-    studio.asked = asked;
-  }, [studio, asked]);
+    studio.lastRangeInput = rangeInput;
+  }, [studio, rangeInput]);
   const theme = include.light ? themeOf('light', palette) : shown;
   const plan: FilmPlan | null =
     stretch.ok && form
       ? {
           ...stretch.value,
-          rateUs: asked.rateUs,
+          rateUs: rangeInput.rateUs,
           form,
           theme,
           burnInCaptions: include.words,
@@ -91,12 +92,12 @@ function Choices({ page, studio, first }: ChoicesProps) {
       : null;
   return (
     <>
-      <Written label="From" value={asked.from} write={(from) => set({ from })} />
-      <Written label="To" value={asked.to} write={(to) => set({ to })} />
+      <Written label="From" value={rangeInput.from} write={(from) => set({ from })} />
+      <Written label="To" value={rangeInput.to} write={(to) => set({ to })} />
       <Choice
         label="Simulated time per second"
         options={[...new Set([...RATES, first.rateUs])].map((rate) => [rate, rateText(rate)])}
-        chosen={asked.rateUs}
+        chosen={rangeInput.rateUs}
         choose={(rateUs) => set({ rateUs })}
       />
       <Choice label="Size" options={SIZES} chosen={form} choose={setForm} />

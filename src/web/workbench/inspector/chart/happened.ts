@@ -29,11 +29,11 @@ export function lastOf(player: RunPlayer, actor: ActorId, view: ChartView): Last
 /** It moved if an arrow of its name leads to a state that the actor is in, from one that it is not in. */
 function inferTransition(simEvent: AuroraEvent, { chart, active }: ChartView): Last {
   const { type } = simEvent.envelope;
-  const answers = statesOf(chart).some(
+  const isHandledInPlace = statesOf(chart).some(
     ({ path, moves }) =>
       active.includes(path) && moves.some(({ event, to }) => event === type && to === null),
   );
-  for (const { path, moves } of answers ? [] : statesOf(chart)) {
+  for (const { path, moves } of isHandledInPlace ? [] : statesOf(chart)) {
     const move = moves.find(
       ({ event, to }) => event === type && to !== null && active.includes(to),
     );

@@ -77,7 +77,7 @@ export function instanceFacts(view: ClusterView, id: string): Facts | null {
       ...(writer ? writerFacts(view, instance) : replicaFacts(instance)),
     ],
     tables: [
-      ...answers(instance),
+      ...recoveryRepliesTable(instance),
       cacheTable(instance),
       ...(role === 'writer' ? [driverTable(view)] : []),
       ...waiting(instance),
@@ -131,7 +131,7 @@ function openingFacts({ recovery }: InstanceView): readonly Fact[] {
   ];
 }
 
-const answers = ({ recovery }: InstanceView) =>
+const recoveryRepliesTable = ({ recovery }: InstanceView) =>
   recovery
     ? [
         {

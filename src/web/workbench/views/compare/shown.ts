@@ -51,7 +51,7 @@ const HELD_MS = 1_500;
 /** What there is to be drawn at the present moment. */
 export function useMoment(
   { mirrored, both }: ComparedRuns,
-  asked: number | null,
+  requestedTxn: number | null,
 ): () => ComparedMoment {
   const { player, frames } = usePage();
   const held = useRef<{ readonly pair: Pair; readonly run: unknown; readonly sinceMs: number }>(
@@ -62,7 +62,7 @@ export function useMoment(
     const playing = player.state() === 'playing';
     const now = frames.now();
     const isHeld = last?.run === player.run() && now - last.sinceMs < HELD_MS;
-    if (playing && asked === null && isHeld) return last.pair;
+    if (playing && requestedTxn === null && isHeld) return last.pair;
     const pair = pairAt(known, nowUs, txn);
     held.current = pair && { pair, run: player.run(), sinceMs: now };
     return pair;
@@ -74,7 +74,11 @@ export function useMoment(
     const stopped = stoppedIn(view, mirrored.isThere ? mirrored.view() : null);
     // What MySQL answered last says nothing of a MySQL that has stopped.
     const newest = known.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
-    const pair = pairNow(known, nowUs, asked ?? (stopped.mysql ? (newest?.txn ?? null) : null));
+    const pair = pairNow(
+      known,
+      nowUs,
+      requestedTxn ?? (stopped.mysql ? (newest?.txn ?? null) : null),
+    );
     return {
       stopped,
       isBehind: !mirrored.isThere && player.state() !== 'playing',

@@ -17,10 +17,10 @@ export function useTarget(): Target {
   const id = useApp(({ hover, selection }) =>
     hover?.kind === 'node' ? hover.id : selection?.kind === 'node' ? selection.id : null,
   );
-  const asked = pointed ?? chosen;
+  const localTarget = pointed ?? chosen;
   const toggle = (target: LossTarget): void => choose(chosen?.name === target.name ? null : target);
   return {
-    shown: asked ?? (id === null ? null : hostTarget({ id })),
+    shown: localTarget ?? (id === null ? null : hostTarget({ id })),
     point,
     choose,
     toggle,

@@ -89,7 +89,7 @@ export function useHost<P extends Picture>(
       stamp = now;
     });
   });
-  const asked = useRef(0);
+  const frameRequest = useRef(0);
   useCamera(frame, {
     viewport: size,
     maxZoom: (size && drawing.maxZoom?.(size)) ?? null,
@@ -97,8 +97,8 @@ export function useHost<P extends Picture>(
     // The picture is drawn anew through it, once a frame.
     moved(transform) {
       hosted.transform = transform;
-      cancelAnimationFrame(asked.current);
-      asked.current = requestAnimationFrame(() => paint(hosted, latest.current));
+      cancelAnimationFrame(frameRequest.current);
+      frameRequest.current = requestAnimationFrame(() => paint(hosted, latest.current));
     },
   });
   useShowing(

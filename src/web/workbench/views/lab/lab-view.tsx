@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
-import { readAsked } from '../../../../analysis/experiments/asked.ts';
-import { askedProblems } from '../../../../analysis/experiments/asked-problems.ts';
+import { parseExperimentQuery } from '../../../../analysis/experiments/asked.ts';
+import { validateExperimentQuery } from '../../../../analysis/experiments/asked-problems.ts';
 import { turnTo } from '../../../../app/experiments/turn-to.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import { Tab, TabList } from '../../kit/tabs.tsx';
@@ -36,17 +36,17 @@ const QUESTIONS: readonly [Question, ...Question[]] = [
 ];
 
 /** Questions that only many runs can answer, one at a time. */
-export const LabView = () => <Asked as="picture" />;
+export const LabView = () => <SelectedExperiment as="picture" />;
 
 /** The same answers as tables. */
-export const LabTable = () => <Asked as="table" />;
+export const LabTable = () => <SelectedExperiment as="table" />;
 
-function Asked({ as }: { readonly as: 'picture' | 'table' }) {
+function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
   const { store } = usePage();
   const text = useApp((state) => state.lab);
-  const asked = readAsked(text).question;
-  const [problem] = text === '' ? [] : askedProblems(text);
-  const question = QUESTIONS.find(({ id }) => id === asked) ?? QUESTIONS[0];
+  const selectedId = parseExperimentQuery(text).question;
+  const [problem] = text === '' ? [] : validateExperimentQuery(text);
+  const question = QUESTIONS.find(({ id }) => id === selectedId) ?? QUESTIONS[0];
   return (
     <>
       <ViewPanel>

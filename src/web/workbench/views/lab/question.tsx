@@ -13,7 +13,7 @@ import { useVerdict } from './use-answer.ts';
 
 interface ExperimentLayoutProps {
   /** The question, as a person would ask it. */
-  readonly asks: string;
+  readonly question: string;
   /** The answer as a sentence, as far as it is known. */
   readonly answer: string;
   /** There is no answer yet, and one will come by itself. */
@@ -43,7 +43,7 @@ const VERDICTS: Readonly<Record<CrossCheck['verdict'], string>> = {
 /** One question: asked above its picture and answered below it; in the panel, what it can be asked about. */
 export function ExperimentLayout(props: ExperimentLayoutProps) {
   const {
-    asks,
+    question,
     answer,
     isAwaited = false,
     action,
@@ -53,12 +53,12 @@ export function ExperimentLayout(props: ExperimentLayoutProps) {
     assumes = '',
     check,
   } = props;
-  useVerdict(() => ({ summary: `${asks} ${answer}`, note: `${tried} ${assumes}`.trim() }));
+  useVerdict(() => ({ summary: `${question} ${answer}`, note: `${tried} ${assumes}`.trim() }));
   return (
     <div className={styles['question']} aria-busy={isAwaited}>
       <header>
         <h2>
-          <TermText text={asks} />
+          <TermText text={question} />
         </h2>
         {progress ?? <p>{tried}</p>}
         {problem === null ? null : (

@@ -17,7 +17,8 @@ function useOffered<K extends 'answer' | 'verdict'>(what: K, make: NonNullable<S
 }
 
 /** Offers the answer as data, for files; null while there is none. */
-export const useAnswer = (make: () => OfferedRows | null): void => useOffered('answer', make);
+export const useExportableRows = (make: () => OfferedRows | null): void =>
+  useOffered('answer', make);
 
 /** Offers question and answer in words. */
 export const useVerdict = (make: () => LabFinding): void => useOffered('verdict', make);

@@ -1,4 +1,7 @@
-import { printAsked, readAsked } from '../../../../analysis/experiments/asked.ts';
+import {
+  formatExperimentQuery,
+  parseExperimentQuery,
+} from '../../../../analysis/experiments/asked.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 
 /** What a question is asked with, as it stands in links, and how to change it. */
@@ -9,10 +12,10 @@ interface UsedSettings {
 }
 
 /** The settings of a question; none while another is asked. */
-export function useAsked(question: string): UsedSettings {
+export function useExperimentSettings(question: string): UsedSettings {
   const { store } = usePage();
-  const asked = readAsked(useApp((state) => state.lab));
-  const settings = asked.question === question ? asked.settings : new Map<string, string>();
+  const query = parseExperimentQuery(useApp((state) => state.lab));
+  const settings = query.question === question ? query.settings : new Map<string, string>();
   return {
     settings,
     change: (changes) => {
@@ -20,7 +23,7 @@ export function useAsked(question: string): UsedSettings {
       for (const [name, value] of Object.entries(changes))
         if (value === null) next.delete(name);
         else next.set(name, value);
-      store.getState().setLab(printAsked({ question, settings: next }));
+      store.getState().setLab(formatExperimentQuery({ question, settings: next }));
     },
   };
 }

@@ -15,7 +15,7 @@ import { nextChartTargetForKey } from '../next-spot.ts';
 import { ExperimentLayout } from '../question.tsx';
 import { BrokenLines } from './broken-lines.tsx';
 import { BreakableRules } from './broken-rules.tsx';
-import { answerText, triedText } from './broken-words.ts';
+import { describeCounterexample, triedText } from './broken-words.ts';
 import { useBroken } from './use-broken.ts';
 
 /** A rule is broken, and the shortest run that suffers from it stands beside the same acts with the rule. */
@@ -69,8 +69,8 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
   });
   return (
     <ExperimentLayout
-      asks={`${rule.title}. ${rule.says}`}
-      answer={story ? answerText(story) : awaitedText(used)}
+      question={`${rule.title}. ${rule.says}`}
+      answer={story ? describeCounterexample(story) : awaitedText(used)}
       action={primaryAction(used)}
       progress={
         isOfThis && shortening.isRunning ? (

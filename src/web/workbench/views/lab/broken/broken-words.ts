@@ -8,7 +8,10 @@ import type { StudyState } from '../../../../../analysis/experiments/study.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 
 /** What went wrong, and what it takes. */
-export function answerText({ broken, violation: { invariant, title } }: BrokenStory): string {
+export function describeCounterexample({
+  broken,
+  violation: { invariant, title },
+}: BrokenStory): string {
   const acts = broken.interventions.length;
   const takes =
     acts === 0 ? 'Normal load is enough to cause it.' : `It takes ${formatCount(acts, 'action')}.`;

@@ -1,4 +1,4 @@
-import { askedRule } from '../../../../../analysis/experiments/broken/asked-rule.ts';
+import { mutationFromSettings } from '../../../../../analysis/experiments/broken/asked-rule.ts';
 import type {
   BrokenStory,
   StoryLine,
@@ -18,9 +18,9 @@ import type { Mutation } from '../../../../../sim/aurora/settings/mutation-list.
 import { type Position, START } from '../../../../../sim/engine/time.ts';
 import { usePage } from '../../../hooks/page.ts';
 import { useStudy, whenOver } from '../../../hooks/use-study.ts';
-import { useAsked } from '../use-asked.ts';
+import { useExperimentSettings } from '../use-asked.ts';
 import { useExcursion } from '../use-excursion.ts';
-import { answerText } from './broken-words.ts';
+import { describeCounterexample } from './broken-words.ts';
 
 interface UsedBroken {
   /** The rule that is asked about. */
@@ -46,9 +46,9 @@ const SLOWEST_US = 1_000;
 export function useBroken(): UsedBroken {
   const { player, announce } = usePage();
   const excursion = useExcursion();
-  const { settings, change } = useAsked('broken');
+  const { settings, change } = useExperimentSettings('broken');
   const [shortening, shorten] = useStudy(SHORTEN_BROKEN, (made) =>
-    whenOver(made, ({ result }) => result && announce(answerText(result))),
+    whenOver(made, ({ result }) => result && announce(describeCounterexample(result))),
   );
   const [search, find] = useStudy(FIND_BROKEN, (made) =>
     whenOver(made, ({ setup, result }) => {
@@ -56,7 +56,7 @@ export function useBroken(): UsedBroken {
       if (setup && isFound) shorten.begin({ ...setup, seeds: result.failed });
     }),
   );
-  const rule = askedRule(settings);
+  const rule = mutationFromSettings(settings);
   const story = search.setup?.rule === rule.id ? shortening.result : null;
   const open = (run: 'broken' | 'whole', at: Position): void => {
     if (story === null) return;

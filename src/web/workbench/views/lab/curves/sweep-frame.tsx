@@ -5,8 +5,8 @@ import { usePage } from '../../../hooks/page.ts';
 import { useStudy, whenOver } from '../../../hooks/use-study.ts';
 import { ChoiceField } from '../choice.tsx';
 import { ExperimentLayout, studied } from '../question.tsx';
-import { useAnswer } from '../use-answer.ts';
-import { useAsked } from '../use-asked.ts';
+import { useExportableRows } from '../use-answer.ts';
+import { useExperimentSettings } from '../use-asked.ts';
 import { curvesRows } from './curves-rows.ts';
 import { SETTING_LABELS, type SweepTab, VALUE_LABELS } from './sweep-sheets.ts';
 
@@ -15,32 +15,32 @@ interface SweepFrameProps extends SweepTab {
 }
 
 /** The question, its answer so far and its settings around a picture or a table. It begins by itself. */
-export function SweepFrame({ sweep, asks, children }: SweepFrameProps) {
+export function SweepFrame({ sweep, question, children }: SweepFrameProps) {
   const { announce } = usePage();
-  const { settings, change } = useAsked(sweep.id);
+  const { settings, change } = useExperimentSettings(sweep.id);
   const [state, study] = useStudy(sweep, (made) =>
     whenOver(made, ({ result, done, size }) => {
       if (result && done === size) announce('The experiment has finished.');
     }),
   );
   const { setup, result, done, isRunning } = state;
-  const asked = sweep.read(settings);
-  const isCurrent = JSON.stringify(setup) === JSON.stringify(asked);
+  const params = sweep.read(settings);
+  const isCurrent = JSON.stringify(setup) === JSON.stringify(params);
   useEffect(() => {
-    if (!isCurrent) study.begin(asked);
+    if (!isCurrent) study.begin(params);
   });
   const report = useMemo(
     () => (isCurrent && setup && result ? sweep.report(setup, result) : null),
     [sweep, isCurrent, setup, result],
   );
-  useAnswer(() => report && curvesRows(report));
+  useExportableRows(() => report && curvesRows(report));
   const isAwaited = report === null && (isRunning || !isCurrent);
-  const size = sweep.size(asked);
+  const size = sweep.size(params);
   // What grows is not set.
-  const fields = Object.entries(sweep.choices).filter(([name]) => name !== asked['over']);
+  const fields = Object.entries(sweep.choices).filter(([name]) => name !== params['over']);
   return (
     <ExperimentLayout
-      asks={asks}
+      question={question}
       answer={
         report?.answer ??
         (isAwaited
@@ -51,7 +51,7 @@ export function SweepFrame({ sweep, asks, children }: SweepFrameProps) {
       {...studied({
         state,
         startLabel: done === size ? null : `Simulate ${formatCount(size, 'run')}`,
-        begin: () => study.begin(asked),
+        begin: () => study.begin(params),
         stop: () => study.stop(),
       })}
       tried={report ? `Simulated: ${formatCount(done, 'run')}.` : ''}
@@ -61,7 +61,7 @@ export function SweepFrame({ sweep, asks, children }: SweepFrameProps) {
         <ChoiceField
           key={name}
           label={name === 'over' ? 'Vary' : (SETTING_LABELS[name] ?? name)}
-          value={asked[name] ?? values[0]}
+          value={params[name] ?? values[0]}
           options={values.toSorted((a, b) => Number(a) - Number(b) || 0)}
           formatOption={(value) => VALUE_LABELS[value] ?? value}
           onChoose={(value) => change({ [name]: value === values[0] ? null : value })}

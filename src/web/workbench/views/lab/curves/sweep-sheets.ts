@@ -6,15 +6,15 @@ import { THROUGHPUT_EXPERIMENT } from '../../../../../analysis/experiments/throu
 export interface SweepTab {
   readonly sweep: Sweep;
   readonly title: string;
-  readonly asks: string;
+  readonly question: string;
 }
 
 export const SWEEP_TABS: readonly SweepTab[] = [
-  { sweep: RECOVERY_EXPERIMENT, title: 'Recovery', asks: 'How long does recovery take?' },
+  { sweep: RECOVERY_EXPERIMENT, title: 'Recovery', question: 'How long does recovery take?' },
   {
     sweep: THROUGHPUT_EXPERIMENT,
     title: 'Throughput',
-    asks: 'How much load can one instance handle?',
+    question: 'How much load can one instance handle?',
   },
 ];
 

@@ -1,6 +1,6 @@
 import {
   lengthOf,
-  type QuorumAsked,
+  type QuorumExperimentParams,
   type SettingName,
   STEPS,
 } from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
@@ -21,14 +21,14 @@ const formatOptionValue = (name: SettingName, value: string): string =>
   name === 'groups' ? formatNumber(Number(value)) : settingText(name, lengthOf(value));
 
 /** All settings in a sentence. */
-export const askedText = (asked: QuorumAsked): string =>
-  `${LABELS.map(([name, label]) => `${label}: ${formatOptionValue(name, asked[name])}`).join('; ')}.`;
+export const describeQuorumSettings = (params: QuorumExperimentParams): string =>
+  `${LABELS.map(([name, label]) => `${label}: ${formatOptionValue(name, params[name])}`).join('; ')}.`;
 
 /** What fails how often, how fast it is repaired, and how large the fleet is. */
-export function QuorumForm({ asked, change }: Pick<UsedQuorum, 'asked' | 'change'>) {
+export function QuorumForm({ params, change }: Pick<UsedQuorum, 'params' | 'change'>) {
   return LABELS.map(([name, label]) => {
     const [steps, usual]: readonly [readonly string[], string] = STEPS[name];
-    const value = asked[name];
+    const value = params[name];
     const valueText = formatOptionValue(name, value);
     return (
       <label key={name} className={styles['slider']}>

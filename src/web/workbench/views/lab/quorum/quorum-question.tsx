@@ -3,15 +3,18 @@ import { LOSSES, type Loss } from '../../../../../analysis/experiments/quorum/gr
 import { quorumCheck } from '../../../../../analysis/experiments/quorum/quorum-check.ts';
 import type { Picture } from '../../../../../graphics/scene/drawing/picture.ts';
 import { quorumPicture } from '../../../../../graphics/scene/experiments/quorum-picture.ts';
-import { riskAnswer, riskText } from '../../../../../graphics/scene/experiments/quorum-words.ts';
+import {
+  riskText,
+  summarizeRisks,
+} from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { ViewPicture } from '../../frame/view-picture.tsx';
 import { ChoiceField } from '../choice.tsx';
 import styles from '../lab.module.css';
 import { nextChartTargetForKey } from '../next-spot.ts';
 import { ExperimentLayout } from '../question.tsx';
-import { useAnswer } from '../use-answer.ts';
-import { useAsked } from '../use-asked.ts';
-import { askedText, QuorumForm } from './quorum-form.tsx';
+import { useExportableRows } from '../use-answer.ts';
+import { useExperimentSettings } from '../use-asked.ts';
+import { describeQuorumSettings, QuorumForm } from './quorum-form.tsx';
 import { quorumRows } from './quorum-rows.ts';
 import { type UsedQuorum, useQuorum } from './use-quorum.ts';
 
@@ -20,7 +23,7 @@ export function QuorumQuestion() {
   const used = useQuorum();
   const { rows } = used;
   const [cursor, setCursor] = useState<string | null>(null);
-  const { settings, change } = useAsked('quorum');
+  const { settings, change } = useExperimentSettings('quorum');
   const loss = LOSSES.find((each) => each === settings.get('show')) ?? 'reads';
   const setLoss = (next: Loss): void => change({ show: next === 'reads' ? null : next });
   const read = rows.find(({ id }) => id === cursor);
@@ -57,12 +60,12 @@ interface QuorumFrameProps {
 
 /** The question, its answer and its settings around a picture or a table. */
 export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumFrameProps) {
-  useAnswer(() => quorumRows(used.rows, askedText(used.asked)));
-  const isMonthly = used.asked.node === MONTHLY;
+  useExportableRows(() => quorumRows(used.rows, describeQuorumSettings(used.params)));
+  const isMonthly = used.params.node === MONTHLY;
   return (
     <ExperimentLayout
-      asks="How often is a quorum lost?"
-      answer={riskAnswer(used.rows, loss)}
+      question="How often is a quorum lost?"
+      answer={summarizeRisks(used.rows, loss)}
       action={
         isMonthly
           ? { label: 'Fail nodes yearly', run: () => used.change({ node: null }) }

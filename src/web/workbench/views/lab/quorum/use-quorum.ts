@@ -7,21 +7,21 @@ import {
 } from '../../../../../analysis/experiments/quorum/quorum-experiment.ts';
 import { quorumReport } from '../../../../../analysis/experiments/quorum/quorum-report.ts';
 import {
-  failuresAsked,
-  type QuorumAsked,
+  failureTimesFromParams,
+  type QuorumExperimentParams,
   readQuorum,
 } from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
 import { comparedRule, slotsForRule } from '../../../../../analysis/experiments/rules/rule.ts';
 import type { StudyState } from '../../../../../analysis/experiments/study.ts';
 import type { RiskRow } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { useStudy } from '../../../hooks/use-study.ts';
-import { useAsked } from '../use-asked.ts';
+import { useExperimentSettings } from '../use-asked.ts';
 
 /** The simulation begins when a slider has rested for so long. */
 const REST_MS = 400;
 
 export interface UsedQuorum {
-  readonly asked: QuorumAsked;
+  readonly params: QuorumExperimentParams;
   readonly rows: readonly RiskRow[];
   readonly state: StudyState<Failures, Samples>;
   change(changes: Readonly<Record<string, string | null>>): void;
@@ -29,13 +29,13 @@ export interface UsedQuorum {
 
 /** What every rule risks: computed at once, and simulated soon after. Picture and table show the same. */
 export function useQuorum(): UsedQuorum {
-  const { settings, change } = useAsked('quorum');
+  const { settings, change } = useExperimentSettings('quorum');
   const [state, study] = useStudy(QUORUM_EXPERIMENT);
-  const asked = readQuorum(settings);
-  const { node, zone, down, repair } = asked;
-  const groups = Number(asked.groups);
+  const params = readQuorum(settings);
+  const { node, zone, down, repair } = params;
+  const groups = Number(params.groups);
   const failures = useMemo(
-    () => failuresAsked({ node, zone, down, repair }),
+    () => failureTimesFromParams({ node, zone, down, repair }),
     [node, zone, down, repair],
   );
   const isCurrent = state.setup !== null && isSame(state.setup, failures);
@@ -58,7 +58,7 @@ export function useQuorum(): UsedQuorum {
       ),
     [samples, failures, groups],
   );
-  return { asked, rows, state, change };
+  return { params, rows, state, change };
 }
 
 const isSame = (a: Failures, b: Failures): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -14,44 +14,44 @@ const everyText = (ms: number): string =>
 const FAILURES = ['random', 'by-hand'] as const;
 const DISKS = ['gone', 'kept'] as const;
 
-type Changeable = Pick<UsedRules, 'asked' | 'change'>;
+type Changeable = Pick<UsedRules, 'params' | 'change'>;
 
 /** Which rules, under what load, and what fails. */
 export function RulesForm({
-  asked,
+  params,
   run,
   change,
   children,
-}: PropsWithChildren<Pick<UsedRules, 'asked' | 'run' | 'change'>>) {
+}: PropsWithChildren<Pick<UsedRules, 'params' | 'run' | 'change'>>) {
   const acts = run.interventions.length;
   return (
     <>
       <ChoiceField
         label="Failures"
-        value={asked.byHand ? 'by-hand' : 'random'}
+        value={params.byHand ? 'by-hand' : 'random'}
         options={FAILURES}
         formatOption={(how) =>
           how === 'random' ? 'random' : `this run’s ${formatCount(acts, 'action')}`
         }
         onChoose={(how) => change({ fails: how === 'random' ? null : how })}
       />
-      {asked.byHand ? null : (
+      {params.byHand ? null : (
         <ChoiceField
           label="Each node fails"
-          value={asked.node}
+          value={params.node}
           options={[0, 3_000, 10_000, 30_000, 100_000]}
           formatOption={everyText}
           onChoose={(node) => change({ node: String(node) })}
         />
       )}
       <Fold name="Rules">
-        <RuleButtons {...{ asked, change }} />
+        <RuleButtons {...{ params, change }} />
       </Fold>
       <Fold name="More">
-        {asked.byHand ? null : <AtRandom {...{ asked, change }} />}
+        {params.byHand ? null : <AtRandom {...{ params, change }} />}
         <ChoiceField
           label="Runs"
-          value={asked.runs}
+          value={params.runs}
           options={[300, 1_000, 3_000, 10_000]}
           formatOption={(runs) => formatNumber(runs)}
           onChoose={(runs) => change({ runs: String(runs) })}
@@ -62,26 +62,26 @@ export function RulesForm({
   );
 }
 
-function AtRandom({ asked, change }: Changeable) {
+function AtRandom({ params, change }: Changeable) {
   return (
     <>
       <ChoiceField
         label="A failed node’s disk"
-        value={asked.losesDisk ? 'gone' : 'kept'}
+        value={params.losesDisk ? 'gone' : 'kept'}
         options={DISKS}
         formatOption={(disk) => (disk === 'gone' ? 'is destroyed' : 'survives')}
         onChoose={(disk) => change({ disk: disk === 'gone' ? null : disk })}
       />
       <ChoiceField
         label="Each AZ fails"
-        value={asked.zone}
+        value={params.zone}
         options={[0, 10_000, 30_000, 100_000]}
         formatOption={everyText}
         onChoose={(zone) => change({ zone: String(zone) })}
       />
       <ChoiceField
         label="Load"
-        value={asked.load}
+        value={params.load}
         options={[10, 40, 400]}
         formatOption={(load) => `${load} transactions/s`}
         onChoose={(load) => change({ load: String(load) })}
@@ -91,7 +91,7 @@ function AtRandom({ asked, change }: Changeable) {
 }
 
 /** Up to four at a time, one at least. */
-function RuleButtons({ asked: { rules }, change }: Changeable) {
+function RuleButtons({ params: { rules }, change }: Changeable) {
   return (
     <Buttons name="Rules">
       {COMPARED_RULES.map(({ id, name, description }) => {

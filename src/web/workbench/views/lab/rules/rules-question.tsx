@@ -21,11 +21,11 @@ import { ChoiceField } from '../choice.tsx';
 import styles from '../lab.module.css';
 import { nextChartTargetForKey } from '../next-spot.ts';
 import { ExperimentLayout, studied } from '../question.tsx';
-import { useAnswer } from '../use-answer.ts';
-import { useAsked } from '../use-asked.ts';
+import { useExportableRows } from '../use-answer.ts';
+import { useExperimentSettings } from '../use-asked.ts';
 import { RulesForm } from './rules-form.tsx';
 import { rulesRows } from './rules-rows.ts';
-import { type UsedRules, useFirstAnswer, useRules } from './use-rules.ts';
+import { type UsedRules, useAutoStartExperiment, useRules } from './use-rules.ts';
 import { useRulesCheck } from './use-rules-check.ts';
 
 const KEYS: Readonly<Record<Hanging, string>> = {
@@ -39,7 +39,7 @@ const SHOWN = { standstills: 'write downtime', waits: 'commit latency' } as cons
 export function RulesQuestion() {
   const used = useRules();
   const { rows, open, state } = used;
-  const { settings, change } = useAsked('rules');
+  const { settings, change } = useExperimentSettings('rules');
   const hanging = HANGINGS.find((each) => each === settings.get('show')) ?? hangingIn(rows);
   const [chosen, choose] = useState<{
     readonly of: unknown;
@@ -94,9 +94,9 @@ interface RulesFrameProps {
 
 /** The question, its answer so far, and what it is asked about, around a picture or a table. */
 export function RulesFrame({ used, shown, children }: RulesFrameProps) {
-  const { asked, state, rows, run, change, begin, stop } = used;
-  useFirstAnswer(used);
-  useAnswer(() => {
+  const { params, state, rows, run, change, begin, stop } = used;
+  useAutoStartExperiment(used);
+  useExportableRows(() => {
     const answer = rulesRows(rows);
     return answer && { ...answer, run: state.setup?.run ?? run };
   });
@@ -104,9 +104,9 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
   const isOfOther = state.setup !== null && state.setup.run !== run;
   // Whoever has seen as many as asked for may want to be surer.
   const runs =
-    isOfOther || state.done < asked.runs ? asked.runs : Math.min(MAX_RUNS, 3 * asked.runs);
+    isOfOther || state.done < params.runs ? params.runs : Math.min(MAX_RUNS, 3 * params.runs);
   const more = (): void => {
-    if (runs !== asked.runs) change({ runs: String(runs) });
+    if (runs !== params.runs) change({ runs: String(runs) });
     begin(runs);
   };
   // The first runs begin by themselves, once this is on screen.
@@ -116,7 +116,7 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
     : 'The experiment was stopped before it had a result.';
   return (
     <ExperimentLayout
-      asks="Would another quorum do better?"
+      question="Would another quorum do better?"
       answer={rows.length > 0 ? verdictOf(rows, isApart) : unknown}
       isAwaited={isAwaited}
       {...studied({ state, startLabel: `Simulate ${formatCount(runs, 'run')}`, begin: more, stop })}
@@ -125,7 +125,7 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
           ? 'These results are from a different run. Simulate again to update them.'
           : triedOf(state)
       }
-      assumes={`Every quorum rule faces the same failures.${asked.byHand ? '' : ' Only storage nodes fail. Failures and repairs are accelerated so that even short runs include them.'}`}
+      assumes={`Every quorum rule faces the same failures.${params.byHand ? '' : ' Only storage nodes fail. Failures and repairs are accelerated so that even short runs include them.'}`}
       check={check}
       settings={<RulesForm {...used}>{shown}</RulesForm>}
     >

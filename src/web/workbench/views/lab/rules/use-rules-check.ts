@@ -7,13 +7,14 @@ import type { UsedRules } from './use-rules.ts';
 /** The check of the answer on screen. It begins when there is one, so as not to delay it. */
 export function useRulesCheck({ rows, state: { setup, result } }: UsedRules): CrossCheck | null {
   const [count, study] = useStudy(COUNT_RULES);
-  const answered = rows.length > 0 ? setup : null;
+  const resultSetup = rows.length > 0 ? setup : null;
   useEffect(() => {
-    if (answered && count.setup !== answered) study.begin(answered);
-  }, [answered, count.setup, study]);
+    if (resultSetup && count.setup !== resultSetup) study.begin(resultSetup);
+  }, [resultSetup, count.setup, study]);
   return useMemo(() => {
-    if (!answered || !result) return null;
-    if (count.setup === answered && count.result) return rulesCheck(answered, result, count.result);
+    if (!resultSetup || !result) return null;
+    if (count.setup === resultSetup && count.result)
+      return rulesCheck(resultSetup, result, count.result);
     return { verdict: 'none', says: count.problem ?? 'The cross-check is still running.' };
-  }, [answered, result, count]);
+  }, [resultSetup, result, count]);
 }

@@ -15,7 +15,7 @@ import {
 import {
   conditionsOf,
   isSameQuestion,
-  type RulesAsked,
+  type RulesExperimentParams,
   type RulesSetup,
   readRules,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
@@ -25,11 +25,11 @@ import { isFault } from '../../../../../scenario/acts/acts.ts';
 import type { Run } from '../../../../../scenario/run.ts';
 import { useApp, usePage, useSummary } from '../../../hooks/page.ts';
 import { useStudy, whenOver } from '../../../hooks/use-study.ts';
-import { useAsked } from '../use-asked.ts';
+import { useExperimentSettings } from '../use-asked.ts';
 import { useExcursion } from '../use-excursion.ts';
 
 export interface UsedRules {
-  readonly asked: RulesAsked;
+  readonly params: RulesExperimentParams;
   readonly state: StudyState<RulesSetup, RulesResult>;
   /** What has come so far, a row for each rule; empty before there is enough. */
   readonly rows: readonly RuleRow[];
@@ -51,26 +51,26 @@ const FIRST_QUESTION = { node: '3000' };
 /** The comparison of rules: picture and table show the same. */
 export function useRules(): UsedRules {
   const { player, announce } = usePage();
-  const { settings, change } = useAsked('rules');
+  const { settings, change } = useExperimentSettings('rules');
   const { isAway, open } = useExcursion();
   const [state, study] = useStudy(RULES_EXPERIMENT, (made) =>
     whenOver(made, ({ done }) => {
       if (done > FIRST_RUNS) announce('The experiment has finished.');
     }),
   );
-  const asked = readRules(settings);
+  const params = readRules(settings);
   // Told anew when another run is opened.
   useSummary((summary) => summary.view);
   const { setup, result } = state;
   const run = isAway && setup ? setup.run : player.run();
   const rows = useMemo(() => rowsOf(setup, result), [setup, result]);
   return {
-    asked,
+    params,
     state,
     rows,
     run,
     change,
-    begin: (runs) => study.begin({ run, asked: { ...asked, runs } }),
+    begin: (runs) => study.begin({ run, asked: { ...params, runs } }),
     stop: () => study.stop(),
     open: (rule, { seed, queuedUs }) => {
       if (setup === null) return;
@@ -86,10 +86,16 @@ export function useRules(): UsedRules {
  * Tries a few runs unasked whenever something else is asked, but not when another run is opened. Whoever comes with a
  * broken cluster wants to know about that.
  */
-export function useFirstAnswer({ asked, run, state: { setup }, change, begin }: UsedRules): void {
+export function useAutoStartExperiment({
+  params,
+  run,
+  state: { setup },
+  change,
+  begin,
+}: UsedRules): void {
   const isUnasked = useApp(({ lab }) => lab === '');
-  const isNew = setup === null || !isSameQuestion(setup.asked, asked);
-  const text = JSON.stringify({ ...asked, runs: 0 });
+  const isNew = setup === null || !isSameQuestion(setup.asked, params);
+  const text = JSON.stringify({ ...params, runs: 0 });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the others are new with every run.
   useEffect(() => {
     const isBroken = run.interventions.some(({ act }) => isFault(act));

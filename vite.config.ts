@@ -3,7 +3,7 @@ import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { browsers } from './scripts/build/browsers.ts';
 import { elementAlone } from './scripts/build/element-alone.ts';
-import { keptFiles } from './scripts/build/kept-files.ts';
+import { precacheManifestPlugin } from './scripts/build/kept-files.ts';
 import { linkPreview } from './scripts/build/link-preview.ts';
 import { ELEMENT, SERVICE_WORKER } from './scripts/build/names.ts';
 import { slowTests } from './scripts/build/slow-tests.ts';
@@ -90,7 +90,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     linkPreview,
     standalonePage,
     elementAlone,
-    keptFiles,
+    precacheManifestPlugin,
   ],
   // The policy allows no data: fonts, so nothing may be inlined.
   build: {

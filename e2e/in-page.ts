@@ -80,12 +80,15 @@ export const momentOf = (page: Page): Promise<Moment> =>
   });
 
 export const openRun = (page: Page, source: unknown): Promise<void> =>
-  page.evaluate((given) => window.redoscope!.open(given), source);
+  page.evaluate((input) => window.redoscope!.open(input), source);
 
 export const seek = (page: Page, at: number | Position): Promise<void> =>
-  page.evaluate((given) => window.redoscope!.seek(given), at);
+  page.evaluate((target) => window.redoscope!.seek(target), at);
 
 /** Lets the cluster run for some simulated microseconds, at once. */
 export async function letPass(page: Page, us: number): Promise<void> {
-  await page.evaluate((given) => window.redoscope!.seek(window.redoscope!.time() + given), us);
+  await page.evaluate(
+    (durationUs) => window.redoscope!.seek(window.redoscope!.time() + durationUs),
+    us,
+  );
 }

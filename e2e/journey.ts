@@ -60,9 +60,9 @@ export async function expectViewBuilt(page: Page): Promise<void> {
 export async function wasIdle(page: Page): Promise<void> {
   const isPrintable = () => {
     dispatchEvent(new Event('beforeprint'));
-    const isThere = document.querySelector('article[aria-label="Printed sheet"]') !== null;
+    const exists = document.querySelector('article[aria-label="Printed sheet"]') !== null;
     dispatchEvent(new Event('afterprint'));
-    return isThere;
+    return exists;
   };
   await expect.poll(() => page.evaluate(isPrintable)).toBe(true);
 }
@@ -122,9 +122,9 @@ export async function columnOf(page: Page, head: string): Promise<readonly strin
   const table = page.getByRole('main').getByRole('table');
   await expect(table).toBeVisible();
   await rest(page);
-  return table.evaluate((element: HTMLTableElement, wanted) => {
+  return table.evaluate((element: HTMLTableElement, name) => {
     const heads = [...element.tHead!.rows[0]!.cells].map(({ textContent }) => textContent);
-    const at = heads.indexOf(wanted);
+    const at = heads.indexOf(name);
     return [...element.tBodies[0]!.rows].map(({ cells }) => cells[at]?.textContent ?? '');
   }, head);
 }

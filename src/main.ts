@@ -15,7 +15,7 @@ import { storedSettings } from './app/store/stored.ts';
 import type { RestOfPage } from './web/landing/header.ts';
 import { beginSimply, type FirstStage, playFirst } from './web/landing/start.ts';
 import { showLoadFailure } from './web/workbench/notices/incomplete.ts';
-import type { WholePage } from './web/workbench/start.ts';
+import type { WorkbenchHandle } from './web/workbench/start.ts';
 
 const found = document.getElementById('root');
 if (!found) throw new Error('index.html has no element with the id "root"');
@@ -25,15 +25,15 @@ const { simple, motion } = storedSettings(browserStorage);
 const reducedMotion = (): boolean =>
   motion === 'reduced' || (motion !== 'full' && prefersReducedMotion());
 
-let setThere = (_there: Promise<void>): void => {};
+let resolveReady = (_ready: Promise<void>): void => {};
 const ready = new Promise<void>((resolve) => {
-  setThere = resolve;
+  resolveReady = resolve;
 });
 // Scripts may wait for the console API from the beginning; the rest of it comes into the same object.
 window.redoscope = { ready } as ConsoleApi;
 
 /** Brings everything that the first picture does without. */
-async function begin(first?: FirstStage): Promise<WholePage> {
+async function begin(first?: FirstStage): Promise<WorkbenchHandle> {
   // Where the whole page comes at once, its parts travel together: whoever needs them says what is missing.
   if (!first)
     for (const part of [import('./web/workbench/mount.tsx'), import('./web/workbench/panels.tsx')])
@@ -41,7 +41,7 @@ async function begin(first?: FirstStage): Promise<WholePage> {
   try {
     const { start } = await import('./web/workbench/start.ts');
     const around = start(root, first);
-    if (window.redoscope) setThere(window.redoscope.ready);
+    if (window.redoscope) resolveReady(window.redoscope.ready);
     return around;
   } catch (error) {
     showLoadFailure(root);
@@ -50,10 +50,10 @@ async function begin(first?: FirstStage): Promise<WholePage> {
 }
 
 /** A file may be dropped before what reads it is there. */
-const takeFiles = (rest: () => Promise<WholePage>): void =>
+const takeFiles = (rest: () => Promise<WorkbenchHandle>): void =>
   onDroppedFile((file) => void rest().then(({ openFile }) => openFile(file)));
 
-function beginWhole(): void {
+function startWorkbench(): void {
   const rest = begin();
   takeFiles(() => rest);
 }
@@ -61,8 +61,8 @@ function beginWhole(): void {
 /** The simple stage stands first; what it can do without comes when it is asked for, or in a quiet moment. */
 function openSimply(playing: Playing): void {
   root.replaceChildren();
-  let rest: Promise<WholePage> | null = null;
-  const ensureWorkbench = (): Promise<WholePage> => {
+  let rest: Promise<WorkbenchHandle> | null = null;
+  const ensureWorkbench = (): Promise<WorkbenchHandle> => {
     rest ??= begin(first).finally(() => removeEventListener('keydown', pressed));
     return rest;
   };
@@ -102,4 +102,4 @@ if (/([#&;]|%26)embed/i.test(location.hash)) {
   });
 } else if (simple === true && fragmentNow() === '') setTimeout(beginInParts);
 // In a task of its own: with developer tools open, the browser reads all of a script again that asks for another.
-else setTimeout(beginWhole);
+else setTimeout(startWorkbench);

@@ -25,12 +25,12 @@ function addressOf(element: Element): string {
   if (origin !== home.origin || pathname.replace(/index(\.html)?$/, '') !== home.pathname) {
     throw new Error(`src must be a link to ${home.href}`);
   }
-  const own = PARAMETERS.flatMap((name) => {
+  const params = PARAMETERS.flatMap((name) => {
     const value = element.getAttribute(name);
     return value === null ? [] : [`${name}=${encodeURIComponent(value || '1')}`];
   });
   // Of two with the same name the later counts.
-  return `${home.href}#${[hash.slice(1), 'embed=1', ...own].filter(Boolean).join('&')}`;
+  return `${home.href}#${[hash.slice(1), 'embed=1', ...params].filter(Boolean).join('&')}`;
 }
 
 const sheet = new CSSStyleSheet();

@@ -6,10 +6,10 @@
  */
 
 /** A file of the build by its address, and whether its name tells its content. */
-type Kept = readonly [address: string, hashed: boolean];
+type PrecacheEntry = readonly [address: string, hashed: boolean];
 
 /** Written by the build: what to keep, and a name for exactly that. */
-declare const __KEPT__: readonly Kept[];
+declare const __KEPT__: readonly PrecacheEntry[];
 declare const __VERSION__: string;
 
 interface LastingEvent extends Event {
@@ -58,7 +58,7 @@ worker.addEventListener('fetch', (event) => {
   const page = pageOf(request);
   if (page !== null) event.respondWith(newest(request, page));
   else if (files.has(request.url) || request.url.startsWith(`${scope}assets/`))
-    event.respondWith(kept(request));
+    event.respondWith(cacheFirst(request));
 });
 
 /**
@@ -105,10 +105,10 @@ async function newest(request: Request, page: string): Promise<Response> {
     const { signal } = controller;
     const response = await fetch(request, { cache: 'no-cache', redirect: 'follow', signal });
     if (response.ok) return response.redirected ? Response.redirect(response.url) : response;
-    return (await keptPage(page)) ?? response;
+    return (await matchCachedPage(page)) ?? response;
   } catch (error) {
-    const known = await keptPage(page);
-    if (known) return known;
+    const cached = await matchCachedPage(page);
+    if (cached) return cached;
     throw error;
   } finally {
     // What has begun to arrive may take its time.
@@ -116,13 +116,13 @@ async function newest(request: Request, page: string): Promise<Response> {
   }
 }
 
-const keptPage = async (page: string): Promise<Response | undefined> =>
+const matchCachedPage = async (page: string): Promise<Response | undefined> =>
   (await caches.open(cacheName)).match(page);
 
 /** The page on screen may be of another version than this worker. */
-async function kept(request: Request): Promise<Response> {
-  const own = await caches.open(cacheName);
-  for (const cache of [own, caches]) {
+async function cacheFirst(request: Request): Promise<Response> {
+  const currentCache = await caches.open(cacheName);
+  for (const cache of [currentCache, caches]) {
     const response = await cache.match(request, { ignoreVary: true });
     if (response) return response;
   }

@@ -35,7 +35,7 @@ export function importOf(node: Node): Import | undefined {
 
 export const nameOf = (node: unknown): string =>
   isNode(node) && node.type === 'Identifier' ? String(node['name']) : '';
-const isWhole = (node: unknown): boolean =>
+const isIntegerLiteral = (node: unknown): boolean =>
   isNode(node) && node.type === 'Literal' && Number.isInteger(node['value']);
 
 /** The ambient names, and the operator, that a node uses. */
@@ -53,7 +53,7 @@ export function usesOf(node: Node): readonly string[] {
     case 'BinaryExpression':
     case 'AssignmentExpression': {
       if (node['operator'] !== '**' && node['operator'] !== '**=') return [];
-      return isWhole(node['left']) && isWhole(node['right']) ? [] : ['**'];
+      return isIntegerLiteral(node['left']) && isIntegerLiteral(node['right']) ? [] : ['**'];
     }
     default:
       return [];

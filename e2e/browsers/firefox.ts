@@ -19,19 +19,19 @@ export async function openFirefox(home: string): Promise<Tab> {
   const page = await browser.newPage();
   page.setDefaultTimeout(BROWSER_TIMEOUT_MS);
   let frame: Frame = page.mainFrame();
-  const call = <Given>(pageFunction: InPage<Given, unknown>, given: Given): string =>
-    `(${pageFunction})(${JSON.stringify(given)})`;
-  const element = async <Given>(find: InPage<Given, Element>, given: Given) =>
-    (await frame.evaluateHandle(call(find, given))) as ElementHandle;
+  const call = <Arg>(pageFunction: InPage<Arg, unknown>, arg: Arg): string =>
+    `(${pageFunction})(${JSON.stringify(arg)})`;
+  const element = async <Arg>(find: InPage<Arg, Element>, arg: Arg) =>
+    (await frame.evaluateHandle(call(find, arg))) as ElementHandle;
   return {
     goto: async (address) => {
       frame = page.mainFrame();
       await page.goto(address);
     },
     resize: (width, height) => page.setViewport({ width, height }),
-    evaluate: (pageFunction, given) => frame.evaluate(call(pageFunction, given)) as Promise<never>,
-    press: async (by, find, given) => {
-      const found = await element(find, given);
+    evaluate: (pageFunction, arg) => frame.evaluate(call(pageFunction, arg)) as Promise<never>,
+    press: async (by, find, arg) => {
+      const found = await element(find, arg);
       await (by === 'touch' ? found.tap() : found.click());
     },
     type: (text) => page.keyboard.type(text),

@@ -1,13 +1,13 @@
 /** A function that is sent to the page as text: it can use nothing but what it is given, as JSON. */
-export type InPage<Given, Return> = (given: Given) => Return | Promise<Return>;
+export type InPage<Arg, Return> = (arg: Arg) => Return | Promise<Return>;
 
 /** What the journeys need of a browser. No one library drives both Debian's Firefox and its WebKit. */
 export interface Tab {
   goto(address: string): Promise<void>;
   resize(width: number, height: number): Promise<void>;
-  evaluate<Given, Return>(pageFunction: InPage<Given, Return>, given: Given): Promise<Return>;
+  evaluate<Arg, Return>(pageFunction: InPage<Arg, Return>, arg: Arg): Promise<Return>;
   /** Presses the middle of an element. */
-  press<Given>(by: 'mouse' | 'touch', find: InPage<Given, Element>, given: Given): Promise<void>;
+  press<Arg>(by: 'mouse' | 'touch', find: InPage<Arg, Element>, arg: Arg): Promise<void>;
   /** Types into what has the focus. */
   type(text: string): Promise<void>;
   /** From now on, and up to the next `goto`, all of this happens in that frame. */

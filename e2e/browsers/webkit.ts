@@ -43,10 +43,10 @@ export async function openWebKit(home: string): Promise<Tab> {
         .window()
         .setRect({ width, height: height + bars });
     },
-    evaluate: (pageFunction, given) => driver.executeScript(pageFunction, given),
+    evaluate: (pageFunction, arg) => driver.executeScript(pageFunction, arg),
     // Its driver makes a click of a touch, too.
-    press: async (_by, find, given) => {
-      const origin = await driver.executeScript<WebElement>(find, given);
+    press: async (_by, find, arg) => {
+      const origin = await driver.executeScript<WebElement>(find, arg);
       await driver.actions().move({ origin, duration: 0 }).press().release().perform();
     },
     type: (text) => driver.actions().sendKeys(text).perform(),

@@ -71,7 +71,8 @@ const atRate = (perSecond: number, changes: Partial<ClusterConfig> = {}): Cluste
   workload: { ...config.workload, perSecond },
 });
 
-const opened = (wanted: ClusterConfig): AuroraRun => new Timeline(auroraModel(wanted), 1, []);
+const opened = (clusterConfig: ClusterConfig): AuroraRun =>
+  new Timeline(auroraModel(clusterConfig), 1, []);
 
 function advance(run: AuroraRun, events: number): number {
   const begun = performance.now();

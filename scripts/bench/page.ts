@@ -115,11 +115,11 @@ async function crowded(served: Served): Promise<readonly Row[]> {
     await api?.open('busy');
     await api?.intervene({ at: { timeUs: 20_000, n: 0 }, act: { op: 'write', count: 400 } });
   });
-  const flights = await page.evaluate(async (wanted) => {
+  const flights = await page.evaluate(async (target) => {
     const api = window.redoscope;
     const count = (): number =>
       (api?.state() as { readonly flights: readonly unknown[] } | undefined)?.flights.length ?? 0;
-    for (let timeUs = 20_100; timeUs < 40_000 && count() < wanted; timeUs += 50)
+    for (let timeUs = 20_100; timeUs < 40_000 && count() < target; timeUs += 50)
       await api?.seek(timeUs);
     const reached = count();
     await api?.play(50);

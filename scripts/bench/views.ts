@@ -8,7 +8,11 @@ const WATCH_MS = 4_000;
 
 /** What every view costs while it plays, the fleet at its full size, and how soon the page answers people. */
 export async function viewRows(served: Served): Promise<readonly Row[]> {
-  return [...(await playing(served)), ...(await wholeFleet(served)), ...(await answering(served))];
+  return [
+    ...(await playing(served)),
+    ...(await benchmarkLargestFleet(served)),
+    ...(await answering(served)),
+  ];
 }
 
 /** Clears what the first visit says, and lets keys mean commands. */
@@ -46,7 +50,7 @@ async function playing(served: Served): Promise<readonly Row[]> {
 }
 
 /** 128 TiB: 13,108 groups, 78,648 segments, moved by hand and by wheel. */
-async function wholeFleet(served: Served): Promise<readonly Row[]> {
+async function benchmarkLargestFleet(served: Served): Promise<readonly Row[]> {
   const subject = await open(served);
   const { page } = subject;
   await begin(subject, 'first-write');

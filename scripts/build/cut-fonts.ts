@@ -29,13 +29,13 @@ async function letters(): Promise<string> {
 }
 
 export async function cutFont(name: CutFont): Promise<Buffer> {
-  const whole = `node_modules/@fontsource-variable/${name}/files/${name}-latin-wght-normal.woff2`;
+  const sourcePath = `node_modules/@fontsource-variable/${name}/files/${name}-latin-wght-normal.woff2`;
   const options = {
     targetFormat: 'woff2',
     keepFeatures: FEATURES[name],
     variationAxes: { wght: { min: 400, max: 700 } },
   } as const;
-  return subsetFont(await readFile(whole), await letters(), options);
+  return subsetFont(await readFile(sourcePath), await letters(), options);
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href)

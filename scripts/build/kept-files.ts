@@ -13,7 +13,7 @@ const addressOf = (name: string): string => (name === 'index.html' ? './' : name
  * Tells the service worker what there is to keep, and gives that a name which changes with any of it. The page
  * bears the same name.
  */
-export const keptFiles: Plugin = {
+export const precacheManifestPlugin: Plugin = {
   name: 'kept-files',
   apply: 'build',
   // After the page itself has been written.
@@ -28,21 +28,21 @@ export const keptFiles: Plugin = {
     );
     if (page?.type !== 'asset') this.error('the page is not there to be kept');
     const hash = createHash('sha256');
-    const kept: (readonly [address: string, hashed: boolean])[] = [];
+    const manifest: (readonly [address: string, hashed: boolean])[] = [];
     for (const file of built) {
       if (file.fileName.startsWith('.') || isForeign(file.fileName)) continue;
       hash.update(file.fileName).update(file.type === 'chunk' ? file.code : file.source);
       if (file.fileName === STANDALONE) continue;
-      kept.push([addressOf(file.fileName), !file.fileName.endsWith('.html')]);
+      manifest.push([addressOf(file.fileName), !file.fileName.endsWith('.html')]);
     }
     for (const name of readdirSync('public').filter((each) => each !== PREVIEW)) {
       hash.update(name).update(readFileSync(`public/${name}`));
-      kept.push([name, false]);
+      manifest.push([name, false]);
     }
     const version = hash.digest('hex').slice(0, 16);
     // The page asks for the one of its own version.
-    kept.push([`${STANDALONE}?${version}`, true]);
-    const knowing = withContent(worker.code, '__KEPT__', JSON.stringify(kept));
+    manifest.push([`${STANDALONE}?${version}`, true]);
+    const knowing = withContent(worker.code, '__KEPT__', JSON.stringify(manifest));
     worker.code = withContent(knowing, '__VERSION__', JSON.stringify(version));
     page.source = withContent(String(page.source), '__VERSION__', version);
   },

@@ -26,13 +26,13 @@ export const linkPreview: Plugin = {
 
 /** A page's own address, and that of its picture; nothing while nobody knows where they will be. */
 function whereabouts(path: string): Readonly<Record<string, string>> {
-  const given = process.env['PAGE_URL'];
-  if (!given) return {};
-  if (!/^https?:\/\/[^?#]+$/.test(given) || !URL.canParse(given))
+  const pageUrl = process.env['PAGE_URL'];
+  if (!pageUrl) return {};
+  if (!/^https?:\/\/[^?#]+$/.test(pageUrl) || !URL.canParse(pageUrl))
     throw new Error(
-      `PAGE_URL is "${given}", but must be a URL such as https://example.org/redoscope/`,
+      `PAGE_URL is "${pageUrl}", but must be a URL such as https://example.org/redoscope/`,
     );
-  const folder = given.endsWith('/') ? given : `${given}/`;
+  const folder = pageUrl.endsWith('/') ? pageUrl : `${pageUrl}/`;
   return {
     'og:url': new URL(path.replace(/^\/(index\.html)?/, ''), folder).href,
     'og:image': new URL(PREVIEW, folder).href,

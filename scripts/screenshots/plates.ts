@@ -86,11 +86,11 @@ function* orders(every: boolean) {
   }
 }
 
-async function shoot(page: Page, wanted: string, every: boolean): Promise<void> {
+async function shoot(page: Page, nameFilter: string, every: boolean): Promise<void> {
   for (const order of orders(every)) {
     const { frameName, theme, widthPx, heightPx } = order;
     const name = `${frameName}-${widthPx}-${theme}`;
-    if (!name.includes(wanted)) continue;
+    if (!name.includes(nameFilter)) continue;
     const scene = await page.evaluate((what) => window.draw(what), order);
     await page.setViewportSize({ width: widthPx, height: heightPx });
     await page.screenshot({ path: join(OUT, `${name}.png`) });
@@ -113,7 +113,7 @@ async function time(page: Page): Promise<void> {
 }
 
 async function main(): Promise<void> {
-  const [wanted = ''] = process.argv.slice(2).filter((arg) => !arg.startsWith('--'));
+  const [nameFilter = ''] = process.argv.slice(2).filter((arg) => !arg.startsWith('--'));
   mkdirSync(OUT, { recursive: true });
   // Pictures are made, not kept.
   writeFileSync(join(OUT, '.gitignore'), '*\n');
@@ -129,7 +129,7 @@ async function main(): Promise<void> {
   if (process.argv.includes('--time')) {
     await time(page);
   } else {
-    await shoot(page, wanted, process.argv.includes('--extremes'));
+    await shoot(page, nameFilter, process.argv.includes('--extremes'));
   }
   await browser.close();
   server.close();

@@ -100,7 +100,7 @@ async function take(browser: Browser, address: string, shot: Shot): Promise<void
 const nameOf = ({ view, name }: Shot): string => `${view}-${name}`;
 
 async function main(): Promise<void> {
-  const wanted = process.argv[2] ?? '';
+  const nameFilter = process.argv[2] ?? '';
   mkdirSync(OUT, { recursive: true });
   // Pictures are made, not kept.
   writeFileSync(join(OUT, '.gitignore'), '*\n');
@@ -114,7 +114,7 @@ async function main(): Promise<void> {
   });
   try {
     const address = server.resolvedUrls?.local[0] ?? '';
-    for (const shot of shots.filter((each) => nameOf(each).includes(wanted)))
+    for (const shot of shots.filter((each) => nameOf(each).includes(nameFilter)))
       await take(browser, address, shot);
   } finally {
     await browser.close();

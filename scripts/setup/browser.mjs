@@ -25,8 +25,8 @@ const usualPlaces = [
  * @returns {string | undefined}
  */
 export function findBrowser() {
-  const chosen = process.env['CHROMIUM'];
-  if (chosen) return chosen;
+  const override = process.env['CHROMIUM'];
+  if (override) return override;
   return onPath(names) ?? [...usualPlaces, chromium.executablePath()].find(existsSync);
 }
 
@@ -41,12 +41,12 @@ const starts = (/** @type {string} */ path) =>
  * @returns {boolean} whether there is a working Chromium now
  */
 export function ensureBrowser() {
-  const chosen = process.env['CHROMIUM'];
-  if (chosen && !existsSync(chosen)) {
-    console.error(`CHROMIUM names ${chosen}, which does not exist.`);
+  const override = process.env['CHROMIUM'];
+  if (override && !existsSync(override)) {
+    console.error(`CHROMIUM names ${override}, which does not exist.`);
     process.exit(1);
   }
-  if (isRoot && isDebian && !chosen && !onPath([SHELL])) aptInstall(['chromium', SHELL]);
+  if (isRoot && isDebian && !override && !onPath([SHELL])) aptInstall(['chromium', SHELL]);
   if (!findTestBrowser()) {
     console.log('No Chromium found; installing one for the browser tests.');
     const downloaded = run(['npx', 'playwright', 'install', 'chromium']);

@@ -25,7 +25,7 @@ class HandAddress implements Address {
   base(): string {
     return 'https://example.test/';
   }
-  kept = (): unknown => this.run;
+  storedRun = (): unknown => this.run;
   replace(fragment: string, _view: ViewTab, run?: Run): void {
     this.hash = fragment;
     this.run = run;
@@ -65,7 +65,7 @@ interface TestApp {
 
 interface Options {
   /** What the browser has kept beside the address. */
-  readonly kept?: unknown;
+  readonly historyState?: unknown;
   readonly hash?: string;
   readonly reduced?: boolean;
   readonly parse?: ParseSql;
@@ -84,7 +84,7 @@ export async function testApp(options: Options = {}): Promise<TestApp> {
 /** The same as a visitor finds it: playing, if it plays. */
 export async function openedApp({
   hash = '',
-  kept: run,
+  historyState: run,
   reduced = false,
   parse,
   early,
@@ -95,13 +95,13 @@ export async function openedApp({
   address.run = run;
   const focused: string[] = [];
   const announcements: string[] = [];
-  const kept = new Map<string, string>();
+  const storedItems = new Map<string, string>();
   const app = createApp({
     frames,
     address,
     storage: () => ({
-      getItem: (key) => kept.get(key) ?? null,
-      setItem: (key, value) => kept.set(key, value),
+      getItem: (key) => storedItems.get(key) ?? null,
+      setItem: (key, value) => storedItems.set(key, value),
     }),
     reducedMotion: () => reduced,
     focus: {

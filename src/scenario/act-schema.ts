@@ -7,14 +7,14 @@ import { workloadSchema } from './config-schema.ts';
 import { statementSchema } from './statements/statement-schema.ts';
 
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(16));
-const whole = (min: number, max: number) =>
+const integerSchema = (min: number, max: number) =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 
 const SCHEMAS = {
   zone: v.picklist(AZS),
   switch: v.boolean(),
   machines: v.pipe(v.array(name), v.minLength(1), v.maxLength(64)),
-  groups: v.pipe(v.array(whole(0, 1_000_000)), v.minLength(1), v.maxLength(500)),
+  groups: v.pipe(v.array(integerSchema(0, 1_000_000)), v.minLength(1), v.maxLength(500)),
   reason: v.picklist(['suspected', 'hot']),
   statements: v.pipe(v.array(statementSchema), v.maxLength(50)),
   text: v.pipe(v.string(), v.maxLength(10_000)),
@@ -23,7 +23,7 @@ const SCHEMAS = {
 
 function schemaOf(field: Field): v.GenericSchema {
   if (typeof field === 'string') return SCHEMAS[field];
-  if ('from' in field) return whole(field.from, field.to);
+  if ('from' in field) return integerSchema(field.from, field.to);
   return field.includes('anybody') ? v.nullable(name) : name;
 }
 

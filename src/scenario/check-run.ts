@@ -22,7 +22,7 @@ import { MAX_INTERVENTIONS, type Run, type Scenario } from './run.ts';
 /** A run as somebody outside describes it: a preset, and what is different from it. */
 export interface RawRun {
   readonly preset: string;
-  readonly own: unknown;
+  readonly metadata: unknown;
   readonly changes: unknown;
   /** The version of the engine that made it. */
   readonly madeWith: number;
@@ -41,7 +41,7 @@ const LONGEST_US = 86_400_000_000;
 const text = (longest: number) =>
   v.pipe(
     v.string(),
-    v.transform((given) => given.slice(0, longest)),
+    v.transform((input) => input.slice(0, longest)),
   );
 
 /** What a scenario says of itself, beside its configuration. */
@@ -51,7 +51,7 @@ const aboutSchema = v.strictObject({
   says: text(200),
   lengthUs: v.pipe(
     v.number(),
-    v.transform((given) => Math.min(Math.max(Math.round(given), 1), LONGEST_US)),
+    v.transform((input) => Math.min(Math.max(Math.round(input), 1), LONGEST_US)),
   ),
 });
 
@@ -60,8 +60,8 @@ export function checkRun(raw: RawRun, actName?: string): Result<Checked<Run>> {
   if (isTooDeep(raw)) return err(tooDeep('The scenario'));
   const preset = presetOf(raw.preset);
   if (preset === undefined) {
-    const known = shortList(PRESETS.map(({ id }) => id));
-    return err(`Unknown scenario ${quoted(raw.preset)}. Available scenarios: ${known}.`);
+    const presetIds = shortList(PRESETS.map(({ id }) => id));
+    return err(`Unknown scenario ${quoted(raw.preset)}. Available scenarios: ${presetIds}.`);
   }
   const scenario = checkScenario(preset, raw);
   if (!scenario.ok) return scenario;
@@ -77,14 +77,14 @@ export function checkRun(raw: RawRun, actName?: string): Result<Checked<Run>> {
 
 function checkScenario(
   preset: Scenario,
-  { own, changes, madeWith }: RawRun,
+  { metadata, changes, madeWith }: RawRun,
 ): Result<Checked<Scenario>> {
   const { config: base, ...rest } = preset;
-  const about = checked(aboutSchema, withChanges(rest, own), 'The scenario');
+  const about = checked(aboutSchema, withChanges(rest, metadata), 'The scenario');
   if (!about.ok) return about;
   const read = checked(configSchema, withChanges(settingsOf(base), changes), 'The configuration');
   if (!read.ok) return read;
-  const config = withKnownVolume(base, { ...read.value.value, engine: engineFor(madeWith) });
+  const config = reusePresetVolume(base, { ...read.value.value, engine: engineFor(madeWith) });
   const problem = problemOfVolume(base, config);
   if (problem !== null) return err(problem);
   return ok({
@@ -94,7 +94,7 @@ function checkScenario(
 }
 
 /** The preset's very volume where it says the same: what it begins with is known by that. */
-const withKnownVolume = (preset: ClusterConfig, config: ClusterConfig): ClusterConfig =>
+const reusePresetVolume = (preset: ClusterConfig, config: ClusterConfig): ClusterConfig =>
   difference(preset.volume, config.volume) === undefined
     ? { ...config, volume: preset.volume }
     : config;
@@ -184,12 +184,12 @@ function problemOfName(
   const zones = among.includes('zone') ? AZS : [];
   const endpoints = among.includes('endpoint') ? [CLUSTER, RESTORED] : [];
   const instances = among.includes('instance') ? instancesOf(config) : [];
-  const known = [...instances, ...endpoints, ...hosts, ...zones];
-  if (known.includes(target)) return null;
+  const validNames = [...instances, ...endpoints, ...hosts, ...zones];
+  if (validNames.includes(target)) return null;
   if (among.includes('instance') && LATER_WRITER.test(target)) return null;
-  if (known.length === 0)
+  if (validNames.length === 0)
     return `${quoted(target)} is not a segment of this cluster. Segments have names like 0/c.`;
-  return `${quoted(target)} is not in this cluster. Valid targets: ${shortList(known)}.`;
+  return `${quoted(target)} is not in this cluster. Valid targets: ${shortList(validNames)}.`;
 }
 
 /** Bare records overwrite what the database keeps in their place. */

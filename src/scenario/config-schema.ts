@@ -17,7 +17,7 @@ import { nameSchema, rowSchema } from './statements/value-schema.ts';
 const within = (min: number, max: number) =>
   v.pipe(
     v.number(),
-    v.transform((given) => Math.min(Math.max(Math.round(given), min), max)),
+    v.transform((input) => Math.min(Math.max(Math.round(input), min), max)),
   );
 
 const ppm = within(0, 1_000_000);

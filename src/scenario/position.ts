@@ -28,7 +28,7 @@ const printMillis = (us: Micros): string =>
 
 /** Reads "12.850ms.3", "12850us", "1.5s": whole microseconds, in the unit that suits. */
 export function parsePosition(text: string): Result<Position> {
-  const [, whole = '', decimals = '', unit = '', n] = SHAPE.exec(text.trim()) ?? [];
+  const [, integer = '', decimals = '', unit = '', n] = SHAPE.exec(text.trim()) ?? [];
   const digits = DIGITS[unit];
   if (digits === undefined) {
     return err(
@@ -41,7 +41,7 @@ export function parsePosition(text: string): Result<Position> {
     );
   }
   // Padded with zeros, the digits are whole microseconds: nothing is ever rounded.
-  const timeUs = Number(whole + decimals.padEnd(digits, '0'));
+  const timeUs = Number(integer + decimals.padEnd(digits, '0'));
   if (!Number.isSafeInteger(timeUs)) return err('That time is too large.');
   return ok(n === undefined ? afterAll(timeUs) : { timeUs, n: Number(n) });
 }

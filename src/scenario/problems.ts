@@ -37,13 +37,13 @@ function sentenceOf(issue: v.BaseIssue<unknown>, where: string): string {
   if (issue.path?.at(-1)?.origin === 'key') return `${where} is missing ${quoted(path)}.`;
   const received = clipped(issue.received);
   if (!issue.type.endsWith('_length'))
-    return `${what} must be ${wanted(issue)}, but is ${received}.`;
+    return `${what} must be ${describeExpected(issue)}, but is ${received}.`;
   const limit = Number(issue.requirement);
   const unit =
     typeof issue.input === 'string'
       ? plural(limit, 'character')
       : plural(limit, 'entry', 'entries');
-  return `${what} must have ${wanted(issue)} ${unit}, but has ${received}.`;
+  return `${what} must have ${describeExpected(issue)} ${unit}, but has ${received}.`;
 }
 
 const KINDS: ReadonlyMap<string, string> = new Map([
@@ -54,7 +54,7 @@ const KINDS: ReadonlyMap<string, string> = new Map([
   ['Object', 'an object'],
 ]);
 
-function wanted({ type, expected }: v.BaseIssue<unknown>): string {
+function describeExpected({ type, expected }: v.BaseIssue<unknown>): string {
   if (type.endsWith('integer')) return 'a whole number';
   if (expected === null) return 'valid';
   return (
@@ -63,8 +63,8 @@ function wanted({ type, expected }: v.BaseIssue<unknown>): string {
 }
 
 /** One sentence for every number that is no longer what was given. */
-function adjustments(given: unknown, taken: unknown, where: string): readonly string[] {
-  return leaves(given, difference(given, taken), '').map(
+function adjustments(input: unknown, taken: unknown, where: string): readonly string[] {
+  return leaves(input, difference(input, taken), '').map(
     ({ path, from, to }) => `${where}: ${path} was adjusted from ${clipped(`${from}`)} to ${to}.`,
   );
 }
@@ -75,11 +75,11 @@ interface Leaf {
   readonly to: unknown;
 }
 
-function leaves(given: unknown, change: unknown, path: string): readonly Leaf[] {
+function leaves(input: unknown, change: unknown, path: string): readonly Leaf[] {
   // What was not given has only been filled in.
-  if (given === undefined || change === undefined) return [];
-  if (!isRecord(given) || !isRecord(change)) return [{ path, from: given, to: change }];
+  if (input === undefined || change === undefined) return [];
+  if (!isRecord(input) || !isRecord(change)) return [{ path, from: input, to: change }];
   return Object.keys(change).flatMap((key) =>
-    leaves(given[key], change[key], path === '' ? key : `${path}.${key}`),
+    leaves(input[key], change[key], path === '' ? key : `${path}.${key}`),
   );
 }

@@ -12,7 +12,7 @@ export function reconfigured(run: Run, config: ClusterConfig): Result<Checked<Ru
   const base = baseOf(scenario);
   return checkRun({
     preset: base.id,
-    own: difference(aboutOf(base), aboutOf(scenario)),
+    metadata: difference(aboutOf(base), aboutOf(scenario)),
     changes: changesOf(base, config),
     madeWith: config.engine,
     seed,

@@ -43,6 +43,7 @@ function listed(mask: string, [from, to]: Span): readonly Span[] {
 
 const only = (text: string, spans: readonly Span[]): string =>
   spans.reduce(
-    (kept, [from, to]) => kept + blanked(text.slice(kept.length, from)) + text.slice(from, to),
+    (result, [from, to]) =>
+      result + blanked(text.slice(result.length, from)) + text.slice(from, to),
     '',
   );

@@ -91,12 +91,12 @@ const FEATURES: Readonly<Record<string, readonly [feature: string, instead: stri
 export function onlyFields(node: Node, understood: readonly string[]): void {
   for (const [field, value] of Object.entries(node)) {
     if (field === 'parentheses' || understood.includes(field) || isEmptyValue(value)) continue;
-    const [feature, instead] = FEATURES[field] ?? [plainName(field), 'leave it out'];
+    const [feature, instead] = FEATURES[field] ?? [fieldToKeyword(field), 'leave it out'];
     unsupported(feature, instead);
   }
 }
 
-const plainName = (field: string): string => field.replaceAll('_', ' ').trim().toUpperCase();
+const fieldToKeyword = (field: string): string => field.replaceAll('_', ' ').trim().toUpperCase();
 
 function isEmptyValue(value: unknown): boolean {
   if (value === null || value === undefined || value === '' || value === false) return true;

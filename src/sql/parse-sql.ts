@@ -4,7 +4,7 @@ import { formatNumber } from '../text/format.ts';
 import { alterClauses } from './alter-clauses.ts';
 import { isNode, Refusal } from './ast.ts';
 import { explained, withoutExplain } from './explain.ts';
-import { isPlain } from './read-plain.ts';
+import { isHandledByRegex } from './read-plain.ts';
 import { readStatement } from './read-statement.ts';
 import { rewritten } from './rewrite.ts';
 import { syntaxProblem } from './syntax-problem.ts';
@@ -65,7 +65,8 @@ function parse(parser: SqlParser, text: string): Result<readonly unknown[]> {
 function eachAlone(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
   const all = sqlPieces(text);
   const pieces = all.filter((piece) => !isNeedless(piece, all));
-  const isAlone = ({ normalized, text: own }: SqlPiece) => isPlain(normalized) || alterClauses(own);
+  const isAlone = ({ normalized, text: sql }: SqlPiece) =>
+    isHandledByRegex(normalized) || alterClauses(sql);
   if (pieces.length === all.length && !pieces.some(isAlone)) return null;
   if (pieces.length === 0) return err(NOTHING_NEEDED);
   const trees: unknown[] = [];
@@ -74,7 +75,7 @@ function eachAlone(parser: SqlParser, text: string): Result<readonly unknown[]> 
       trees.push(PASSED_OVER);
       continue;
     }
-    const parsed = isPlain(piece.normalized)
+    const parsed = isHandledByRegex(piece.normalized)
       ? ok([{ type: 'plain', words: piece.normalized }])
       : (clauseByClause(parser, piece.text) ?? parse(parser, piece.text));
     if (!parsed.ok) return parsed;

@@ -1,4 +1,4 @@
-import type { Chosen } from '../sim/database/statements/select.ts';
+import type { RowSelection } from '../sim/database/statements/select.ts';
 import type { Assignment, Statement, Term } from '../sim/database/statements/statement.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import { MAX_TABLE_COLUMNS } from '../sim/database/statements/table.ts';
@@ -11,7 +11,7 @@ import {
   refuseSql,
   unsupported,
 } from './ast.ts';
-import { readGiven } from './read-given.ts';
+import { parseValueExpr } from './read-given.ts';
 import { readLimit, readOrder } from './read-order.ts';
 import { readTerm } from './read-term.ts';
 import {
@@ -41,7 +41,7 @@ function readInserted(node: Node): Pick<Insert, 'columns' | 'rows'> {
   if (Array.isArray(node['set'])) {
     const set = childrenIn(node, 'set');
     const columns = readColumns(set.map((each) => each['column']));
-    return { columns, rows: [set.map((each) => readGiven(childIn(each, 'value')))] };
+    return { columns, rows: [set.map((each) => parseValueExpr(childIn(each, 'value')))] };
   }
   const values = childIn(node, 'values');
   if (values['type'] !== 'values') return unsupported('INSERT … SELECT', 'use VALUES');
@@ -75,14 +75,14 @@ function readRows(lists: readonly Node[]): Insert['rows'] {
     const row = childrenIn(list, 'value');
     if (row.length > MAX_TABLE_COLUMNS)
       return refuseSql(`Too many values: the limit is ${MAX_TABLE_COLUMNS} per row.`);
-    return row.map(readGiven);
+    return row.map(parseValueExpr);
   });
 }
 
 export function readUpdate(node: Node): Statement {
   onlyFields(node, ['type', 'table', 'set', 'where', 'orderby', 'limit']);
   const { table, scope } = readSource(node, 'table');
-  return { kind: 'update', table, set: readSet(node, scope), ...readChosen(node, scope) };
+  return { kind: 'update', table, set: readSet(node, scope), ...parseRowSelection(node, scope) };
 }
 
 export function readDelete(node: Node): Statement {
@@ -91,11 +91,11 @@ export function readDelete(node: Node): Statement {
   if (childrenIn(node, 'table').length > 1)
     return unsupported('JOIN', 'delete from one table at a time');
   const { table, scope } = readSource(node, 'from');
-  return { kind: 'delete', table, ...readChosen(node, scope) };
+  return { kind: 'delete', table, ...parseRowSelection(node, scope) };
 }
 
 /** Which rows are changed, in what order, and how many at most. */
-function readChosen(node: Node, scope: TableName): Omit<Chosen, 'table'> {
+function parseRowSelection(node: Node, scope: TableName): Omit<RowSelection, 'table'> {
   const order = childrenIn(node, 'orderby').map((part) => readOrder(part, [], scope));
   const { limit, offset } = readLimit(node);
   if (offset !== undefined)
@@ -121,7 +121,7 @@ function readAssignment(node: Node, table: TableName): Assignment {
     table,
   );
   const value = childIn(node, 'value');
-  if (isLiteral(value)) return { column, value: readGiven(value) };
+  if (isLiteral(value)) return { column, value: parseValueExpr(value) };
   if (value['type'] === 'column_ref' && value['column'] !== DEFAULT_VALUE)
     return { column, of: readColumn(value, table), plus: 0 };
   const operand = (each: Node): Term => {
@@ -132,7 +132,9 @@ function readAssignment(node: Node, table: TableName): Assignment {
   };
   const isTerm =
     /^(?:bi|u)nary_expr$/.test(String(value['type'])) || functionOf(value) === 'VALUES';
-  return isTerm ? plainest(column, readTerm(value, operand)) : { column, value: readGiven(value) };
+  return isTerm
+    ? plainest(column, readTerm(value, operand))
+    : { column, value: parseValueExpr(value) };
 }
 
 const isNumber = (term: Term): term is number | string =>

@@ -1,8 +1,8 @@
 import {
   type ColumnType,
+  INTEGER_MAX_VALUES,
+  type IntegerKind,
   TYPE_LIMITS,
-  WHOLE,
-  type WholeKind,
 } from '../sim/database/statements/column-type.ts';
 import type { ColumnDefinition, DefaultValue } from '../sim/database/statements/definition.ts';
 import {
@@ -15,7 +15,7 @@ import {
   textIn,
   unsupported,
 } from './ast.ts';
-import { readGiven } from './read-given.ts';
+import { parseValueExpr } from './read-given.ts';
 import { readName, readValue } from './read-value.ts';
 
 export const columnName = (part: Node): string =>
@@ -48,30 +48,32 @@ export function readColumnDefinition(part: Node): ColumnDefinition {
   const type = readType(childIn(part, 'definition'), name);
   const nullable = part['nullable'];
   const notNull = isNode(nullable) && nullable['type'] === 'not null';
-  const given = isNode(part['default_val']) ? childIn(part['default_val'], 'value') : null;
-  if (notNull && given?.['type'] === 'null')
+  const defaultValue = isNode(part['default_val']) ? childIn(part['default_val'], 'value') : null;
+  if (notNull && defaultValue?.['type'] === 'null')
     refuseSql(`Column ${name} is NOT NULL, so its DEFAULT cannot be NULL.`);
   const comment = isNode(part['comment']) ? readValue(childIn(part['comment'], 'value')) : null;
   return {
     name,
     type,
     notNull,
-    ...(given === null ? {} : { default: readDefault(given) }),
+    ...(defaultValue === null ? {} : { default: readDefault(defaultValue) }),
     ...(part['auto_increment'] ? { counts: true } : {}),
-    ...(renews(part, given) ? { renews: true } : {}),
+    ...(renews(part, defaultValue) ? { renews: true } : {}),
     ...(comment === null ? {} : { comment: String(comment) }),
   };
 }
 
 function readDefault(node: Node): DefaultValue {
-  const given = readGiven(node);
-  if (typeof given !== 'object' || given === null) return given;
-  return given.is === 'now' ? { is: 'now' } : unsupported('That DEFAULT', 'use a literal value');
+  const defaultValue = parseValueExpr(node);
+  if (typeof defaultValue !== 'object' || defaultValue === null) return defaultValue;
+  return defaultValue.is === 'now'
+    ? { is: 'now' }
+    : unsupported('That DEFAULT', 'use a literal value');
 }
 
 /** Whether a column has ON UPDATE CURRENT_TIMESTAMP, which the parser takes for part of what is before it. */
-function renews(part: Node, given: Node | null): boolean {
-  if (isNode(given?.['over'])) return given['over']['type'] === 'on update';
+function renews(part: Node, defaultValue: Node | null): boolean {
+  if (isNode(defaultValue?.['over'])) return defaultValue['over']['type'] === 'on update';
   if (!isNode(part['reference_definition'])) return false;
   const [action] = childrenIn(part['reference_definition'], 'on_action');
   if (!part['reference_definition']['table'] && action?.['type'] === 'on update') return true;
@@ -101,13 +103,15 @@ function readType(node: Node, column: string): ColumnType {
   if (instead !== undefined) {
     return unsupported(`Column ${column}: ${dataType}`, `use ${instead}`);
   }
-  const odd = suffixes.find((suffix) => !(kind in WHOLE && /^(UN)?SIGNED$/.test(suffix)));
+  const odd = suffixes.find(
+    (suffix) => !(kind in INTEGER_MAX_VALUES && /^(UN)?SIGNED$/.test(suffix)),
+  );
   if (odd !== undefined) return unsupported(`Column ${column}: ${dataType} ${odd}`, 'leave it out');
   if (kind === 'tinyint' && node['length'] === 1 && suffixes.length === 0)
     return { kind: 'boolean' };
-  if (kind in WHOLE) {
+  if (kind in INTEGER_MAX_VALUES) {
     const unsigned = suffixes.includes('UNSIGNED');
-    return { kind: kind as WholeKind, ...(unsigned ? { unsigned } : {}) };
+    return { kind: kind as IntegerKind, ...(unsigned ? { unsigned } : {}) };
   }
   const length = typeof node['length'] === 'number' ? node['length'] : null;
   return readOtherType(dataType, length, node['scale'], column);

@@ -114,30 +114,30 @@ function readIn(node: Node, scope: TableName, holds: boolean): readonly Conditio
 
 function readLike(node: Node, scope: TableName, holds: boolean): Condition {
   const column = readColumn(childIn(node, 'left'), scope);
-  const { escape: chosen, ...right } = childIn(node, 'right');
+  const { escape: escapeChar, ...right } = childIn(node, 'right');
   const pattern = comparable(right, column);
   if (typeof pattern !== 'string') return refuseSql("LIKE needs a quoted pattern, such as 'a%'.");
-  const value = isNode(chosen)
-    ? withBackslashes(pattern, readValue(childIn(chosen, 'value')))
+  const value = isNode(escapeChar)
+    ? withBackslashes(pattern, readValue(childIn(escapeChar, 'value')))
     : pattern;
   return { column, is: holds ? 'like' : 'not-like', value };
 }
 
 /** The pattern with a backslash wherever another character was chosen in its place. */
-function withBackslashes(pattern: string, chosen: unknown): string {
-  if (typeof chosen !== 'string' || [...chosen].length > 1) {
+function withBackslashes(pattern: string, escapeChar: unknown): string {
+  if (typeof escapeChar !== 'string' || [...escapeChar].length > 1) {
     return refuseSql("ESCAPE needs one character in quotes, such as '|'.");
   }
   let text = '';
   let isNext = false;
   for (const character of pattern) {
-    if (!isNext && character === chosen) isNext = true;
+    if (!isNext && character === escapeChar) isNext = true;
     else {
       text += isNext || character === '\\' ? `\\${character}` : character;
       isNext = false;
     }
   }
-  return isNext ? `${text}\\${chosen}` : text;
+  return isNext ? `${text}\\${escapeChar}` : text;
 }
 
 function readIs(node: Node, scope: TableName, holds: boolean): readonly Condition[] {

@@ -73,8 +73,8 @@ function readPrimaryKey(table: string, columns: readonly Node[], parts: readonly
     ...parts.filter(({ resource }) => resource !== 'column' && resource !== 'index').map(readKey),
   ];
   // Without one InnoDB keeps rows in the order of the first key that is unique and never NULL.
-  const own = columns.find((part) => part['unique'] && isNotNull(part));
-  const [primaryKey = own && columnName(own), another] = keys;
+  const uniqueColumn = columns.find((part) => part['unique'] && isNotNull(part));
+  const [primaryKey = uniqueColumn && columnName(uniqueColumn), another] = keys;
   if (another !== undefined) {
     return refuseSql(`Table ${table} has more than one PRIMARY KEY: keep only one.`);
   }

@@ -1,12 +1,12 @@
 import type { Value } from '../sim/database/ids.ts';
-import type { Given } from '../sim/database/statements/statement.ts';
+import type { ValueExpr } from '../sim/database/statements/statement.ts';
 import { type Node, textIn, unsupported } from './ast.ts';
 import { fractionOf } from './read-term.ts';
 import { functionOf, readValue } from './read-value.ts';
 import { DEFAULT_VALUE } from './rewrite.ts';
 
 /** Functions whose value is known when the statement runs. */
-const FUNCTIONS: Readonly<Record<string, Exclude<Given, Value>>> = {
+const FUNCTIONS: Readonly<Record<string, Exclude<ValueExpr, Value>>> = {
   NOW: { is: 'now' },
   CURRENT_TIMESTAMP: { is: 'now' },
   CURDATE: { is: 'today' },
@@ -17,7 +17,7 @@ const FUNCTIONS: Readonly<Record<string, Exclude<Given, Value>>> = {
 const DATES = ['date', 'datetime', 'timestamp'];
 
 /** What an INSERT or a SET gives for a column. */
-export function readGiven(node: Node): Given {
+export function parseValueExpr(node: Node): ValueExpr {
   if (DATES.includes(String(node['type']))) return textIn(node, 'value');
   if (node['type'] === 'column_ref' && node['column'] === DEFAULT_VALUE) return { is: 'default' };
   if (node['type'] === 'bool') return node['value'] === true ? 1 : 0;

@@ -14,7 +14,10 @@ const FROM = `(?:(?: from| in) ${NAME})?`;
 type Groups = readonly (string | undefined)[];
 
 /** Short statements that the parser lacks, by their words. */
-const PLAIN: readonly (readonly [pattern: string, read: (found: Groups) => Statement])[] = [
+const STATEMENT_PATTERNS: readonly (readonly [
+  pattern: string,
+  read: (found: Groups) => Statement,
+])[] = [
   [
     '(commit|rollback) work',
     ([how]) => ({ kind: how?.toLowerCase() === 'commit' ? 'commit' : 'rollback' }),
@@ -31,12 +34,15 @@ const PLAIN: readonly (readonly [pattern: string, read: (found: Groups) => State
     }),
   ],
   ['show volume status', () => ({ kind: 'system', does: 'show-volume-status' })],
-  [`savepoint ${NAME}`, ([name]) => ({ kind: 'savepoint', name: plainName(name) })],
+  [`savepoint ${NAME}`, ([name]) => ({ kind: 'savepoint', name: unquoteIdentifier(name) })],
   [
     `rollback(?: work)? to(?: savepoint)? ${NAME}`,
-    ([name]) => ({ kind: 'rollback-to', name: plainName(name) }),
+    ([name]) => ({ kind: 'rollback-to', name: unquoteIdentifier(name) }),
   ],
-  [`release savepoint ${NAME}`, ([name]) => ({ kind: 'release-savepoint', name: plainName(name) })],
+  [
+    `release savepoint ${NAME}`,
+    ([name]) => ({ kind: 'release-savepoint', name: unquoteIdentifier(name) }),
+  ],
   [
     'start transaction ((?:with consistent snapshot|read only|read write)(?: ?, ?(?:with consistent snapshot|read only|read write))*)',
     ([modes = '']) => ({
@@ -57,7 +63,7 @@ const PLAIN: readonly (readonly [pattern: string, read: (found: Groups) => State
     `show(?: full)? tables${FROM}${LIKE}`,
     ([database, like]) => ({
       kind: 'show-tables',
-      ...(database === undefined ? {} : { database: plainName(database) }),
+      ...(database === undefined ? {} : { database: unquoteIdentifier(database) }),
       ...pattern(like),
     }),
   ],
@@ -66,20 +72,23 @@ const PLAIN: readonly (readonly [pattern: string, read: (found: Groups) => State
     `drop (?:database|schema)( if exists)? ${NAME}`,
     ([ifThere, name]) => ({
       kind: 'drop-database',
-      name: plainName(name),
+      name: unquoteIdentifier(name),
       ifThere: ifThere !== undefined,
     }),
   ],
 ];
 
-const READERS = PLAIN.map(([words, read]) => ({ regex: new RegExp(`^${words}$`, 'is'), read }));
+const READERS = STATEMENT_PATTERNS.map(([words, read]) => ({
+  regex: new RegExp(`^${words}$`, 'is'),
+  read,
+}));
 
 const tableName = (database: string | undefined, table: string | undefined): TableName => ({
-  database: database === undefined ? null : plainName(database),
-  table: plainName(table),
+  database: database === undefined ? null : unquoteIdentifier(database),
+  table: unquoteIdentifier(table),
 });
 
-const plainName = (word: string | undefined): string =>
+const unquoteIdentifier = (word: string | undefined): string =>
   readName(word?.replace(/^`|`$/g, ''), 'table, database or savepoint');
 
 function pattern(quoted: string | undefined): { readonly like?: string } {
@@ -116,11 +125,11 @@ const REFUSED = INSTEAD.map(([begins, instead]) => ({
 }));
 
 /** Whether a statement is read by its words, or refused by them, without the parser. */
-export const isPlain = (sql: string): boolean =>
+export const isHandledByRegex = (sql: string): boolean =>
   READERS.some((reader) => reader.regex.test(sql)) ||
   REFUSED.some(({ begins }) => begins.test(sql));
 
-export function readPlain(sql: string): Statement {
+export function parseByRegex(sql: string): Statement {
   for (const reader of READERS) {
     const found = reader.regex.exec(sql);
     if (found !== null) return reader.read(found.slice(1));

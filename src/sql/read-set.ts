@@ -40,12 +40,12 @@ function readAssignment([
   ,
   signs,
   scope = '',
-  given = '',
+  rawName = '',
   ,
   quoted,
   bare = '',
 ]: readonly string[]): Statement {
-  const name = given.toLowerCase().replace(/^tx_/, 'transaction_');
+  const name = rawName.toLowerCase().replace(/^tx_/, 'transaction_');
   const isGlobal = /global|persist/i.test(scope);
   const value = /^default$/i.test(bare) ? (DEFAULTS[name] ?? '') : (quoted ?? bare).toLowerCase();
   switch (name) {
@@ -61,7 +61,7 @@ function readAssignment([
     case 'autocommit':
       return unsupported('SET AUTOCOMMIT', 'use BEGIN to start a transaction');
     default:
-      return unsupported(`SET ${given}`.trim(), CAN_BE_SET);
+      return unsupported(`SET ${rawName}`.trim(), CAN_BE_SET);
   }
 }
 

@@ -6,7 +6,7 @@ import { readAlter } from './read-alter.ts';
 import { readDelete, readInsert, readUpdate } from './read-change.ts';
 import { readCreate } from './read-create.ts';
 import { readDrop } from './read-drop.ts';
-import { readPlain } from './read-plain.ts';
+import { parseByRegex } from './read-plain.ts';
 import { readSelect } from './read-select.ts';
 import { readName, readTable } from './read-value.ts';
 
@@ -19,7 +19,7 @@ export function readStatement(node: unknown): Statement {
   if (!isNode(node)) return refuseSql('No SQL statement found.');
   switch (node['type']) {
     case 'plain':
-      return readPlain(textIn(node, 'words') ?? '');
+      return parseByRegex(textIn(node, 'words') ?? '');
     case 'select':
       return readSelect(node);
     case 'explain':

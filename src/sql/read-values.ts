@@ -10,20 +10,20 @@ import {
   textIn,
   unsupported,
 } from './ast.ts';
-import { readGiven } from './read-given.ts';
+import { parseValueExpr } from './read-given.ts';
 import { readLimit } from './read-order.ts';
 import { constantOf, readTerm } from './read-term.ts';
 import { functionOf, isLiteral, nodeTitle, readName, readValue } from './read-value.ts';
 
-type Plain = Values['columns'][number];
+type ValueColumn = Values['columns'][number];
 interface Column {
-  readonly value: Plain['value'] | Variable;
+  readonly value: ValueColumn['value'] | Variable;
   readonly as: string;
 }
 
 const LONGEST_TITLE = 64;
 
-const isPlain = (column: Column): column is Plain =>
+const isValueColumn = (column: Column): column is ValueColumn =>
   typeof column.value !== 'object' || column.value?.is !== 'variable';
 
 /** SELECT without a table: values, arithmetic, and what a session can ask of itself and its server. */
@@ -37,7 +37,7 @@ export function readValues(node: Node): Statement {
     const title = as === '' ? "''" : as.slice(0, LONGEST_TITLE);
     return { value, as: part['as'] ? readName(part['as'], 'column') : title };
   });
-  return columns.every(isPlain)
+  return columns.every(isValueColumn)
     ? { kind: 'values', columns }
     : { kind: 'system', does: 'select-variables', columns };
 }
@@ -57,7 +57,7 @@ function readColumn(node: Node): Column {
 }
 
 function readLiteral(node: Node): Column {
-  const value = readGiven(node);
+  const value = parseValueExpr(node);
   const truth = value ? 'TRUE' : 'FALSE';
   return { value, as: node['type'] === 'bool' ? truth : String(value ?? 'NULL') };
 }
@@ -80,5 +80,5 @@ function readFunction(node: Node, called: string): Column['value'] {
   if (called === 'SLEEP') return unsupported('SLEEP()', 'play the run to let time pass');
   return /USER$/.test(called)
     ? unsupported(`${called}()`, 'users are not simulated')
-    : readGiven(node);
+    : parseValueExpr(node);
 }

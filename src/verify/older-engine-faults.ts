@@ -95,13 +95,16 @@ function stuckRecovery(instance: ActorId, world: World): OlderEngineFault | null
 function needsRepair(world: World, group: number): boolean {
   const { repair } = controlIn(world).context;
   const membership = membershipIn(repair, group);
-  const wanted = workIn(repair, group)?.wanted.map(({ segment }) => segment) ?? [];
+  const pendingReplacements =
+    workIn(repair, group)?.replacements.map(({ segment }) => segment) ?? [];
   const { hosts } = world.network.cluster;
   const hasLiveNode = (az: Az) =>
     hosts.some((host) => zoneOfHost(host) === az && isInService(world, host));
   const isIgnored = membership.places.some(
     ({ slot, member }) =>
-      !wanted.includes(member) && !isSegmentAlive(world, member) && hasLiveNode(azOfSlot(slot)),
+      !pendingReplacements.includes(member) &&
+      !isSegmentAlive(world, member) &&
+      hasLiveNode(azOfSlot(slot)),
   );
   return isIgnored && canHeal(world, membership);
 }

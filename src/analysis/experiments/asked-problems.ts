@@ -69,8 +69,8 @@ export function validateExperimentQuery(text: string): readonly string[] {
     ...[...settings].flatMap(([name, value]) => {
       if (!Object.hasOwn(checks, name))
         return `"${question}" has no setting ${quoted(name)}. Its settings are ${formatList(Object.keys(checks))}.`;
-      const wanted = checks[name]?.(value);
-      return wanted ? `"${name}" must be ${wanted}, not ${quoted(value)}.` : [];
+      const expected = checks[name]?.(value);
+      return expected ? `"${name}" must be ${expected}, not ${quoted(value)}.` : [];
     }),
   ];
 }

@@ -90,9 +90,9 @@ export class Study<Setup, Batch, Result> {
     const begunMs = now();
     /** Batches that came before those with smaller numbers, by their first part. */
     const early = new Map<number, { readonly batch: Batch; readonly to: number }>();
-    const known = this.#known(setup);
-    let result = known.result ?? experiment.begin(setup);
-    let { done } = known;
+    const resumed = this.#resumePoint(setup);
+    let result = resumed.result ?? experiment.begin(setup);
+    let { done } = resumed;
     let next = done + 1;
     const onBatch = (from: number, to: number, batch: Batch): void => {
       early.set(from, { batch, to });
@@ -108,7 +108,7 @@ export class Study<Setup, Batch, Result> {
     const publishProgress = (isRunning: boolean): void => {
       if (!isRunning) this.#end();
       const spentMs = now() - begunMs;
-      const doneNow = done - known.done;
+      const doneNow = done - resumed.done;
       this.#become({
         isRunning,
         setup,
@@ -141,7 +141,7 @@ export class Study<Setup, Batch, Result> {
       publishProgress(false);
       return;
     }
-    this.#become({ ...NOTHING, isRunning: true, setup, size, ...known });
+    this.#become({ ...NOTHING, isRunning: true, setup, size, ...resumed });
     try {
       // Where there are few parts, each thread gets some.
       const first = Math.min(FIRST_BATCH, Math.ceil(size / (FIRST_BATCH * count)));
@@ -152,7 +152,7 @@ export class Study<Setup, Batch, Result> {
   }
 
   /** What is known of it from before. */
-  #known(setup: Setup): { readonly result: Result | null; readonly done: number } {
+  #resumePoint(setup: Setup): { readonly result: Result | null; readonly done: number } {
     const { setup: before, result, done } = this.#state;
     const goesOn = before !== null && (this.#experiment.continues?.(before, setup) ?? false);
     return goesOn ? { result, done } : { result: null, done: 0 };

@@ -5,7 +5,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 /** Below 0 for what comes before the event wanted, above 0 for what comes after it; null when it does not say. */
 export type EventOrder = (event: AuroraEvent) => number | null;
 
-type Events = Pick<RunPlayer, 'kept' | 'eventAt'>;
+type Events = Pick<RunPlayer, 'cachedRange' | 'eventAt'>;
 
 /** Accounts let go of are computed anew so many at a time. */
 const CHUNK = 512;
@@ -40,7 +40,7 @@ export function* findEvent(
   player: Events,
   order: EventOrder,
 ): SlicedTask<AuroraEvent | 'never' | 'not yet'> {
-  const { from, to } = player.kept();
+  const { from, to } = player.cachedRange();
   let [low, high] = [1, to];
   let isPassed = false;
   for (let next = from; low <= high; next = (low + high) >> 1) {

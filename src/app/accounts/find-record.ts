@@ -13,10 +13,10 @@ const recordsIn = (event: AuroraEvent): readonly LogRecord[] =>
   notesOf(event).flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
 
 /** The first of these numbers before or after one, or that it is among them. */
-const placeAmong = (numbers: readonly number[], wanted: number): number | null => {
+const placeAmong = (numbers: readonly number[], target: number): number | null => {
   const [first] = numbers;
   if (first === undefined) return null;
-  return numbers.includes(wanted) ? 0 : first - wanted;
+  return numbers.includes(target) ? 0 : first - target;
 };
 
 /** Bare records are a transaction of their own, called by its last LSN. */

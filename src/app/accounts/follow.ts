@@ -115,7 +115,7 @@ export class Follower {
         break;
       case 'persisted':
       case 'gossip-filled':
-        this.#kept(note);
+        this.#onPersisted(note);
         break;
       case 'acked':
         this.#acknowledged(note);
@@ -219,7 +219,7 @@ export class Follower {
     this.#check();
   }
 
-  #kept(note: NoteOf<'persisted'> | NoteOf<'gossip-filled'>): void {
+  #onPersisted(note: NoteOf<'persisted'> | NoteOf<'gossip-filled'>): void {
     const { segment, first, last, sclTo } = note;
     const tail = this.#tails.get(partsOf(segment).group);
     if (tail === undefined || this.#stored.has(segment)) return;

@@ -53,7 +53,8 @@ describe('the account of a transaction', () => {
     await api.seek(30_000);
     const [first] = returned(app.player);
     const then = told(app.player, first!.txn);
-    for (let ms = 100; app.player.kept().from < 20_000; ms += 100) await api.seek(ms * 1_000);
+    for (let ms = 100; app.player.cachedRange().from < 20_000; ms += 100)
+      await api.seek(ms * 1_000);
     const count = app.player.count();
     const now = told(app.player, first!.txn);
     expect(now.records).toEqual(then.records);

@@ -25,7 +25,7 @@ export function playUntilReply(player: RunPlayer, store: AppStore, act: Act): vo
   if (!expectsReply(act)) return;
   // A change of the past may take longer than a frame, and nothing is heard on the way.
   if (player.state() !== 'seeking') listen(player, store, act);
-  else void player.settled().then((isThere) => isThere && listen(player, store, act));
+  else void player.settled().then((arrived) => arrived && listen(player, store, act));
 }
 
 interface Asker {

@@ -109,18 +109,18 @@ export class SqlRunner {
     }
   }
 
-  #refreshEntry({ id }: SqlSession, { id: entry, outcome: known }: HistoryEntry): void {
+  #refreshEntry({ id }: SqlSession, { id: entry, outcome: previous }: HistoryEntry): void {
     const { player, store } = this.#parts;
     const act = this.#acts.get(entry);
     if (!act) return;
     const inRun = player.run().interventions.some((intervention) => intervention.act === act);
-    const outcome = inRun ? this.#outcomeOf(act, known) : TAKEN_BACK;
-    if (outcome !== known) store.getState().settleEntry(id, entry, outcome);
+    const outcome = inRun ? this.#outcomeOf(act, previous) : TAKEN_BACK;
+    if (outcome !== previous) store.getState().settleEntry(id, entry, outcome);
   }
 
   /** An answer once seen stays, also when the person goes back to before it came. */
-  #outcomeOf(act: Act, known: SqlOutcome): SqlOutcome {
-    if (known !== WAITING && known !== TAKEN_BACK) return known;
+  #outcomeOf(act: Act, previous: SqlOutcome): SqlOutcome {
+    if (previous !== WAITING && previous !== TAKEN_BACK) return previous;
     const { player } = this.#parts;
     const outcome = this.#reader.upToNow(player).outcome(act) ?? WAITING;
     if (outcome.kind !== 'result' || act.op !== 'sql' || act.endpoint === RESTORED) return outcome;

@@ -9,15 +9,15 @@ export function parseFleetLinkOptions(ui: LinkUi): {
 } {
   const { fleet, form } = ui;
   const scale = SCALES.find(({ groups }) => groups === fleet)?.groups;
-  const known = FLEET_FORMS.find((each) => each === form);
+  const validForm = FLEET_FORMS.find((each) => each === form);
   const adjusted = [
     ...(fleet === undefined || scale !== undefined
       ? []
       : ['The link has an unknown fleet size, so the Fleet view shows this run’s volume.']),
-    ...(form === undefined || known !== undefined
+    ...(form === undefined || validForm !== undefined
       ? []
       : ['The link has an unknown fleet layout, so the Fleet view shows hexagons.']),
   ];
   const { scale: usualScale, form: usualForm } = DEFAULT_FLEET_VIEW_SETTINGS;
-  return { options: { scale: scale ?? usualScale, form: known ?? usualForm }, adjusted };
+  return { options: { scale: scale ?? usualScale, form: validForm ?? usualForm }, adjusted };
 }

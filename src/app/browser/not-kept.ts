@@ -1,10 +1,10 @@
 import type { AppStore } from '../store/app-store.ts';
 
-const NOT_KEPT =
+const STORAGE_BLOCKED_MESSAGE =
   'This setting lasts only until you close the page, because browser storage is full or blocked.';
 
 /** What somebody sets on purpose. The rest is kept by the way, and nobody misses it. */
-const CHOSEN = [
+const USER_PREFERENCE_KEYS = [
   ...(['theme', 'palette', 'labels', 'motion', 'timeScale'] as const),
   ...(['singleKeys', 'verbosity', 'pace', 'prices'] as const),
 ];
@@ -12,9 +12,9 @@ const CHOSEN = [
 /** Says once that how somebody wants the page cannot be kept. */
 export function warnWhenSettingsNotSaved(store: AppStore): void {
   const stop = store.subscribe(({ settings, storageBlocked, toast }, { settings: before }) => {
-    const isChosen = CHOSEN.some((name) => settings[name] !== before[name]);
-    if (!storageBlocked || !isChosen) return;
+    const preferenceChanged = USER_PREFERENCE_KEYS.some((name) => settings[name] !== before[name]);
+    if (!storageBlocked || !preferenceChanged) return;
     stop();
-    toast(NOT_KEPT, { tone: 'problem' });
+    toast(STORAGE_BLOCKED_MESSAGE, { tone: 'problem' });
   });
 }

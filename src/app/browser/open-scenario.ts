@@ -7,9 +7,9 @@ import type { AppStore } from '../store/app-store.ts';
  * present seed. A name that nothing has changes nothing.
  */
 export function openScenario(player: RunPlayer, store: AppStore, id: string): void {
-  const chosen = openingOf(id);
-  if (chosen === undefined) return;
-  const { run, at } = chosen;
+  const opening = openingOf(id);
+  if (opening === undefined) return;
+  const { run, at } = opening;
   const { seed } = player.run();
   player.open(run.interventions.length > 0 ? run : { ...run, seed }, at);
   store.getState().setDescribed(run.scenario);

@@ -12,10 +12,10 @@ const CLOCK = /^(\d{1,4}):([0-5]?\d(?:\.\d{1,3})?)$/;
 
 /** A moment as people write one: `12.85 ms`, `350us`, `1.2 s`, `01:31.2`. Null for anything else. */
 export function typedMomentUs(text: string): Micros | null {
-  const plain = text.trim().toLowerCase();
-  const clock = CLOCK.exec(plain);
+  const normalized = text.trim().toLowerCase();
+  const clock = CLOCK.exec(normalized);
   if (clock) return Math.round((Number(clock[1]) * 60 + Number(clock[2])) * 1_000_000);
-  const [, amount, unit = ''] = TIME.exec(plain) ?? [];
+  const [, amount, unit = ''] = TIME.exec(normalized) ?? [];
   const factor = UNITS[unit];
   return amount === undefined || factor === undefined ? null : Math.round(Number(amount) * factor);
 }

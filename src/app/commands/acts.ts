@@ -61,8 +61,8 @@ export function perform(player: RunPlayer, store: AppStore, act: Act): void {
   }
   const forked = player.branches()[0] !== before;
   if (forked) {
-    const kept = 'This starts a new branch. The previous one is kept in the run history.';
-    toast(`${sentence}. ${kept}`, { action: 'switch back' });
+    const branchNotice = 'This starts a new branch. The previous one is kept in the run history.';
+    toast(`${sentence}. ${branchNotice}`, { action: 'switch back' });
   } else toast(sentence, { action: 'undo' });
 }
 

@@ -72,8 +72,8 @@ function matches(press: KeyPress, keys: string, apple: boolean): boolean {
   const command = apple ? press.metaKey : press.ctrlKey;
   const other = apple ? press.ctrlKey : press.metaKey;
   // AltGr reports itself as Control and Alt on some systems.
-  const plain = press.altGraph || (!press.altKey && command === chord.ctrl && !other);
-  return plain && isKey(press, chord);
+  const modifiersMatch = press.altGraph || (!press.altKey && command === chord.ctrl && !other);
+  return modifiersMatch && isKey(press, chord);
 }
 
 /** Keys that do not write anything and so stay on when single keys are off. */

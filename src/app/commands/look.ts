@@ -94,7 +94,7 @@ function menuCommand({ shell, store }: CommandContext): Command {
 
 /** Leads the eye along one write: the transaction selected, else the newest; or along none when it does already. */
 function followCommand({ store }: CommandContext): Command {
-  const wanted = (): TxnId | null => {
+  const txnToFollow = (): TxnId | null => {
     const { selection, summary } = store.getState();
     if (selection?.kind === 'transaction') return Number(selection.id);
     const lastTxnRow = summary.eventRows.findLast(
@@ -110,10 +110,11 @@ function followCommand({ store }: CommandContext): Command {
     keys: [],
     enabled: () =>
       store.getState().followedTxn !== null ||
-      wanted() !== null ||
+      txnToFollow() !== null ||
       'There is no write to follow yet. Press W to send one.',
     pressed: () => store.getState().followedTxn !== null,
-    run: () => store.getState().follow(store.getState().followedTxn === null ? wanted() : null),
+    run: () =>
+      store.getState().follow(store.getState().followedTxn === null ? txnToFollow() : null),
   };
 }
 

@@ -7,7 +7,7 @@ import type { Grain, PlayerState } from '../run/contract.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { LinkSync } from '../url/link.ts';
 import { must, readPosition, readQuery, readRate, readStep } from './console-arguments.ts';
-import { type EventRow, plain } from './console-events.ts';
+import { type EventRow, jsonClone } from './console-events.ts';
 import type { Intervening } from './console-runs.ts';
 import { eventsOf } from './events-of.ts';
 
@@ -58,7 +58,7 @@ function stateOf({ player, verdict }: ApiParts): object {
   const state: PlayerState = player.state();
   const fault = player.fault()?.message ?? null;
   const { rules, upTo, violations } = verdict();
-  return plain({
+  return jsonClone({
     state,
     position: player.position(),
     shownUs: player.shownUs(),
@@ -75,9 +75,9 @@ function stateOf({ player, verdict }: ApiParts): object {
 export function commandsOf({ player }: Pick<ApiParts, 'player'>) {
   /** True when nobody asked for something else on the way. */
   const current = async (): Promise<boolean> => {
-    const there = await player.settled();
+    const completed = await player.settled();
     await nextTask();
-    return there;
+    return completed;
   };
   return {
     async open(source: unknown): Promise<void> {
@@ -133,7 +133,7 @@ const NOT_REACHED =
 function questionsOf(parts: ApiParts) {
   const { player, links, stats, verdict } = parts;
   return {
-    run: () => plain(player.run()),
+    run: () => jsonClone(player.run()),
     // Whole, so that `seek` takes it.
     time: () => Math.floor(player.shownUs()),
     position: () => player.position(),
@@ -142,7 +142,7 @@ function questionsOf(parts: ApiParts) {
     hash: () => player.hash(),
     url: () => links.linkHere(),
     frameStats: () => stats.report(),
-    violations: () => plain(verdict().violations),
+    violations: () => jsonClone(verdict().violations),
   };
 }
 
@@ -158,7 +158,7 @@ export function installConsole(target: { redoscope?: ConsoleApi }, parts: ApiPar
     version: parts.version,
     ...commandsOf(parts),
     ...questionsOf(parts),
-    displayList: () => plain(list()),
+    displayList: () => jsonClone(list()),
   };
   target.redoscope = Object.assign(target.redoscope ?? {}, api);
   return {

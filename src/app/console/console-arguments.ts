@@ -14,18 +14,18 @@ export function must<T>(result: Result<T>): T {
   return result.value;
 }
 
-const isWhole = (value: unknown, min: number): value is number =>
+const isIntegerAtLeast = (value: unknown, min: number): value is number =>
   Number.isSafeInteger(value) && (value as number) >= min;
 
-const knows = (given: object, fields: readonly string[]): boolean =>
-  Object.keys(given).every((key) => fields.includes(key));
+const knows = (input: object, fields: readonly string[]): boolean =>
+  Object.keys(input).every((key) => fields.includes(key));
 
 /** A moment: microseconds, after every event of that microsecond, or an exact position. */
 export function readPosition(at: unknown): Result<Position> {
-  if (isWhole(at, 0)) return ok(afterAll(at));
+  if (isIntegerAtLeast(at, 0)) return ok(afterAll(at));
   if (isRecord(at) && knows(at, ['timeUs', 'n'])) {
     const { timeUs, n } = at;
-    if (isWhole(timeUs, 0) && isWhole(n, 0)) return ok({ timeUs, n });
+    if (isIntegerAtLeast(timeUs, 0) && isIntegerAtLeast(n, 0)) return ok({ timeUs, n });
   }
   return err(
     `${quoted(at)} is not a valid time. Pass whole microseconds, such as 12850, or {timeUs: 12850, n: 3}.`,
@@ -38,11 +38,11 @@ export function readStep(
   grain: unknown,
   direction: unknown,
 ): Result<readonly [(typeof grains)[number], 1 | -1]> {
-  const known = grains.find((each) => each === grain);
-  if (!known)
+  const validGrain = grains.find((each) => each === grain);
+  if (!validGrain)
     return err(`${quoted(grain)} is not a valid step size. Use one of: ${grains.join(', ')}.`);
   if (direction !== 1 && direction !== -1) return err('The direction must be 1 or -1.');
-  return ok([known, direction]);
+  return ok([validGrain, direction]);
 }
 
 export function readRate(rate: unknown): Result<number> {
@@ -65,15 +65,15 @@ const DEFAULT_EVENT_LIMIT = 10_000;
 
 const QUERY = ['from', 'to', 'type', 'actor', 'limit'];
 
-export function readQuery(given: unknown = {}): Result<CheckedEventQuery> {
-  if (!isRecord(given))
-    return err(`${quoted(given)} is not a valid filter. Pass {from, to, type, actor}.`);
-  const unknownField = Object.keys(given).find((key) => !QUERY.includes(key));
+export function readQuery(input: unknown = {}): Result<CheckedEventQuery> {
+  if (!isRecord(input))
+    return err(`${quoted(input)} is not a valid filter. Pass {from, to, type, actor}.`);
+  const unknownField = Object.keys(input).find((key) => !QUERY.includes(key));
   if (unknownField)
     return err(`Unknown filter field ${quoted(unknownField)}. Use one of: ${QUERY.join(', ')}.`);
-  const { from, to, type = null, actor = null, limit = DEFAULT_EVENT_LIMIT } = given;
+  const { from, to, type = null, actor = null, limit = DEFAULT_EVENT_LIMIT } = input;
   if (!isName(type) || !isName(actor)) return err('The type and actor must be strings.');
-  if (!isWhole(limit, 1)) return err('The limit must be a positive integer.');
+  if (!isIntegerAtLeast(limit, 1)) return err('The limit must be a positive integer.');
   const start = from === undefined ? ok(null) : readStart(from);
   const end = to === undefined ? ok(null) : readPosition(to);
   if (!start.ok) return start;

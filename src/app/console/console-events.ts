@@ -22,12 +22,12 @@ export interface EventRow {
 }
 
 /** A copy of its own, which nothing changes afterwards. */
-export const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
+export const jsonClone = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
 export function rowOf({ envelope, ...event }: AuroraEvent): EventRow {
   const { type, from, to, sentUs, timer, lost, message } = envelope;
   const { count, timeUs, n, accepted, notes, sent } = event;
-  return plain<EventRow>({
+  return jsonClone<EventRow>({
     count,
     timeUs,
     n,

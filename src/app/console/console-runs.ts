@@ -25,10 +25,10 @@ export interface Opened {
   readonly remarks: readonly string[];
 }
 
-export function readRun(given: unknown): Result<Opened> {
-  if (typeof given === 'string') return fromText(given);
-  const source = plainOf(given);
-  if (!isRecord(source)) return err(`${quoted(given)} is not a preset, link, or scenario.`);
+export function readRun(input: unknown): Result<Opened> {
+  if (typeof input === 'string') return fromText(input);
+  const source = tryJsonClone(input);
+  if (!isRecord(source)) return err(`${quoted(input)} is not a preset, link, or scenario.`);
   if (source['format'] === FILE_FORMAT) {
     return fromFile(JSON.stringify(source));
   }
@@ -45,7 +45,7 @@ function fromFile(text: string): Result<Opened> {
 }
 
 /** A value as data of its own; null for what is none, like an object that has itself in it. */
-function plainOf(value: unknown): unknown {
+function tryJsonClone(value: unknown): unknown {
   try {
     return JSON.parse(JSON.stringify(value) ?? 'null');
   } catch {
@@ -65,8 +65,8 @@ function fromText(text: string): Result<Opened> {
     if (file.ok || linkIn(text) === '') return file;
   }
   if (!text.includes('#') && linkIn(text) === '') {
-    const known = shortList(PRESETS.map(({ id }) => id));
-    return err(`${quoted(text)} is not a link or a preset. Available presets: ${known}.`);
+    const presetIds = shortList(PRESETS.map(({ id }) => id));
+    return err(`${quoted(text)} is not a link or a preset. Available presets: ${presetIds}.`);
   }
   const link = decodeLink(text);
   if (!link.ok) return link;
@@ -79,8 +79,8 @@ function rawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   const { scenario, seed = DEFAULT_RUN.seed, interventions = [] } = source;
   if (typeof seed !== 'number') return err(`The seed ${quoted(seed)} is not a number.`);
   if (!Array.isArray(interventions)) return err('"interventions" must be an array.');
-  const given = isRecord(scenario) ? scenario : { id: scenario };
-  const { config, id, ...about } = given;
+  const input = isRecord(scenario) ? scenario : { id: scenario };
+  const { config, id, ...about } = input;
   const { madeWith, changes } = engineAndChanges(config);
   const acts = rawInterventions(interventions);
   if (!acts.ok) return acts;
@@ -88,7 +88,7 @@ function rawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   const preset = presetOf(named);
   return ok({
     preset: preset ? named : config === undefined ? named : DEFAULT_RUN.scenario.id,
-    own: preset ? about : { ...about, ...(named === '' ? {} : { id: named }) },
+    metadata: preset ? about : { ...about, ...(named === '' ? {} : { id: named }) },
     changes,
     madeWith,
     seed,
@@ -101,15 +101,15 @@ function engineAndChanges(config: unknown): Pick<RawRun, 'madeWith' | 'changes'>
   if (!isRecord(config)) return { madeWith: ENGINE_VERSION, changes: config ?? {} };
   const { engine, ...changes } = config;
   if (typeof engine === 'number') return { madeWith: engine, changes };
-  const isWhole = Object.keys(settingsOf(DEFAULT_RUN.scenario.config)).every(
+  const isComplete = Object.keys(settingsOf(DEFAULT_RUN.scenario.config)).every(
     (name) => name in config || name in SINCE_ENGINE_5,
   );
-  return { madeWith: isWhole ? 2 : ENGINE_VERSION, changes: config };
+  return { madeWith: isComplete ? 2 : ENGINE_VERSION, changes: config };
 }
 
-function rawInterventions(given: readonly unknown[]): Result<RawRun['interventions']> {
+function rawInterventions(input: readonly unknown[]): Result<RawRun['interventions']> {
   const acts: RawRun['interventions'][number][] = [];
-  for (const act of given) {
+  for (const act of input) {
     const placed = rawIntervention(act);
     if (!placed.ok) return placed;
     acts.push(placed.value);
@@ -117,16 +117,16 @@ function rawInterventions(given: readonly unknown[]): Result<RawRun['interventio
   return ok(acts);
 }
 
-function rawIntervention(given: unknown): Result<RawRun['interventions'][number]> {
-  if (!isRecord(given)) return err(`${quoted(given)} is not a valid intervention. Pass {at, act}.`);
-  const position = readPosition(given['at']);
-  return position.ok ? ok({ at: position.value, act: given['act'] }) : position;
+function rawIntervention(input: unknown): Result<RawRun['interventions'][number]> {
+  if (!isRecord(input)) return err(`${quoted(input)} is not a valid intervention. Pass {at, act}.`);
+  const position = readPosition(input['at']);
+  return position.ok ? ok({ at: position.value, act: input['act'] }) : position;
 }
 
 /** One act, or an intervention with its place, for the run at hand. */
-export function readIntervention(given: unknown, run: Run): Result<Intervening> {
-  const plain = plainOf(given);
-  const placed = isRecord(plain) && 'act' in plain ? plain : { act: plain };
+export function readIntervention(input: unknown, run: Run): Result<Intervening> {
+  const json = tryJsonClone(input);
+  const placed = isRecord(json) && 'act' in json ? json : { act: json };
   const { act, at } = placed as { readonly act: unknown; readonly at?: unknown };
   const position = at === undefined ? ok(null) : readPosition(at);
   if (!position.ok) return position;
@@ -134,9 +134,9 @@ export function readIntervention(given: unknown, run: Run): Result<Intervening> 
   const interventions = [{ at: afterAll(0), act }];
   const raw = rawRun({ scenario, seed });
   if (!raw.ok) return raw;
-  const whole = checkRun({ ...raw.value, interventions }, 'The action');
-  if (!whole.ok) return whole;
-  const [first] = whole.value.value.interventions;
+  const validated = checkRun({ ...raw.value, interventions }, 'The action');
+  if (!validated.ok) return validated;
+  const [first] = validated.value.value.interventions;
   return first ? ok({ act: first.act, at: position.value }) : err('No action was given.');
 }
 

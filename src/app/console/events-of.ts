@@ -5,12 +5,12 @@ import type { CheckedEventQuery } from './console-arguments.ts';
 import { type EventRow, matchesQuery, rowOf } from './console-events.ts';
 
 /** The events that somebody wants, oldest first: one at a time, since all of a long run would fill the memory. */
-export function* eventsOf(player: RunPlayer, wanted: CheckedEventQuery): Generator<EventRow> {
-  let left = wanted.limit;
-  for (let count = wanted.from ? firstFrom(player, wanted.from) : 1; left > 0; count++) {
+export function* eventsOf(player: RunPlayer, query: CheckedEventQuery): Generator<EventRow> {
+  let left = query.limit;
+  for (let count = query.from ? firstFrom(player, query.from) : 1; left > 0; count++) {
     const event = player.eventAt(count);
-    if (event === null || comparePositions(event, wanted.to ?? event) > 0) return;
-    if (!matchesQuery(event, wanted)) continue;
+    if (event === null || comparePositions(event, query.to ?? event) > 0) return;
+    if (!matchesQuery(event, query)) continue;
     yield rowOf(event);
     left--;
   }

@@ -165,10 +165,11 @@ function copyingIn(view: ClusterView, afterUs: Micros): DryRunReading['copying']
   );
   if (coming.length === 0) return null;
   const fromUs = view.timeUs - afterUs;
-  const known = coming.flatMap(({ hydrated, doneAtUs }) =>
+  const finishTimesUs = coming.flatMap(({ hydrated, doneAtUs }) =>
     hydrated ? [view.timeUs] : (doneAtUs ?? []),
   );
-  const doneAfterUs = known.length < coming.length ? null : Math.max(...known) - fromUs;
+  const doneAfterUs =
+    finishTimesUs.length < coming.length ? null : Math.max(...finishTimesUs) - fromUs;
   return { count: coming.length, doneAfterUs };
 }
 

@@ -235,17 +235,17 @@ function changeSentence(runs: Runs): string | null {
 
 /** How many commits, and how long they wait: said where it differs, or where nothing else does. */
 function commitsSentence({ done, without, comparedUs }: Runs, alone: boolean): string | null {
-  const [here, there] = [commitsIn(done, comparedUs), commitsIn(without, comparedUs)];
+  const [here, baselineStats] = [commitsIn(done, comparedUs), commitsIn(without, comparedUs)];
   const stretch = `in the next ${spanWithoutZeros(comparedUs - WARMUP_US)}`;
-  if (there.count === 0)
+  if (baselineStats.count === 0)
     return alone ? `There are no writes ${stretch}, so no commit would be affected.` : null;
   if (here.count === 0) return alone ? 'Writes would be blocked: no commit would complete.' : null;
-  if (here.count < there.count * 0.8)
-    return `There would be ${formatCount(here.count, 'commit')} ${stretch} instead of ${formatNumber(there.count)}.`;
-  if (differs(here.medianUs, there.medianUs))
-    return `The median commit would take ${spanWithoutZeros(here.medianUs)} instead of ${spanWithoutZeros(there.medianUs)}.`;
+  if (here.count < baselineStats.count * 0.8)
+    return `There would be ${formatCount(here.count, 'commit')} ${stretch} instead of ${formatNumber(baselineStats.count)}.`;
+  if (differs(here.medianUs, baselineStats.medianUs))
+    return `The median commit would take ${spanWithoutZeros(here.medianUs)} instead of ${spanWithoutZeros(baselineStats.medianUs)}.`;
   return alone
-    ? `Writes would continue: ${formatCount(here.count, 'commit')} ${stretch}, compared with ${formatNumber(there.count)} otherwise.`
+    ? `Writes would continue: ${formatCount(here.count, 'commit')} ${stretch}, compared with ${formatNumber(baselineStats.count)} otherwise.`
     : null;
 }
 

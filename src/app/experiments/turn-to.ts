@@ -6,8 +6,8 @@ const left = new WeakMap<AppStore, Map<string, string>>();
 /** Asks the laboratory another question. */
 export function turnTo(store: AppStore, question: string): void {
   const { lab, setLab } = store.getState();
-  const known = left.get(store) ?? new Map<string, string>();
+  const savedQueries = left.get(store) ?? new Map<string, string>();
   const [present = ''] = lab.split('?', 1);
-  left.set(store, known.set(present, lab));
-  setLab(known.get(question) ?? question);
+  left.set(store, savedQueries.set(present, lab));
+  setLab(savedQueries.get(question) ?? question);
 }

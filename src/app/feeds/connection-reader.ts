@@ -1,6 +1,6 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { transactionAfter } from '../../sim/aurora/client/client-connection.ts';
-import { isGone, isToRetry } from '../../sim/aurora/client/client-reconnect.ts';
+import { isStaleConnection, isToRetry } from '../../sim/aurora/client/client-reconnect.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Reply } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
@@ -67,8 +67,8 @@ export class ConnectionReader {
   #submitted(act: Act, submittedUs: Micros): void {
     if (act.op !== 'sql') return;
     const client = clientOf(act.session);
-    const known = this.#connections.get(client);
-    const connection = known ?? {
+    const existing = this.#connections.get(client);
+    const connection = existing ?? {
       queue: [],
       targetInstance: null,
       inTransaction: false,
@@ -103,7 +103,7 @@ export class ConnectionReader {
     const statement = act.statements[replies.length];
     const current = statement ? { statement, endpoint: act.endpoint } : null;
     const conversation = { current, inTransaction };
-    if (isGone(conversation, reply) || isToRetry(conversation, reply)) return;
+    if (isStaleConnection(conversation, reply) || isToRetry(conversation, reply)) return;
     connection.inTransaction = transactionAfter(conversation, reply);
     const { open } = connection;
     connection.open = openAfter(open, statement, reply, { endpoint: act.endpoint, instance: from });

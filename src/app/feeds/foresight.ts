@@ -128,8 +128,8 @@ export class Foresight {
       health: healthOf(player.view()),
     };
     const key = JSON.stringify(question.act);
-    const known = this.#cache.get(key);
-    if (known) this.#publishFinal(known);
+    const cached = this.#cache.get(key);
+    if (cached) this.#publishFinal(cached);
     else this.#goOn(this.#createTask(this.#dryRun, question.act, key));
   }
 

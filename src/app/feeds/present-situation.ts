@@ -64,13 +64,14 @@ function computeStatus(
 export function createStatusSelector(
   player: RunPlayer,
 ): (selection: EntityRef | null) => StatusSummary {
-  let known: readonly unknown[] = [];
+  let lastInputs: readonly unknown[] = [];
   let status: StatusSummary;
   return (selection) => {
     const isFast = isTooFast(player);
     const now = [player.view(), selection, isFast];
-    if (now.some((part, i) => part !== known[i])) status = computeStatus(player, selection, isFast);
-    known = now;
+    if (now.some((part, i) => part !== lastInputs[i]))
+      status = computeStatus(player, selection, isFast);
+    lastInputs = now;
     return status;
   };
 }

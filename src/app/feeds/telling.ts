@@ -52,8 +52,8 @@ export class EventNarrator {
   }
 
   rows(event: AuroraEvent): readonly EventListRow[] {
-    const known = this.#rows.get(event);
-    if (known) return known;
+    const cached = this.#rows.get(event);
+    if (cached) return cached;
     const { count, timeUs, n } = event;
     const writer = this.#player.writerAt({ timeUs, n: n - 1 });
     const rows = this.#narrate(event, { ...this.#places, writer }).map((line, row) => ({
@@ -68,13 +68,13 @@ export class EventNarrator {
   }
 
   /** The last row of an event that says something of the given weight; null when none does. */
-  #lastIn(event: AuroraEvent, wanted: (row: EventListRow) => boolean): EventListRow | null {
-    return this.rows(event).findLast(wanted) ?? null;
+  #lastIn(event: AuroraEvent, predicate: (row: EventListRow) => boolean): EventListRow | null {
+    return this.rows(event).findLast(predicate) ?? null;
   }
 
   /** The last beat at or before the present position. */
   lastBeat(player: RunPlayer): EventListRow | null {
-    const { from } = player.kept();
+    const { from } = player.cachedRange();
     const minCount = Math.max(from, player.count() - SEARCHED);
     for (let count = player.count(); count >= minCount; count--) {
       const event = player.eventAt(count);
@@ -127,16 +127,16 @@ export class EventNarrator {
       this.#filter = passes;
       this.#passed = new WeakMap();
     }
-    const kept = player.kept();
+    const cachedRange = player.cachedRange();
     const present = player.count();
     const past: EventListRow[] = [];
-    const minCount = Math.max(kept.from, present - SEARCHED);
+    const minCount = Math.max(cachedRange.from, present - SEARCHED);
     let count = present;
     for (; count >= minCount && past.length < PAST_ROWS; count--) {
       past.push(...this.#passing(player, count, passes).toReversed());
     }
     const future: EventListRow[] = [];
-    const maxCount = Math.min(kept.to, present + SEARCHED);
+    const maxCount = Math.min(cachedRange.to, present + SEARCHED);
     for (let next = present + 1; next <= maxCount && future.length < FUTURE_ROWS; next++) {
       const rows = this.#passing(player, next, passes);
       future.push(...rows.map((row) => this.#ahead(row)));
@@ -147,8 +147,8 @@ export class EventNarrator {
 
   /** The same row as one that is still to come: the same object each time, so that it is drawn once. */
   #ahead(row: EventListRow): EventListRow {
-    const known = this.#future.get(row);
-    if (known) return known;
+    const cached = this.#future.get(row);
+    if (cached) return cached;
     const made = { ...row, future: true };
     this.#future.set(row, made);
     return made;
@@ -161,8 +161,8 @@ export class EventNarrator {
   ): readonly EventListRow[] {
     const event = player.eventAt(count);
     if (!event) return [];
-    const known = this.#passed.get(event);
-    if (known) return known;
+    const cached = this.#passed.get(event);
+    if (cached) return cached;
     const rows = this.rows(event).filter(passes);
     this.#passed.set(event, rows);
     return rows;

@@ -129,8 +129,8 @@ export class TimelinePlayer implements RunPlayer {
     this.#head.timeline.fork(act === null ? [] : [{ at: this.position(), act }]);
   eventAt = (count: number): AuroraEvent | null =>
     count > this.#head.seenCount ? null : this.#head.timeline.eventAt(count);
-  kept = (): { readonly from: number; readonly to: number } => ({
-    from: this.#head.timeline.oldestKept,
+  cachedRange = (): { readonly from: number; readonly to: number } => ({
+    from: this.#head.timeline.oldestCachedCount,
     to: this.#head.seenCount,
   });
 
@@ -153,20 +153,20 @@ export class TimelinePlayer implements RunPlayer {
     return this.#tasks.settled();
   }
 
-  open(run: Run, at: Position = START, endUs: Micros | null = null, given = 0): void {
+  open(run: Run, at: Position = START, endUs: Micros | null = null, lockedActs = 0): void {
     this.#do(() => {
       this.#chart.send({ type: 'JUMP' });
       this.#fault = null;
       // A run that cannot be built throws here, and the old one stays.
       this.#head.openRun(run);
-      this.#history = freshHistory(run, given);
+      this.#history = freshHistory(run, lockedActs);
       this.#running.opened(run, at, endUs);
       this.#begin(this.#head.seek(at));
     });
   }
 
-  give(given: number): void {
-    this.#history = { ...this.#history, given };
+  give(lockedActs: number): void {
+    this.#history = { ...this.#history, lockedActs };
   }
 
   goOnIn(turn: () => void): void {

@@ -253,8 +253,8 @@ export class Playhead {
     }
     this.#shownUs = fromUs + (target.timeUs - fromUs) * Math.max(part, 0);
     // Events that share the target's microsecond wait for the end: it may lie among them.
-    const wholeUs = Math.min(Math.floor(this.#shownUs), target.timeUs - 1);
-    if (wholeUs > this.#timeline.position.timeUs) this.#timeline.seek(afterAll(wholeUs));
+    const floorUs = Math.min(Math.floor(this.#shownUs), target.timeUs - 1);
+    if (floorUs > this.#timeline.position.timeUs) this.#timeline.seek(afterAll(floorUs));
     this.#note();
     return false;
   }
@@ -308,10 +308,10 @@ export class Playhead {
   }
 
   /** Back to where the last step forward began, if that is the place wanted; else that is forgotten. */
-  #comeBack(isWanted: (origin: Origin) => boolean): boolean {
+  #comeBack(predicate: (origin: Origin) => boolean): boolean {
     const origin = this.#origins.at(-1);
     this.#origins = this.#origins.slice(0, -1);
-    if (!origin || !isWanted(origin)) return false;
+    if (!origin || !predicate(origin)) return false;
     origin.comeBack();
     this.#shownUs = origin.shownUs;
     return true;

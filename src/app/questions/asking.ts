@@ -29,7 +29,7 @@ interface QuestionControllerDeps {
 /** A run as it was left. */
 interface Left extends Opening {
   /** Where sliders stood. */
-  readonly chosen?: readonly number[];
+  readonly sliderSteps?: readonly number[];
 }
 
 const UNREADABLE = 'This question could not be loaded. Check your connection and try again.';
@@ -43,11 +43,11 @@ const named = async (name: StopName): Promise<Question | null> =>
   (await import('../../lessons/questions/load.ts')).loadQuestion(name);
 
 /** How many acts a run has from the question that it was begun with: they were there before anybody could do any. */
-function givenIn(run: Run, question: Question | null): number {
+function countPresetInterventions(run: Run, question: Question | null): number {
   const { interventions } = run;
-  const given = question?.opening(run)?.run.interventions ?? [];
-  const own = given.findIndex((each, i) => !deepEqual(each, interventions[i]));
-  return own < 0 ? given.length : own;
+  const preset = question?.opening(run)?.run.interventions ?? [];
+  const firstDifference = preset.findIndex((each, i) => !deepEqual(each, interventions[i]));
+  return firstDifference < 0 ? preset.length : firstDifference;
 }
 
 /** The first question has the run of the first visit. */
@@ -105,7 +105,7 @@ export class QuestionController {
     this.question = null;
     if (left) this.#openRun(left, question);
     else if (opening) this.#openRun(opening, question);
-    this.#activate(name, question, left?.chosen);
+    this.#activate(name, question, left?.sliderSteps);
     if (!left) await this.#play(opening);
   }
 
@@ -116,9 +116,9 @@ export class QuestionController {
     if (question === undefined) return;
     const opening = name === 'copies' ? FIRST : question?.opening();
     const isCurrent = store.getState().question === name;
-    const isThere = isCurrent && opening?.run.scenario.id === player.run().scenario.id;
+    const isRunOpen = isCurrent && opening?.run.scenario.id === player.run().scenario.id;
     store.getState().setSimple(true);
-    if (!isThere) await this.open(name, isCurrent);
+    if (!isRunOpen) await this.open(name, isCurrent);
   }
 
   /** What is to be seen first; the first question plays on until somebody does something. */
@@ -133,8 +133,8 @@ export class QuestionController {
     const { player, store } = this.#parts;
     const [run, at] = [player.run(), player.position()];
     const rateUs = this.#paceUs ?? player.rateUs();
-    const { question, chosen } = store.getState();
-    this.#left.set(question, { run, at, rateUs, chosen });
+    const { question, sliderSteps } = store.getState();
+    this.#left.set(question, { run, at, rateUs, sliderSteps });
   }
 
   /** Asks a question of the run that is there: a link has brought it. */
@@ -145,7 +145,7 @@ export class QuestionController {
     if (question === undefined || turn !== this.#turns) return;
     const { player } = this.#parts;
     this.#paceUs = question?.opening()?.rateUs ?? null;
-    player.give(givenIn(player.run(), question));
+    player.give(countPresetInterventions(player.run(), question));
     this.#activate(name, question, chosen);
   }
 
@@ -183,7 +183,7 @@ export class QuestionController {
     this.#paceUs = rateUs;
     player.pause();
     player.setRate(rateUs);
-    player.open(run, at, null, givenIn(run, question));
+    player.open(run, at, null, countPresetInterventions(run, question));
   }
 
   /** The present moment; the same object until an event changes it. */
@@ -191,8 +191,8 @@ export class QuestionController {
     const { player } = this.#parts;
     const view = player.view();
     const { write, page } = this.#lifecycles.now();
-    const known = this.#moment;
-    if (known?.view === view && known.write === write && known.page === page) return known;
+    const cached = this.#moment;
+    if (cached?.view === view && cached.write === write && cached.page === page) return cached;
     const group = view.groups[newestGroup(view) ?? 0] ?? view.groups[0];
     if (!group) throw new Error('every volume has a group');
     this.#moment = {
@@ -202,7 +202,7 @@ export class QuestionController {
       write,
       page,
       lost: this.#lifecycles.lost(),
-      chosen: this.#parts.store.getState().chosen,
+      sliderSteps: this.#parts.store.getState().sliderSteps,
       back: () => this.#lifecycles.back(),
       see: player.see,
     };
@@ -227,11 +227,11 @@ export class QuestionController {
   /** The short address of a question in which nobody has done anything yet. */
   address(): string | undefined {
     const { player, store } = this.#parts;
-    const { question, simple, chosen } = store.getState();
+    const { question, simple, sliderSteps } = store.getState();
     const begun = this.question?.opening()?.run;
     const isFresh =
       question === 'answers' ||
-      (chosen.length === 0 && begun !== undefined && deepEqual(player.run(), begun));
+      (sliderSteps.length === 0 && begun !== undefined && deepEqual(player.run(), begun));
     return simple && isFresh ? `#q=${question}` : undefined;
   }
 

@@ -72,9 +72,9 @@ export class Checking {
     const until = frames.now() + (playing ? PLAYING_MS : IDLE_MS);
     const run = player.run();
     this.#checker ??= new this.#Checker(run);
-    const isThere = this.#checker.follow(run, player.edge(), () => frames.now() >= until);
+    const isCaughtUp = this.#checker.follow(run, player.edge(), () => frames.now() >= until);
     // While it plays, the next frame brings it here again.
-    if (!isThere && !playing) this.#schedule();
+    if (!isCaughtUp && !playing) this.#schedule();
     const before = this.#verdict;
     this.#verdict = this.#checker.verdict;
     const { rules, violations, olderEngineNotice } = this.#verdict;

@@ -44,10 +44,10 @@ export class FaultChecker {
   /** Looks on from where it was, up to a moment or until `late` says so. True when it has come there. */
   follow(run: Run, upTo: Position, late: () => boolean): boolean {
     this.#become(run, upTo);
-    const isThere = this.#seeUntil(upTo, late);
+    const isCaughtUp = this.#seeUntil(upTo, late);
     // Between the last event and the moment asked for nothing happens that could break a rule.
-    this.#upTo = isThere ? upTo : this.#world.position;
-    return isThere;
+    this.#upTo = isCaughtUp ? upTo : this.#world.position;
+    return isCaughtUp;
   }
 
   #seeUntil(upTo: Position, late: () => boolean): boolean {

@@ -6,7 +6,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { RunReader } from './run-reader.ts';
 
 /** What a run used up to the present moment, and what a month of that costs. */
-export interface KnownBill {
+export interface CostEstimate {
   readonly usage: Usage;
   /** How much of the run that is. */
   readonly countedUs: Micros;
@@ -19,7 +19,7 @@ export interface KnownBill {
 export function billing(): (
   player: RunPlayer,
   typed: Readonly<Record<string, number>>,
-) => KnownBill {
+) => CostEstimate {
   const reader = new RunReader(() => new Usage());
   return (player, typed) => {
     const usage = reader.upToNow(player);

@@ -6,7 +6,7 @@ import { beginningOf, closingOf } from '../accounts/find-record.ts';
 import { finishedAtOnce } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
-type Events = Pick<RunPlayer, 'kept' | 'eventAt'>;
+type Events = Pick<RunPlayer, 'cachedRange' | 'eventAt'>;
 
 /** A moment in the life of a record or of a transaction. */
 export type Milestone =
@@ -19,11 +19,12 @@ const FARTHEST = 30_000;
 
 /** When a milestone is reached; null when it is not, as far as the run is computed. */
 export function milestonePosition(player: Events, milestone: Milestone): Position | null {
-  const wanted = milestone.of === 'answer' ? beginningOf(milestone.txn) : closingOf(milestone.lsn);
-  const begun = finishedAtOnce(findEvent(player, wanted));
+  const startQuery =
+    milestone.of === 'answer' ? beginningOf(milestone.txn) : closingOf(milestone.lsn);
+  const begun = finishedAtOnce(findEvent(player, startQuery));
   if (typeof begun === 'string') return null;
   // From there on: what was sent twice was sent when it was sent first.
-  const last = Math.min(player.kept().to, begun.count + FARTHEST);
+  const last = Math.min(player.cachedRange().to, begun.count + FARTHEST);
   for (let count = begun.count; count <= last; count++) {
     const event = player.eventAt(count);
     if (event && isAt(event, milestone)) {

@@ -9,7 +9,7 @@ function playerAt(count: number, kept: number) {
   const player = {
     run: () => run,
     count: () => count,
-    kept: () => ({ from: kept, to: 100_000 }),
+    cachedRange: () => ({ from: kept, to: 100_000 }),
     eventAt: (n: number) => ({ count: n }) as AuroraEvent,
   };
   return player as unknown as RunPlayer;

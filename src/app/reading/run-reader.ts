@@ -35,7 +35,7 @@ export class RunReader<R extends Reads> {
    * gone, it begins anew.
    */
   upToEdge(player: RunPlayer): R {
-    const { from, to } = player.kept();
+    const { from, to } = player.cachedRange();
     if (from > this.#count + 1) this.#reader = null;
     return this.#upTo(player, to);
   }
@@ -58,7 +58,7 @@ export class RunReader<R extends Reads> {
   }
 
   #beginning(player: RunPlayer, end: number): number {
-    const kept = Math.min(player.kept().from - 1, end - MIN_LOOKBACK_EVENTS);
-    return Math.max(0, kept, end - this.#back);
+    const earliest = Math.min(player.cachedRange().from - 1, end - MIN_LOOKBACK_EVENTS);
+    return Math.max(0, earliest, end - this.#back);
   }
 }

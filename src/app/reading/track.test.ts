@@ -47,7 +47,7 @@ it('a long way is read as it is gone; of what nobody read only the end is claime
   player.seek(at(2_000_000));
   while (player.seeking()) frames.pass(16);
   frames.costMs = 0;
-  expect(player.kept().from).toBeGreaterThan(1);
+  expect(player.cachedRange().from).toBeGreaterThan(1);
   expect(told(app.track.track()!).unread).toEqual([]);
   expect(told(app.track.track()!).commits.length).toBeGreaterThan(500);
 

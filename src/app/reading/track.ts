@@ -54,7 +54,7 @@ export class TrackReader {
   #readOn(player: RunPlayer, history: TrackHistory): void {
     const edge = player.edge();
     if (comparePositions(edge, this.#upTo) < 0) return;
-    const { from, to } = player.kept();
+    const { from, to } = player.cachedRange();
     const oldest = from > Math.max(1, this.#count) ? player.eventAt(from) : null;
     if (oldest && comparePositions(this.#upTo, oldest) < 0) {
       // How things stand is seen only of the present: until that is the edge, nothing is said.

@@ -2,8 +2,11 @@ import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 
 /** The number of the first event at or after a position. What is kept is looked at first: all else is computed anew. */
-export function firstFrom(player: Pick<RunPlayer, 'kept' | 'eventAt'>, position: Position): number {
-  const { from, to } = player.kept();
+export function firstFrom(
+  player: Pick<RunPlayer, 'cachedRange' | 'eventAt'>,
+  position: Position,
+): number {
+  const { from, to } = player.cachedRange();
   let [low, high] = [1, to + 1];
   for (let next = Math.min(from, to); low < high; next = Math.floor((low + high) / 2)) {
     const event = player.eventAt(next);

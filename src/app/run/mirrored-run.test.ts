@@ -54,7 +54,7 @@ it('computes nothing until somebody watches, and nothing more when nobody does',
   expect(mirrored.view()).toBeNull();
   const stop = watch();
   frames.pass(500);
-  expect(mirrored.isThere).toBe(true);
+  expect(mirrored.isCaughtUp).toBe(true);
   expect(mirrored.timeUs).toBe(player.shownUs());
   stop();
   const before = mirrored.version();
@@ -67,7 +67,7 @@ it('stands where the player stands, on the way there and back', () => {
   watch();
   for (const ms of [120, 30, 200]) {
     seek(ms);
-    expect(mirrored.isThere).toBe(true);
+    expect(mirrored.isCaughtUp).toBe(true);
     expect(mirrored.timeUs).toBe(millis(ms));
     expect(mirrored.view()?.counters).toEqual(
       expect.objectContaining({ commits: commitsUntil(ms) }),
@@ -122,7 +122,7 @@ it('takes a long way in slices, and says that it lies behind', () => {
   seek(400);
   frames.costMs = 4;
   watch();
-  expect(mirrored.isThere).toBe(false);
+  expect(mirrored.isCaughtUp).toBe(false);
   const from = mirrored.timeUs;
   const seen = moves;
   frames.pass(40);
@@ -130,7 +130,7 @@ it('takes a long way in slices, and says that it lies behind', () => {
   expect(moves).toBeGreaterThan(seen);
   frames.costMs = 0;
   frames.pass(3_000);
-  expect(mirrored.isThere).toBe(true);
+  expect(mirrored.isCaughtUp).toBe(true);
   expect(mirrored.timeUs).toBe(millis(400));
 });
 

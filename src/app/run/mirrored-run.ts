@@ -35,7 +35,7 @@ export class MirroredRun {
   #read = 0;
   #version = 0;
   #view: BaselineView | null = null;
-  #isThere = false;
+  #isCaughtUp = false;
   #later: (() => void) | null = null;
   #stop: (() => void) | null = null;
 
@@ -52,8 +52,8 @@ export class MirroredRun {
   readonly version = (): number => this.#version;
 
   /** Whether it stands where the player does. */
-  get isThere(): boolean {
-    return this.#isThere;
+  get isCaughtUp(): boolean {
+    return this.#isCaughtUp;
   }
 
   get timeUs(): Micros {
@@ -106,7 +106,7 @@ export class MirroredRun {
       arrived = timeline.onward(to, CHUNK);
       this.#readOn(timeline);
     } while (!arrived && frames.now() < until);
-    this.#isThere = arrived;
+    this.#isCaughtUp = arrived;
     // While it plays, the next frame brings it here again.
     if (!arrived && !playing) this.#later = frames.after(0, () => this.#follow());
     this.#view = null;
@@ -124,7 +124,7 @@ export class MirroredRun {
     } else if (before !== run) {
       this.#timeline.replan(mirroredActs(run));
       // What was read of a future that is no more cannot be taken out again.
-      if (this.#timeline.edgeCount < this.#read) this.#forget(this.#timeline.oldestKept - 1);
+      if (this.#timeline.edgeCount < this.#read) this.#forget(this.#timeline.oldestCachedCount - 1);
     }
     return this.#timeline;
   }

@@ -22,12 +22,12 @@ export interface RunHistory extends Stand {
   readonly future: readonly Stand[];
   readonly nextBranch: number;
   /** So many acts belong to the run itself: they are not taken back. */
-  readonly given: number;
+  readonly lockedActs: number;
 }
 
-export const freshHistory = (run: Run, given: number): RunHistory => ({
+export const freshHistory = (run: Run, lockedActs: number): RunHistory => ({
   run,
-  given,
+  lockedActs,
   past: [],
   future: [],
   branches: [],
@@ -44,8 +44,10 @@ interface Leaving {
 
 /** The act by which `run` first departs from `other`, in words. */
 function departure(run: Run, other: Run, describe: Leaving['describe']): string {
-  const own = run.interventions.find((own, i) => own !== other.interventions[i]);
-  if (own) return describe(own);
+  const firstDifferent = run.interventions.find(
+    (firstDifferent, i) => firstDifferent !== other.interventions[i],
+  );
+  if (firstDifferent) return describe(firstDifferent);
   const theirs = other.interventions[run.interventions.length];
   return theirs ? `Without “${describe(theirs)}”` : 'Same actions';
 }
@@ -83,8 +85,8 @@ export function acted(history: RunHistory, act: Act, present: Present): RunHisto
   const before = history.run.interventions.slice(0, applied);
   const run: Run = { ...history.run, interventions: [...before, { at, act }] };
   const forks = comparePositions(at, edge) < 0;
-  const kept = forks ? withBranch(history, history.run, run, present) : history;
-  return { ...kept, run, past: [...history.past, standOf(history)], future: [] };
+  const updated = forks ? withBranch(history, history.run, run, present) : history;
+  return { ...updated, run, past: [...history.past, standOf(history)], future: [] };
 }
 
 /** Another run in place of this one, which undo leads back to. */
@@ -99,9 +101,9 @@ export const sameWorld = (a: Run, b: Run): boolean =>
 
 /** Takes back the last act made here, or, in a run that came with acts, the last of them. */
 export function undone(history: RunHistory): RunHistory | null {
-  const { run, past, future, branches, given } = history;
+  const { run, past, future, branches, lockedActs } = history;
   const { interventions } = run;
-  if (past.length === 0 && interventions.length <= given) return null;
+  if (past.length === 0 && interventions.length <= lockedActs) return null;
   const shorter = { ...run, interventions: interventions.slice(0, -1) };
   // A branch that becomes the run again is no longer elsewhere; redo makes it one again.
   const previous = past.at(-1) ?? { run: shorter, branches };
@@ -170,8 +172,8 @@ export function switched(history: RunHistory, id: number, leaving: Leaving): Run
   const branch = history.branches.find((b) => b.id === id);
   if (!branch) return null;
   const others = { ...history, branches: history.branches.filter((b) => b !== branch) };
-  const kept = withBranch(others, history.run, branch.run, leaving);
-  return { ...kept, run: branch.run, past: [], future: [] };
+  const updated = withBranch(others, history.run, branch.run, leaving);
+  return { ...updated, run: branch.run, past: [], future: [] };
 }
 
 /**

@@ -44,9 +44,9 @@ export interface Awaited {
 /** The player as the page's own parts see it: the contract and what only they need. */
 export interface RunPlayer extends Player {
   /** The same as in the contract; so many acts belong to the run itself, and undo leaves them. */
-  open(run: Run, at?: Position, endUs?: Micros | null, given?: number): void;
+  open(run: Run, at?: Position, endUs?: Micros | null, lockedActs?: number): void;
   /** So many acts of the run belong to it: undo leaves them. */
-  give(given: number): void;
+  give(lockedActs: number): void;
   /** Turns to another run. Where time ran, or had come to the end of a script, it runs there, too. */
   goOnIn(turn: () => void): void;
   /** Begins another run in place of this one, at its beginning or `from` a moment, and goes on in it; undo leads back to this one's beginning. */
@@ -103,7 +103,7 @@ export interface RunPlayer extends Player {
   /** The event with this number, if its account is kept. */
   eventAt(count: number): AuroraEvent | null;
   /** The range of events whose accounts are kept: from, to, both included; empty when to < from. */
-  kept(): { readonly from: number; readonly to: number };
+  cachedRange(): { readonly from: number; readonly to: number };
   /** Who the writer was at a position that has been computed: whoever opened the volume last. */
   writerAt(at: Position): ActorId;
   /**

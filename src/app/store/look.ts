@@ -74,7 +74,7 @@ export interface UiSlice {
   /** Which question it asks. */
   readonly question: StopName;
   /** Where its sliders stand; -1, or nothing, as it began. */
-  readonly chosen: readonly number[];
+  readonly sliderSteps: readonly number[];
   readonly selection: EntityRef | null;
   readonly hover: EntityRef | null;
   /** What is selected in order to see its statechart, until that is shown. */
@@ -152,7 +152,7 @@ const sameSelection = (a: EntityRef | null, b: EntityRef | null): boolean =>
 export const uiSlice: Slice<UiSlice> = (set, get) => ({
   simple: false,
   question: 'copies',
-  chosen: [],
+  sliderSteps: [],
   selection: null,
   hover: null,
   chartAsked: null,
@@ -176,8 +176,9 @@ export const uiSlice: Slice<UiSlice> = (set, get) => ({
   linkProblem: null,
   described: null,
   setSimple: (simple) => set({ simple }),
-  setQuestion: (question, chosen = []) => set({ question, chosen }),
-  choose: (slider, step) => set({ chosen: Object.assign([...get().chosen], { [slider]: step }) }),
+  setQuestion: (question, sliderSteps = []) => set({ question, sliderSteps }),
+  choose: (slider, step) =>
+    set({ sliderSteps: Object.assign([...get().sliderSteps], { [slider]: step }) }),
   select: (selection) => {
     if (!sameSelection(selection, get().selection)) set({ selection });
   },

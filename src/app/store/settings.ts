@@ -37,8 +37,8 @@ export const settingsSlice =
   (storage: SettingsStorage): Slice<SettingsSlice> =>
   (set, get) => {
     const keep = (change: SettingsChange): void => {
-      const kept = storage.change(change);
-      set({ settings: change(get().settings), storageBlocked: !kept });
+      const isSaved = storage.change(change);
+      set({ settings: change(get().settings), storageBlocked: !isSaved });
     };
     const keepStory = (change: (story: Settings['story']) => Partial<Settings['story']>): void =>
       keep((settings) => ({

@@ -85,8 +85,8 @@ const shareIn = (size: unknown): number => {
 function panelIn({ panel, panels }: Fields): PanelSettings {
   if (panel !== undefined) {
     const { open, size } = fieldsOf(panel);
-    const known = open === null ? null : PANELS.find((name) => name === open);
-    return { open: known === undefined ? 'inspect' : known, size: shareIn(size) };
+    const openPanel = open === null ? null : PANELS.find((name) => name === open);
+    return { open: openPanel === undefined ? 'inspect' : openPanel, size: shareIn(size) };
   }
   const { console, inspector } = fieldsOf(panels);
   const isFolded = (side: unknown): boolean => fieldsOf(side)['collapsed'] === true;

@@ -71,8 +71,8 @@ export class StoryShelf {
     const { player } = this.#parts;
     const { scenario } = player.run();
     const controller = await this.take();
-    const isThere = await settled();
-    return isThere && player.run().scenario === scenario ? controller : null;
+    const isSettled = await settled();
+    return isSettled && player.run().scenario === scenario ? controller : null;
   }
 
   async #load(): Promise<Storyteller | null> {

@@ -134,7 +134,7 @@ export class Storyteller {
     if (!at) return;
     // Where the step begins may be far into the run, and nothing is done on the way.
     if (player.state() !== 'seeking') this.#do(at);
-    else void player.settled().then((isThere) => isThere && this.#do(at));
+    else void player.settled().then((isSettled) => isSettled && this.#do(at));
   }
 
   #do(at: Attempt): void {
@@ -154,14 +154,14 @@ export class Storyteller {
     const { player } = this.#parts;
     this.#keep({ atOnce: true });
     player.seekStop(player.position().timeUs + lengthUs(at.span));
-    const isThere = await player.settled();
+    const isSettled = await player.settled();
     if (this.#at !== at) return;
-    if (isThere) this.refresh();
+    if (isSettled) this.refresh();
     if (this.#state() !== 'waiting') return;
     // The checker looks behind what is shown, and has to come here first.
-    if (isThere && needsChecker(at.step.until)) return;
+    if (isSettled && needsChecker(at.step.until)) return;
     this.#keep({ atOnce: false });
-    if (isThere) player.play();
+    if (isSettled) player.play();
   }
 
   /** Puts everything back as it was when the step began. */

@@ -16,7 +16,7 @@ export interface Address {
   /** Writes it as a place of its own, to which the browser's Back leads from the next one. */
   push(fragment: string, view: ViewTab, run: Run | undefined, isAnotherRun: boolean): void;
   /** The run that the browser keeps beside an address which is too short for it; a reload finds it there. */
-  kept(): unknown;
+  storedRun(): unknown;
   /** Tells where somebody went: to a link or back to a run that was left, or to another view of the same run. */
   onMove(listeners: { toLink(fragment: string): void; toView(view: string): void }): void;
   /** False when the browser does not let the page write to the clipboard. */

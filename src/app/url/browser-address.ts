@@ -15,12 +15,12 @@ const base = (): string => location.href.replace(OURS, '').replace(/#.*/s, '');
 
 let visit = here().visit ?? Math.random();
 /** Where the page has last written, or heard that it is. */
-let known = whereabouts();
+let lastLocationKey = whereabouts();
 let handleNavigation = (): void => {};
 
 function write(how: 'pushState' | 'replaceState', fragment: string, place: Place): void {
   // A browser tells a moment later that somebody has gone elsewhere: until then their address is not ours to write.
-  if (whereabouts() !== known) {
+  if (whereabouts() !== lastLocationKey) {
     queueMicrotask(handleNavigation);
     return;
   }
@@ -31,7 +31,7 @@ function write(how: 'pushState' | 'replaceState', fragment: string, place: Place
     // The run beside it is more than this browser keeps.
     history[how]({ ...place, run: undefined }, '', address);
   }
-  known = whereabouts();
+  lastLocationKey = whereabouts();
 }
 
 export const browserAddress: Address = {
@@ -45,12 +45,12 @@ export const browserAddress: Address = {
     if (isAnotherRun) visit = Math.random();
     write('pushState', fragment, { view, visit, run });
   },
-  kept: () => here().run,
+  storedRun: () => here().run,
   onMove: ({ toLink, toView }) => {
-    known = whereabouts();
+    lastLocationKey = whereabouts();
     handleNavigation = () => {
-      if (whereabouts() === known) return;
-      known = whereabouts();
+      if (whereabouts() === lastLocationKey) return;
+      lastLocationKey = whereabouts();
       const place = here();
       // Who goes back within a run wants the view, and not the moment, of before.
       if (place.visit === visit) return toView(place.view ?? '');

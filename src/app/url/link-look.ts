@@ -11,11 +11,11 @@ import { isViewTab, type ViewTab } from '../store/views.ts';
 /** How the run is looked at, as a link tells it: only what is not as usual. */
 export function linkUiFromState(state: AppState): LinkUi {
   const { selection, focusGroup, focusPinned, tab, fleet, lab, story, simple } = state;
-  const { question, chosen } = state;
+  const { question, sliderSteps } = state;
   return {
     ...(story ? { ch: printPlace(story) } : {}),
     ...(simple && question !== 'copies' ? { q: question } : {}),
-    ...(simple && chosen.length > 0 ? { set: chosen.join() } : {}),
+    ...(simple && sliderSteps.length > 0 ? { set: sliderSteps.join() } : {}),
     ...(selection ? { sel: printSelection(selection) } : {}),
     ...(focusPinned ? { pg: focusGroup } : {}),
     ...(tab === 'cluster' ? {} : { view: tab }),
@@ -53,8 +53,8 @@ export function applyLinkUi(
   const isUsual = view === 'lab' && !interventions.some(({ act }) => isFault(act));
   setLab(String(lab ?? (isUsual ? 'rules' : '')));
   const { groups } = scenario.config;
-  const isKnown = typeof pg === 'number' && Number.isInteger(pg) && pg >= 0 && pg < groups;
-  setFocusGroup(pg === 'all' || isKnown ? pg : null);
+  const isValidGroup = typeof pg === 'number' && Number.isInteger(pg) && pg >= 0 && pg < groups;
+  setFocusGroup(pg === 'all' || isValidGroup ? pg : null);
   if (typeof rate === 'number' && rate >= 1 && rate <= 1e9) player.setRate(rate);
   wearTheme(theme);
 }

@@ -200,7 +200,7 @@ describe('a link', () => {
     frames.pass(3_000);
     const { toasts } = app.store.getState();
     expect(toasts.filter(({ text }) => text.includes('too large for a link'))).toHaveLength(1);
-    const reloaded = await openedApp({ hash: address.hash, kept: address.kept() });
+    const reloaded = await openedApp({ hash: address.hash, historyState: address.storedRun() });
     expect(reloaded.app.player.run()).toEqual(app.player.run());
     expect(reloaded.app.player.hash()).toBe(app.player.hash());
     expect(reloaded.app.store.getState().toasts).toEqual([]);
@@ -214,7 +214,7 @@ describe('a link', () => {
     expect([address.copied, app.store.getState().dialog]).toEqual([[], 'share']);
     app.player.undo(6);
     frames.pass(3_000);
-    expect([address.kept(), address.hash.includes('part')]).toEqual([undefined, false]);
+    expect([address.storedRun(), address.hash.includes('part')]).toEqual([undefined, false]);
   });
 
   it('that is damaged gives a sentence and its text, and stays in the address', async () => {

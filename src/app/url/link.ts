@@ -39,7 +39,7 @@ export interface LinkParts {
   readonly questions: {
     /** Asks a question from its beginning, or of the run that is there. */
     open(question: StopName, anew: boolean): Promise<void>;
-    adopt(question: StopName, chosen: readonly number[]): Promise<void>;
+    adopt(question: StopName, sliderSteps: readonly number[]): Promise<void>;
   };
   readonly store: AppStore;
   readonly frames: Frames;
@@ -99,9 +99,9 @@ const noSuchQuestion = (name: string): string =>
   `There is no question “${name}”. Use #q=1 through #q=12.`;
 
 /** The whole run of an address that has only room for a part of it. */
-async function wholeRun(kept: unknown): Promise<Run | null> {
+async function parseStoredRun(storedRun: unknown): Promise<Run | null> {
   const { readRun } = await import('../console/console-runs.ts');
-  const read = readRun(kept);
+  const read = readRun(storedRun);
   return read.ok ? read.value.run : null;
 }
 
@@ -132,8 +132,9 @@ export class LinkSync {
 
   /** Opens what the address says. A link that cannot be read stays there, whatever was written meanwhile. */
   async went(fragment: string): Promise<void> {
-    const kept = this.#parts.address.kept();
-    if (!this.open(fragment, kept ? await wholeRun(kept) : null)) this.#bar.keep(fragment);
+    const storedRun = this.#parts.address.storedRun();
+    if (!this.open(fragment, storedRun ? await parseStoredRun(storedRun) : null))
+      this.#bar.keep(fragment);
   }
 
   /** Shows a view that the address is of already. */
@@ -144,9 +145,9 @@ export class LinkSync {
 
   /**
    * Opens a fragment or an address. False, with the reason in the store, when it cannot be read. A fragment that is
-   * somebody else's, like "#top", changes nothing. `whole`: the run that it tells a part of.
+   * somebody else's, like "#top", changes nothing. `fullRun`: the run that it tells a part of.
    */
-  open(text: string, whole: Run | null = null): boolean {
+  open(text: string, fullRun: Run | null = null): boolean {
     const { player, store } = this.#parts;
     const state = store.getState();
     const codec = this.#codec;
@@ -169,16 +170,16 @@ export class LinkSync {
       return false;
     }
     const { link, madeWith } = opened.value;
-    const run = whole ?? link.run;
-    const adjusted = whole ? [] : opened.value.adjusted;
+    const run = fullRun ?? link.run;
+    const adjusted = fullRun ? [] : opened.value.adjusted;
     state.setLinkProblem(null);
-    this.#bar.setOpenedRun(run, whole !== null);
+    this.#bar.setOpenedRun(run, fullRun !== null);
     player.open(run, link.at ?? START);
     this.#applyUi(link.ui, run);
     describeOpened(store, run.scenario, link.at, link.ui);
     // Last: a look that only the workbench has would lead there.
     state.setSimple(opensSimply(fragment));
-    if (link.play) void this.#playOnceThere();
+    if (link.play) void this.#playAfterSeek();
     const notice = codec.engineNotice(madeWith);
     const fleet = codec.parseFleetLinkOptions(link.ui);
     state.setFleet(fleet.options);
@@ -232,7 +233,7 @@ export class LinkSync {
   }
 
   /** At once where the way is short. */
-  async #playOnceThere(): Promise<void> {
+  async #playAfterSeek(): Promise<void> {
     const { player } = this.#parts;
     if (player.seeking() === null || (await player.settled())) player.play();
   }

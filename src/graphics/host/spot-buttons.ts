@@ -97,8 +97,8 @@ export class HitTargetButtons<S extends HitTarget> {
   }
 
   #buttonOf({ id, entity }: S): HTMLButtonElement {
-    const known = this.#buttons.get(id);
-    if (known) return known;
+    const existing = this.#buttons.get(id);
+    if (existing) return existing;
     const press = (): void => {
       const hitTarget = this.#targetOf(made);
       if (hitTarget) this.press(hitTarget);

@@ -23,8 +23,8 @@ const num = (list: readonly number[], k: number): number => list[k] ?? 0;
 const paths = new Map<string, Path2D>();
 
 function parsed(d: string): Path2D {
-  const known = paths.get(d);
-  if (known) return known;
+  const cached = paths.get(d);
+  if (cached) return cached;
   // Paths differ by size of stage; a window dragged for long makes many.
   if (paths.size > 600) paths.clear();
   const fresh = new Path2D(d);

@@ -68,12 +68,12 @@ export class Layers {
   }
 
   /** Whoever moves the camera has all of it painted at every frame: nothing is worth keeping yet. */
-  #paintBelow(scene: Scene, isWhole: boolean): void {
+  #paintBelow(scene: Scene, isFullRepaint: boolean): void {
     this.#keepsStill = false;
     this.#isBackgroundCached = false;
     if (scene.scrolls) {
       // The ground shows between the front and what scrolls.
-      if (isWhole) this.#paintBackground(this.#screen, scene);
+      if (isFullRepaint) this.#paintBackground(this.#screen, scene);
       // Also where all is painted: lines that are cut come out a shade different.
       this.#clip(this.#screen, scene.scrolls);
     }

@@ -13,16 +13,16 @@ interface Ruler {
 export function createRuler(): Ruler {
   const context = document.createElement('canvas').getContext('2d');
   if (!context) throw new Error('This browser cannot measure text.');
-  const known = new Map<string, number>();
+  const cache = new Map<string, number>();
   const measure = (text: string, font: string): number => {
     const key = `${font}|${text}`;
-    const found = known.get(key);
+    const found = cache.get(key);
     if (found !== undefined) return found;
-    if (known.size > MAX_CACHED_WIDTHS) known.clear();
+    if (cache.size > MAX_CACHED_WIDTHS) cache.clear();
     context.font = font;
     const { width } = context.measureText(text);
-    known.set(key, width);
+    cache.set(key, width);
     return width;
   };
-  return { measure, forget: () => known.clear() };
+  return { measure, forget: () => cache.clear() };
 }

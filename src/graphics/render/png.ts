@@ -27,9 +27,9 @@ export async function paintPng(
     paintItems(context, items, sprites);
     context.restore();
   }
-  const plain = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
-  if (!plain) throw new Error('This picture is too large for this browser.');
-  const bytes = withTexts(new Uint8Array(await plain.arrayBuffer()), about);
+  const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
+  if (!blob) throw new Error('This picture is too large for this browser.');
+  const bytes = withTexts(new Uint8Array(await blob.arrayBuffer()), about);
   return new Blob([bytes], { type: 'image/png' });
 }
 
@@ -43,20 +43,20 @@ export function withTexts(
 ): Uint8Array<ArrayBuffer> {
   const chunks = Object.entries(texts).map(([keyword, text]) => chunkOf(keyword, text));
   const parts = [png.subarray(0, AFTER_HEADER), ...chunks, png.subarray(AFTER_HEADER)];
-  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  const output = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const part of parts) {
-    whole.set(part, at);
+    output.set(part, at);
     at += part.length;
   }
-  return whole;
+  return output;
 }
 
 const encoder = new TextEncoder();
 
 function chunkOf(keyword: string, text: string): Uint8Array {
-  const isPlain = /^[\x20-\x7e]*$/.test(text);
-  const body = isPlain
+  const isAscii = /^[\x20-\x7e]*$/.test(text);
+  const body = isAscii
     ? encoder.encode(`tEXt${keyword}\0${text}`)
     : // Not compressed, of no language, with no other keyword.
       encoder.encode(`iTXt${keyword}\0\0\0\0\0${text}`);

@@ -39,8 +39,8 @@ export function createSprites(): Sprites {
   const made = new Map<string, HTMLCanvasElement>();
   return {
     glow(colour) {
-      const known = made.get(colour);
-      if (known) return known;
+      const cached = made.get(colour);
+      if (cached) return cached;
       const fresh = drawGlow(colour);
       made.set(colour, fresh);
       return fresh;

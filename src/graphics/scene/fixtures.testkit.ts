@@ -36,8 +36,8 @@ export const NEWEST = 1042;
 export function segment(group: number, slot: Slot, shape: Shape, behind = 0): SegmentView {
   // Groups take turns in the log: each has every record whose number it gets.
   const newest = group === 0 ? NEWEST : NEWEST - 3 - group;
-  const own = Array.from({ length: 14 }, (_, k) => newest - (13 - k) * (group === 0 ? 1 : 3));
-  const held = own.slice(0, own.length - behind).slice(-12);
+  const groupLsns = Array.from({ length: 14 }, (_, k) => newest - (13 - k) * (group === 0 ? 1 : 3));
+  const held = groupLsns.slice(0, groupLsns.length - behind).slice(-12);
   const scl = held[held.length - 1] ?? 0;
   return {
     id: segmentId(group, slot),

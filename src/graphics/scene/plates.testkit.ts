@@ -290,7 +290,7 @@ export const still = (name: string, view: ClusterView): ReferenceFrame => ({
 /** All plates by name; the first three are the ones to get right. */
 export function referenceFrames(): readonly ReferenceFrame[] {
   const first = firstWrite();
-  const gone = zoneDown();
+  const zoneOutage = zoneDown();
   const page = pageRebuild();
   return [
     {
@@ -301,8 +301,8 @@ export function referenceFrames(): readonly ReferenceFrame[] {
     },
     {
       name: '2-zone-down',
-      view: gone,
-      shownUs: gone.timeUs,
+      view: zoneOutage,
+      shownUs: zoneOutage.timeUs,
       look: { ...DEFAULT_DISPLAY_OPTIONS, changed: new Set(['acked:0/d', 'commits']) },
     },
     {

@@ -56,10 +56,10 @@ export const changes = (from: Scene, to: Scene): string =>
   LAYERS.flatMap((layer) => {
     const before = new Set(linesOf(from, layer));
     const ids = new Set(to[layer].map(({ id }) => id));
-    const gone = from[layer].flatMap(({ id }) => (ids.has(id) ? [] : [id]));
+    const removed = from[layer].flatMap(({ id }) => (ids.has(id) ? [] : [id]));
     return [
       `— ${layer}`,
-      ...(gone.length > 0 ? [`without ${gone.join(', ')}`] : []),
+      ...(removed.length > 0 ? [`without ${removed.join(', ')}`] : []),
       ...linesOf(to, layer).filter((line) => !before.has(line)),
     ];
   }).join('\n');

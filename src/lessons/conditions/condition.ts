@@ -12,11 +12,11 @@ export interface LowerBound {
 }
 
 /** Fields of a note that a pattern may ask for: those that are one word or number. */
-type Plain = string | number | boolean | null;
+type Primitive = string | number | boolean | null;
 type FieldsOf<T extends NoteType> = {
   readonly [K in keyof NoteOf<T>]?: NoteOf<T>[K] extends number
     ? number | LowerBound
-    : NoteOf<T>[K] extends Plain
+    : NoteOf<T>[K] extends Primitive
       ? NoteOf<T>[K]
       : never;
 };

@@ -65,9 +65,9 @@ function longestWait({ timeUs, instances }: ClusterView): Micros {
 
 function isComplete(view: ClusterView, id: string): boolean {
   const group = view.groups.find(({ segments }) => segments.some((each) => each.id === id));
-  const own = group?.segments.find((each) => each.id === id);
-  if (group === undefined || own === undefined || own.state !== 'complete') return false;
-  return group.segments.every(({ highest }) => own.scl >= highest);
+  const segment = group?.segments.find((each) => each.id === id);
+  if (group === undefined || segment === undefined || segment.state !== 'complete') return false;
+  return group.segments.every(({ highest }) => segment.scl >= highest);
 }
 
 const groupIn = (view: ClusterView, id: number): GroupView | undefined =>

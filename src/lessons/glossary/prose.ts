@@ -17,11 +17,11 @@ export function prosePieces(text: string): readonly ProsePiece[] {
   const pieces: ProsePiece[] = [];
   let end = 0;
   for (const match of text.matchAll(MARK)) {
-    const [whole, label, term, name] = match;
+    const [markup, label, term, name] = match;
     if (match.index > end) pieces.push({ kind: 'text', text: text.slice(end, match.index) });
     if (name !== undefined) pieces.push({ kind: 'figure', name });
     else if (label !== undefined) pieces.push({ kind: 'term', text: label, term: term ?? label });
-    end = match.index + whole.length;
+    end = match.index + markup.length;
   }
   if (end < text.length) pieces.push({ kind: 'text', text: text.slice(end) });
   return pieces;

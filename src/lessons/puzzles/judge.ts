@@ -86,9 +86,9 @@ export function isFrom({ opening }: Puzzle, run: Run): boolean {
     settings: settingsOf(scenario.config),
     interventions: interventions.slice(0, length),
   });
-  const own = run.interventions.slice(length);
+  const userActs = run.interventions.slice(length);
   // A page that stands there with nothing on at that moment stands before all that could be.
-  const isLater = own.every(({ at }) => opening.at.timeUs <= at.timeUs);
+  const isLater = userActs.every(({ at }) => opening.at.timeUs <= at.timeUs);
   return isLater && deepEqual(before(opening.run), before(run));
 }
 

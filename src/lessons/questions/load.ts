@@ -6,7 +6,7 @@ export { outcomeOf } from './outcome.ts';
 /** Each is loaded when it is asked for, or a moment before. */
 const LOADED: Partial<Record<StopName, () => Promise<Question>>> = {
   reader: async () => (await import('./reader/reader.ts')).reader,
-  own: async () => (await import('./own/own.ts')).own,
+  own: async () => (await import('./own/own.ts')).sandboxQuestion,
   write: async () => (await import('./write/write.ts')).write,
   page: async () => (await import('./page/page.ts')).page,
   writer: async () => (await import('./writer/writer.ts')).writer,

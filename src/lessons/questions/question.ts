@@ -86,7 +86,7 @@ export interface Moment {
   /** A committed change that whoever writes now did not find. */
   readonly lost: Lsn | null;
   /** Where each slider stands. */
-  readonly chosen: readonly number[];
+  readonly sliderSteps: readonly number[];
   /** What has happened, the newest first. */
   back(): Iterable<AuroraEvent>;
   /** Reads of the present what the view does not tell. */

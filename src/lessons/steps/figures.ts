@@ -32,7 +32,7 @@ function textOf(figure: Figure, watch: Watch): string | null {
   const note = figure.which === 'first' ? met.first : met.last;
   const value = note === null ? undefined : fieldOf(note, figure.field);
   if (typeof value === 'number')
-    return figure.as === 'duration' ? span(value) : plain(value, figure);
+    return figure.as === 'duration' ? span(value) : formatPlaceholderNumber(value, figure);
   return typeof value === 'string' ? value : null;
 }
 
@@ -43,5 +43,5 @@ const spanBetween = (from: Met | undefined, to: Met | undefined): string | null 
   from?.first && to?.last ? span(to.lastUs - from.firstUs) : null;
 
 /** Names such as LSNs have no separators; quantities have. */
-const plain = (value: number, figure: Figure): string =>
+const formatPlaceholderNumber = (value: number, figure: Figure): string =>
   'as' in figure && figure.as === 'name' ? `${value}` : formatNumber(value);

@@ -19,11 +19,11 @@ export function commandFrom(argv: readonly string[]): Result<CliCommand> {
     if (name === 'help') return ok({ name, topic: args[0] });
     if (wantsHelp) return ok({ name: 'help', topic: name });
     if (name === undefined) return err(`Missing command. ${USE_COMMAND} See --help.`);
-    const chosen = COMMANDS.find(({ command }) => command.name() === name);
-    if (chosen === undefined) return err(`"${name}" is not a command. ${USE_COMMAND}`);
-    checkUsage(chosen.command, [...options.keys()], args);
+    const definition = COMMANDS.find(({ command }) => command.name() === name);
+    if (definition === undefined) return err(`"${name}" is not a command. ${USE_COMMAND}`);
+    checkUsage(definition.command, [...options.keys()], args);
     const flags = [...options].map(([flag, value]) => (value === true ? flag : `${flag}=${value}`));
-    return ok(chosen.read([...flags, '--', ...args]));
+    return ok(definition.read([...flags, '--', ...args]));
   } catch (error) {
     if (error instanceof UsageError) return err(error.message);
     if (error instanceof CommanderError)
@@ -36,21 +36,21 @@ function scan(argv: readonly string[]) {
   const program = createProgram().option('-h, --help');
   const options = new Map<string, string | true>();
   const all = program.commands.flatMap((command) => command.options);
-  const known = new Map(all.map((option) => [`--${option.name()}`, option]));
-  for (const [flag, option] of known) {
+  const optionsByFlag = new Map(all.map((option) => [`--${option.name()}`, option]));
+  for (const [flag, option] of optionsByFlag) {
     program.addOption(new Option(option.flags));
     program.on(`option:${option.name()}`, (value?: string) => options.set(flag, value ?? true));
   }
   // Commander would read "--trace --engine-only" as a trace file named "--engine-only".
   for (const [index, arg] of argv.entries()) {
     if (/^-h*-$/.test(arg)) break; // "--" ends the options, even when grouped with -h.
-    if (known.get(arg)?.required && /^-./s.test(argv[index + 1] ?? ''))
+    if (optionsByFlag.get(arg)?.required && /^-./s.test(argv[index + 1] ?? ''))
       fail(`${arg} needs a value. If the value starts with a dash, write ${arg}=VALUE.`);
   }
   const { operands, unknown } = program.parseOptions([...argv]);
   const [flag] = unknown[0]?.split('=') ?? [];
   if (flag === undefined) return { operands, options, wantsHelp: program.opts().help };
-  if (known.has(flag) || flag === '--help') fail(`${flag} does not take a value.`);
+  if (optionsByFlag.has(flag) || flag === '--help') fail(`${flag} does not take a value.`);
   return fail(`Unknown option '${flag}'. ${SEE_HELP}`);
 }
 

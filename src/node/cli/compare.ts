@@ -35,8 +35,8 @@ interface Finished {
 export function compareCommand(command: CompareCommand): Result<Finished> {
   const input = inputFrom(command.input);
   if (!input.ok) return input;
-  const { run: given, remarks } = input.value;
-  const run: Run = { ...given, seed: command.seed ?? given.seed };
+  const { run: inputRun, remarks } = input.value;
+  const run: Run = { ...inputRun, seed: command.seed ?? inputRun.seed };
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
   const { id: scenario } = run.scenario;
   const { seed } = run;

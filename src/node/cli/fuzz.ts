@@ -64,10 +64,10 @@ export async function fuzzCommand(command: FuzzCommand): Promise<Result<FuzzRepo
   const begun = performance.now();
   const task = taskOf(command);
   const log = command.log === null ? null : new FuzzLog(command.log, task, STRETCH);
-  const known = log?.read() ?? ok<FuzzProgress>({ totals: NO_RUNS, done: [] });
-  if (!known.ok) return known;
-  let { totals } = known.value;
-  const done = new Set(known.value.done);
+  const saved = log?.read() ?? ok<FuzzProgress>({ totals: NO_RUNS, done: [] });
+  if (!saved.ok) return saved;
+  let { totals } = saved.value;
+  const done = new Set(saved.value.done);
   const written = (): string | null => log?.write({ totals, done: [...done] }) ?? null;
   let problem = written();
   if (problem !== null) return err(problem);

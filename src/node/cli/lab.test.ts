@@ -9,7 +9,7 @@ import { labCommand } from './lab.ts';
 import { questionIn } from './question-of.ts';
 import { joinCommand } from './shards/join.ts';
 import { headerOf, printLine } from './shards/results-file.ts';
-import { shardPieces, WHOLE_SHARD } from './shards/shard.ts';
+import { SINGLE_SHARD, shardPieces } from './shards/shard.ts';
 
 const ask = (input: string, asked: string) =>
   labCommand({ name: 'lab', input, ask: asked, workers: null, share: null });
@@ -36,20 +36,20 @@ it('joins the results of an older engine as its answer, and says when some are m
   const question = questionIn(['lab', 'first-write', '--ask', 'rules?of=4/6&runs=20&ms=10'], 4);
   if (!question.ok) throw new Error(question.problem);
   const { argv, size, order } = question.value;
-  const lines = [...shardPieces(size, WHOLE_SHARD)].map((piece) => ({
+  const lines = [...shardPieces(size, SINGLE_SHARD)].map((piece) => ({
     ...piece,
     cpuMs: 1,
     batch: carryOutParts(order(piece)),
   }));
   const joined = (from: number) => {
     const path = join(folder, 'results.jsonl');
-    const header = { ...headerOf(argv, WHOLE_SHARD), engine: 4 };
+    const header = { ...headerOf(argv, SINGLE_SHARD), engine: 4 };
     writeFileSync(path, [header, ...lines.slice(from)].map(printLine).join(''));
     return joinCommand([path], questionIn);
   };
   const check = { says: expect.stringContaining('older engine') };
-  expect(await joined(0)).toMatchObject({ value: { isWhole: true, report: { check } } });
-  expect(await joined(1)).toMatchObject({ value: { isWhole: false } });
+  expect(await joined(0)).toMatchObject({ value: { isComplete: true, report: { check } } });
+  expect(await joined(1)).toMatchObject({ value: { isComplete: false } });
 });
 
 it('refuses a setting that it cannot take, but joins results that passed over it', async () => {

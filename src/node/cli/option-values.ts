@@ -26,15 +26,15 @@ export function fail(message: string): never {
 export const valueOrThrow = <T>(result: Result<T>, prefix = ''): T =>
   result.ok ? result.value : fail(prefix + result.problem);
 
-const wholeNumber =
+const integerParser =
   (flag: string, max: number) =>
   (text: string): number =>
     /^\d+$/.test(text) && text.length <= String(max).length && Number(text) <= max
       ? Number(text)
       : fail(`${flag} takes a whole number from 0 to ${max}, not "${text}".`);
 
-export const seed = wholeNumber('--seed', MAX_SEED);
-export const port = wholeNumber('--port', 65_535);
+export const seed = integerParser('--seed', MAX_SEED);
+export const port = integerParser('--port', 65_535);
 
 export const txn = (text: string): number =>
   /^\d{1,15}$/.test(text) ? Number(text) : fail(`--txn takes a whole number, not "${text}".`);

@@ -58,9 +58,9 @@ export interface Finished {
 export function runCommand(command: RunCommand): Result<Finished> {
   const input = inputFrom(command.input);
   if (!input.ok) return input;
-  const { run: given } = input.value;
-  const played = command.engine === undefined ? given : withEngine(given, command.engine);
-  const run: Run = { ...played, seed: command.seed ?? given.seed };
+  const { run: inputRun } = input.value;
+  const played = command.engine === undefined ? inputRun : withEngine(inputRun, command.engine);
+  const run: Run = { ...played, seed: command.seed ?? inputRun.seed };
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
   const trace = command.trace === null ? ok(null) : openTrace(command.trace, run);
   if (!trace.ok) return trace;

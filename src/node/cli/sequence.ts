@@ -23,8 +23,8 @@ export interface Drawn {
 export function sequenceCommand({ input, seed, subject }: SequenceCommand): Result<Drawn> {
   const opened = inputFrom(input);
   if (!opened.ok) return opened;
-  const { run: given, remarks } = opened.value;
-  const run: Run = { ...given, seed: seed ?? given.seed };
+  const { run: inputRun, remarks } = opened.value;
+  const run: Run = { ...inputRun, seed: seed ?? inputRun.seed };
   const { events, at } = played(run, subject);
   const link = encodeLink({ run, at, play: false, title: '', ui: {} });
   const diagram = sequenceDiagram(events, run, link, subject);

@@ -140,11 +140,11 @@ async function share(command: Shareable, part: Share): Promise<number> {
 async function joined({ files }: Extract<CliCommand, { readonly name: 'join' }>): Promise<number> {
   const all = await joinCommand(files, questionIn);
   if (!all.ok) return refuse(all.problem);
-  const { report, remarks, isWhole } = all.value;
+  const { report, remarks, isComplete } = all.value;
   for (const remark of remarks) console.error(remark);
   print(report);
   if ((report as { readonly violations?: number }).violations) return VIOLATED;
-  return isWhole ? EXIT_OK : REFUSED;
+  return isComplete ? EXIT_OK : REFUSED;
 }
 
 /** Of a line that repeats a long word, so much is told at either end. */

@@ -24,7 +24,7 @@ interface Declaration {
 
 /** What a file declares at its top, and where its other names come from. */
 interface Module {
-  readonly own: ReadonlyMap<string, Declaration>;
+  readonly declarations: ReadonlyMap<string, Declaration>;
   readonly others: ReadonlyMap<string, Elsewhere>;
   readonly exported: readonly string[];
 }
@@ -44,8 +44,8 @@ const NAMING: Readonly<Record<string, string>> = {
 
 function usedIn(node: Node): readonly string[] {
   const key = NAMING[node.type];
-  const own = key === undefined ? [] : [nameOf(node[key])];
-  return [...own, ...Object.values(node).flatMap(nodesIn).flatMap(usedIn)];
+  const direct = key === undefined ? [] : [nameOf(node[key])];
+  return [...direct, ...Object.values(node).flatMap(nodesIn).flatMap(usedIn)];
 }
 
 /** A declaration as its text, without what it does, and the types that it names. */
@@ -61,7 +61,7 @@ const textOf = (source: string, { start, end }: Pick<Node, 'start' | 'end'>): st
 
 const DOCUMENTATION = /\/\*\*(?:(?!\*\/).)*\*\/\s*$/s;
 
-function declarationsIn(source: string, body: readonly Node[]): Module['own'] {
+function declarationsIn(source: string, body: readonly Node[]): Module['declarations'] {
   const own = new Map<string, Declaration>();
   for (const [i, node] of body.entries()) {
     const exported = node['declaration'];
@@ -94,7 +94,7 @@ function read(path: string): Module {
   const source = readFileSync(path, 'utf8');
   const body = parseSync(path, source).program.body as unknown as readonly Node[];
   return {
-    own: declarationsIn(source, body),
+    declarations: declarationsIn(source, body),
     others: importsIn(path, body),
     exported: body.flatMap(exportsOf),
   };
@@ -114,19 +114,19 @@ class Collected {
     const module = this.#modules.get(path) ?? read(path);
     this.#modules.set(path, module);
     const elsewhere = module.others.get(name);
-    const declaration = module.own.get(name);
+    const declaration = module.declarations.get(name);
     if (elsewhere) this.add(elsewhere.path, elsewhere.name);
     // What is declared nowhere is the language's own, or a parameter.
     else if (declaration) this.#keep(path, name, declaration);
   }
 
   #keep(path: string, name: string, declaration: Declaration): void {
-    const known = this.found.get(name);
-    if (known?.path === path) return;
-    if (known) throw new Error(`${known.path} and ${path} both declare ${name}: rename one.`);
-    const given = this.#computed[name];
-    const { comment, text, uses } = given
-      ? { ...declaration, text: `type ${name} = ${given};`, uses: [] }
+    const existing = this.found.get(name);
+    if (existing?.path === path) return;
+    if (existing) throw new Error(`${existing.path} and ${path} both declare ${name}: rename one.`);
+    const override = this.#computed[name];
+    const { comment, text, uses } = override
+      ? { ...declaration, text: `type ${name} = ${override};`, uses: [] }
       : declaration;
     if (/\btypeof /.test(text))
       throw new Error(`${name} of ${path} is computed from values: say what it comes to.`);

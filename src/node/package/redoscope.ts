@@ -1,7 +1,7 @@
 /** What programs import: the page's console API in Node, without a page. Documented in docs/package.md. */
 
 import { must, readPosition, readQuery, readStep } from '../../app/console/console-arguments.ts';
-import { type EventRow, plain } from '../../app/console/console-events.ts';
+import { type EventRow, jsonClone } from '../../app/console/console-events.ts';
 import { type Opened, readIntervention, readRun } from '../../app/console/console-runs.ts';
 import { eventsOf } from '../../app/console/events-of.ts';
 import { EventNarrator } from '../../app/feeds/telling.ts';
@@ -84,7 +84,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
   const narrator = new EventNarrator(narrate, player);
   const redoscope: Redoscope = {
     remarks,
-    run: () => plain(player.run()),
+    run: () => jsonClone(player.run()),
     position: () => player.position(),
     seek: (to) => doing(() => player.seek(must(readPosition(to)))),
     step(grain, direction) {
@@ -99,7 +99,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
       if (says === runFullMessage()) throw new Error(says);
       return says;
     },
-    state: () => plain(player.view()),
+    state: () => jsonClone(player.view()),
     events(query = {}) {
       const unlimited = { limit: Number.MAX_SAFE_INTEGER };
       return eventsOf(
@@ -119,7 +119,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
         .rows(simEvent)
         .map(({ sentence, why, rule, source }) => ({ sentence, why, rule, source }));
     },
-    violations: () => plain(checkedUpTo(player.run(), player.position())),
+    violations: () => jsonClone(checkedUpTo(player.run(), player.position())),
     hash: () => player.hash(),
     url: () =>
       encodeLink({ run: player.run(), at: player.position(), play: false, title: '', ui: {} }),

@@ -12,9 +12,10 @@ const BURST = 20;
 /** One read: at the instance selected, else at a replica, else at the writer. */
 function readAt(view: ClusterView, selected: ActorId | null): Deed {
   const title = 'Read a row';
-  const chosen = instanceIn(view, selected);
-  if (chosen && !isUp(chosen)) return cannot(title, notUp(view, chosen));
-  const instance = chosen ?? openReplicas(view)[0] ?? view.instances.find(isUp);
+  const selectedInstance = instanceIn(view, selected);
+  if (selectedInstance && !isUp(selectedInstance))
+    return cannot(title, notUp(view, selectedInstance));
+  const instance = selectedInstance ?? openReplicas(view)[0] ?? view.instances.find(isUp);
   if (!instance) return cannot(title, 'No instance is available to read from.');
   const where = instance.role === 'writer' ? 'the writer' : instance.id;
   return { ...can(`${title} from ${where}`, { op: 'read', target: instance.id }), short: title };

@@ -58,9 +58,9 @@ export function counterpartOf(act: Act): BaselineAct | null {
     case 'sql': {
       const { session, text } = act;
       const statements = act.statements.filter(({ kind }) => kind !== 'system');
-      const isWhole = statements.length === act.statements.length;
-      if (!isWhole && statements.length === 0) return null;
-      return { op: 'sql', session, statements, text: isWhole ? text : '' };
+      const keptAll = statements.length === act.statements.length;
+      if (!keptAll && statements.length === 0) return null;
+      return { op: 'sql', session, statements, text: keptAll ? text : '' };
     }
     case 'write':
       return { op: 'write', count: act.count };

@@ -10,14 +10,14 @@ import { baselineConfigOf, counterpartOf } from './counterpart.ts';
 export type MirroredTimeline = Timeline<Baseline>;
 
 /** One act, one counterpart: so that two runs that share acts share what is kept of their common past. */
-const known = new WeakMap<Intervention, BaselineIntervention | null>();
+const counterpartCache = new WeakMap<Intervention, BaselineIntervention | null>();
 
 function matching(intervention: Intervention): BaselineIntervention | null {
-  const found = known.get(intervention);
+  const found = counterpartCache.get(intervention);
   if (found !== undefined) return found;
   const act = counterpartOf(intervention.act);
   const made = act === null ? null : { at: intervention.at, act };
-  known.set(intervention, made);
+  counterpartCache.set(intervention, made);
   return made;
 }
 

@@ -90,8 +90,8 @@ export const isPrice = (name: PriceName, value: number | undefined): value is nu
 export const pricesWith = (typed: Readonly<Record<string, number>>): Prices =>
   Object.fromEntries(
     PRICE_NAMES.map((name) => {
-      const own = typed[name];
-      return [name, isPrice(name, own) ? own : PUBLISHED_PRICES[name].value];
+      const override = typed[name];
+      return [name, isPrice(name, override) ? override : PUBLISHED_PRICES[name].value];
     }),
   ) as Record<PriceName, number>;
 

@@ -32,9 +32,9 @@ export interface Script {
 /** The demonstration of a script, on top of the configuration of a quiet cluster. */
 export function demonstration(quiet: ClusterConfig, script: Script): Demonstration {
   const { id, title, says, config, seed = 1, acts, atMs, lengthUs } = script;
-  const own = config?.(quiet) ?? {};
+  const overrides = config?.(quiet) ?? {};
   return {
-    scenario: { id, title, says, config: { ...quiet, ...own }, lengthUs },
+    scenario: { id, title, says, config: { ...quiet, ...overrides }, lengthUs },
     seed,
     interventions: acts.map(([ms, act]) => ({ at: afterAll(fine(ms)), act })),
     at: afterAll(fine(atMs)),

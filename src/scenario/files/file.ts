@@ -90,10 +90,10 @@ const present = (name: string, value: unknown): object =>
   value === undefined ? {} : { [name]: value };
 
 /** Reads a scenario file, the one in a page, or the run of an export. Nothing in it is trusted; what is wrong is said in a sentence. */
-export function parseFile(given: string): Result<OpenedFile> {
-  const isPage = given.trimStart().startsWith('<');
-  const text = isPage ? fileInPage(given) : given;
-  const exported = text.includes(FILE_FORMAT) ? null : fromExport(given);
+export function parseFile(input: string): Result<OpenedFile> {
+  const isPage = input.trimStart().startsWith('<');
+  const text = isPage ? fileInPage(input) : input;
+  const exported = text.includes(FILE_FORMAT) ? null : fromExport(input);
   if (exported) return exported;
   if (isPage && text === '') return err(NO_RUN);
   return fromScenario(text);
@@ -130,7 +130,7 @@ function fromScenario(text: string): Result<OpenedFile> {
   }
   const run = checkRun({
     preset,
-    own: about,
+    metadata: about,
     changes: config,
     madeWith: engine,
     seed,

@@ -9,11 +9,13 @@ const blank = (part: string): string => (part.startsWith('"') ? part : part.repl
 
 /** JSON as people edit it, with comments and a comma after the last. Where it is none, its line if that can be told. */
 export function lenientJson(text: string): Result<unknown> {
-  const plain = text.replace(COMMENTS, blank).replace(LAST_COMMAS, blank);
+  const strictJson = text.replace(COMMENTS, blank).replace(LAST_COMMAS, blank);
   try {
-    return ok(JSON.parse(plain));
+    return ok(JSON.parse(strictJson));
   } catch {
-    return err(`line ${plain.slice(0, readableUpTo(plain)).trimEnd().split('\n').length}`);
+    return err(
+      `line ${strictJson.slice(0, readableUpTo(strictJson)).trimEnd().split('\n').length}`,
+    );
   }
 }
 

@@ -161,10 +161,10 @@ export class Recomputed {
   }
 
   #takeAck({ segment, scl }: TraceNote): string | null {
-    const known = this.#acked.get(memberOf(segment)) ?? this.#first(segment);
-    this.#acked.set(memberOf(segment), Math.max(known, scl));
-    const own = this.#sclOf(segment);
-    return scl <= own ? null : `${segment} said ${scl} and is complete only to ${own}`;
+    const previous = this.#acked.get(memberOf(segment)) ?? this.#first(segment);
+    this.#acked.set(memberOf(segment), Math.max(previous, scl));
+    const actualScl = this.#sclOf(segment);
+    return scl <= actualScl ? null : `${segment} said ${scl} and is complete only to ${actualScl}`;
   }
 
   #sclOf(segment: string): number {

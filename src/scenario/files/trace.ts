@@ -67,14 +67,14 @@ function carriedBy({ message }: AuroraEnvelope): object {
           value.map((each) => (isRecord(each) ? each[projection.field] : null)),
         ] as const,
       ];
-    if (WHOLE.includes(name)) return [[name, value] as const];
+    if (VERBATIM_FIELDS.includes(name)) return [[name, value] as const];
     return isRecord(value) ? [] : [[name, value] as const];
   });
   return Object.fromEntries(carried);
 }
 
 /** What is told as it is: no note has all of it. */
-const WHOLE: readonly string[] = ['intervention', 'epochs', 'membership', 'result'];
+const VERBATIM_FIELDS: readonly string[] = ['intervention', 'epochs', 'membership', 'result'];
 
 /** What is told of the things in a list: of records their LSNs, of page images the pages' numbers. */
 const LISTS: Readonly<Record<string, { readonly as: string; readonly field: string }>> = {

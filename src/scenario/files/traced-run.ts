@@ -7,13 +7,18 @@ import type { Run } from '../run.ts';
 import { lenientJson } from './lenient-json.ts';
 import { TRACE_FORMAT } from './trace.ts';
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 const headerSchema = v.object({
-  engine: whole,
+  engine: nonNegativeInteger,
   scenario: v.looseObject({ id: v.string(), config: v.record(v.string(), v.unknown()) }),
   seed: v.number(),
-  interventions: v.array(v.object({ at: v.object({ timeUs: whole, n: whole }), act: v.unknown() })),
+  interventions: v.array(
+    v.object({
+      at: v.object({ timeUs: nonNegativeInteger, n: nonNegativeInteger }),
+      act: v.unknown(),
+    }),
+  ),
 });
 
 interface Traced {
@@ -30,9 +35,9 @@ export function tracedRun(text: string): Result<Traced> | null {
   const header = checked(headerSchema, data.value, 'The trace');
   if (!header.ok) return header;
   const { engine: madeWith, scenario, seed, interventions } = header.value.value;
-  const { config, ...own } = scenario;
+  const { config, ...metadata } = scenario;
   const { engine: _, ...changes } = config;
-  const preset = presetOf(own.id) ? own.id : DEFAULT_RUN.scenario.id;
-  const run = checkRun({ preset, own, changes, madeWith, seed, interventions });
+  const preset = presetOf(metadata.id) ? metadata.id : DEFAULT_RUN.scenario.id;
+  const run = checkRun({ preset, metadata, changes, madeWith, seed, interventions });
   return run.ok ? ok({ run: run.value.value, adjusted: run.value.adjusted, madeWith }) : run;
 }

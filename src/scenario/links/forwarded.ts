@@ -12,10 +12,10 @@ const MAX_UNESCAPE_PASSES = 6;
 
 /** A text without the escapes of addresses, markup, JSON and Markdown; `lines` says what becomes of those. */
 function unescaped(text: string, lines: (text: string) => string): string {
-  let plain = unguarded(text);
+  let decoded = unguarded(text);
   for (let i = 0; i < MAX_UNESCAPE_PASSES; i++) {
-    const before = plain;
-    plain = lines(plain.replace(UNSEEN, ''))
+    const before = decoded;
+    decoded = lines(decoded.replace(UNSEEN, ''))
       .replace(/(?:%[0-9a-f]{2})+/gi, ofAddress)
       .replace(/&amp;/gi, '&')
       .replace(/&#(\d{1,6});/g, (_, code) => String.fromCharCode(Number(code)))
@@ -24,9 +24,9 @@ function unescaped(text: string, lines: (text: string) => string): string {
       )
       .replace(/(?:\\r)?\\n/g, '\n')
       .replace(/\\(?![a-z\d])/gi, '');
-    if (plain === before) break;
+    if (decoded === before) break;
   }
-  return plain.replace(/[‐‑−]/g, '-');
+  return decoded.replace(/[‐‑−]/g, '-');
 }
 
 /** The addresses that Proofpoint has put its own around, each in a spelling of its own. */

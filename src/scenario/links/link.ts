@@ -75,8 +75,8 @@ export function decodeLink(text: string): Result<OpenedLink> {
   }
   let likeliest: Result<OpenedLink> | null = null;
   for (const fragment of linksIn(text)) {
-    const { opened, isWhole } = fromFragment(fragment);
-    if (isWhole) return opened;
+    const { opened, isFinal } = fromFragment(fragment);
+    if (isFinal) return opened;
     likeliest ??= opened;
   }
   return likeliest ?? err(NO_LINK);
@@ -85,12 +85,12 @@ export function decodeLink(text: string): Result<OpenedLink> {
 interface Reading {
   readonly opened: Result<OpenedLink>;
   /** No other way to read the text would find more in it. */
-  readonly isWhole: boolean;
+  readonly isFinal: boolean;
 }
 
 const broken = (problem: string): Reading => ({
   opened: err(problem),
-  isWhole: problem !== CUT && problem !== DAMAGED,
+  isFinal: problem !== CUT && problem !== DAMAGED,
 });
 
 /** A fragment as `linksIn` writes it. */
@@ -108,7 +108,7 @@ function fromFragment(fragment: string): Reading {
     adjusted: [...adjusted, ...place.adjusted, ...(parameters.includes(PART) ? [ONLY_A_PART] : [])],
     madeWith,
   });
-  return { opened, isWhole: place.adjusted.length === 0 };
+  return { opened, isFinal: place.adjusted.length === 0 };
 }
 
 /** A sentence for a link that a newer engine made; null when it is one that is kept here. */
@@ -146,8 +146,8 @@ function payloadOf(body: string): Result<unknown> {
 /** A link that ends within its first words has been cut; anything else there is damage. */
 function problemOfShape(body: string): string {
   const version = /^v(\d{1,6})\b/.exec(body)?.[1];
-  const known = version === undefined ? null : upgraded(LINK, Number(version), null);
-  if (known !== null && !known.ok) return known.problem;
+  const versionCheck = version === undefined ? null : upgraded(LINK, Number(version), null);
+  if (versionCheck !== null && !versionCheck.ok) return versionCheck.problem;
   return /^v(\d{1,6}(\.[a-z]?)?)?$/.test(body) ? CUT : DAMAGED;
 }
 

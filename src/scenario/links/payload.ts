@@ -32,7 +32,7 @@ const LONGEST_TITLE = 60;
 /** A question to the laboratory with all its settings fits. */
 export const MAX_UI_VALUE_LENGTH = 200;
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const ordinal = v.pipe(v.number(), v.safeInteger(), v.minValue(AFTER_ALL));
 const small = v.union([
   v.pipe(v.string(), v.maxLength(MAX_UI_VALUE_LENGTH)),
@@ -42,7 +42,7 @@ const small = v.union([
 ]);
 const title = v.pipe(
   v.string(),
-  v.transform((given) => given.slice(0, LONGEST_TITLE)),
+  v.transform((text) => text.slice(0, LONGEST_TITLE)),
 );
 
 /** The payload of a version 1 link. What is `unknown` here is checked against the preset. */
@@ -51,8 +51,8 @@ const payloadSchema = v.strictObject({
   own: v.optional(v.record(v.string(), v.unknown())),
   seed: v.number(),
   cfg: v.optional(v.record(v.string(), v.unknown())),
-  iv: v.optional(v.array(v.tupleWithRest([whole, ordinal, v.string()], v.unknown()))),
-  ev: whole,
+  iv: v.optional(v.array(v.tupleWithRest([nonNegativeInteger, ordinal, v.string()], v.unknown()))),
+  ev: nonNegativeInteger,
   title: v.optional(title),
   ui: v.optional(
     v.pipe(v.record(v.pipe(v.string(), v.maxLength(20)), small), v.maxEntries(MAX_UI_SETTINGS)),
@@ -102,12 +102,12 @@ export function toPayload({ run, title, ui }: LinkContent): object {
 export function fromPayload(payload: unknown): Result<OpenedPayload> {
   const shape = checked(payloadSchema, payload, 'The link');
   if (!shape.ok) return shape;
-  const { sc, own, seed, cfg, iv = [], ev, title = '', ui = {} } = shape.value.value;
+  const { sc, own: metadata, seed, cfg, iv = [], ev, title = '', ui = {} } = shape.value.value;
   const acts = iv.map(interventionOf);
   const broken = acts.find((act) => !act.ok);
   if (broken !== undefined && !broken.ok) return broken;
   const interventions = acts.flatMap((act) => (act.ok ? [act.value] : []));
-  const run = checkRun({ preset: sc, own, seed, changes: cfg, madeWith: ev, interventions });
+  const run = checkRun({ preset: sc, metadata, seed, changes: cfg, madeWith: ev, interventions });
   if (!run.ok) return run;
   const adjusted = [...shape.value.adjusted, ...run.value.adjusted];
   return ok({ run: run.value.value, title, ui, adjusted, madeWith: ev });

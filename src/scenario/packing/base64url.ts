@@ -28,6 +28,6 @@ export function fromBase64Url(text: string): Uint8Array | null {
     bytes[length++] = (word >> bits) & 255;
   }
   // A single character left over, or bits set that no byte owns, is a cut or a change.
-  const whole = bits < 6 && (word & ((1 << bits) - 1)) === 0;
-  return whole ? bytes : null;
+  const isValid = bits < 6 && (word & ((1 << bits) - 1)) === 0;
+  return isValid ? bytes : null;
 }

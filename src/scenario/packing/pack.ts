@@ -83,11 +83,11 @@ const isCut = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && error.code === FlateErrorCode.UnexpectedEOF;
 
 function joined(parts: readonly Uint8Array[], size: number): Uint8Array {
-  const whole = new Uint8Array(size);
+  const result = new Uint8Array(size);
   let at = 0;
   for (const part of parts) {
-    whole.set(part, at);
+    result.set(part, at);
     at += part.length;
   }
-  return whole;
+  return result;
 }

@@ -91,12 +91,12 @@ class Diagram {
   of(events: readonly AuroraEvent[], without: readonly FlightKind[]): string {
     const { hostsPerZone, pgclRule } = this.#run.scenario.config;
     const choice = { traces: this.#traces, owned: this.#owned, without: new Set(without) };
-    const chosen = stepsOf(events, choice, (id) => nodeOfActor(hostsPerZone, id));
-    const cast = castOf(chosen.steps.flatMap(placesIn));
+    const selected = stepsOf(events, choice, (id) => nodeOfActor(hostsPerZone, id));
+    const cast = castOf(selected.steps.flatMap(placesIn));
     const printer = new Printer(cast, this.#traces?.tails ?? null, pgclRule);
-    const printed = chosen.steps.flatMap((step) => printer.print(step) ?? []);
+    const printed = selected.steps.flatMap((step) => printer.print(step) ?? []);
     const drawn = printed.reduce((sum, { messages }) => sum + messages, 0);
-    const head = this.#head(cast, chosen, without, drawn);
+    const head = this.#head(cast, selected, without, drawn);
     const [first] = cast.names;
     const body = first === undefined ? EMPTY : this.#fitted(printed, head.length, first);
     return `${[head, ...body].join('\n')}\n`;
@@ -109,7 +109,7 @@ class Diagram {
     drawn: number,
   ): string {
     const { scenario, seed } = this.#run;
-    const chosen = steps.reduce((sum, step) => sum + messagesIn(step), 0);
+    const selected = steps.reduce((sum, step) => sum + messagesIn(step), 0);
     const comments = [
       `Redoscope: ${clipped(scenario.title)}, seed ${seed}, all times simulated`,
       this.#title,
@@ -121,7 +121,7 @@ class Diagram {
       ...(cast.merged.length > 0 ? [`Merged into one participant: ${shortList(cast.merged)}`] : []),
       ...(cast.leftOut.length > 0
         ? [
-            `Too many participants to show ${shortList(cast.leftOut)}: ${formatCount(chosen - drawn, 'message')} omitted`,
+            `Too many participants to show ${shortList(cast.leftOut)}: ${formatCount(selected - drawn, 'message')} omitted`,
           ]
         : []),
     ];

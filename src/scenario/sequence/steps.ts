@@ -108,7 +108,7 @@ function noteStep(
 ): DiagramStep | null {
   if (note.type === 'vdl')
     return isCrossed(note, traces) ? { kind: 'durable', atUs, over, vdl: note.to } : null;
-  return traces === null ? faultStep(note, atUs) : ownStep(note, traces, atUs, over);
+  return traces === null ? faultStep(note, atUs) : transactionStep(note, traces, atUs, over);
 }
 
 const isCrossed = ({ from, to }: NoteOf<'vdl'>, traces: Traces | null): boolean =>
@@ -135,7 +135,12 @@ function fans({ sent }: AuroraEvent, chooser: Chooser, atUs: Micros): readonly D
 }
 
 /** What the transaction itself does between its messages. */
-function ownStep(note: AuroraNote, traces: Traces, atUs: Micros, over: string): DiagramStep | null {
+function transactionStep(
+  note: AuroraNote,
+  traces: Traces,
+  atUs: Micros,
+  over: string,
+): DiagramStep | null {
   if (!('txn' in note) || note.txn !== traces.txn) return null;
   switch (note.type) {
     case 'mtr-closed': {

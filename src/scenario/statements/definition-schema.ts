@@ -1,13 +1,25 @@
 import * as v from 'valibot';
-import { TYPE_LIMITS, WHOLE, type WholeKind } from '../../sim/database/statements/column-type.ts';
-import { MAX_COLUMNS, nameSchema, names, table, text, value, whole } from './value-schema.ts';
+import {
+  INTEGER_MAX_VALUES,
+  type IntegerKind,
+  TYPE_LIMITS,
+} from '../../sim/database/statements/column-type.ts';
+import {
+  integerSchema,
+  MAX_COLUMNS,
+  nameSchema,
+  names,
+  table,
+  text,
+  value,
+} from './value-schema.ts';
 
-const wholeKinds = Object.keys(WHOLE) as WholeKind[];
-const upTo = (min: number, max: number) => v.pipe(whole, v.minValue(min), v.maxValue(max));
+const integerKinds = Object.keys(INTEGER_MAX_VALUES) as IntegerKind[];
+const upTo = (min: number, max: number) => v.pipe(integerSchema, v.minValue(min), v.maxValue(max));
 const yes = v.exactOptional(v.literal(true));
 
 const columnType = v.variant('kind', [
-  v.strictObject({ kind: v.picklist(wholeKinds), unsigned: yes }),
+  v.strictObject({ kind: v.picklist(integerKinds), unsigned: yes }),
   v.strictObject({ kind: v.picklist(['boolean', 'double', 'text', 'date']) }),
   v.strictObject({ kind: v.picklist(['varchar', 'char']), length: upTo(1, 65_535) }),
   v.strictObject({
@@ -47,7 +59,7 @@ export const createTableSchema = v.strictObject({
   indexes: v.exactOptional(v.pipe(v.array(names), v.maxLength(MAX_COLUMNS))),
   collate: v.exactOptional(nameSchema),
   comment: v.exactOptional(text),
-  countsFrom: v.exactOptional(v.pipe(whole, v.minValue(1))),
+  countsFrom: v.exactOptional(v.pipe(integerSchema, v.minValue(1))),
 });
 
 const addedColumn = v.strictObject({ ...column.entries, after: v.exactOptional(nameSchema) });

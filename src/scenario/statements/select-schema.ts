@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Condition } from '../../sim/database/statements/select.ts';
 import {
+  integerSchema,
   MAX_COLUMNS,
   MAX_CONDITION_DEPTH,
   MAX_CONDITIONS,
@@ -8,14 +9,13 @@ import {
   table,
   text,
   value,
-  whole,
 } from './value-schema.ts';
 
 const simple = [
   v.strictObject({
     column: nameSchema,
     is: v.picklist(['=', '!=', '<', '<=', '>', '>=']),
-    value: v.union([whole, text]),
+    value: v.union([integerSchema, text]),
   }),
   v.strictObject({ column: nameSchema, is: v.picklist(['null', 'not-null']) }),
   v.strictObject({ column: nameSchema, is: v.picklist(['like', 'not-like']), value: text }),
@@ -52,12 +52,12 @@ const output = v.union([
 
 const few = <T>(item: v.GenericSchema<unknown, T>) =>
   v.pipe(v.array(item), v.maxLength(MAX_COLUMNS));
-const count = v.pipe(whole, v.minValue(0));
+const count = v.pipe(integerSchema, v.minValue(0));
 
 const order = v.exactOptional(few(v.strictObject({ by: nameSchema, descending: v.boolean() })));
 
 /** Which rows an UPDATE or DELETE changes. */
-export const chosenRows = { table, where, order, limit: v.exactOptional(count) };
+export const rowSelectionFields = { table, where, order, limit: v.exactOptional(count) };
 
 export const valueColumn = v.strictObject({
   value: v.union([

@@ -7,12 +7,13 @@ import {
   removalSchemas,
   showSchemas,
 } from './definition-schema.ts';
-import { chosenRows, selectSchema, valuesSchema } from './select-schema.ts';
+import { rowSelectionFields, selectSchema, valuesSchema } from './select-schema.ts';
 import { systemSchema } from './system-schema.ts';
 import {
   decimalText,
-  given,
-  givenRow,
+  inputRowSchema,
+  inputValueSchema,
+  integerSchema,
   LONGEST_LOCK_WAIT_S,
   MAX_COLUMNS,
   MAX_EXPRESSION_DEPTH,
@@ -21,7 +22,6 @@ import {
   names,
   table,
   value,
-  whole,
 } from './value-schema.ts';
 
 const yes = v.exactOptional(v.literal(true));
@@ -39,14 +39,22 @@ function termWithin(depth: number): v.GenericSchema<unknown, Term> {
 }
 
 const assignment = v.union([
-  v.strictObject({ column: nameSchema, value: given }),
-  v.strictObject({ column: nameSchema, of: nameSchema, plus: v.union([whole, decimalText]) }),
+  v.strictObject({ column: nameSchema, value: inputValueSchema }),
+  v.strictObject({
+    column: nameSchema,
+    of: nameSchema,
+    plus: v.union([integerSchema, decimalText]),
+  }),
   v.strictObject({ column: nameSchema, inserted: nameSchema }),
   v.strictObject({ column: nameSchema, term: termWithin(MAX_EXPRESSION_DEPTH) }),
 ]);
 const assignments = v.pipe(v.array(assignment), v.maxLength(MAX_COLUMNS));
-const updateSchema = v.strictObject({ kind: v.literal('update'), set: assignments, ...chosenRows });
-const deleteSchema = v.strictObject({ kind: v.literal('delete'), ...chosenRows });
+const updateSchema = v.strictObject({
+  kind: v.literal('update'),
+  set: assignments,
+  ...rowSelectionFields,
+});
+const deleteSchema = v.strictObject({ kind: v.literal('delete'), ...rowSelectionFields });
 
 /** A statement tree from outside: every field known, every list and text bounded. */
 export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('kind', [
@@ -57,7 +65,7 @@ export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('k
     kind: v.literal('insert'),
     table,
     columns: v.nullable(names),
-    rows: v.pipe(v.array(givenRow), v.maxLength(MAX_ROWS)),
+    rows: v.pipe(v.array(inputRowSchema), v.maxLength(MAX_ROWS)),
     onDuplicate: v.union([assignments, v.picklist(['ignore', 'replace'])]),
   }),
   updateSchema,
@@ -86,7 +94,7 @@ export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('k
   }),
   v.strictObject({
     kind: v.literal('set-lock-wait'),
-    seconds: v.pipe(whole, v.minValue(1), v.maxValue(LONGEST_LOCK_WAIT_S)),
+    seconds: v.pipe(integerSchema, v.minValue(1), v.maxValue(LONGEST_LOCK_WAIT_S)),
   }),
   v.strictObject({ kind: v.literal('set-read-committed'), on: v.boolean() }),
   systemSchema,

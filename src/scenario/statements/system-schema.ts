@@ -1,18 +1,19 @@
 import * as v from 'valibot';
 import { selectSchema, valueColumn } from './select-schema.ts';
-import { MAX_COLUMNS, nameSchema, text, whole } from './value-schema.ts';
+import { integerSchema, MAX_COLUMNS, nameSchema, text } from './value-schema.ts';
 
 export const LONGEST_FAULT_S = 86_400;
 export const LONGEST_DELAY_MS = 600_000;
 
-const within = (min: number, max: number) => v.pipe(whole, v.minValue(min), v.maxValue(max));
+const within = (min: number, max: number) =>
+  v.pipe(integerSchema, v.minValue(min), v.maxValue(max));
 const global = v.exactOptional(v.literal(true));
 const variable = v.strictObject({
   value: v.strictObject({ is: v.literal('variable'), name: nameSchema, global }),
   as: nameSchema,
 });
 const disks = v.nullable(
-  v.strictObject({ of: v.picklist(['disk', 'node']), index: v.pipe(whole, v.minValue(0)) }),
+  v.strictObject({ of: v.picklist(['disk', 'node']), index: v.pipe(integerSchema, v.minValue(0)) }),
 );
 const delay = within(0, LONGEST_DELAY_MS);
 const fault = v.pipe(

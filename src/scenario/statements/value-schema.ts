@@ -15,17 +15,17 @@ const LONGEST_VALUE = 2_000;
 /** What a database, table or column is called. */
 export const nameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(LONGEST_NAME));
 export const text = v.pipe(v.string(), v.maxLength(LONGEST_VALUE));
-export const whole = v.pipe(v.number(), v.safeInteger());
-export const value = v.union([whole, text, v.null()]);
+export const integerSchema = v.pipe(v.number(), v.safeInteger());
+export const value = v.union([integerSchema, text, v.null()]);
 export const names = v.pipe(v.array(nameSchema), v.maxLength(MAX_COLUMNS));
 export const table = v.strictObject({ database: v.nullable(nameSchema), table: nameSchema });
 
 /** What a statement gives for a column: a value, or one that is known only when it runs. */
-export const given = v.union([
+export const inputValueSchema = v.union([
   value,
   v.strictObject({ is: v.picklist(['default', 'now', 'today', 'last-id']) }),
 ]);
-export const givenRow = v.pipe(v.array(given), v.maxLength(MAX_COLUMNS));
+export const inputRowSchema = v.pipe(v.array(inputValueSchema), v.maxLength(MAX_COLUMNS));
 /** A number with a fraction: numbers themselves are whole, so that they are exact. */
 export const decimalText = v.pipe(v.string(), v.maxLength(40), v.regex(/^-?\d+\.\d+$/));
 

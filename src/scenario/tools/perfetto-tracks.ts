@@ -24,9 +24,9 @@ export class Tracks {
   }
 
   #of(key: string, track: Omit<Track, 'uuid'>): number {
-    const known = this.#tracks.get(key) ?? { uuid: this.#tracks.size + 1, ...track };
-    this.#tracks.set(key, known);
-    return known.uuid;
+    const entry = this.#tracks.get(key) ?? { uuid: this.#tracks.size + 1, ...track };
+    this.#tracks.set(key, entry);
+    return entry.uuid;
   }
 
   /** Describes all of them, by groups; `about` says which run they show. */
@@ -36,17 +36,17 @@ export class Tracks {
     const uuidOf = (group: string): number => this.#tracks.size + 1 + groups.indexOf(group);
     for (const group of groups)
       described(out, () => {
-        out.whole(TRACK.uuid, uuidOf(group));
+        out.uint(TRACK.uuid, uuidOf(group));
         out.text(TRACK.name, group);
         out.text(TRACK.description, about);
-        out.whole(TRACK.childOrdering, BY_RANK);
+        out.uint(TRACK.childOrdering, BY_RANK);
       });
     for (const [rank, { uuid, node, name, unit }] of tracks.entries())
       described(out, () => {
-        out.whole(TRACK.uuid, uuid);
+        out.uint(TRACK.uuid, uuid);
         out.text(TRACK.name, name);
-        out.whole(TRACK.parent, uuidOf(groupOf(node)));
-        out.whole(TRACK.rank, rank);
+        out.uint(TRACK.parent, uuidOf(groupOf(node)));
+        out.uint(TRACK.rank, rank);
         if (unit !== null) out.message(TRACK.counter, () => out.text(COUNTER.unitName, unit));
       });
   }

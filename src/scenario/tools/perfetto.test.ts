@@ -106,7 +106,7 @@ describe('protocol buffers', () => {
     const letters = fc.string({ unit: fc.constantFrom('a', 'µ', '–', '🙂') });
     const property = fc.property(whole, whole, letters, (a, b, text) => {
       const out = new ProtobufWriter();
-      out.whole(1, a);
+      out.uint(1, a);
       out.message(60, () => {
         out.fixed64(47, b);
         out.message(2, () => out.text(23, text));

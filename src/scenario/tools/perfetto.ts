@@ -67,12 +67,12 @@ const SEQUENCE = 1;
 
 const write = (out: ProtobufWriter, { atNs, type, track, mark, value }: Entry): void =>
   out.message(TRACE.packet, () => {
-    out.whole(PACKET.timestamp, atNs);
-    out.whole(PACKET.sequence, SEQUENCE);
+    out.uint(PACKET.timestamp, atNs);
+    out.uint(PACKET.sequence, SEQUENCE);
     out.message(PACKET.trackEvent, () => {
-      out.whole(EVENT.type, type);
-      out.whole(EVENT.track, track);
-      if (value !== undefined) out.whole(EVENT.value, value);
+      out.uint(EVENT.type, type);
+      out.uint(EVENT.track, track);
+      if (value !== undefined) out.uint(EVENT.value, value);
       if (mark !== undefined) writeMark(out, mark);
     });
   });

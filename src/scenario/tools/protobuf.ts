@@ -18,7 +18,7 @@ export class ProtobufWriter {
   }
 
   /** A whole number from 0, of any of the integer types; true is 1. */
-  whole(field: number, value: number): void {
+  uint(field: number, value: number): void {
     this.#varint(field * 8 + VARINT);
     this.#varint(value);
   }

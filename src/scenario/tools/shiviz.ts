@@ -29,9 +29,9 @@ function linesOf(events: readonly NodeEvent[]): readonly string[] {
   /** What the sender knew, by the number of the message: it travels with it. */
   const carried = new Map<number, VectorClock>();
   return events.map(({ event, node, lines, received, sent }) => {
-    const own = now.get(node) ?? new Map<string, number>();
-    const clock = joined(own, received === null ? undefined : carried.get(received.order));
-    clock.set(node, (own.get(node) ?? 0) + 1);
+    const local = now.get(node) ?? new Map<string, number>();
+    const clock = joined(local, received === null ? undefined : carried.get(received.order));
+    clock.set(node, (local.get(node) ?? 0) + 1);
     now.set(node, clock);
     for (const { order } of sent) carried.set(order, clock);
     const text = lines.map(({ sentence }) => oneLine(sentence)).join('; ');
@@ -39,8 +39,8 @@ function linesOf(events: readonly NodeEvent[]): readonly string[] {
   });
 }
 
-function joined(own: VectorClock, other: VectorClock = new Map()): Map<string, number> {
-  const clock = new Map(own);
+function joined(local: VectorClock, other: VectorClock = new Map()): Map<string, number> {
+  const clock = new Map(local);
   for (const [node, events] of other) clock.set(node, Math.max(events, clock.get(node) ?? 0));
   return clock;
 }

@@ -39,9 +39,9 @@ import { withZoneOutages } from './zone-outages.ts';
 export function reactTo(
   network: Network,
   act: Act,
-  isThere: (actor: ActorId) => boolean,
+  actorExists: (actor: ActorId) => boolean,
 ): Reaction<Aurora> {
-  const reaction = directReaction(network, act, isThere);
+  const reaction = directReaction(network, act, actorExists);
   return playsBy(network.cluster.config.engine, 'no instance in a failed zone')
     ? withZoneOutages(network, act, reaction)
     : reaction;
@@ -50,7 +50,7 @@ export function reactTo(
 function directReaction(
   network: Network,
   act: Act,
-  isThere: (actor: ActorId) => boolean,
+  actorExists: (actor: ActorId) => boolean,
 ): Reaction<Aurora> {
   switch (act.op) {
     case 'crash':
@@ -60,9 +60,9 @@ function directReaction(
         { to: act.target, message: signal('RESTORE') },
       ]);
     case 'crash-zone':
-      return zone(network, act.az, 'CRASH', isThere);
+      return zone(network, act.az, 'CRASH', actorExists);
     case 'restore-zone':
-      return zone(network, act.az, 'RESTORE', isThere);
+      return zone(network, act.az, 'RESTORE', actorExists);
     case 'slow': {
       const slow = (act.on ? withItem : without)(network.slow, act.target);
       const message = signal(act.on ? 'SLOW' : 'NORMAL');
@@ -75,7 +75,7 @@ function directReaction(
       return posted(next, [{ to: act.target, message: signal(act.on ? 'ISOLATE' : 'CONNECT') }]);
     }
     case 'isolate-zone':
-      return island(network, act, isThere);
+      return island(network, act, actorExists);
     case 'drop-next': {
       const dropNext = withItem(network.dropNext, act.target);
       return reactionWithNote({ ...network, dropNext }, { type: 'drop-armed', target: act.target });
@@ -185,9 +185,9 @@ function partition(
 function island(
   network: Network,
   { az, on }: Extract<Act, { readonly op: 'isolate-zone' }>,
-  isThere: (actor: ActorId) => boolean,
+  actorExists: (actor: ActorId) => boolean,
 ): Reaction<Aurora> {
-  const all = nodesInZone(network, az, isThere);
+  const all = nodesInZone(network, az, actorExists);
   const isolated = [...new Set([...network.isolated, ...all, az])];
   const message = signal(on ? 'ISOLATE' : 'CONNECT');
   return posted(
@@ -240,9 +240,9 @@ const reactionWithNote = (network: Network, note: AuroraNote): Reaction<Aurora> 
 });
 
 /** Instances that were made in a writer's place, as far as they exist. */
-function laterWriters(isThere: (actor: ActorId) => boolean): readonly ActorId[] {
+function laterWriters(actorExists: (actor: ActorId) => boolean): readonly ActorId[] {
   const made: ActorId[] = [];
-  for (let next = nextWriterId([WRITER]); isThere(next); next = nextWriterId([WRITER, ...made]))
+  for (let next = nextWriterId([WRITER]); actorExists(next); next = nextWriterId([WRITER, ...made]))
     made.push(next);
   return made;
 }
@@ -251,11 +251,11 @@ function laterWriters(isThere: (actor: ActorId) => boolean): readonly ActorId[] 
 function nodesInZone(
   { cluster: { hosts, replicas } }: Network,
   az: string,
-  isThere: (actor: ActorId) => boolean,
+  actorExists: (actor: ActorId) => boolean,
 ): readonly ActorId[] {
-  const added = REPLICA_IDS.slice(replicas.length).filter(isThere);
-  const known = [WRITER, ...replicas, ...added, ...laterWriters(isThere)];
-  const instances = known.filter((id) => zoneOfInstance(id) === az);
+  const added = REPLICA_IDS.slice(replicas.length).filter(actorExists);
+  const allInstances = [WRITER, ...replicas, ...added, ...laterWriters(actorExists)];
+  const instances = allInstances.filter((id) => zoneOfInstance(id) === az);
   return [...hosts.filter((host) => host.startsWith(az)), ...instances];
 }
 
@@ -263,9 +263,9 @@ function zone(
   network: Network,
   az: string,
   power: 'CRASH' | 'RESTORE',
-  isThere: (actor: ActorId) => boolean,
+  actorExists: (actor: ActorId) => boolean,
 ): Reaction<Aurora> {
-  const all = nodesInZone(network, az, isThere);
+  const all = nodesInZone(network, az, actorExists);
   const state = power === 'CRASH' ? 'down' : 'restored';
   const note: AuroraNote = { type: 'zone', az, state };
   const next = power === 'CRASH' ? network : healed(network, all);

@@ -66,7 +66,7 @@ export function auroraModel(config: ClusterConfig): Model<Aurora> {
     birth: (id) => birthOf(cluster, id),
     transmit: (now, envelope) => transmit(now, envelope, cluster.placeOf),
     sample: (table, actor, now, random) => workUs(now, table, cluster.placeOf(actor), random),
-    react: (now, { act }, isThere) => reactTo(now, act, isThere),
+    react: (now, { act }, actorExists) => reactTo(now, act, actorExists),
     affect: (now, message) => {
       const [simulated, note] = afterSimulation(now.simulated, message as Simulation);
       return { network: { ...now, simulated }, posts: [], notes: [note] };

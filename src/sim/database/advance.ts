@@ -44,9 +44,9 @@ export function advance(start: Database, id: SessionId, view: ReadPoint): Progre
   const still = stillWaiting(start, id);
   if (still !== null && !isOverdue(start, id, view))
     return { kind: 'wait', db: start, reason: still.reason, on: still };
-  const known = knowing(start, view);
+  const current = knowing(start, view);
   let db =
-    still === null ? awake(known, id) : lazyWriteStatements.module.timedOut(known, id, still);
+    still === null ? awake(current, id) : lazyWriteStatements.module.timedOut(current, id, still);
   const used: PageNo[] = [];
   let needed: PageNo[] = [];
   const getPage: GetPage = (no) => {

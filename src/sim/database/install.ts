@@ -93,8 +93,8 @@ function emptied(db: Database, before: Page, undo: Page): Database {
  * page is kept as it is).
  */
 export function admit(db: Database, page: Page, vdl: Lsn): Database {
-  const known = vdl > db.vdl ? databaseWith(db, { vdl }) : db;
-  if (cached(db.cache, page.no) !== undefined) return known;
-  const cache = evictToFit(known.cache, 1, vdl, []);
-  return cache === null ? known : databaseWith(known, { cache: held(cache, page) });
+  const current = vdl > db.vdl ? databaseWith(db, { vdl }) : db;
+  if (cached(db.cache, page.no) !== undefined) return current;
+  const cache = evictToFit(current.cache, 1, vdl, []);
+  return cache === null ? current : databaseWith(current, { cache: held(cache, page) });
 }

@@ -117,10 +117,10 @@ function begin(
   { readOnly, snapshot }: Extract<Statement, { readonly kind: 'begin' }>,
 ): Step {
   if (session.txn !== null) return commitFirst(db, session);
-  const { db: next, session: own, txn } = withTransaction(db, session, true);
+  const { db: next, session: updated, txn } = withTransaction(db, session, true);
   const view =
     snapshot && txn.isolation === 'repeatable-read' ? Math.max(db.vdl, db.readable) : null;
-  const opened = sessionWith(own, {
+  const opened = sessionWith(updated, {
     txn: transactionWith(txn, { readOnly: readOnly === true, view }),
   });
   return into(next, opened, reply('Transaction started.'));
@@ -133,11 +133,11 @@ function begin(
 function read(db: Database, session: Session, statement: ReadStatement, atUs: number): Step {
   const { txn, database, lastId } = session;
   const lsn = txn?.view ?? Math.max(db.vdl, db.readable);
-  const own =
+  const updated =
     statement.kind === 'select' && txn?.isolation === 'repeatable-read'
       ? sessionWith(session, { txn: transactionWith(txn, { view: lsn }) })
       : session;
-  return into(db, own, {
+  return into(db, updated, {
     kind: 'read',
     lsn,
     read: startRead(statement, database, { atUs, lastId }),

@@ -1,6 +1,6 @@
 import { Lazy } from '../engine/lazy.ts';
 import type { Lsn, Row, TxnId, Value } from './ids.ts';
-import { keptPages, shapeOf } from './pages/first-pages.ts';
+import { loadPrebuiltPages, shapeOf } from './pages/first-pages.ts';
 import type { Layout } from './pages/layout.ts';
 import type { Page } from './pages/page.ts';
 import type { CreateTable } from './statements/definition.ts';
@@ -90,10 +90,10 @@ export function bootstrapVolume(
   rules: Comparing = {},
 ): Bootstrap {
   const shape = shapeOf(layout);
-  const known = made.get(spec) ?? new Map<string, Bootstrap>();
-  const boot = known.get(shape) ?? kept(spec, layout) ?? built(spec, layout);
-  known.set(shape, boot);
-  made.set(spec, known);
+  const byLayout = made.get(spec) ?? new Map<string, Bootstrap>();
+  const boot = byLayout.get(shape) ?? loadPrebuiltVolume(spec, layout) ?? built(spec, layout);
+  byLayout.set(shape, boot);
+  made.set(spec, byLayout);
   return rules.collated
     ? { ...boot, pages: boot.pages.map((page) => withRules(page, rules)) }
     : boot;
@@ -112,7 +112,7 @@ const made = new WeakMap<VolumeSpec, Map<string, Bootstrap>>();
  * The default volume from pages that are kept as data: running its statements would take longer than all
  * else that a page does before its first picture. Each statement is a transaction.
  */
-function kept(spec: VolumeSpec, layout: Layout): Bootstrap | null {
+function loadPrebuiltVolume(spec: VolumeSpec, layout: Layout): Bootstrap | null {
   if (spec !== DEFAULT_VOLUME) return null;
   const statements = [...statementsOf(spec)];
   const rows = statements.flatMap((statement, i) =>
@@ -120,7 +120,7 @@ function kept(spec: VolumeSpec, layout: Layout): Bootstrap | null {
       ? statement.rows.map((values) => firstVersion(values as readonly Value[], i + 1))
       : [],
   );
-  const pages = keptPages(layout, FIRST_LSN - 1, rows);
+  const pages = loadPrebuiltPages(layout, FIRST_LSN - 1, rows);
   return pages ? { pages, nextLsn: FIRST_LSN, nextTxn: statements.length + 1 } : null;
 }
 

@@ -257,12 +257,12 @@ export class World {
     return this.#leaves((name) => sameName(name, database));
   }
 
-  #leaves(wanted: (database: string, table: string) => boolean): readonly Page[] {
+  #leaves(matches: (database: string, table: string) => boolean): readonly Page[] {
     const pages = this.allRebuilt();
     const body = pages.get(CATALOGUE)?.body;
     const databases = body?.kind === 'catalogue' ? body.databases : [];
     const roots = databases.flatMap(({ name, tables }) =>
-      tables.filter((table) => wanted(name, table.name)).map(({ root }) => root),
+      tables.filter((table) => matches(name, table.name)).map(({ root }) => root),
     );
     return roots.flatMap((root) => leavesUnder(pages, root));
   }

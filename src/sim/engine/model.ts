@@ -69,11 +69,11 @@ export interface Model<S extends System> {
   transmit(network: S['network'], envelope: Envelope): Transmission<S['network']>;
   /** A draw from a named latency table, for a timer of the given actor. Pure. */
   sample(table: string, actor: ActorId, network: S['network'], random: number): Micros;
-  /** Carries out an action from outside; `isThere` tells the actors that exist by then. Pure. */
+  /** Carries out an action from outside; `actorExists` tells the actors that exist by then. Pure. */
   react(
     network: S['network'],
     intervention: S['intervention'],
-    isThere: (actor: ActorId) => boolean,
+    actorExists: (actor: ActorId) => boolean,
   ): Reaction<S>;
   /** Carries out what a rule asks of the network, where one does. Pure. */
   affect?(network: S['network'], message: Message): Reaction<S>;

@@ -264,7 +264,7 @@ describe('a timeline', () => {
     const line = open(busy, SMALL);
     line.seek(endOf(1_500));
     const { position } = line;
-    expect(line.oldestKept).toBeGreaterThan(32);
+    expect(line.oldestCachedCount).toBeGreaterThan(32);
     expect(line.eventAt(7)).toEqual(straight.between({ timeUs: 0, n: 0 }, endOf(500))[6]);
     const early = [{ timeUs: 40, n: 1 }, endOf(120)] as const;
     expect(line.eventsBetween(...early)).toEqual(straight.between(...early));
@@ -310,7 +310,7 @@ describe('a timeline', () => {
     const all = Array.from({ length: line.edgeCount }, (_, i) => i + 1);
     expect(counts()).toEqual(all.filter((count) => count % 50 === 7));
     const before = counts();
-    expect(before[0]).toBeLessThan(line.oldestKept);
+    expect(before[0]).toBeLessThan(line.oldestCachedCount);
     line.seek(endOf(10));
     line.seek(endOf(3_000));
     expect(counts()).toEqual(before);
@@ -325,6 +325,6 @@ describe('a timeline', () => {
     line.seek(endOf(3_000));
     line.seek({ timeUs: 1_000, n: 2 });
     expect(digest(line.world)).toBe(straight.digestAt({ timeUs: 1_000, n: 2 }));
-    expect(line.oldestKept).toBe(1);
+    expect(line.oldestCachedCount).toBe(1);
   });
 });

@@ -192,7 +192,7 @@ export class Timeline<S extends System> {
   }
 
   /** The oldest event whose account is sure to be at hand: older ones may take time to recompute. */
-  get oldestKept(): number {
+  get oldestCachedCount(): number {
     const { page, pages } = this.#memory;
     return Math.max(
       1,

@@ -126,12 +126,12 @@ function instanceInput(config: BaselineConfig, boot: Bootstrap, zone: Zone): Mys
 
 /** What the cache holds at the start: the catalogue, undo and inner pages, then leaves, as on the other side. */
 function warmPages(config: BaselineConfig, written: readonly Page[]): readonly Page[] {
-  const known = new Map(written.map((page) => [page.no, page]));
+  const pagesByNo = new Map(written.map((page) => [page.no, page]));
   const fixed: PageNo[] = [CATALOGUE];
   for (let group = 0; group < Math.min(config.groups, config.cachePages); group++)
     fixed.push(undoPageOf(config, group, 0));
   const ofKind = (kind: Page['body']['kind']) => written.filter(({ body }) => body.kind === kind);
-  const first = fixed.map((no) => known.get(no) ?? freePage(no));
+  const first = fixed.map((no) => pagesByNo.get(no) ?? freePage(no));
   return [...first, ...ofKind('branch'), ...ofKind('leaf')].slice(0, config.cachePages);
 }
 

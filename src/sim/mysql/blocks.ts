@@ -117,8 +117,8 @@ function merged(copy: Store, here: Store): Store {
   const later = here.log.slice(here.log.firstIndex(({ lsn }) => lsn > newest));
   let store = appended(copy, later);
   each(here.pages, (no, page) => {
-    const known = get(store.pages, no);
-    if (known === undefined || known.lsn < page.lsn) store = withPage(store, page);
+    const existing = get(store.pages, no);
+    if (existing === undefined || existing.lsn < page.lsn) store = withPage(store, page);
   });
   return checkpointed(store, here.checkpoint);
 }

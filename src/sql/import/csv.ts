@@ -4,18 +4,18 @@ import { type Imported, imported } from './tables.ts';
 const quotedName = (name: string): string => `\`${name.replaceAll('`', '')}\``;
 
 /** A zero in front is part of a code, not of a number. */
-const WHOLE = /^(?:0|-?[1-9]\d{0,14})$/;
+const INTEGER = /^(?:0|-?[1-9]\d{0,14})$/;
 const DECIMAL = /^-?(?:0|[1-9]\d{0,8})(?:\.(\d{1,6}))?$/;
 
 /** The narrowest type that loses no digit or letter of any cell. */
 function typeOf(cells: readonly string[]): string {
-  const given = cells.filter((cell) => cell !== '');
-  if (given.length > 0 && given.every((cell) => WHOLE.test(cell))) return 'BIGINT';
-  if (given.length > 0 && given.every((cell) => DECIMAL.test(cell))) {
-    const scale = given.reduce((max, cell) => Math.max(max, cell.split('.')[1]?.length ?? 0), 0);
+  const nonEmpty = cells.filter((cell) => cell !== '');
+  if (nonEmpty.length > 0 && nonEmpty.every((cell) => INTEGER.test(cell))) return 'BIGINT';
+  if (nonEmpty.length > 0 && nonEmpty.every((cell) => DECIMAL.test(cell))) {
+    const scale = nonEmpty.reduce((max, cell) => Math.max(max, cell.split('.')[1]?.length ?? 0), 0);
     return `DECIMAL(15, ${scale})`;
   }
-  return given.every((cell) => cell.length <= 255) ? 'VARCHAR(255)' : 'TEXT';
+  return nonEmpty.every((cell) => cell.length <= 255) ? 'VARCHAR(255)' : 'TEXT';
 }
 
 /** Heads as names, of which no two are the same. */
@@ -34,14 +34,15 @@ export function importCsvRows(
   name: string,
   csvRows: readonly (readonly string[])[],
 ): Promise<Imported> {
-  const [heads = [], ...given] = csvRows.filter((row) => row.some((cell) => cell !== ''));
-  const odd = given.findIndex((row) => row.slice(heads.length).some((cell) => cell !== ''));
+  const [heads = [], ...dataRows] = csvRows.filter((row) => row.some((cell) => cell !== ''));
+  const odd = dataRows.findIndex((row) => row.slice(heads.length).some((cell) => cell !== ''));
   if (odd >= 0)
     return imported([], [`${name}: row ${odd + 2} has more cells than the header row.`]);
-  const firsts = given.map(([first = '']) => first);
-  const isKey = firsts.every((cell) => WHOLE.test(cell)) && new Set(firsts).size === firsts.length;
+  const firsts = dataRows.map(([first = '']) => first);
+  const isKey =
+    firsts.every((cell) => INTEGER.test(cell)) && new Set(firsts).size === firsts.length;
   const names = namesOf(isKey ? heads : ['row_id', ...heads]);
-  const rows = isKey ? given : given.map((row, i) => [String(i + 1), ...row]);
+  const rows = isKey ? dataRows : dataRows.map((row, i) => [String(i + 1), ...row]);
   const types = names.map((_, k) => (k === 0 ? 'BIGINT' : typeOf(rows.map((row) => row[k] ?? ''))));
   const columns = names.map(
     (each, k) => `${quotedName(each)} ${types[k]}${k ? '' : ' PRIMARY KEY'}`,

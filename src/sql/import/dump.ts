@@ -1,7 +1,7 @@
 import { isNeedless } from '../text/needless.ts';
 import { masked, partsOf, sqlPieces } from '../text/pieces.ts';
 import { type Definition, fitted } from './fitted.ts';
-import { type GivenTable, type Imported, imported } from './tables.ts';
+import { type Imported, imported, type SourceTable } from './tables.ts';
 
 /** Triggers and procedures, whose semicolons end nothing. */
 const ROUTINES = /^DELIMITER +(?!;\s*$)\S+.*?(?:^DELIMITER +;\s*$|(?!.))/gims;
@@ -19,13 +19,14 @@ const USE = new RegExp(`^use ${NAME}$`, 'i');
 const AROUND =
   /^(?:use |(?:create|drop) (?:database|schema) |drop |set |lock |commit$|begin$|start transaction)/i;
 
-const plain = (name = ''): string => name.replaceAll('`', '');
-const firstName = (part: string): string => plain(/^(?:`[^`]+`|\S+)/.exec(part)?.[0]).toLowerCase();
+const stripBackticks = (name = ''): string => name.replaceAll('`', '');
+const firstName = (part: string): string =>
+  stripBackticks(/^(?:`[^`]+`|\S+)/.exec(part)?.[0]).toLowerCase();
 
 interface Table {
   /** Null where another file has made it. */
   definition: Definition | null;
-  readonly rows: GivenTable['rows'][0][];
+  readonly rows: SourceTable['rows'][0][];
 }
 
 /** What has been read of a dump so far. */
@@ -34,8 +35,8 @@ interface Reading {
   readonly leftOut: Set<string>;
 }
 
-function readCreate({ tables, leftOut }: Reading, { 0: head, 1: given, input }: RegExpExecArray) {
-  const name = plain(given);
+function readCreate({ tables, leftOut }: Reading, { 0: head, 1: rawName, input }: RegExpExecArray) {
+  const name = stripBackticks(rawName);
   const end = masked(input).lastIndexOf(')');
   if (tables.has(name))
     leftOut.add(`${name}: several tables have this name, so only the last one was imported.`);
@@ -55,8 +56,8 @@ function altered({ parts, options }: Definition, clause: string): Definition | n
 }
 
 /** phpMyAdmin adds keys and counters after the rows. */
-function readAlter({ tables, leftOut }: Reading, { 0: head, 1: given, input }: RegExpExecArray) {
-  const table = tables.get(plain(given));
+function readAlter({ tables, leftOut }: Reading, { 0: head, 1: rawName, input }: RegExpExecArray) {
+  const table = tables.get(stripBackticks(rawName));
   for (const clause of partsOf(input.slice(head.length))) {
     const next = table?.definition && altered(table.definition, clause);
     if (next) table.definition = next;
@@ -64,7 +65,7 @@ function readAlter({ tables, leftOut }: Reading, { 0: head, 1: given, input }: R
   }
 }
 
-function tableOf(name: string, { definition, rows }: Table, leftOut: Set<string>): GivenTable {
+function tableOf(name: string, { definition, rows }: Table, leftOut: Set<string>): SourceTable {
   const create = definition && `CREATE TABLE \`${name}\` ${fitted(definition, leftOut)}`;
   if (
     /auto_increment/i.test(definition?.parts[0] ?? '') &&
@@ -75,8 +76,8 @@ function tableOf(name: string, { definition, rows }: Table, leftOut: Set<string>
 }
 
 function readInsert({ tables }: Reading, found: RegExpExecArray): void {
-  const { 0: head, 1: given, 2: columns, input } = found;
-  const name = plain(given);
+  const { 0: head, 1: rawName, 2: columns, input } = found;
+  const name = stripBackticks(rawName);
   const into = `INSERT INTO \`${name}\` ${columns ? `${columns} ` : ''}VALUES`;
   const table = tables.get(name) ?? { definition: null, rows: [] };
   tables.set(name, table);
@@ -101,5 +102,5 @@ export async function importedDump(text: string): Promise<Imported> {
   const used = pieces.map(({ normalized }) => USE.exec(normalized)?.[1]).find(Boolean);
   const all = [...reading.tables].map(([name, table]) => tableOf(name, table, leftOut));
   const tables = await imported(all, [...leftOut]);
-  return used ? { ...tables, database: plain(used) } : tables;
+  return used ? { ...tables, database: stripBackticks(used) } : tables;
 }

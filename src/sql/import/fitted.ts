@@ -72,8 +72,8 @@ export interface Definition {
 /** What follows a table's name, with the nearest that there is here for what there is not; `warnings` hears of each. */
 export function fitted({ parts, options }: Definition, warnings: Set<string>): string {
   const changes: readonly Change[] = [...LEFT_OUT, [SEVERAL, ''], ...OF_COLUMNS];
-  const kept = parts.map((part) =>
+  const adapted = parts.map((part) =>
     changes.reduce((text, each) => changed(text, each, warnings), part),
   );
-  return `(${withKey(kept.filter(Boolean), warnings).join(', ')})${changed(options, ENGINE, warnings)}`;
+  return `(${withKey(adapted.filter(Boolean), warnings).join(', ')})${changed(options, ENGINE, warnings)}`;
 }

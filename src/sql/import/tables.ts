@@ -2,7 +2,7 @@ import { formatCount, formatNumber } from '../../text/format.ts';
 import { MAX_STATEMENTS, parseSql } from '../parse-sql.ts';
 
 /** A table of somebody's file, in SQL. */
-export interface GivenTable {
+export interface SourceTable {
   readonly name: string;
   /** Null where another file has made it. */
   readonly create: string | null;
@@ -50,14 +50,14 @@ function joined(
 }
 
 /** Rows keep their order, which AUTO_INCREMENT counts by. */
-function insertsOf({ rows }: GivenTable): readonly string[] {
-  const runs: { readonly into: string; readonly own: string[] }[] = [];
+function insertsOf({ rows }: SourceTable): readonly string[] {
+  const runs: { readonly into: string; readonly values: string[] }[] = [];
   for (const [into, row] of rows) {
-    if (runs.at(-1)?.into !== into) runs.push({ into, own: [] });
-    runs.at(-1)?.own.push(row);
+    if (runs.at(-1)?.into !== into) runs.push({ into, values: [] });
+    runs.at(-1)?.values.push(row);
   }
-  return runs.flatMap(({ into, own }) =>
-    joined(own, ', ', ROWS_AT_ONCE, LONGEST_SCRIPT - into.length - 1).map(
+  return runs.flatMap(({ into, values }) =>
+    joined(values, ', ', ROWS_AT_ONCE, LONGEST_SCRIPT - into.length - 1).map(
       (list) => `${into} ${list}`,
     ),
   );
@@ -83,7 +83,7 @@ function tooManyRows(count: number, remainingRows: number): string {
 
 /** Takes each table that fits, whole, in the order of the file. */
 export async function imported(
-  tables: readonly GivenTable[],
+  tables: readonly SourceTable[],
   leftOut: readonly string[] = [],
 ): Promise<Imported> {
   const taken: Imported['taken'][0][] = [];

@@ -52,7 +52,7 @@ function oneText(texts: string): string {
   return text.replace(/\\(.)/gs, (all, letter) => (/[uf]/.test(letter) ? letter : all));
 }
 
-function plainPart(part: string, found: Found): string {
+function normalizeToken(part: string, found: Found): string {
   const { texts, single, double, charset, float, minus, sign, end, space } = found;
   if (texts !== undefined) return oneText(texts);
   if (single !== undefined) return `'${single.replaceAll("'", "''")}'`;
@@ -68,4 +68,4 @@ function plainPart(part: string, found: Found): string {
 
 /** A text as it would have been typed. What stands in straight quotes stays as it is. */
 export const asTyped = (text: string): string =>
-  unwrapped(text).replace(PARTS, (part, ...rest) => plainPart(part, rest.at(-1) as Found));
+  unwrapped(text).replace(PARTS, (part, ...rest) => normalizeToken(part, rest.at(-1) as Found));

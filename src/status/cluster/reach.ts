@@ -22,7 +22,7 @@ export const cutFrom = ({ hosts }: ClusterView, { id, cutFrom: deaf }: InstanceV
     .map((host) => host.id);
 
 /** Whether its machine has it still: it is there again with the machine. */
-export const isKept = (view: ClusterView, { state, host }: SegmentView): boolean => {
+export const isSegmentDataIntact = (view: ClusterView, { state, host }: SegmentView): boolean => {
   const node = hostIn(view, host);
   if (!node || node.state === 'lost' || state === 'absent' || state === 'retired') return false;
   return state !== 'down' || isOff(node) || node.state === 'restarting';
@@ -38,9 +38,9 @@ export function reached(
   const cut = asker ? cutFrom(view, asker) : [];
   return segments.filter((segment) => {
     const node = hostIn(view, segment.host);
-    const isThere = node !== undefined && isNodeReachable(node) && !cut.includes(node.id);
+    const isReachable = node !== undefined && isNodeReachable(node) && !cut.includes(node.id);
     if (segment.simulated === 'disk-failure') return false;
-    return isKept(view, segment) && (isThere || back.includes(segment.host));
+    return isSegmentDataIntact(view, segment) && (isReachable || back.includes(segment.host));
   });
 }
 

@@ -1,7 +1,7 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { hostIn, isNodeReachable, isUp } from '../components/machines.ts';
 import type { Help } from './help.ts';
-import { isKept } from './reach.ts';
+import { isSegmentDataIntact } from './reach.ts';
 
 /** Machines of its zone that could carry a new copy in the place of one. */
 const hasSpareHost = (
@@ -17,7 +17,7 @@ const hasSpareHost = (
 export const replaceable = (view: ClusterView, group: GroupView): readonly SegmentView[] =>
   group.segments.filter(
     (segment) =>
-      !isKept(view, segment) &&
+      !isSegmentDataIntact(view, segment) &&
       group.places.some(
         ({ segment: id, struck, replacement }) => id === segment.id && !struck && !replacement,
       ) &&

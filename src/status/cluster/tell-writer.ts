@@ -169,11 +169,12 @@ export function describeWriterStatus(context: StatusContext): ClusterStatus | nu
   const { view } = context;
   const { control, endpoint } = view;
   const { state, instance: asker } = classifyWriter(view);
-  const isThere = state === 'writing';
-  const isKnown = asker?.id === endpoint.writer && control.failover?.phase !== 'reconnecting';
-  if (isThere && (isKnown || isControlUp(view))) return null;
+  const hasWriter = state === 'writing';
+  const isEndpointCurrent =
+    asker?.id === endpoint.writer && control.failover?.phase !== 'reconnecting';
+  if (hasWriter && (isEndpointCurrent || isControlUp(view))) return null;
   if (!isControlUp(view)) {
-    const who = isThere ? `Clients cannot find ${called(asker.id)}` : 'No failover';
+    const who = hasWriter ? `Clients cannot find ${called(asker.id)}` : 'No failover';
     const why = 'The control plane chooses the writer and points the cluster endpoint at it.';
     return halted(`${who}: the control plane is down.`, why, false, CONTROL_BACK);
   }

@@ -43,14 +43,14 @@ export const findNodeOrInstance = (
 ): NodeOrInstanceView | undefined => hostIn(view, id) ?? instanceIn(view, id);
 
 /** What is known of any machine, and what only of a storage node or an instance. */
-type Known = Pick<NodeOrInstanceView, 'state' | 'isolated' | 'cutFrom' | 'simulated'> &
+type NodeStatusFields = Pick<NodeOrInstanceView, 'state' | 'isolated' | 'cutFrom' | 'simulated'> &
   Partial<Pick<HostView, 'patching' | 'slow' | 'dropNext'>> &
   Partial<Pick<InstanceView, 'role' | 'isNew'>>;
 
 /** The first that is true of a machine is how it stands. */
 const INSTEAD_OF_WELL: readonly (readonly [
   condition: NodeStatus,
-  isTrue: (node: Known, isBehind: boolean) => boolean,
+  isTrue: (node: NodeStatusFields, isBehind: boolean) => boolean,
 ])[] = [
   [NODE_STATUSES.lost, ({ state }) => state === 'lost'],
   [NODE_STATUSES.patching, ({ patching }) => patching === true],

@@ -79,8 +79,8 @@ export class Commits {
 
   /** The same at global consistency: all commits of the newest writer that the instance is known to follow. */
   globalFloorAt(instance: ActorId): Lsn {
-    const known = Math.max(this.floorAt(instance), this.#forwarded.get(instance) ?? 0);
-    return Math.max(known, this.#terms.findLast(({ first }) => first <= known)?.last ?? 0);
+    const floor = Math.max(this.floorAt(instance), this.#forwarded.get(instance) ?? 0);
+    return Math.max(floor, this.#terms.findLast(({ first }) => first <= floor)?.last ?? 0);
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Key, Value } from '../../sim/database/ids.ts';
 import type { ColumnDefinition, CreateTable } from '../../sim/database/statements/definition.ts';
-import type { Given } from '../../sim/database/statements/statement.ts';
+import type { ValueExpr } from '../../sim/database/statements/statement.ts';
 import type { TableName } from '../../sim/database/statements/table.ts';
 import type { VolumeSpec } from '../../sim/database/volume.ts';
 import { type Cell, type Commit, RowHistory } from './rows.ts';
@@ -8,8 +8,8 @@ import { type Cell, type Commit, RowHistory } from './rows.ts';
 const INTEGERS = ['tinyint', 'smallint', 'mediumint', 'int', 'bigint'];
 
 /** The value that a column stores for a literal; unknown wherever the database would convert or generate it. */
-export function storedCell(column: ColumnDefinition, given: Given | undefined): Cell {
-  const value = given === undefined ? (column.default ?? null) : given;
+export function storedCell(column: ColumnDefinition, literal: ValueExpr | undefined): Cell {
+  const value = literal === undefined ? (column.default ?? null) : literal;
   const { type } = column;
   if (column.counts && !value) return undefined;
   if (INTEGERS.includes(type.kind)) return asIs(column, value, Number.isSafeInteger(value));
@@ -18,7 +18,7 @@ export function storedCell(column: ColumnDefinition, given: Given | undefined): 
   return asIs(column, value, fits);
 }
 
-const asIs = ({ notNull }: ColumnDefinition, value: Given, isExact: boolean): Cell =>
+const asIs = ({ notNull }: ColumnDefinition, value: ValueExpr, isExact: boolean): Cell =>
   isExact || (value === null && !notNull) ? (value as Value) : undefined;
 
 /** The rows that a statement may have touched, or did return: a list of keys, or a test. */
@@ -44,14 +44,14 @@ export class TableModel {
 
   /** -1 for a column that the model does not have. */
   columnIndex(name: string): number {
-    const wanted = name.toLowerCase();
-    return this.columns.findIndex((column) => column.name.toLowerCase() === wanted);
+    const lowerName = name.toLowerCase();
+    return this.columns.findIndex((column) => column.name.toLowerCase() === lowerName);
   }
 
   /** The key that a literal stands for, unless it would be converted or generated. */
-  keyOf(given: Given | undefined): Key | undefined {
+  keyOf(literal: ValueExpr | undefined): Key | undefined {
     const column = this.columns[this.keyColumn];
-    return (column && storedCell(column, given)) ?? undefined;
+    return (column && storedCell(column, literal)) ?? undefined;
   }
 
   /** Adds the rows that the scenario starts with; false if a key cannot be modeled. */
@@ -66,8 +66,8 @@ export class TableModel {
   }
 
   row(key: Key): RowHistory {
-    const known = this.#rows.get(key);
-    if (known) return known;
+    const existing = this.#rows.get(key);
+    if (existing) return existing;
     const row = new RowHistory(this.name, key, null);
     for (const { keys, commit } of this.#rangeCommits) if (hasKey(keys, key)) row.add(commit);
     this.#rows.set(key, row);

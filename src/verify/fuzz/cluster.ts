@@ -24,7 +24,14 @@ const STEADY_PERMILLE = 500;
  * tens of milliseconds, segments that weigh little.
  */
 export function smallCluster(rng: SeededRng, changes: ClusterChanges): ClusterConfig {
-  const { detects = true, endpointUs, steady, perSecond, readPermille, ...own } = changes;
+  const {
+    detects = true,
+    endpointUs,
+    steady,
+    perSecond,
+    readPermille,
+    ...configOverrides
+  } = changes;
   const groups = rng.pick([1, 1, 1, 2, 3]);
   const source = rng.permille(BARE_PERMILLE) ? 'records' : 'sql';
   return {
@@ -62,6 +69,6 @@ export function smallCluster(rng: SeededRng, changes: ClusterChanges): ClusterCo
       statementsPerTransaction: rng.pick([1, 1, 2, 3]),
     },
     volume: DEFAULT_VOLUME,
-    ...own,
+    ...configOverrides,
   };
 }

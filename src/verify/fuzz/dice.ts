@@ -34,9 +34,9 @@ export class SeededRng {
   /** So many different ones, or all when there are fewer. */
   some<T>(items: readonly T[], count: number): readonly T[] {
     const left = [...items];
-    const chosen: T[] = [];
-    while (chosen.length < count && left.length > 0)
-      chosen.push(...left.splice(this.below(left.length), 1));
-    return chosen;
+    const selected: T[] = [];
+    while (selected.length < count && left.length > 0)
+      selected.push(...left.splice(this.below(left.length), 1));
+    return selected;
   }
 }

@@ -107,9 +107,9 @@ export const partitionWriter: Fault = (rng, cluster) => {
 
 function cut(rng: SeededRng, from: readonly ActorId[], to: readonly ActorId[]): readonly Act[] {
   if (from.length === 0 || to.length === 0) return [];
-  const there: Act = { op: 'partition', from, to, on: true };
+  const outbound: Act = { op: 'partition', from, to, on: true };
   const back: Act = { op: 'partition', from: to, to: from, on: true };
-  return rng.pick([[there], [back], [there, back], [there, back]]);
+  return rng.pick([[outbound], [back], [outbound, back], [outbound, back]]);
 }
 
 /** Every link works again. */

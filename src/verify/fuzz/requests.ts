@@ -66,8 +66,10 @@ export function request(rng: SeededRng, cluster: ClusterConfig): Act {
   const statements = Array.from({ length: rng.between(1, 4) }, () => statement(rng));
   const end = rng.pick<Statement | null>([{ kind: 'commit' }, { kind: 'rollback' }, null]);
   const session = rng.between(101, 104);
-  const whole = rng.permille(700) ? [begin, ...statements, ...(end === null ? [] : [end])] : [];
-  const sent = whole.length > 0 ? whole : statements;
+  const transaction = rng.permille(700)
+    ? [begin, ...statements, ...(end === null ? [] : [end])]
+    : [];
+  const sent = transaction.length > 0 ? transaction : statements;
   return { op: 'sql', session, endpoint: WRITER, statements: sent, text: '' };
 }
 

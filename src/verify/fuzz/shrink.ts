@@ -116,8 +116,8 @@ class Shrinking {
   dropInterventions(): void {
     for (let size = this.#droppable().length; size >= 1; size = Math.floor(size / 2))
       for (let from = 0; from < this.#droppable().length; ) {
-        const gone = this.#droppable().slice(from, from + size);
-        if (!this.attempt(without(gone))) from += size;
+        const removed = this.#droppable().slice(from, from + size);
+        if (!this.attempt(without(removed))) from += size;
       }
   }
 
@@ -139,11 +139,11 @@ class Shrinking {
 }
 
 const without =
-  (gone: readonly Intervention[]): Change =>
+  (removed: readonly Intervention[]): Change =>
   (schedule) =>
-    gone.length === 0
+    removed.length === 0
       ? null
-      : { ...schedule, interventions: schedule.interventions.filter((i) => !gone.includes(i)) };
+      : { ...schedule, interventions: schedule.interventions.filter((i) => !removed.includes(i)) };
 
 /** The i-th intervention at some quarters of its time, but not before the one that precedes it. */
 function earlier(schedule: Schedule, index: number, quarters: number): Schedule | null {

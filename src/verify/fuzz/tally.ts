@@ -90,11 +90,11 @@ export class ChartTally {
   #stayAt(machine: AnyStateMachine, value: StateValue): Stay {
     const paths = pathsOf(value, '');
     const name = paths.join();
-    const known = this.#stays.get(name) ?? [];
-    let stay = known.find((each) => each.machine === machine);
+    const existing = this.#stays.get(name) ?? [];
+    let stay = existing.find((each) => each.machine === machine);
     if (stay === undefined) {
       stay = { machine, paths, selfLoops: new Map() };
-      this.#stays.set(name, [...known, stay]);
+      this.#stays.set(name, [...existing, stay]);
     }
     return stay;
   }
@@ -127,7 +127,7 @@ export class ChartTally {
 }
 
 function rowsIn(id: string, { states = {}, on = {} }: Node, path: string): readonly Row[] {
-  const own = Object.entries(on).flatMap(([type, transitions]) =>
+  const direct = Object.entries(on).flatMap(([type, transitions]) =>
     [transitions].flat().map((transition) => {
       const { target = null } = transition as { target?: string };
       const name = `${id}: ${path} ${type}${target === null ? '' : `→${target}`}`;
@@ -137,7 +137,7 @@ function rowsIn(id: string, { states = {}, on = {} }: Node, path: string): reado
   const inner = Object.entries(states).flatMap(([name, node]) =>
     rowsIn(id, node, path === '' ? name : `${path}.${name}`),
   );
-  return [...own, ...inner];
+  return [...direct, ...inner];
 }
 
 /** The active states of a chart, outermost first: `up`, `up.speed`, `up.speed.slow`. */

@@ -32,12 +32,12 @@ export function notBackedUp(ledger: Ledger, segment: SegmentId, floor: Lsn): Bre
       evidence,
     );
   const writer = ledger.writerIn(ledger.incarnation.instance);
-  const known = writer?.groups.at(group);
-  if (known === undefined) return null;
+  const writerGroup = writer?.groups.at(group);
+  if (writerGroup === undefined) return null;
   // Who is gone for good answers nobody, as part of no quorum.
   const lacks = (id: SegmentId): boolean =>
-    !ledger.disk(id).gone && (!isFull(known.membership, id) || ledger.disk(id).scl < tail);
-  if (!satisfies(readSetOf(known), lacks)) return null;
+    !ledger.disk(id).isWiped && (!isFull(writerGroup.membership, id) || ledger.disk(id).scl < tail);
+  if (!satisfies(readSetOf(writerGroup), lacks)) return null;
   return breach(
     `${segment} discarded redo records up to LSN ${floor}, but one read quorum has no full segment that holds them.`,
     evidence,

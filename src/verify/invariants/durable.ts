@@ -47,4 +47,4 @@ const isFound = (
   group: WriterGroup,
   holds: (segment: SegmentId) => boolean,
 ): boolean =>
-  !satisfies(readSetOf(group), (segment) => !ledger.disk(segment).gone && !holds(segment));
+  !satisfies(readSetOf(group), (segment) => !ledger.disk(segment).isWiped && !holds(segment));

@@ -66,9 +66,9 @@ function disjoint(membership: Membership): Breach | null {
   const members = membersOf(membership);
   const write = writeSet(membership);
   const read = readSet(membership);
-  for (const [here, there] of partings(members)) {
-    if (!here(write) || !(there(read) || there(write))) continue;
-    const what = there(read) ? 'a read quorum' : 'another write quorum';
+  for (const [here, rightSatisfies] of partings(members)) {
+    if (!here(write) || !(rightSatisfies(read) || rightSatisfies(write))) continue;
+    const what = rightSatisfies(read) ? 'a read quorum' : 'another write quorum';
     return breach(
       `Protection group ${membership.group}, membership epoch ${membership.epoch}: a write quorum does not overlap ${what}.`,
       { segments: members.filter((id) => here({ k: 1, of: [id] })) },
@@ -82,8 +82,8 @@ function disjointFrom(before: Membership | null, after: Membership): Breach | nu
   if (before === null || after.epoch > before.epoch + 1) return null;
   const members = [...new Set([...membersOf(before), ...membersOf(after)])];
   const [earlier, later] = [writeSet(before), writeSet(after)];
-  for (const [here, there] of partings(members))
-    if (here(earlier) && there(later))
+  for (const [here, rightSatisfies] of partings(members))
+    if (here(earlier) && rightSatisfies(later))
       return breach(
         `Protection group ${after.group}: write quorums of membership epochs ${before.epoch} and ${after.epoch} do not overlap.`,
         { segments: members.filter((id) => here({ k: 1, of: [id] })) },

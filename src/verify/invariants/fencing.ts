@@ -57,15 +57,15 @@ export function keepsAnnulled(
   { line }: SegmentDisk,
 ): Breach | null {
   if (ranges.length === 0) return null;
-  const kept =
+  const annulled =
     ahead.find((record) => isAnnulled(ranges, record)) ??
     (log.last && line.record(log.last.lsn) === undefined ? log.last : undefined);
-  if (kept === undefined) return null;
+  if (annulled === undefined) return null;
   return breach(
-    `${id} still holds redo record ${kept.lsn} from epoch ${kept.epoch}, which recovery truncated.`,
+    `${id} still holds redo record ${annulled.lsn} from epoch ${annulled.epoch}, which recovery truncated.`,
     {
       segments: [id],
-      lsns: [kept.lsn],
+      lsns: [annulled.lsn],
     },
   );
 }
@@ -78,10 +78,10 @@ export function handsOnAnnulled(
   const { records } = message;
   if (!isSegment(from)) return null;
   const ranges = ledger.segmentIn(from)?.ranges ?? [];
-  const given = ranges.length > 0 && records.find((record) => isAnnulled(ranges, record));
-  if (!given) return null;
-  return breach(`${from} sent redo record ${given.lsn}, which recovery had truncated.`, {
+  const annulled = ranges.length > 0 && records.find((record) => isAnnulled(ranges, record));
+  if (!annulled) return null;
+  return breach(`${from} sent redo record ${annulled.lsn}, which recovery had truncated.`, {
     segments: [from],
-    lsns: [given.lsn],
+    lsns: [annulled.lsn],
   });
 }

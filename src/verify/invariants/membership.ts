@@ -79,15 +79,15 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
 function unfilled(ledger: Ledger, segment: SegmentId, does: string): Breach | null {
   const durable = ledger.changes.durableBefore(segment);
   if (durable === undefined) return null;
-  const wanted: Lsn = ledger.line.tail(partsOf(segment).group, durable);
+  const requiredLsn: Lsn = ledger.line.tail(partsOf(segment).group, durable);
   const { scl, wasCompleteTo } = ledger.disk(segment);
   // Its word may be older than the loss of its disk.
-  if (Math.max(scl, wasCompleteTo) >= wanted) return null;
+  if (Math.max(scl, wasCompleteTo) >= requiredLsn) return null;
   return breach(
-    `${segment} ${does} with an SCL of only ${scl}, but LSN ${wanted} was already durable when it joined.`,
+    `${segment} ${does} with an SCL of only ${scl}, but LSN ${requiredLsn} was already durable when it joined.`,
     {
       segments: [segment],
-      lsns: [scl, wanted],
+      lsns: [scl, requiredLsn],
     },
   );
 }

@@ -32,12 +32,12 @@ export function pgclIsSound({ to, message }: Envelope<Ack>, ledger: Ledger): Bre
   // What a writer that was replaced believes is judged by what it tells its clients.
   if (writer === null || group === undefined || incarnation?.line !== ledger.line) return null;
   const { pgcl } = group.points;
-  const known = incarnation.pgcl.get(group.id) ?? 0;
-  if (pgcl <= known) return null;
+  const previousPgcl = incarnation.pgcl.get(group.id) ?? 0;
+  if (pgcl <= previousPgcl) return null;
   const lacking =
     writer.settings.pgclRule === 'scl'
       ? shortOf(group, (segment) => isCompleteTo(ledger, segment, pgcl)) && pgcl
-      : firstShort(group, incarnation, known, ledger);
+      : firstShort(group, incarnation, previousPgcl, ledger);
   if (lacking === false || lacking === null) return null;
   return breach(
     `The PGCL of protection group ${group.id} is ${pgcl}, but LSN ${lacking} has not reached a write quorum.`,
@@ -62,11 +62,11 @@ function isCompleteTo(ledger: Ledger, segment: SegmentId, lsn: Lsn): boolean {
 function firstShort(
   group: WriterGroup,
   { line }: Incarnation,
-  known: Lsn,
+  previousPgcl: Lsn,
   ledger: Ledger,
 ): Lsn | null {
   const chain = line.chain(group.id);
-  for (let i = chain.indexAbove(known); ; i++) {
+  for (let i = chain.indexAbove(previousPgcl); ; i++) {
     const lsn = chain.at(i)?.lsn;
     if (lsn === undefined || lsn > group.points.pgcl) return null;
     // A member that was erased meanwhile had it when it said so.
@@ -77,12 +77,13 @@ function firstShort(
 /** PGCL never goes back while its writer lives. */
 export function pgclGrows({ to, message }: Envelope<Ack>, ledger: Ledger): Breach | null {
   const group = ledger.writerIn(to)?.groups.at(message.group);
-  const known = group && (ledger.writing(to)?.pgcl.get(group.id) ?? 0);
-  if (group === undefined || known === undefined || group.points.pgcl >= known) return null;
+  const previousPgcl = group && (ledger.writing(to)?.pgcl.get(group.id) ?? 0);
+  if (group === undefined || previousPgcl === undefined || group.points.pgcl >= previousPgcl)
+    return null;
   return breach(
-    `The PGCL of protection group ${group.id} decreased from ${known} to ${group.points.pgcl}.`,
+    `The PGCL of protection group ${group.id} decreased from ${previousPgcl} to ${group.points.pgcl}.`,
     {
-      lsns: [known, group.points.pgcl],
+      lsns: [previousPgcl, group.points.pgcl],
       instances: [to],
     },
   );

@@ -15,8 +15,8 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
           (!disk.isCompleteTo(scl) &&
             `its SCL is ${scl}, but its disk is complete only up to LSN ${disk.scl}`) ||
           (floor > scl && `it garbage collected up to LSN ${floor}, above its SCL of ${scl}`) ||
-          (log.length !== disk.keptAbove(floor) &&
-            `it holds ${formatCount(log.length, 'redo record')} instead of ${disk.keptAbove(floor)}`) ||
+          (log.length !== disk.countRecordsAbove(floor) &&
+            `it holds ${formatCount(log.length, 'redo record')} instead of ${disk.countRecordsAbove(floor)}`) ||
           (ahead[0] !== undefined &&
             ahead[0].prevSegmentLsn <= scl &&
             `its SCL should have advanced to LSN ${ahead[0].lsn}`);
@@ -68,10 +68,10 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     says: 'Garbage collection point ≤ minimum read point (PGMRPL) ≤ every read point in use ≤ VDL ≤ VCL ≤ latest LSN ≤ VDL plus the allocation limit.',
     checks: {
       segment({ id, floor, pgmrpl }, { line }, ledger) {
-        const known = ledger.writerOf(line)?.pgmrpl ?? pgmrpl;
-        if (floor <= pgmrpl && pgmrpl <= known) return null;
+        const writerPgmrpl = ledger.writerOf(line)?.pgmrpl ?? pgmrpl;
+        if (floor <= pgmrpl && pgmrpl <= writerPgmrpl) return null;
         return breach(
-          `${id} garbage collected up to LSN ${floor} with a minimum read point (PGMRPL) of ${pgmrpl}, but the writer’s PGMRPL is ${known}.`,
+          `${id} garbage collected up to LSN ${floor} with a minimum read point (PGMRPL) of ${pgmrpl}, but the writer’s PGMRPL is ${writerPgmrpl}.`,
           {
             segments: [id],
             lsns: [floor, pgmrpl],

@@ -9,13 +9,13 @@ interface Sets {
 }
 
 /** Asked for with every durable record: kept as long as the membership is. */
-const known = new WeakMap<Membership, Sets>();
+const quorumCache = new WeakMap<Membership, Sets>();
 
 function setsOf({ membership }: WriterGroup): Sets {
-  let sets = known.get(membership);
+  let sets = quorumCache.get(membership);
   if (sets === undefined) {
     sets = { write: writeSet(membership), read: readSet(membership) };
-    known.set(membership, sets);
+    quorumCache.set(membership, sets);
   }
   return sets;
 }

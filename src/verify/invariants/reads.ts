@@ -137,12 +137,12 @@ function checkStaleReadRejected(
   ledger: Ledger,
 ): Breach | null {
   const { epochs } = message;
-  const known = isSegment(to) ? ledger.disk(to).epochs.volume : 0;
-  if (epochs.volume >= known) return null;
+  const acceptedEpoch = isSegment(to) ? ledger.disk(to).epochs.volume : 0;
+  if (epochs.volume >= acceptedEpoch) return null;
   const isRefused = ledger.event?.sent.some(({ type }) => type.endsWith('REFUSED'));
   if (isRefused) return null;
   return breach(
-    `${to} served a read for ${from} in epoch ${epochs.volume}, although it had accepted epoch ${known}.`,
+    `${to} served a read for ${from} in epoch ${epochs.volume}, although it had accepted epoch ${acceptedEpoch}.`,
     {
       segments: [to],
       instances: [from],
@@ -229,8 +229,8 @@ function checkSelectResult({ from, message }: Envelope<Reply>, ledger: Ledger): 
 }
 
 /** Which rows are missing and which should not be there, the first of each. */
-function differenceOf(given: readonly unknown[], wanted: readonly unknown[]): string {
-  const [have, want] = [given, wanted].map((rows) => rows.map((row) => JSON.stringify(row)));
+function differenceOf(actual: readonly unknown[], expected: readonly unknown[]): string {
+  const [have, want] = [actual, expected].map((rows) => rows.map((row) => JSON.stringify(row)));
   const first = (rows: string[] = [], others: string[] = [], prefix: string): string[] => {
     const [row, ...more] = rows.filter((each) => !others.includes(each));
     if (row === undefined) return [];

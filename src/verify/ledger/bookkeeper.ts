@@ -192,8 +192,8 @@ export class LedgerUpdater {
   #filled({ segment, state }: NoteOf<'segment-state'>): void {
     const disk = this.#ledger.disk(segment);
     if (state === 'absent') disk.wiped();
-    else if (state === 'hydrating') disk.gone = false;
-    else if (state === 'complete' && disk.gone) disk.founded();
+    else if (state === 'hydrating') disk.isWiped = false;
+    else if (state === 'complete' && disk.isWiped) disk.founded();
   }
 
   #isTail(id: SegmentId): boolean {
@@ -202,11 +202,11 @@ export class LedgerUpdater {
 
   /** An attached replica begins at the writer's VDL, and may go on from there in the same event. */
   #attached({ to, message }: Envelope<Attached>): void {
-    const known = this.#ledger.replica(to);
+    const progress = this.#ledger.replica(to);
     const { vdl, epoch } = message;
-    known.line = this.#ledger.lineFrom(epoch) ?? this.#ledger.line;
-    known.vdl = vdl;
-    known.at = vdl;
+    progress.line = this.#ledger.lineFrom(epoch) ?? this.#ledger.line;
+    progress.vdl = vdl;
+    progress.at = vdl;
   }
 
   #advance(instance: string): void {

@@ -203,13 +203,13 @@ export class Ledger {
   }
 
   replica(id: ActorId): Following {
-    let known = this.#replicas.get(id);
-    if (known === undefined) {
+    let progress = this.#replicas.get(id);
+    if (progress === undefined) {
       const { firstLsn } = this.cluster;
-      known = { line: this.#first, vdl: firstLsn, at: firstLsn };
-      this.#replicas.set(id, known);
+      progress = { line: this.#first, vdl: firstLsn, at: firstLsn };
+      this.#replicas.set(id, progress);
     }
-    return known;
+    return progress;
   }
 
   /** SELECTs under way at an instance, by session. */
@@ -273,14 +273,15 @@ export class Ledger {
   cacheOf(instance: ActorId): PageCache | null {
     const writer = this.writerIn(instance);
     // Until its recovery knows where the log ends, nobody reads what is cached.
-    if (writer?.recovery && writer.recovery.wanted.length === 0) return null;
+    if (writer?.recovery && writer.recovery.neededPages.length === 0) return null;
     return writer?.db.cache ?? this.replicaIn(instance)?.cache ?? null;
   }
 
   /** What is wrong with an image of a page as of an LSN; null when it is what the log makes of it. */
   wrongPage(line: VolumeLine, page: Page, lsn: Lsn): string | null {
-    const wanted = line.pageLsn(page.no, lsn);
-    if (page.lsn !== wanted) return `page ${page.no} at LSN ${page.lsn} instead of LSN ${wanted}`;
+    const expectedLsn = line.pageLsn(page.no, lsn);
+    if (page.lsn !== expectedLsn)
+      return `page ${page.no} at LSN ${page.lsn} instead of LSN ${expectedLsn}`;
     if (this.#verified.has(page)) return null;
     if (!isSameBody(page.body, line.page(page.no, lsn).body))
       return `page ${page.no} at LSN ${page.lsn} with the wrong content`;

@@ -25,8 +25,8 @@ export class MembershipHistory {
 
   /** A configuration is decided: what is durable by then the members it adds have to get. */
   decided(membership: Membership, durable: Lsn): void {
-    const known = this.#decided.get(membership.group) ?? [];
-    this.#decided.set(membership.group, [...known, membership]);
+    const history = this.#decided.get(membership.group) ?? [];
+    this.#decided.set(membership.group, [...history, membership]);
     for (const segment of addedIn(membership))
       if (!this.#joining.has(segment)) this.#joining.set(segment, { lsn: durable, adopted: false });
   }

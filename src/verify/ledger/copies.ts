@@ -27,7 +27,7 @@ export class SegmentDisk {
   /** What it was complete to before its disk was emptied: words of then may still be on their way. */
   wasCompleteTo: Lsn = 0;
   /** Its disk was emptied, and it has not begun anew: it answers nobody. */
-  gone = false;
+  isWiped = false;
   /** It has base pages, without which no record counts. */
   #based: boolean;
 
@@ -56,7 +56,7 @@ export class SegmentDisk {
     return this.#line.chain(this.group).at(this.#next - 1)?.lsn ?? this.#line.start.firstLsn;
   }
   /** How many records it has to keep: those between a floor and SCL. */
-  keptAbove(floor: Lsn): number {
+  countRecordsAbove(floor: Lsn): number {
     if (!this.#based) return 0;
     if (floor === this.#floor) return this.#next - this.#floorIndex;
     return this.#next - this.#line.chain(this.group).indexAbove(floor);
@@ -99,7 +99,7 @@ export class SegmentDisk {
 
   /** Begun anew on an empty disk, as a member of a new group. */
   founded(): void {
-    this.gone = false;
+    this.isWiped = false;
     this.rebase(this.#line.start.firstLsn);
     this.collected(this.#line.start.firstLsn);
   }
@@ -128,7 +128,7 @@ export class SegmentDisk {
     this.#ahead.clear();
     this.#next = 0;
     this.#based = false;
-    this.gone = true;
+    this.isWiped = true;
     this.pgmrpl = 0;
     this.collected(0);
   }

@@ -27,10 +27,10 @@ export class SessionConsistencyTracker {
 
   onQuery({ to, message: query }: Envelope<Query>, acknowledged: Lsn): void {
     const { session, statement } = query;
-    const known = this.at(to, session);
-    if (known) {
-      known.query = query;
-      if (known.transaction !== 'viewing') known.anybodys = acknowledged;
+    const tracked = this.at(to, session);
+    if (tracked) {
+      tracked.query = query;
+      if (tracked.transaction !== 'viewing') tracked.anybodys = acknowledged;
     } else if (statement.kind === 'set-consistency') {
       const fresh: Promised = { level: '', query, own: 0, anybodys: 0, transaction: 'none' };
       this.#promised.set(to, new Map(this.#promised.get(to)).set(session, fresh));
@@ -38,14 +38,14 @@ export class SessionConsistencyTracker {
   }
 
   onReply({ from, message: { session, commit, result } }: Envelope<Reply>): void {
-    const known = this.at(from, session);
-    if (!known) return;
-    const { statement } = known.query;
-    if (commit !== null) known.own = commit.lsn;
+    const tracked = this.at(from, session);
+    if (!tracked) return;
+    const { statement } = tracked.query;
+    if (commit !== null) tracked.own = commit.lsn;
     // One that fails may have taken the view nevertheless.
-    if (statement.kind === 'select' && !statement.lock && known.transaction === 'begun')
-      known.transaction = 'viewing';
-    if (result !== null) succeeded(known);
+    if (statement.kind === 'select' && !statement.lock && tracked.transaction === 'begun')
+      tracked.transaction = 'viewing';
+    if (result !== null) succeeded(tracked);
   }
 
   /** A replica that becomes the writer ends its connections. */
@@ -54,11 +54,11 @@ export class SessionConsistencyTracker {
   }
 }
 
-function succeeded(known: Promised): void {
-  const { statement } = known.query;
-  if (statement.kind === 'begin') known.transaction = statement.snapshot ? 'viewing' : 'begun';
-  if (statement.kind === 'commit' || statement.kind === 'rollback') known.transaction = 'none';
+function succeeded(tracked: Promised): void {
+  const { statement } = tracked.query;
+  if (statement.kind === 'begin') tracked.transaction = statement.snapshot ? 'viewing' : 'begun';
+  if (statement.kind === 'commit' || statement.kind === 'rollback') tracked.transaction = 'none';
   if (statement.kind !== 'set-consistency') return;
-  known.level = statement.level;
-  if (statement.level === '') known.own = 0;
+  tracked.level = statement.level;
+  if (statement.level === '') tracked.own = 0;
 }

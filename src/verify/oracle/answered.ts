@@ -27,11 +27,13 @@ export function selectResult(table: Table, select: Select, rows: readonly Row[])
   const made = groups.map((group) => shown.map(({ make }) => make(group)));
   const isAlike = (a: Row) => (b: Row) =>
     shown.every(({ compare }, i) => compare(a[i] ?? null, b[i] ?? null) === 0);
-  const kept = select.distinct ? made.filter((row, i) => made.findIndex(isAlike(row)) === i) : made;
+  const distinctRows = select.distinct
+    ? made.filter((row, i) => made.findIndex(isAlike(row)) === i)
+    : made;
   return {
     kind: 'rows',
     columns: shown.map(({ title }) => title),
-    rows: kept.filter((_, i) => i >= offset && (limit === null || i < offset + limit)),
+    rows: distinctRows.filter((_, i) => i >= offset && (limit === null || i < offset + limit)),
   };
 }
 
@@ -97,10 +99,10 @@ function rough(of: Aggregate['of'], values: readonly Key[]): number {
 
 /** A quotient with four digits after the point, halves away from zero. */
 function rounded(sum: bigint, count: bigint): string {
-  const whole = (sum * 10_000n) / count;
-  const rest = sum * 10_000n - whole * count;
+  const truncated = (sum * 10_000n) / count;
+  const rest = sum * 10_000n - truncated * count;
   const away = rest < 0n ? -1n : 1n;
-  const nearest = rest * away * 2n >= count ? whole + away : whole;
+  const nearest = rest * away * 2n >= count ? truncated + away : truncated;
   const digits = `${nearest < 0n ? -nearest : nearest}`.padStart(5, '0');
   return `${nearest < 0n ? '-' : ''}${digits.slice(0, -4)}.${digits.slice(-4)}`;
 }

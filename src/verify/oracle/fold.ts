@@ -117,8 +117,11 @@ function cataloguePage(
   if (delta.kind === 'forget-tree')
     return { ...old, dropped: (old.dropped ?? []).filter(({ root }) => root !== delta.root) };
   if (delta.kind === 'drop-database') {
-    const gone = delta.name.toLowerCase();
-    return { ...old, databases: old.databases.filter(({ name }) => name.toLowerCase() !== gone) };
+    const droppedName = delta.name.toLowerCase();
+    return {
+      ...old,
+      databases: old.databases.filter(({ name }) => name.toLowerCase() !== droppedName),
+    };
   }
   if (delta.kind === 'open-group')
     return { ...old, openGroups: Math.max(old.openGroups, delta.group + 1) };

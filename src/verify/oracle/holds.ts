@@ -2,7 +2,7 @@ import type { Value } from '../../sim/database/ids.ts';
 import type { Condition } from '../../sim/database/statements/select.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 import { type Compare, comparing } from './comparing.ts';
-import { kept, moment } from './typed.ts';
+import { moment, toStoredValue } from './typed.ts';
 
 /** Whether two names are one. */
 export const same = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
@@ -29,7 +29,7 @@ export function meetsCondition(
   const isTime = table.exactTimes && /^(?:date|time)/.test(type?.kind ?? '');
   const order = isTime
     ? compare(moment(`${value}`, 6), moment(`${condition.value}`, 6))
-    : compare(value, kept(type, condition.value));
+    : compare(value, toStoredValue(type, condition.value));
   return isSo(order, condition.is);
 }
 
@@ -56,9 +56,9 @@ function fits(compare: Compare, value: string, pattern: string): boolean {
   let used: readonly number[] = [0];
   for (const part of pattern.normalize('NFC').match(/\\.|./gsu) ?? []) {
     const [minLength = text.length + 1] = used;
-    const wanted = part.replace(/^\\(?=.)/su, '');
+    const literal = part.replace(/^\\(?=.)/su, '');
     const isNext = (i: number): boolean =>
-      i < text.length && (part === '_' || compare(text[i] ?? '', wanted) === 0);
+      i < text.length && (part === '_' || compare(text[i] ?? '', literal) === 0);
     used =
       part === '%'
         ? Array.from({ length: text.length + 1 - minLength }, (_, i) => minLength + i)

@@ -85,17 +85,17 @@ export class VolumeLine {
   /** The page as of an LSN: its first content and every record of it up to there. */
   page(no: PageNo, lsn: Lsn = this.lastLsn): Page {
     const story = this.#story(no);
-    const wanted = countUpTo(story.records, lsn);
+    const recordCount = countUpTo(story.records, lsn);
     const { images, records } = story;
     // The newest image is always there.
-    for (let i = images.length; i < wanted; i++) {
+    for (let i = images.length; i < recordCount; i++) {
       const record = records[i];
       if (record === undefined) break;
       images.push(folded(images[i - 1] ?? story.base, no, record.lsn, record.delta));
       const old = i - NEWEST_IMAGES;
       if (old >= 0 && old % ONE_IMAGE_IN !== 0) images[old] = null;
     }
-    return madeAgain(story, no, wanted);
+    return madeAgain(story, no, recordCount);
   }
 
   /** Pages that have content, from the start or since. */
@@ -136,11 +136,12 @@ export class VolumeLine {
 }
 
 /** The page after so many of its records, from the last image that was kept at or before it. */
-function madeAgain({ base, records, images }: Story, no: PageNo, wanted: number): Page {
-  let from = wanted;
+function madeAgain({ base, records, images }: Story, no: PageNo, recordCount: number): Page {
+  let from = recordCount;
   while (from > 0 && images[from - 1] === null) from--;
   let page = images[from - 1] ?? base;
-  for (const { lsn, delta } of records.slice(from, wanted)) page = folded(page, no, lsn, delta);
+  for (const { lsn, delta } of records.slice(from, recordCount))
+    page = folded(page, no, lsn, delta);
   return page;
 }
 

@@ -37,14 +37,14 @@ export function expected(
 
 function tableOf(
   line: VolumeLine,
-  { table: wanted }: Select,
+  { table: tableName }: Select,
   { lsn, database }: ReadSnapshot,
 ): Table | null {
   const catalogue = catalogueAt(line, lsn);
-  const name = wanted.database ?? database;
+  const name = tableName.database ?? database;
   if (catalogue === null || name === null) return null;
   const found = catalogue.databases.find((each) => same(each.name, name));
-  const table = found?.tables.find((each) => same(each.name, wanted.table));
+  const table = found?.tables.find((each) => same(each.name, tableName.table));
   const { collated, exactTimes } = catalogue;
   return table
     ? { ...table, ...(collated && { collated }), ...(exactTimes && { exactTimes }) }

@@ -11,7 +11,7 @@ export function shownValue(type: Column['type'] | undefined, value: Value): Valu
 }
 
 /** A value as SQL writes it in the form that rows keep, to compare with. */
-export function kept(type: Column['type'] | undefined, value: Key): Key {
+export function toStoredValue(type: Column['type'] | undefined, value: Key): Key {
   switch (type?.kind) {
     case undefined:
     case 'varchar':

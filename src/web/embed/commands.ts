@@ -53,8 +53,8 @@ export async function handleEmbedRequest(
   if (redoscope !== MESSAGES_VERSION)
     throw new Error(`Unsupported message version. Set "redoscope" to ${MESSAGES_VERSION}.`);
   if (typeof type !== 'string' || !Object.hasOwn(commands, type)) {
-    const known = formatList(Object.keys(commands), 'disjunction');
-    throw new Error(`Unknown request type ${quoted(type)}. Use ${known}.`);
+    const validTypes = formatList(Object.keys(commands), 'disjunction');
+    throw new Error(`Unknown request type ${quoted(type)}. Use ${validTypes}.`);
   }
   // Each command checks what it is given.
   return commands[type as 'pause'](request);

@@ -8,7 +8,11 @@ export interface Wishes {
 }
 
 /** What is not as it would be anyway, as parameters and as attributes. */
-const chosen = ({ show, theme, plays }: Wishes): readonly (readonly [string, string])[] => [
+const nonDefaultParams = ({
+  show,
+  theme,
+  plays,
+}: Wishes): readonly (readonly [string, string])[] => [
   ...(show === 'controls' ? [] : [['show', show] as const]),
   ...(theme === 'system' ? [] : [['theme', theme] as const]),
   ...(plays ? [['autoplay', '1'] as const] : []),
@@ -18,11 +22,15 @@ const attribute = (name: string, value: string): string =>
   `${name}="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;')}"`;
 
 /** The stage that a link was copied on is no matter here. */
-const plain = (link: string): string => link.replace('&simple=1', '');
+const stripLandingParam = (link: string): string => link.replace('&simple=1', '');
 
 /** The address of a frame that shows a link's run. */
 export const frameAddress = (link: string, wishes: Wishes): string =>
-  [plain(link), 'embed=1', ...chosen(wishes).map((each) => each.join('='))].join('&');
+  [
+    stripLandingParam(link),
+    'embed=1',
+    ...nonDefaultParams(wishes).map((each) => each.join('=')),
+  ].join('&');
 
 export const frameCode = (link: string, wishes: Wishes): string =>
   `<iframe ${attribute('src', frameAddress(link, wishes))} title="Redoscope" width="100%" height="480" frameborder="0" loading="lazy"></iframe>`;
@@ -30,7 +38,7 @@ export const frameCode = (link: string, wishes: Wishes): string =>
 /** Its script stands beside the page. */
 export function elementCode(link: string, wishes: Wishes): string {
   const script = new URL('redo-scope.js', link.replace(/#.*/s, '')).href;
-  const attributes = [['src', plain(link)] as const, ...chosen(wishes)];
+  const attributes = [['src', stripLandingParam(link)] as const, ...nonDefaultParams(wishes)];
   const all = attributes.map(([name, value]) => attribute(name, value)).join(' ');
   return `<script async ${attribute('src', script)}></script> <redo-scope ${all}></redo-scope>`;
 }

@@ -119,8 +119,8 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
 
 /** Nothing else is shown in place of a run that cannot be opened: whoever embeds it has to see why. */
 function showProblem(problem: string, { problems, run }: Embedding): void {
-  const whole = (): string => browserAddress.base() + run;
-  const header = embeddedHeader([problem, ...problems], whole);
+  const appLink = (): string => browserAddress.base() + run;
+  const header = embeddedHeader([problem, ...problems], appLink);
   header.classList.add(styles['alone'] ?? '');
   document.body.append(header);
   listen(problem);

@@ -18,7 +18,8 @@ const CHOICES = {
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 type Choice = keyof typeof CHOICES;
 /** Some systems write "true" for an attribute that is there. */
-const plain = (value: string): string => (value === 'true' ? '1' : value === 'false' ? '0' : value);
+const normalizeBoolean = (value: string): string =>
+  value === 'true' ? '1' : value === 'false' ? '0' : value;
 
 /** How much of the simple stage is there: each of them less than the one before. */
 export type ShownParts = (typeof CHOICES.show)[number];
@@ -60,24 +61,24 @@ function problemOf(name: string, value: string): string | null {
   return `${name}: ${quoted(value)} is not a valid value. Use ${formatList(values, 'disjunction')}.`;
 }
 
-interface Given {
-  readonly given: ReadonlyMap<string, string>;
+interface ValidatedParams {
+  readonly values: ReadonlyMap<string, string>;
   readonly problems: readonly string[];
 }
 
 /** Parameters that say something, and what is wrong with the others. Of two with one name the later counts. */
-function understood(parameters: string): Given {
-  const given = new Map(
-    [...new URLSearchParams(parameters)].map(([name, value]) => [name, plain(value)]),
+function understood(parameters: string): ValidatedParams {
+  const values = new Map(
+    [...new URLSearchParams(parameters)].map(([name, value]) => [name, normalizeBoolean(value)]),
   );
   const problems: string[] = [];
-  for (const [name, value] of given) {
+  for (const [name, value] of values) {
     const problem = problemOf(name, value);
     if (problem === null) continue;
     problems.push(problem);
-    given.delete(name);
+    values.delete(name);
   }
-  return { given, problems };
+  return { values, problems };
 }
 
 const momentOf = (text = ''): Position | null => {
@@ -88,15 +89,15 @@ const momentOf = (text = ''): Position | null => {
 /** Reads the fragment of an address. */
 export function readEmbedding(fragment: string): Embedding {
   const [, run = '', parameters = ''] = /#((?!\w+=)[^&]*)?(.*)/s.exec(forwarded(fragment)) ?? [];
-  const { given, problems } = understood(parameters);
-  const [from, until] = [momentOf(given.get('t')), momentOf(given.get('until'))];
+  const { values, problems } = understood(parameters);
+  const [from, until] = [momentOf(values.get('t')), momentOf(values.get('until'))];
   const { timeUs: beginsUs } = from ?? (run ? START : FIRST_MOMENT);
   const isTurned = until !== null && until.timeUs <= beginsUs;
   return {
-    run: run && `#${run}${given.has('part') ? '&part=1' : ''}`,
-    show: CHOICES.show.find((each) => each === given.get('show')) ?? 'controls',
-    theme: given.get('theme') ?? null,
-    plays: (given.get('autoplay') ?? given.get('play')) === '1',
+    run: run && `#${run}${values.has('part') ? '&part=1' : ''}`,
+    show: CHOICES.show.find((each) => each === values.get('show')) ?? 'controls',
+    theme: values.get('theme') ?? null,
+    plays: (values.get('autoplay') ?? values.get('play')) === '1',
     from,
     until: isTurned ? null : until,
     problems: isTurned

@@ -17,12 +17,12 @@ export const embedCaptionHeight =
   (widthPx, heightPx) => {
     const laidOut = (captionPx: number): SimpleLayout => layoutSimple(widthPx, heightPx, captionPx);
     const { narrow, short } = laidOut(0);
-    const wantedY = heightPx - BELOW_PX[narrow ? 'narrow' : short ? 'short' : 'usual'][show];
+    const targetY = heightPx - BELOW_PX[narrow ? 'narrow' : short ? 'short' : 'usual'][show];
     let captionPx = 0;
     // Where the sentence stands follows the room, but on a small phone not as on a large one.
     for (let i = 0; i < 2; i++) {
       const { sentenceY } = laidOut(captionPx);
-      captionPx += (sentenceY - wantedY) / (sentenceY - laidOut(captionPx + 1).sentenceY);
+      captionPx += (sentenceY - targetY) / (sentenceY - laidOut(captionPx + 1).sentenceY);
     }
     return captionPx;
   };

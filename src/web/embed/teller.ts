@@ -93,9 +93,9 @@ export class EmbedNotifier {
     const now = this.#player.run().interventions;
     if (now === before) return;
     this.#acts = now;
-    const [gone, come] = [new Set(before), new Set(now)];
+    const [previous, come] = [new Set(before), new Set(now)];
     for (const each of before) if (!come.has(each)) this.#emitAct(each, true);
-    for (const each of now) if (!gone.has(each)) this.#emitAct(each, false);
+    for (const each of now) if (!previous.has(each)) this.#emitAct(each, false);
   }
 
   #emitAct({ at, act }: Intervention, undone: boolean): void {

@@ -34,10 +34,10 @@ function named(name: string, className: string, symbol: 'share' | 'tools', press
 /** The name of the page, and the ways out of this stage. */
 export function surroundingOf(around: RestOfPage): Surrounding {
   const { share, openTools, openQuestions, openMenu } = around;
-  const plain = styles['button'] ?? '';
-  const sharing = named('Share', plain, 'share', share);
+  const buttonClass = styles['button'] ?? '';
+  const sharing = named('Share', buttonClass, 'share', share);
   sharing.ariaHasPopup = 'dialog';
-  const tools = named('All tools', plain, 'tools', openTools);
+  const tools = named('All tools', buttonClass, 'tools', openTools);
   tools.id = TOOLS_ID;
   return {
     header: element('header', styles['header'], brand(), sharing, tools),

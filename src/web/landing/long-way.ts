@@ -19,7 +19,7 @@ export class SeekProgressBanner {
   /** There from the beginning: screen readers do not listen to what comes with its words in it. */
   readonly #liveRegion = element('p', 'visually-hidden');
   #saying = 0;
-  #isWanted = false;
+  #isEnabled = false;
 
   /** Shows nothing before it is told to. */
   constructor(player: RunPlayer) {
@@ -39,20 +39,20 @@ export class SeekProgressBanner {
 
   /** Steps aside for the workbench, which has its own, or comes back. */
   show(on: boolean): void {
-    this.#isWanted = on;
+    this.#isEnabled = on;
     this.#follow();
   }
 
   #follow(): void {
-    const seeking = this.#isWanted ? this.#player.seeking() : null;
+    const seeking = this.#isEnabled ? this.#player.seeking() : null;
     if (seeking === null) {
       if (this.#root.isConnected) this.#end();
       return;
     }
-    const isKnown = seeking.toUs !== null;
+    const isDeterminate = seeking.toUs !== null;
     this.#label.textContent = seekProgressText(seeking);
-    this.#part.textContent = isKnown ? `${Math.floor(100 * seeking.part)}%` : '';
-    if (isKnown) this.#bar.value = seeking.part;
+    this.#part.textContent = isDeterminate ? `${Math.floor(100 * seeking.part)}%` : '';
+    if (isDeterminate) this.#bar.value = seeking.part;
     else this.#bar.removeAttribute('value');
     if (!this.#root.isConnected) this.#begin();
   }

@@ -23,7 +23,7 @@ export class TrackMarks {
 
   /** Looks at what has happened since it was last asked. True when there is more to show. */
   refresh(): boolean {
-    const { from, to } = this.#player.kept();
+    const { from, to } = this.#player.cachedRange();
     const run = this.#player.run();
     if (run !== this.#run || to < this.#upTo) {
       this.#run = run;

@@ -205,7 +205,7 @@ function aboutCut(facts: SentenceFacts): StageSentence | null {
 }
 
 /** A whole zone and nothing else is gone: the case that six copies were made for. */
-function zoneGone(view: ClusterView): string | null {
+function findOnlyDownZone(view: ClusterView): string | null {
   const hurt = view.zones.filter((zone) => zoneStatus(view, zone).name !== 'well');
   const [only] = zonesDown(view);
   return hurt.length === 1 && only ? only : null;
@@ -234,7 +234,7 @@ function aboutSurvival(facts: SentenceFacts): StageSentence {
     const prompt = 'Kill these, restart the others, then kill the writer.';
     return sentence('unsafe-quorum', continues, 'The other nodes miss these writes.', prompt);
   }
-  const zone = zoneGone(view);
+  const zone = findOnlyDownZone(view);
   if (zone !== null) {
     const says = `Availability Zone ${zone} is down: writes continue.`;
     return sentence('zone-down', says, `${nodesAreUp(left)} ${rule}`, 'Kill one more.');

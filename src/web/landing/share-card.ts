@@ -57,8 +57,9 @@ export class ShareCard {
     this.#open = new AbortController();
     const { signal } = this.#open;
     const leave = ({ target }: Event): void => {
-      const isOwn = target instanceof Element && target.closest('[role=dialog], [aria-haspopup]');
-      if (!isOwn) this.close();
+      const isInsideDialog =
+        target instanceof Element && target.closest('[role=dialog], [aria-haspopup]');
+      if (!isInsideDialog) this.close();
     };
     document.addEventListener('click', leave, { signal, capture: true });
     document.addEventListener(

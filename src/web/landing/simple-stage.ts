@@ -177,9 +177,9 @@ export class SimpleStage {
     const { player } = this.#playing;
     const view = player.view();
     const lifecycles = this.#reader.now();
-    const known = this.#read;
-    if (known?.view === view && known.lifecycles === lifecycles && this.#fault === player.fault())
-      return known;
+    const cached = this.#read;
+    if (cached?.view === view && cached.lifecycles === lifecycles && this.#fault === player.fault())
+      return cached;
     this.#fault = player.fault();
     // What was asked about one moment is no answer in the next.
     if (this.#selectedOrigin?.count !== player.count()) this.#selectedOrigin = null;

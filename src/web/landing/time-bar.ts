@@ -83,7 +83,7 @@ export class TimeBar {
   #goTo(count: number): void {
     // Whoever drags the slider has moved it: it may have to go back.
     this.#shownAt = '';
-    const { to } = this.#player.kept();
+    const { to } = this.#player.cachedRange();
     const event = this.#player.eventAt(Math.min(count, to));
     if (event) this.#player.seek({ timeUs: event.timeUs, n: event.n });
     else if (count <= 0) this.#player.seek({ timeUs: 0, n: 0 });
@@ -121,7 +121,7 @@ export class TimeBar {
   }
 
   #showTime(playing: boolean): void {
-    const length = lengthFor(this.#player.kept().to);
+    const length = lengthFor(this.#player.cachedRange().to);
     const count = this.#player.count();
     const text = clockText(this.#player.shownUs());
     const nowMs = performance.now();
@@ -140,7 +140,7 @@ export class TimeBar {
 
   /** Where something was broken or mended, above, and where a commit was answered, below. */
   mark(acts: readonly number[], commits: readonly number[]): void {
-    const length = lengthFor(this.#player.kept().to);
+    const length = lengthFor(this.#player.cachedRange().to);
     const key = `${length}|${acts}|${commits}`;
     if (this.#marked === key) return;
     this.#marked = key;

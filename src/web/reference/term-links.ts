@@ -5,8 +5,8 @@ import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
 /** Returns a function that turns text into HTML, and links each term to the glossary the first time it appears. */
 export function termLinker(): (text: string) => string {
   const seen = new Set<CaptionTerm>();
-  return (whole) =>
-    splitAtTerms(whole, seen)
+  return (fullText) =>
+    splitAtTerms(fullText, seen)
       .map(({ text, term }) =>
         term
           ? `<a class="term" href="./glossary.html#${anchorOf(term)}" title="${escaped(GLOSSARY[term].definition)}">${escaped(text)}</a>`

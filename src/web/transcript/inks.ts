@@ -80,8 +80,9 @@ export class ThemeVariables {
     const [lights, darks] = [new Map(Object.entries(light)), new Map(Object.entries(dark))];
     const named: Record<string, string> = {};
     for (const part of COLOURS) {
-      const [own, other] = [lights.get(part), darks.get(part)];
-      if (typeof own === 'string') named[part] = this.#name([own, String(other ?? own)]);
+      const [lightValue, other] = [lights.get(part), darks.get(part)];
+      if (typeof lightValue === 'string')
+        named[part] = this.#name([lightValue, String(other ?? lightValue)]);
     }
     return named;
   }

@@ -10,7 +10,7 @@ import { PageFrame } from './layout/frame.tsx';
 import { keepFocusInRegion } from './layout/regions.ts';
 import { LiveRegions } from './notices/live-regions.tsx';
 import { Toasts } from './notices/toasts.tsx';
-import { sheetIsThere } from './print/sheet-ready.ts';
+import { resolvePrintSheetReady } from './print/sheet-ready.ts';
 import { ActionMenu } from './stage/action-menu-loader.tsx';
 import { ClusterStage } from './stage/stage.tsx';
 
@@ -73,7 +73,7 @@ export function App() {
       <Toasts />
       <LiveRegions />
       {idle ? (
-        <ErrorBoundary fallback={null} onError={() => sheetIsThere(false)}>
+        <ErrorBoundary fallback={null} onError={() => resolvePrintSheetReady(false)}>
           <Idle />
         </ErrorBoundary>
       ) : null}

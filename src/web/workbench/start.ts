@@ -14,7 +14,7 @@ import { firstPicture } from './first-picture.ts';
 import { Showing } from './hooks/offer.ts';
 import { listenForKeys } from './keys.ts';
 import { keepSimpleStage } from './layout/keep-simple-stage.ts';
-import { focused, focusOnceThere, focusRegion } from './layout/regions.ts';
+import { focused, focusRegion, focusWhenMounted } from './layout/regions.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { showLoadFailure } from './notices/incomplete.ts';
 import { reloadPage } from './offline/reload-page.ts';
@@ -27,7 +27,7 @@ const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to
 const CALM_RUN: Run = { ...DEFAULT_RUN, scenario: presetOf('one-group') ?? DEFAULT_RUN.scenario };
 
 /** What the page does for whoever was there before it. */
-export interface WholePage extends RestOfPage {
+export interface WorkbenchHandle extends RestOfPage {
   openFile(file: File): Promise<void>;
 }
 
@@ -39,7 +39,7 @@ const NO_PICTURE: FirstPicture = { take: () => null };
  * drawing needs no React, so nobody waits for React to see it. Where the simple stage stands already,
  * its run goes on.
  */
-export function start(root: HTMLElement, first?: FirstStage): WholePage {
+export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
   // Asked for first, so that they travel while the picture is made.
   const page = import('./mount.tsx');
   const panels = import('./panels.tsx');
@@ -54,7 +54,7 @@ export function start(root: HTMLElement, first?: FirstStage): WholePage {
       focusFilter: () => {
         app.store.getState().setSimple(false);
         app.store.getState().openPanel('events');
-        focusOnceThere('events-filter');
+        focusWhenMounted('events-filter');
       },
     },
     page: { print: () => void printPage(app), reload: () => void reloadPage() },
@@ -81,8 +81,8 @@ export function start(root: HTMLElement, first?: FirstStage): WholePage {
   panels.catch(() => {});
   const openFile = async (file: File): Promise<void> => {
     // Only who has a file needs what reads it. It comes after the link that the page was opened by.
-    const [{ openGiven }] = await Promise.all([import('./header/scenario-files.ts'), started]);
-    await openGiven(app, file);
+    const [{ openUserFile }] = await Promise.all([import('./header/scenario-files.ts'), started]);
+    await openUserFile(app, file);
   };
   return { ...tools, openFile };
 }

@@ -44,17 +44,17 @@ export function storyOf(failure: Failure): BrokenStory {
   const endUs = violation.at.timeUs;
   const sound = { ...schedule, config: { ...config, mutations: [] } };
   const broken = runOf(failure);
-  const whole = runOf({ schedule: sound, violation });
-  const [a, b] = [narrateRun(broken, endUs), narrateRun(whole, endUs)];
+  const control = runOf({ schedule: sound, violation });
+  const [a, b] = [narrateRun(broken, endUs), narrateRun(control, endUs)];
   const lines = [
     ...actsOf(broken, a),
     ...eventsOf(a, b, violation.evidence),
     endOf('broken', violation, violation.says),
-    endOf('whole', violation, keptText(carryOutSchedule(sound))),
+    endOf('whole', violation, describeControlOutcome(carryOutSchedule(sound))),
   ];
   return {
     broken,
-    whole,
+    whole: control,
     violation,
     lines: lines.toSorted((x, y) => x.at.timeUs - y.at.timeUs || x.at.n - y.at.n),
     partedUs: partedUs(a, b) ?? endUs,
@@ -85,7 +85,7 @@ const endOf = (side: 'broken' | 'whole', { at }: Violation, says: string): Story
 });
 
 /** What the checker has to say of the same acts with the rule in place. */
-function keptText({ commits, violations: [violation] }: ScheduleOutcome): string {
+function describeControlOutcome({ commits, violations: [violation] }: ScheduleOutcome): string {
   if (violation) return violation.says;
   return `${capitalize(spellCount(commits, 'transaction'))} committed, and every invariant holds.`;
 }
@@ -106,11 +106,11 @@ const TURNS: readonly Beat['beat'][] = [
 /** The beats that have most to do with what was lost, in either run or in both. */
 function eventsOf(
   broken: NarratedRun,
-  whole: NarratedRun,
+  control: NarratedRun,
   evidence: Evidence,
 ): readonly StoryLine[] {
   const inBroken = new Set(broken.beats.map(({ sentence }) => sentence));
-  const inWhole = new Set(whole.beats.map(({ sentence }) => sentence));
+  const inControl = new Set(control.beats.map(({ sentence }) => sentence));
   const pick = (beats: readonly Beat[], side: Side): readonly StoryLine[] =>
     foremost(beats, evidence).map(({ at, sentence: says }) => ({
       side,
@@ -122,15 +122,15 @@ function eventsOf(
     }));
   return [
     ...pick(
-      broken.beats.filter(({ sentence }) => inWhole.has(sentence)),
+      broken.beats.filter(({ sentence }) => inControl.has(sentence)),
       'both',
     ),
     ...pick(
-      broken.beats.filter(({ sentence }) => !inWhole.has(sentence)),
+      broken.beats.filter(({ sentence }) => !inControl.has(sentence)),
       'broken',
     ),
     ...pick(
-      whole.beats.filter(({ sentence }) => !inBroken.has(sentence)),
+      control.beats.filter(({ sentence }) => !inBroken.has(sentence)),
       'whole',
     ),
   ];

@@ -44,7 +44,7 @@ const MAX_SEEDS = 100_000;
 /** Then it is given up. */
 const MAX_EVENTS = 5_000_000;
 /** So many failures are wanted, for the shortest of them, unless they take longer than the first did. */
-const WANTED = 3;
+const TARGET_FAILURE_COUNT = 3;
 
 /** What a seed plays while a rule is broken, until an invariant fails that counts for this rule. */
 export function brokenSchedule(
@@ -62,7 +62,7 @@ export function brokenSchedule(
 }
 
 const isEnough = ({ events, failed, firstEvents }: Search): boolean =>
-  failed.length === WANTED ||
+  failed.length === TARGET_FAILURE_COUNT ||
   events >= MAX_EVENTS ||
   (failed.length > 0 && events >= 2 * firstEvents);
 
@@ -73,7 +73,7 @@ export const FIND_BROKEN: Experiment<BrokenSetup, readonly Tried[], Search> = {
   carryOut({ rule, engine }, from, to) {
     const tried: Tried[] = [];
     let failed = 0;
-    for (let seed = from; seed <= to && failed < WANTED; seed++) {
+    for (let seed = from; seed <= to && failed < TARGET_FAILURE_COUNT; seed++) {
       const schedule = brokenSchedule(rule, seed, engine);
       const { events, violations } = carryOutSchedule(schedule);
       // A stall is a bug in the simulator, not a lesson about the rule: report it and keep searching.
@@ -93,9 +93,9 @@ export const FIND_BROKEN: Experiment<BrokenSetup, readonly Tried[], Search> = {
 /** Seeds that came along after there was enough do not count: so it does not matter how many come at once. */
 function withSeed(search: Search, tried: Tried): Search {
   if (isEnough(search)) return search;
-  const { seed, events: own, isFailed } = tried;
+  const { seed, events: seedEvents, isFailed } = tried;
   const stall = search.stall ?? tried.stall;
-  const events = search.events + own;
+  const events = search.events + seedEvents;
   const isFirst = isFailed && search.failed.length === 0;
   return {
     seeds: seed,

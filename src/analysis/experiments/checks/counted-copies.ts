@@ -117,11 +117,11 @@ class Count {
 
   #quorums(group: readonly Segment[]) {
     const { rule } = this.#fleet;
-    const there = group.filter((segment) => this.#isReachable(segment));
-    const write = there.length >= RULES[rule].write;
-    const read = there.length > group.length - RULES[rule].write;
+    const reachable = group.filter((segment) => this.#isReachable(segment));
+    const write = reachable.length >= RULES[rule].write;
+    const read = reachable.length > group.length - RULES[rule].write;
     if (rule !== 'full-tail') return { write, read };
-    const full = there.filter(({ place }) => place % 2 === 0).length;
+    const full = reachable.filter(({ place }) => place % 2 === 0).length;
     return { write: write || full === 3, read: read && full > 0 };
   }
 

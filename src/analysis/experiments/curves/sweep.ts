@@ -56,7 +56,7 @@ export function sweepOf<C extends SweepChoices, Measured>(plan: SweepPlan<C, Mea
         .slice(from - 1, to)
         .map(({ x, seed }) => ({ x, measured: plan.measure(params, x, seed) })),
     begin: () => [],
-    add: (known, batch) => [...known, ...batch],
+    add: (previous, batch) => [...previous, ...batch],
     report: (params: SweepParams<C>, all) => {
       const points = plan.points(params).map((x) => ({
         x,

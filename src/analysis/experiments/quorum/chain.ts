@@ -57,10 +57,10 @@ function nextOf(group: Group, damage: Damage): readonly Next[] {
 /** The same for states that are alike: what each zone has, whichever zone it is. */
 function nameOf(group: Group, { down, destroyed }: Damage): string {
   const zones = Array.from({ length: group.zones }, (_, zone) => {
-    const gone = group.segments.flatMap((segment, i) =>
+    const destroyedKinds = group.segments.flatMap((segment, i) =>
       segment.zone === zone && has(destroyed, i) ? [segment.kind] : [],
     );
-    return `${has(down, zone) ? 'down' : 'up'} ${gone.toSorted().join(' ')}`;
+    return `${has(down, zone) ? 'down' : 'up'} ${destroyedKinds.toSorted().join(' ')}`;
   });
   return zones.toSorted().join(', ');
 }
@@ -96,11 +96,11 @@ function build(group: Group): FailureChain {
   return { zones: group.zones, states, steps };
 }
 
-const known = new Map<RuleId, FailureChain>();
+const chainCache = new Map<RuleId, FailureChain>();
 
 /** The Markov chain of one group under a rule. Rates are given to it later: it is the same for all. */
 export function chainUnder(rule: RuleId): FailureChain {
-  const chain = known.get(rule) ?? build(groupUnder(rule));
-  known.set(rule, chain);
+  const chain = chainCache.get(rule) ?? build(groupUnder(rule));
+  chainCache.set(rule, chain);
   return chain;
 }

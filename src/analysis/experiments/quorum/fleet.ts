@@ -78,7 +78,7 @@ export function firstPerYear(course: Flows): number {
 }
 
 /** A part of a whole that may be nothing, and is not to exceed it by rounding or by chance. */
-const over = (part: number, whole: number): number => (part === 0 ? 0 : part / whole);
+const over = (part: number, denominator: number): number => (part === 0 ? 0 : part / denominator);
 
 /** How much of the time so many zones are down. */
 function sharesDown(zones: number, { zonePerYear, zoneBackPerYear }: Rates): readonly number[] {

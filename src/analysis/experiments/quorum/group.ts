@@ -63,7 +63,7 @@ function build(rule: RuleId): Group {
   const stops = (quorum: Quorum<number>): readonly boolean[] =>
     Array.from(
       { length: 1 << segments.length },
-      (_, gone) => !satisfies(quorum, (i) => !has(gone, i)),
+      (_, unreachable) => !satisfies(quorum, (i) => !has(unreachable, i)),
     );
   const lost = { writes: stops(write), reads: stops(read), data: stops(read) };
   const within = Array.from({ length: 1 << zones }, (_, down) =>
@@ -87,11 +87,11 @@ export function sizeOfSet(set: number): number {
   return size;
 }
 
-const known = new Map<RuleId, Group>();
+const modelCache = new Map<RuleId, Group>();
 
 export function groupUnder(rule: RuleId): Group {
-  const group = known.get(rule) ?? build(rule);
-  known.set(rule, group);
+  const group = modelCache.get(rule) ?? build(rule);
+  modelCache.set(rule, group);
   return group;
 }
 

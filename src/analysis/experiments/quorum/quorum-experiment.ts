@@ -39,11 +39,11 @@ export const QUORUM_EXPERIMENT: Experiment<
   // One part after the other: sums of fractions depend on their order.
   add: (samples, batch) =>
     batch.reduce(
-      (known, [part, seen]) =>
-        known.with(
+      (merged, [part, seen]) =>
+        merged.with(
           part % SAMPLES,
           sampleOf((rule) =>
-            sumOfYears(known[part % SAMPLES]?.[rule] ?? nothingSeen(rule), seen[rule]),
+            sumOfYears(merged[part % SAMPLES]?.[rule] ?? nothingSeen(rule), seen[rule]),
           ),
         ),
       samples,

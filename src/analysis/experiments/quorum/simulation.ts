@@ -100,8 +100,8 @@ class Play {
   #step(): void {
     const [down, destroyed] = [this.#down, this.#destroyed];
     const { nodePerYear, zonePerYear, zoneBackPerYear, repairPerYear } = this.#rates;
-    const isGone = this.#group.isLost('data', down, destroyed);
-    const canRepair = isGone || !this.#group.isLost('reads', down, destroyed);
+    const isDataLost = this.#group.isLost('data', down, destroyed);
+    const canRepair = isDataLost || !this.#group.isLost('reads', down, destroyed);
     const repairable = canRepair ? destroyed & ~this.#group.within(down) : 0;
     const coming = possible(down, zoneBackPerYear, repairable, repairPerYear);
     const [zonesUp, segmentsLeft] = [this.#allZones & ~down, this.#allSegments & ~destroyed];
@@ -111,9 +111,9 @@ class Play {
 
     const probability = failing.perYear / perYear;
     // Once the worst has happened there is nothing more to be forced.
-    const isForced = !isGone && probability < RARE;
+    const isForced = !isDataLost && probability < RARE;
     if (this.#comes(probability, isForced ? FORCED : probability)) {
-      this.#toggle(failing, !isGone && (isForced || probability === 1));
+      this.#toggle(failing, !isDataLost && (isForced || probability === 1));
       this.#count(down, destroyed);
     } else this.#toggle(coming, false);
   }

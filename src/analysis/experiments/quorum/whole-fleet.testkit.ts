@@ -68,8 +68,8 @@ class Fleet {
 
   #repairableSegments(destroyed: number): number {
     const group = this.#group;
-    const isGone = group.isLost('data', this.#down, destroyed);
-    const canRepair = isGone || !group.isLost('reads', this.#down, destroyed);
+    const isDataLost = group.isLost('data', this.#down, destroyed);
+    const canRepair = isDataLost || !group.isLost('reads', this.#down, destroyed);
     return canRepair ? destroyed & ~group.within(this.#down) : 0;
   }
 

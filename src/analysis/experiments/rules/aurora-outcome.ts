@@ -121,10 +121,10 @@ class Clients {
     const complete = viewOf(world).groups.map(({ segments }) =>
       Math.max(...segments.map(({ scl }) => scl)),
     );
-    const gone = this.#ackedLsns.filter((lsn) => {
+    const missing = this.#ackedLsns.filter((lsn) => {
       const group = this.#groups.get(lsn);
       return group !== undefined && lsn > (complete[group] ?? 0);
     });
-    return this.#annulled + gone.length;
+    return this.#annulled + missing.length;
   }
 }

@@ -18,8 +18,8 @@ export function dotsOf({ samples, examples }: RuleResult): readonly Dot[] {
   let index = -1;
   let below = 0;
   for (let part = 0; part < DOTS && total > 0; part++) {
-    const wanted = ((part + 0.5) * total) / DOTS;
-    while (below < wanted && index < values.length) below += values[++index]?.[1] ?? unanswered;
+    const rank = ((part + 0.5) * total) / DOTS;
+    while (below < rank && index < values.length) below += values[++index]?.[1] ?? unanswered;
     const value = values[index]?.[0];
     const example = examples.get(value === undefined ? UNANSWERED : bucketOf(Math.round(value)));
     if (example) dots.push({ ...example, part });

@@ -79,15 +79,15 @@ export function failuresOf(
   const rng = new SeededRng(seed);
   const zones = new Map(AZS.map((az) => [az, outagesOf(rng, zoneUs, downUs, untilUs)]));
   const acts = hostIds(hostsPerZone).flatMap((target): Intervention[] => {
-    const own = outagesOf(rng, nodeUs, downUs, untilUs);
-    const outages = joined([...own, ...(zones.get(zoneOfHost(target)) ?? [])]);
+    const nodeOutages = outagesOf(rng, nodeUs, downUs, untilUs);
+    const outages = joined([...nodeOutages, ...(zones.get(zoneOfHost(target)) ?? [])]);
     return [
       ...outages.flatMap(([fromUs, toUs]): Intervention[] => [
         { at: { timeUs: fromUs, n: 0 }, act: { op: 'crash', target } },
         { at: { timeUs: toUs, n: 0 }, act: { op: 'restore', target } },
       ]),
       // A zone that is out keeps its disks.
-      ...(losesDisk ? own : []).map(
+      ...(losesDisk ? nodeOutages : []).map(
         ([fromUs]): Intervention => ({ at: { timeUs: fromUs, n: 0 }, act: { op: 'lose', target } }),
       ),
     ];

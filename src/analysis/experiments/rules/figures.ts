@@ -40,11 +40,11 @@ const commitsIn = ({ waits, unanswered }: Sample): number => totalOf(waits) + un
 type Values = ReturnType<typeof countedValues>;
 
 /** The value below which so much of all lies; null where that was never answered. */
-function quantile(values: Values, wanted: number): number | null {
+function quantile(values: Values, rank: number): number | null {
   let below = 0;
   const found = values.find(([, times]) => {
     below += times;
-    return below >= wanted;
+    return below >= rank;
   });
   return found?.[0] ?? null;
 }

@@ -66,7 +66,7 @@ const waitingIn = (world: BaselineWorld, untilUs: Micros): readonly Micros[] =>
 /** A write needs both volumes of the active zone and, unless the standby was given up, all of the other one. */
 function possibleIn(world: BaselineWorld): { readonly writes: boolean; readonly reads: boolean } {
   const isUp = (id: string): boolean => world.actor(id)?.snapshot.value !== 'down';
-  const isWhole = (zone: Zone): boolean => isUp(VOLUMES[zone]) && isUp(MIRRORS[zone]);
+  const hasBothVolumes = (zone: Zone): boolean => isUp(VOLUMES[zone]) && isUp(MIRRORS[zone]);
   const [active] = activeIn(world);
   // Before the first event nobody has been heard of, and all is well.
   if (active === undefined) {
@@ -75,6 +75,6 @@ function possibleIn(world: BaselineWorld): { readonly writes: boolean; readonly 
   }
   const [zone, { standby }] = active;
   const other = zone === 'A' ? 'B' : 'A';
-  const isAlone = standby !== 'in sync' || (isUp(INSTANCES[other]) && isWhole(other));
-  return { writes: isWhole(zone) && isAlone, reads: isUp(VOLUMES[zone]) };
+  const isAlone = standby !== 'in sync' || (isUp(INSTANCES[other]) && hasBothVolumes(other));
+  return { writes: hasBothVolumes(zone) && isAlone, reads: isUp(VOLUMES[zone]) };
 }

@@ -72,8 +72,8 @@ export function rulesCheck(setup: RulesSetup, result: RulesResult, counts: Count
     ? ''
     : ' This run uses an older engine version, which starts repairs only every 200 ms.';
   const compared = counts.flatMap(({ rule, mean, deviation, runs }) => {
-    const known = result[rule];
-    const figures = known && ruleFigures(known, untilUs);
+    const ruleResult = result[rule];
+    const figures = ruleResult && ruleFigures(ruleResult, untilUs);
     if (!figures) return [];
     const found = figures.writable.value ?? 0;
     // Three standard errors, and one run that stands still: rare trouble is far from normally distributed.

@@ -184,11 +184,11 @@ export const RULES_EXPERIMENT: Experiment<RulesSetup, RulesResult, RulesResult> 
   continues: (before, setup) =>
     before.run === setup.run && isSameQuestion(before.asked, setup.asked),
   begin: ({ asked: params }) => Object.fromEntries(params.rules.map((rule) => [rule, nothing()])),
-  add: (known, batch) =>
+  add: (accumulated, batch) =>
     Object.fromEntries(
       Object.entries(batch).map(([rule, result]) => [
         rule,
-        joined(known[rule as RuleId] ?? nothing(), result),
+        joined(accumulated[rule as RuleId] ?? nothing(), result),
       ]),
     ),
 };

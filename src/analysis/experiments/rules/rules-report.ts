@@ -19,14 +19,14 @@ interface RuleReport extends Figures {
 export function rulesReport(setup: RulesSetup, result: RulesResult): readonly RuleReport[] {
   const conditions = conditionsOf(setup);
   return setup.asked.rules.flatMap((rule): RuleReport[] => {
-    const known = result[rule];
-    const figures = known && ruleFigures(known, conditions.untilUs);
-    if (!known || !figures) return [];
+    const ruleResult = result[rule];
+    const figures = ruleResult && ruleFigures(ruleResult, conditions.untilUs);
+    if (!ruleResult || !figures) return [];
     const found = (worst: Example): Found => {
       const run = runUnder(conditions, rule, worst.seed);
       const at = { timeUs: worst.queuedUs, n: 0 };
       return { ...worst, link: encodeLink({ run, at, play: false, title: '', ui: {} }) };
     };
-    return [{ rule, ...figures, worst: known.worst && found(known.worst) }];
+    return [{ rule, ...figures, worst: ruleResult.worst && found(ruleResult.worst) }];
   });
 }

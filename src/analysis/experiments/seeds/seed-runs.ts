@@ -47,14 +47,14 @@ export const MANY_SEEDS: Experiment<SeedSetup, SeedBatch, SeedBatch> = {
     refused: new Map(),
     broken: 0,
   }),
-  add: ({ spread, ...known }, batch) => {
+  add: ({ spread, ...accumulated }, batch) => {
     // It is large, and added to in place.
     addSpread(spread, batch.spread);
-    const refused = new Map(known.refused);
+    const refused = new Map(accumulated.refused);
     for (const [timeUs, seeds] of batch.refused)
       refused.set(timeUs, (refused.get(timeUs) ?? 0) + seeds);
-    const waiting = known.waiting + batch.waiting;
-    return { spread, refused, waiting, broken: known.broken + batch.broken };
+    const waiting = accumulated.waiting + batch.waiting;
+    return { spread, refused, waiting, broken: accumulated.broken + batch.broken };
   },
 };
 

@@ -25,7 +25,7 @@ export class AuroraCommits {
     return this.#commits.all;
   }
   /** Whether they are all there were: none came before what was read, or has been let go of. */
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return this.#beganLate !== true && this.#commits.fromUs === 0;
   }
   get recoveries(): readonly Reopening[] {

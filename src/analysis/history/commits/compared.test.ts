@@ -159,7 +159,7 @@ describe('what was not read', () => {
   ] as const)('from the beginning is not the whole of %s', (_, read) => {
     const [whole, part] = read();
     expect(part.all.length).toBeGreaterThan(0);
-    expect([whole.isWhole, part.isWhole]).toEqual([true, false]);
+    expect([whole.isComplete, part.isComplete]).toEqual([true, false]);
   });
 });
 

@@ -63,7 +63,7 @@ export class MirroredCommits {
     return this.#all;
   }
   /** Whether they are all there were: none came before what was read, or has been let go of. */
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return this.#beganLate !== true && !this.#letGo;
   }
   get recoveries(): readonly Reopening[] {

@@ -37,7 +37,7 @@ export class Submissions {
 
   read({ envelope, accepted, timeUs, sent, notes }: AuroraEvent | BaselineEvent): void {
     if (envelope.type === 'SUBMIT' && accepted)
-      this.#given(envelope.to, envelope.message.statements, timeUs);
+      this.#onSubmit(envelope.to, envelope.message.statements, timeUs);
     // What a patched writer hands to itself was asked before.
     for (const each of sent)
       if (each.type === 'QUERY' && each.from !== each.to)
@@ -55,7 +55,7 @@ export class Submissions {
     if (inFlight) this.#served.set(session, `${inFlight.submission.key} ${inFlight.index}`);
   }
 
-  #given(to: ActorId, statements: readonly Statement[], atUs: Micros): void {
+  #onSubmit(to: ActorId, statements: readonly Statement[], atUs: Micros): void {
     this.#inThisMicrosecond = atUs === this.#lastUs ? this.#inThisMicrosecond + 1 : 0;
     this.#lastUs = atUs;
     const key = `${to} ${atUs} ${this.#inThisMicrosecond}`;

@@ -42,8 +42,8 @@ const layouts = new Map<string, Uint16Array>();
 
 function pairsFor(groups: number, perZone: number): Uint16Array {
   const key = `${groups} ${perZone}`;
-  const known = layouts.get(key);
-  if (known !== undefined) return known;
+  const cached = layouts.get(key);
+  if (cached !== undefined) return cached;
   const fresh = grownPairs(groups, perZone);
   layouts.set(key, fresh);
   return fresh;
@@ -133,16 +133,16 @@ type HostAt = FleetHost & { readonly status: SlotStatus };
 /** As the run's own host of that name stands, or else its zone. */
 function extrapolateHostStatus(
   host: HostView | undefined,
-  isZoneGone: boolean,
+  isZoneDown: boolean,
 ): Pick<HostAt, 'away' | 'status'> {
-  if (host ? isNodeReachable(host) : !isZoneGone) return { away: null, status: WELL };
+  if (host ? isNodeReachable(host) : !isZoneDown) return { away: null, status: WELL };
   if (host === undefined) return { away: DOWN.label, status: DOWN };
   return { away: nodeStatus(host).label, status: isUp(host) ? ISOLATED : DOWN };
 }
 
 function hostsAt(view: ClusterView, perZone: number, loads: Uint16Array): readonly HostAt[] {
   const seen = new Map(view.hosts.map((host) => [host.id, host]));
-  const gone = zonesDown(view);
+  const downZones = zonesDown(view);
   return AZS.flatMap((az) =>
     Array.from({ length: perZone }, (_, i): HostAt => {
       const id = `${az}${i + 1}`;
@@ -153,7 +153,7 @@ function hostsAt(view: ClusterView, perZone: number, loads: Uint16Array): readon
         az,
         segments: loads[i] ?? 0,
         isRestarting,
-        ...extrapolateHostStatus(host, gone.includes(az)),
+        ...extrapolateHostStatus(host, downZones.includes(az)),
       };
     }),
   );

@@ -197,8 +197,8 @@ export interface FleetLoss {
 }
 
 /** What would be left of every group, were these hosts gone as well. */
-export function withoutHosts(fleet: Fleet, gone: (host: FleetHost) => boolean): FleetLoss {
-  const lost = Uint8Array.from(fleet.hosts, (host) => (gone(host) ? 1 : 0));
+export function withoutHosts(fleet: Fleet, isLost: (host: FleetHost) => boolean): FleetLoss {
+  const lost = Uint8Array.from(fleet.hosts, (host) => (isLost(host) ? 1 : 0));
   const tally = new Array<number>(PLACES + 1).fill(0);
   let segments = 0;
   for (let group = 0; group < fleet.size; group++) {

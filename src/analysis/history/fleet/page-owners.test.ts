@@ -153,7 +153,7 @@ describe('whose pages are', () => {
     const model = auroraModel(QUIET);
     const line = new Timeline(model, 1, acts, undefined, memory, placesPages);
     line.seek({ timeUs: millis(2_000), n: 0 });
-    expect(line.oldestKept).toBeGreaterThan(1_000);
+    expect(line.oldestCachedCount).toBeGreaterThan(1_000);
     const { events } = played(2_000, acts);
     const kept = new PageOwners(START, QUIET, line.landmarks);
     const all = expectAgreement(events);

@@ -93,13 +93,15 @@ export class PageOwners {
 
   #databasesOf(pages: readonly PageNo[]): readonly DatabasePages[] {
     return this.#names.flatMap((database, number) => {
-      const own = pages.filter((page) => this.#owners.get(page)?.database === database);
-      const names = new Set(own.map((page) => this.#owners.get(page)?.table ?? ''));
+      const databasePages = pages.filter((page) => this.#owners.get(page)?.database === database);
+      const names = new Set(databasePages.map((page) => this.#owners.get(page)?.table ?? ''));
       const tables = [...names].map((table) => ({
         table,
-        pages: own.filter((page) => this.#owners.get(page)?.table === table),
+        pages: databasePages.filter((page) => this.#owners.get(page)?.table === table),
       }));
-      return own.length > 0 ? [{ database, number, count: own.length, tables }] : [];
+      return databasePages.length > 0
+        ? [{ database, number, count: databasePages.length, tables }]
+        : [];
     });
   }
 }
@@ -149,7 +151,7 @@ function place(owners: Owners, page: PageNo, delta: PlacingDelta): void {
     return;
   }
   const owner = newOwner(owners, page, delta);
-  if (owner !== undefined) for (const no of givenBy(delta)) owners.set(no, owner);
+  if (owner !== undefined) for (const no of assignedPages(delta)) owners.set(no, owner);
 }
 
 type GivingDelta = Exclude<PlacingDelta, { readonly kind: 'free-pages' }>;
@@ -160,7 +162,7 @@ function newOwner(owners: Owners, page: PageNo, delta: GivingDelta): TableOwner 
   return owners.get(delta.kind === 'truncate-table' ? delta.root : page);
 }
 
-function givenBy(delta: GivingDelta): readonly PageNo[] {
+function assignedPages(delta: GivingDelta): readonly PageNo[] {
   if (delta.kind === 'add-table') return [delta.table.root];
   if (delta.kind === 'truncate-table') return [delta.to];
   return (delta.kind === 'add-child' ? [delta.child] : delta.children).map(({ page }) => page);

@@ -27,7 +27,7 @@ const inOrder = (fates: readonly Fate[]): readonly Fate[] =>
   fates.toSorted((a, b) => FATES.indexOf(a) - FATES.indexOf(b));
 
 /** Whether the last that was done to a zone's storage was done to all of it. */
-function isMetAsWhole(az: Az, done: readonly Intervention[]): boolean {
+function wasLastActZoneWide(az: Az, done: readonly Intervention[]): boolean {
   const last = done.findLast(({ act }) =>
     'az' in act ? act.az === az : 'target' in act && act.target?.startsWith(az),
   );
@@ -56,7 +56,7 @@ export function recoveriesIn(view: ClusterView, done: readonly Intervention[]): 
   const hosts = Object.fromEntries(view.hosts.map((host) => [host.id, inOrder(fatesOn(host))]));
   const zones = AZS.flatMap((az) => {
     const here = view.hosts.filter((host) => host.az === az);
-    const isBack = here.every(isNodeReachable) && isMetAsWhole(az, done);
+    const isBack = here.every(isNodeReachable) && wasLastActZoneWide(az, done);
     return isBack ? [[az, inOrder(here.flatMap(({ id }) => hosts[id] ?? []))] as const] : [];
   });
   return { hosts, zones: Object.fromEntries(zones) };

@@ -27,7 +27,7 @@ function zoneOf(id: ActorId): Az | null {
 export function distanceOf(from: ActorId, to: ActorId): Distance {
   if (CLIENT.test(from) || CLIENT.test(to)) return 'to a client';
   const here = zoneOf(from);
-  const there = zoneOf(to);
-  if (here === null || there === null) return 'to a service';
-  return here === there ? 'same zone' : 'across zones';
+  const toZone = zoneOf(to);
+  if (here === null || toZone === null) return 'to a service';
+  return here === toZone ? 'same zone' : 'across zones';
 }

@@ -127,7 +127,7 @@ describe('patterns', () => {
     expect(nextMotif(events, 'Quorum write', second!.count, -1)).toBe(first);
     expect(nextMotif(events, 'Page read', 0, 1)).not.toBeNull();
     expect(nextMotif(events, 'Failover', 0, 1)).toBeNull();
-    expect(nextMotif(events, 'Recovery', events.kept().to, -1)).toBeNull();
+    expect(nextMotif(events, 'Recovery', events.cachedRange().to, -1)).toBeNull();
   });
 
   it('tell gap repair after a lost batch, and recovery after a crash', () => {

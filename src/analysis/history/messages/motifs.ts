@@ -35,7 +35,7 @@ function endingOf(motif: Motif, note: AuroraNote): Ending | null {
 
 /** Events of a run by number, as far as they are kept. */
 export interface Events {
-  kept(): { readonly from: number; readonly to: number };
+  cachedRange(): { readonly from: number; readonly to: number };
   eventAt(count: number): AuroraEvent | null;
 }
 
@@ -46,7 +46,7 @@ export function nextMotif(
   count: number,
   direction: 1 | -1,
 ): AuroraEvent | null {
-  const { from, to } = events.kept();
+  const { from, to } = events.cachedRange();
   for (let n = count + direction; n >= from && n <= to; n += direction) {
     const event = events.eventAt(n);
     if (event !== null && endOf(motif, event) !== null) return event;

@@ -19,7 +19,7 @@ export function played(untilMs: number, interventions: readonly Intervention[] =
     history.read(event);
   }
   const events = {
-    kept: () => ({ from: 1, to: simEvents.length }),
+    cachedRange: () => ({ from: 1, to: simEvents.length }),
     eventAt: (count: number) => simEvents[count - 1] ?? null,
   };
   return { history, happenings: simEvents, events, view: viewOf(world) };

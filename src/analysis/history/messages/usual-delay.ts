@@ -33,8 +33,8 @@ export class UsualDelay {
   /** Null while too few of its kind were seen. */
   medianUs(message: Like): Micros | null {
     const name = nameOf(message);
-    const known = this.#medians.get(name);
-    if (known !== undefined) return known;
+    const cached = this.#medians.get(name);
+    if (cached !== undefined) return cached;
     const seen = this.#seen.get(name) ?? [];
     const sorted = seen.toSorted((a, b) => a - b);
     const median = seen.length < MIN_SAMPLES ? null : (sorted[sorted.length >> 1] ?? null);

@@ -119,10 +119,11 @@ export class SegmentHealthHistory {
 
   #membership({ group, step, subject, instead }: NoteOf<'membership'>): boolean {
     const held = this.#groups.get(group)?.find(({ member }) => member === instead);
-    const kept = this.#groups.get(group)?.find(({ member }) => member === subject);
+    const reverted = this.#groups.get(group)?.find(({ member }) => member === subject);
     if (step === 'added' && held) Object.assign(held, { replacement: subject, isFilled: false });
     if (step === 'forward' && held) Object.assign(held, { member: subject, replacement: null });
-    if (step === 'back' && kept) Object.assign(kept, { replacement: null, isFilled: false });
+    if (step === 'back' && reverted)
+      Object.assign(reverted, { replacement: null, isFilled: false });
     return true;
   }
 

@@ -51,10 +51,10 @@ export function quantilesOf(counts: Counts, parts: readonly number[]): readonly 
   const values = countedValues(counts);
   return parts.map((part) => {
     let below = 0;
-    const wanted = part * total;
+    const rank = part * total;
     const found = values.find(([, times]) => {
       below += times;
-      return below >= wanted;
+      return below >= rank;
     });
     return (found ?? values.at(-1) ?? [0])[0];
   });

@@ -98,8 +98,8 @@ export class SpreadReader {
 
   #count(counts: readonly Counts[], timeUs: Micros, us: Micros): void {
     const slice = this.#sliceAt(timeUs);
-    const there = slice === null ? undefined : counts[slice];
-    if (there) countValue(there, us);
+    const histogram = slice === null ? undefined : counts[slice];
+    if (histogram) countValue(histogram, us);
   }
 
   #sliceAt(timeUs: Micros): number | null {

@@ -82,7 +82,7 @@ export function volumeStatusFromView(view: ClusterView, shape: Shape): VolumeSta
   const open = instances.filter(isUp);
   return {
     memberships: new Map(groups.map((group) => [group.id, membershipIn(group, shape)])),
-    gone: new Set(segments.flatMap(({ id, state }) => (isGone(state) ? [id] : []))),
+    gone: new Set(segments.flatMap(({ id, state }) => (isUnavailable(state) ? [id] : []))),
     isolated: new Set(hosts.flatMap(({ id, isolated }) => (isolated ? [id] : []))),
     failing: new Set(
       segments.flatMap(({ id, simulated }) => (simulated === 'disk-failure' ? [id] : [])),
@@ -131,7 +131,7 @@ export function volumeStatusAfterEvent(
 function afterNote(before: VolumeStatus, note: AuroraNote, shape: Shape): VolumeStatus {
   switch (note.type) {
     case 'segment-state':
-      return withSet(before, 'gone', note.segment, isGone(note.state));
+      return withSet(before, 'gone', note.segment, isUnavailable(note.state));
     case 'node':
       return afterNode(before, note);
     case 'simulated-fault':
@@ -151,7 +151,7 @@ function afterNote(before: VolumeStatus, note: AuroraNote, shape: Shape): Volume
   }
 }
 
-const isGone = (state: string): boolean =>
+const isUnavailable = (state: string): boolean =>
   state === 'down' || state === 'absent' || state === 'retired';
 
 function afterNode(before: VolumeStatus, { host, state }: NoteOf<'node'>): VolumeStatus {
@@ -310,8 +310,8 @@ function groupLevels(membership: Membership, isReachable: (id: SegmentId) => boo
   ).length;
   const readable = membersOf(membership).some((id) => isFull(membership, id) && isReachable(id));
   const quorum = satisfies(writeSet(membership), isReachable);
-  const known = satisfies(readSet(membership), isReachable);
-  const writes: Ability = quorum ? 'yes' : known ? 'waits' : 'lost';
+  const hasReadQuorum = satisfies(readSet(membership), isReachable);
+  const writes: Ability = quorum ? 'yes' : hasReadQuorum ? 'waits' : 'lost';
   return {
     healthy,
     copies: counted.length,

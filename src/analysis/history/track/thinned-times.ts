@@ -43,9 +43,9 @@ export class ThinnedTimes {
 
   /** Lets go of those from a time on. */
   forget(fromUs: Micros): void {
-    const kept = this.#times.findIndex((timeUs) => timeUs >= fromUs);
-    if (kept < 0) return;
-    this.#times.length = kept;
+    const keepCount = this.#times.findIndex((timeUs) => timeUs >= fromUs);
+    if (keepCount < 0) return;
+    this.#times.length = keepCount;
     this.#since = 0;
   }
 }

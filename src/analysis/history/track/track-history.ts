@@ -113,9 +113,9 @@ export class TrackHistory implements Track {
     this.#spans.forget(fromUs);
     this.#epochs = this.#epochs.filter(({ atUs }) => atUs < fromUs);
     this.#unread = this.#unread.filter((gap) => gap.fromUs < fromUs);
-    const kept = this.#changes.filter((change) => change.fromUs < fromUs);
+    const retained = this.#changes.filter((change) => change.fromUs < fromUs);
     // The first is how every run begins.
-    this.#changes = kept.length > 0 ? kept : this.#changes.slice(0, 1);
+    this.#changes = retained.length > 0 ? retained : this.#changes.slice(0, 1);
   }
 
   #stand(event: AuroraEvent): void {

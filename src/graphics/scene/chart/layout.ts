@@ -119,8 +119,10 @@ function commonOf(from: string, to: string): string {
 
 function measure(nest: Nest, ports: readonly Port[]): Measured {
   const children = nest.children.map((child) => measure(child, ports));
-  const own = ports.filter(({ from, to }) => commonOf(from, to) === nest.path && from !== to);
-  const lanes = nest.sideways ? [] : lanesOf(nest, own);
+  const innerTransitions = ports.filter(
+    ({ from, to }) => commonOf(from, to) === nest.path && from !== to,
+  );
+  const lanes = nest.sideways ? [] : lanesOf(nest, innerTransitions);
   const inner = nest.sideways
     ? sum(children.map(({ w }) => w)) + GAP * Math.max(0, children.length - 1)
     : Math.max(0, ...children.map(({ w }) => w));
@@ -129,7 +131,7 @@ function measure(nest: Nest, ports: readonly Port[]): Measured {
     : sum(children.map(({ h }) => h)) + GAP * Math.max(0, children.length - 1);
   const gutters = gutterOf(lanes, 'left') + gutterOf(lanes, 'right');
   const pads = nest.path === '' ? 0 : 2 * PAD;
-  const w = Math.max(ownWidth(nest), inner + gutters + pads);
+  const w = Math.max(headerWidth(nest), inner + gutters + pads);
   const below = children.length > 0 && nest.path !== '' ? PAD : 0;
   return { nest, w, h: headOf(nest) + innerH + below, children, lanes };
 }
@@ -149,7 +151,7 @@ const portHeight = ({ lines }: Port): number =>
 const longest = (lines: readonly string[]): number =>
   Math.max(0, ...lines.map(({ length }) => length));
 
-function ownWidth({ path, name, folded, ports, stays }: Nest): number {
+function headerWidth({ path, name, folded, ports, stays }: Nest): number {
   if (path === '') return 0;
   const title = (name.length + (folded > 0 ? 12 : 0)) * NAME_CHAR + 30;
   const maxChars = longest([...ports.flatMap(({ lines }) => lines), ...stays]);
@@ -157,8 +159,8 @@ function ownWidth({ path, name, folded, ports, stays }: Nest): number {
 }
 
 const gutterOf = (lanes: readonly Lane[], side: Side): number => {
-  const own = lanes.filter((lane) => lane.side === side).map(({ index }) => index);
-  return own.length === 0 ? 0 : REACH + (Math.max(...own) + 1) * LANE;
+  const indexes = lanes.filter((lane) => lane.side === side).map(({ index }) => index);
+  return indexes.length === 0 ? 0 : REACH + (Math.max(...indexes) + 1) * LANE;
 };
 
 /** Which child of a state something lies in, by number. */
@@ -170,8 +172,8 @@ function lanesOf(nest: Nest, ports: readonly Port[]): readonly Lane[] {
   const spans = new Map<string, { side: Side; to: string; first: number; last: number }>();
   for (const { from, to, side } of ports) {
     const ends = [childIndex(nest, from), childIndex(nest, to)];
-    const known = spans.get(`${side} ${to}`);
-    const all = known ? [...ends, known.first, known.last] : ends;
+    const existing = spans.get(`${side} ${to}`);
+    const all = existing ? [...ends, existing.first, existing.last] : ends;
     spans.set(`${side} ${to}`, { side, to, first: Math.min(...all), last: Math.max(...all) });
   }
   const inOrder = [...spans.values()].toSorted(
@@ -221,8 +223,8 @@ class Placing {
 
   /** Regions share what is left over, and are as high as the highest. */
   #aside(children: readonly Measured[], at: ContentBounds): void {
-    const wanted = sum(children.map(({ w }) => w)) + GAP * (children.length - 1);
-    const more = Math.max(0, at.right - at.left - wanted) / Math.max(1, children.length);
+    const requiredWidth = sum(children.map(({ w }) => w)) + GAP * (children.length - 1);
+    const more = Math.max(0, at.right - at.left - requiredWidth) / Math.max(1, children.length);
     const h = Math.max(0, ...children.map((child) => child.h));
     let x = at.left;
     for (const child of children) {

@@ -2,5 +2,5 @@
 const LABELS: Readonly<Record<string, string>> = { isolated: 'partitioned', lost: 'destroyed' };
 
 /** A state's name as it is displayed: `catchingUp` is "catching up". */
-export const plainName = (name: string): string =>
+export const stateLabel = (name: string): string =>
   LABELS[name] ?? name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

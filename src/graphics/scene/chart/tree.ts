@@ -1,6 +1,6 @@
 import type { ChartMove, ChartState, ChartView } from '../../../sim/aurora/view/view-chart.ts';
 import { messageName } from '../../../text/message-names.ts';
-import { plainName } from './plain-name.ts';
+import { stateLabel } from './plain-name.ts';
 
 /** What is drawn of a chart: all of it, or, where there is little room, where it stands and where it can go. */
 export type ChartDetail = 'whole' | 'here';
@@ -56,20 +56,20 @@ export function nestOf(
 
   const nest = (state: ChartState, isInitial: boolean): Nest => {
     const lit = active.includes(state.path);
-    const whole = detail === 'whole';
-    const open = whole || lit || state === root;
+    const showAll = detail === 'whole';
+    const open = showAll || lit || state === root;
     return {
       path: state.path,
-      name: plainName(state.name),
+      name: stateLabel(state.name),
       sideways: state.kind === 'parallel',
       lit,
       initial: isInitial,
       children: open ? state.states.map((one) => nest(one, one.name === state.initial)) : [],
       folded: open ? 0 : inOrder(state).length - 1,
-      ports: portsOf(state, whole, isForward).filter(
-        ({ to }) => whole || lit || (taken?.from === state.path && taken.to === to),
+      ports: portsOf(state, showAll, isForward).filter(
+        ({ to }) => showAll || lit || (taken?.from === state.path && taken.to === to),
       ),
-      stays: whole ? linesOf(staying(state.moves), STAY_LINE) : [],
+      stays: showAll ? linesOf(staying(state.moves), STAY_LINE) : [],
     };
   };
   return nest(root, false);
@@ -91,8 +91,8 @@ function portsOf(
   const events = new Map<string, string[]>();
   for (const { event, to } of moves) {
     if (to === null) continue;
-    const known = events.get(to) ?? [];
-    if (!known.includes(event)) events.set(to, [...known, event]);
+    const existing = events.get(to) ?? [];
+    if (!existing.includes(event)) events.set(to, [...existing, event]);
   }
   return [...events].map(([to, named]) => ({
     from: path,

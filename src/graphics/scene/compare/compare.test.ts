@@ -132,7 +132,7 @@ describe('the same transaction on both systems', () => {
 /** The same with older commits gone. */
 const trimmed = (mysql: MirroredCommits): Both['mysql'] => ({
   all: mysql.all.slice(20),
-  isWhole: false,
+  isComplete: false,
   recoveries: mysql.recoveries,
   ofKey: (key) => mysql.ofKey(key),
 });

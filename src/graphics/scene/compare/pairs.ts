@@ -8,8 +8,8 @@ import type { Micros, TxnId } from '../drawing/view-types.ts';
 
 /** What was committed on either system. */
 export interface Both {
-  readonly aurora: Pick<AuroraCommits, 'all' | 'isWhole' | 'keyOf' | 'recordOf' | 'recoveries'>;
-  readonly mysql: Pick<MirroredCommits, 'all' | 'isWhole' | 'ofKey' | 'recoveries'>;
+  readonly aurora: Pick<AuroraCommits, 'all' | 'isComplete' | 'keyOf' | 'recordOf' | 'recoveries'>;
+  readonly mysql: Pick<MirroredCommits, 'all' | 'isComplete' | 'ofKey' | 'recoveries'>;
 }
 
 /** The same transaction on both systems: Aurora has answered it, MySQL perhaps not yet. */
@@ -39,12 +39,15 @@ export function pairsUpTo({ aurora, mysql }: Both, nowUs: Micros): readonly Comp
 /** The transaction asked for, or else the latest that both have answered. */
 export function pairAt(both: Both, nowUs: Micros, selectedTxn: TxnId | null): Pair | null {
   const { aurora, mysql } = both;
-  const chosen =
+  const selected =
     selectedTxn === null ? undefined : aurora.all.find(({ txn }) => txn === selectedTxn);
-  if (chosen && returnedUs(chosen) <= nowUs) {
-    const key = aurora.keyOf(chosen.txn);
-    const there = key === null ? null : mysql.ofKey(key);
-    return { aurora: chosen, mysql: there && there.returnedUs <= nowUs ? there : null };
+  if (selected && returnedUs(selected) <= nowUs) {
+    const key = aurora.keyOf(selected.txn);
+    const mysqlCommit = key === null ? null : mysql.ofKey(key);
+    return {
+      aurora: selected,
+      mysql: mysqlCommit && mysqlCommit.returnedUs <= nowUs ? mysqlCommit : null,
+    };
   }
   return pairsUpTo(both, nowUs).at(-1) ?? null;
 }

@@ -206,7 +206,7 @@ function drawFigure(
     sized('ui', clamp(Math.round(size / 3.8), 13, 20), 600),
   ];
   const [w, nameW] = [pen.measure(text, face.font), pen.measure(NAMES[side], small.font)];
-  const own = side === 'aurora' ? colors.ackText : colors.redoText;
+  const systemColor = side === 'aurora' ? colors.ackText : colors.redoText;
   const y =
     side === 'aurora'
       ? heightPx * 0.1 + size * 0.9
@@ -214,7 +214,7 @@ function drawFigure(
   const gap = size * 0.3;
   const freeX = Math.max(widthPx * 0.35, (max(beside, (arc) => arc.x + arc.w) ?? 0) + gap);
   const x = narrow ? widthPx - 16 - w : Math.min(freeX, widthPx - 24 - nameW - gap - w);
-  pen.text(`${side} figure`, text, x, y, { face, fill: isStopped ? colors.failText : own });
+  pen.text(`${side} figure`, text, x, y, { face, fill: isStopped ? colors.failText : systemColor });
   const [nameX, nameY] = narrow ? [widthPx - 16 - nameW, y + small.size * 1.7] : [x + w + gap, y];
   pen.text(`${side} name`, NAMES[side], nameX, nameY, { face: small, fill: colors.muted });
 }

@@ -64,15 +64,15 @@ function each(
 }
 
 interface Source {
-  readonly isWhole: boolean;
+  readonly isComplete: boolean;
   readonly recoveries: AuroraCommits['recoveries'];
 }
 
-function scoreOf(done: readonly Done[], { isWhole, recoveries }: Source, nowUs: Micros) {
+function scoreOf(done: readonly Done[], { isComplete, recoveries }: Source, nowUs: Micros) {
   return {
-    ios: each(done, isWhole, ({ ios }) => ios),
-    storedIos: each(done, isWhole, ({ storedIos }) => storedIos),
-    bytes: each(done, isWhole, ({ bytes }) => bytes),
+    ios: each(done, isComplete, ({ ios }) => ios),
+    storedIos: each(done, isComplete, ({ storedIos }) => storedIos),
+    bytes: each(done, isComplete, ({ bytes }) => bytes),
     p50Us: waits(done, 0.5),
     p99Us: waits(done, 0.99),
     recoveryUs: recoveries.findLast(({ atUs }) => atUs <= nowUs)?.tookUs ?? null,
@@ -83,7 +83,7 @@ function scoreOf(done: readonly Done[], { isWhole, recoveries }: Source, nowUs: 
 export function scoresAt(both: Both, nowUs: Micros): Readonly<Record<'aurora' | 'mysql', Score>> {
   const done = doneBy(both, nowUs);
   // The quicker system loses its older commits sooner: counted over all that is kept, it would seem the slower.
-  const partial = (['aurora', 'mysql'] as const).filter((side) => !both[side].isWhole);
+  const partial = (['aurora', 'mysql'] as const).filter((side) => !both[side].isComplete);
   const fromUs = Math.max(0, ...partial.map((side) => done[side][0]?.queuedUs ?? 0));
   const score = (side: 'aurora' | 'mysql'): Score => ({
     ...scoreOf(done[side], both[side], nowUs),

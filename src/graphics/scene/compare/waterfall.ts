@@ -55,10 +55,10 @@ function segmentAcks(
   { acks, queuedUs }: CommitMetric,
   segments: readonly SegmentView[],
 ): readonly SegmentAck[] {
-  const gone = acks.filter(({ segment }) => !segments.some(({ id }) => id === segment));
+  const formerMembers = acks.filter(({ segment }) => !segments.some(({ id }) => id === segment));
   return [
     ...segments.map(({ id, host }) => ({ id, host })),
-    ...gone.map(({ segment, host }) => ({ id: segment, host })),
+    ...formerMembers.map(({ segment, host }) => ({ id: segment, host })),
   ].map((member) => {
     const ack = acks.find(({ segment }) => segment === member.id);
     return { ...member, ackUs: ack ? ack.atUs - queuedUs : null };
@@ -84,7 +84,7 @@ export function auroraWaterfall(
     const sentUs = since(record?.sentUs) ?? 0;
     const storedUs = since(record?.stored.get(member.id as SegmentView['id'])?.atUs);
     const ackReceivedUs = ackUs !== null && queuedUs + ackUs <= nowUs ? ackUs : null;
-    const there = storedUs ?? ackReceivedUs;
+    const arrivedUs = storedUs ?? ackReceivedUs;
     const bar = (part: string, fromUs: Micros, toUs: Micros, description: string): Bar => ({
       id: `${id} ${part}`,
       lane,
@@ -95,13 +95,13 @@ export function auroraWaterfall(
       kind: part === 'there' ? 'redo' : 'back',
       description: `Aurora, ${description}: ${between(fromUs, toUs)}`,
     });
-    if (there === null) return [];
+    if (arrivedUs === null) return [];
     // Under load a record is let go of before its commit is: then one bar stands for both ways.
     const end = storedUs === null ? 'acknowledged' : 'written to disk';
     const sent = bar(
       'there',
-      Math.min(sentUs, there),
-      there,
+      Math.min(sentUs, arrivedUs),
+      arrivedUs,
       `redo records sent to ${host} and ${end}`,
     );
     if (storedUs === null || ackReceivedUs === null) return [sent];

@@ -9,7 +9,7 @@ const DIM_LITTLE = 0.7;
 const FAINT: readonly ItemRole[] = ['edge', 'sector', 'seal'];
 const DIM_MORE = 0.5;
 /** Figures and marks that are to be had elsewhere. */
-const GONE: readonly ItemRole[] = ['detail', 'pip', 'slot'];
+const HIDDEN_ROLES: readonly ItemRole[] = ['detail', 'pip', 'slot'];
 
 /** How strong everything is that is not followed. */
 export const dimStrength = (options: DisplayOptions): number =>
@@ -20,29 +20,29 @@ function readPath(
   view: ClusterView,
   read: NonNullable<DisplayOptions['followedRead']>,
 ): ReadonlySet<string> {
-  const kept = new Set<string>([read.instance]);
+  const owners = new Set<string>([read.instance]);
   for (const { instance, page, segment, host } of view.rebuilds) {
     if (instance !== read.instance || page !== read.page) continue;
-    kept.add(segment).add(host);
+    owners.add(segment).add(host);
   }
-  for (const end of view.flights.filter((f) => isOfRead(f, read)).flatMap(endsOf)) kept.add(end);
-  return kept;
+  for (const end of view.flights.filter((f) => isOfRead(f, read)).flatMap(endsOf)) owners.add(end);
+  return owners;
 }
 
 /** What stays lit while a transaction is followed: the writer, its groups' copies and its messages' ends. */
 function transactionPath(view: ClusterView, txn: number): ReadonlySet<string> {
   const writers = view.instances.filter(({ role }) => role === 'writer').map(({ id }) => id);
-  const kept = new Set<string>(['clients', 'commits', ...writers]);
+  const owners = new Set<string>(['clients', 'commits', ...writers]);
   const found = view.transactions.find((each) => each.txn === txn);
   for (const group of found?.groups ?? []) {
     for (const { id, host } of view.groups[group]?.segments ?? []) {
-      kept.add(id).add(host).add(`wire:${id}`);
+      owners.add(id).add(host).add(`wire:${id}`);
     }
   }
   for (const end of view.flights.filter(({ txns }) => txns.includes(txn)).flatMap(endsOf)) {
-    kept.add(end);
+    owners.add(end);
   }
-  return kept;
+  return owners;
 }
 
 const endsOf = ({ from, to, fromHost, toHost }: FlightView) => [from, to, fromHost, toHost];
@@ -96,7 +96,7 @@ export function dimmed(
   const strength = dimStrength(options);
   return items.flatMap((item) => {
     if (item.role === 'band' || (item.of !== undefined && lit.has(item.of))) return [item];
-    const gone = GONE.includes(item.role);
-    return gone ? [] : [dimOne(item, strength, colors)];
+    const isHidden = HIDDEN_ROLES.includes(item.role);
+    return isHidden ? [] : [dimOne(item, strength, colors)];
   });
 }

@@ -61,15 +61,15 @@ function meet(facing: number, a: Point, b: Point, alongA: number, alongB: number
   return { x: a.x + u.x * t, y: a.y + u.y * t };
 }
 
-const known = new Map<string, string>();
+const sectorPathCache = new Map<string, string>();
 
 /** SVG path data of one sector around (0, 0). */
 export function sectorPath(slot: string, shape: HexagonShape): string {
   const key = `${slot}/${shape.r}/${shape.hole}/${shape.gap}/${shape.pairGap}`;
-  const found = known.get(key);
+  const found = sectorPathCache.get(key);
   if (found) return found;
   const fresh = polygonPath(sectorCorners(slot, shape));
-  known.set(key, fresh);
+  sectorPathCache.set(key, fresh);
   return fresh;
 }
 

@@ -19,12 +19,12 @@ export const icons = {
 
 export type IconName = keyof typeof icons;
 /** An icon that only one kind of thing has: its name, and its outline. */
-export type OwnIcon = readonly [name: string, d: string];
+export type CustomIcon = readonly [name: string, d: string];
 
 /** Draws an icon of `size` pixels centred on a point. */
 export function drawIcon(
   pen: Pen,
-  icon: IconName | OwnIcon,
+  icon: IconName | CustomIcon,
   x: number,
   y: number,
   size: number,

@@ -7,8 +7,8 @@ const hatches = new Map<string, string>();
 /** Diagonal strokes inside a sector, so far apart. */
 export function hatchPath(slot: string, shape: HexagonShape, pitch: number): string {
   const key = `${slot} ${shape.r} ${shape.hole} ${pitch}`;
-  const known = hatches.get(key);
-  if (known !== undefined) return known;
+  const cached = hatches.get(key);
+  if (cached !== undefined) return cached;
   const corners = sectorCorners(slot, shape);
   const strokes: string[] = [];
   const reach = Math.ceil((2 * shape.r) / pitch) * pitch;

@@ -102,10 +102,10 @@ export function brokenPicture(
 /** The acts, which are alike on both tracks, and what only this one does. */
 function drawStops(pen: Pen, stops: readonly Stop[], track: Track): readonly StepHitTarget[] {
   const acts = stops.filter(({ line }) => line.kind === 'act');
-  const own = stops.filter(({ line }) => line.side === track.run);
+  const trackSteps = stops.filter(({ line }) => line.side === track.run);
   return [
     ...acts.map((stop, i) => drawAct(pen, stop, track, i)),
-    ...own.map((stop, i) => drawPin(pen, stop, track, i === 0)),
+    ...trackSteps.map((stop, i) => drawPin(pen, stop, track, i === 0)),
   ];
 }
 

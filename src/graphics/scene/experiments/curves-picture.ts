@@ -49,8 +49,8 @@ export function curvesPicture(
   const chart = { ...drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOT_PX), isLarge };
   drawKey(chart);
   const hitTargets = report.curves.flatMap((curve, i) => drawCurve(chart, curve, i));
-  const chosen = hitTargets.find(({ id }) => id === cursor);
-  if (chosen) pen.rect('cursor', 'frame', chosen, 6, { stroke: pen.colors.text, width: 2 });
+  const focused = hitTargets.find(({ id }) => id === cursor);
+  if (focused) pen.rect('cursor', 'frame', focused, 6, { stroke: pen.colors.text, width: 2 });
   return { scene, hitTargets };
 }
 

@@ -90,7 +90,7 @@ export function describeNodeLoss(name: string, { segments, minCopies, tally, awa
     : `${name} (${held}): ${away}. Now ${left}.`;
 }
 
-const WHOLE = HEALTH_LABELS.length - 1;
+const FULL_HEALTH = HEALTH_LABELS.length - 1;
 const descriptionCache = new WeakMap<Fleet, string>();
 
 /** What the fleet says first: what is away, and how far harm or healing has come. */
@@ -140,7 +140,7 @@ function describeAffectedGroups(fleet: Fleet): string {
   if (waiting > 0) return `${some(waiting)} cannot accept writes.`;
   const healing = count((group) => fleet.healing[group] !== 0);
   if (healing > 0) return `${some(healing)} ${plural(healing, 'is', 'are')} being repaired.`;
-  const harmed = count((group) => health[group] !== WHOLE);
+  const harmed = count((group) => health[group] !== FULL_HEALTH);
   if (harmed === 0) return `${some(size)} ${plural(size, 'is', 'are')} healthy.`;
   if (harmed === size)
     return `${some(size)} ${plural(size, 'keeps its', 'keep their')} write quorum.`;

@@ -37,8 +37,8 @@ function drawCounted(pen: Pen, plan: FleetPlan, cell: Cell): void {
   const fill = tones.fill[health] ?? '';
   if (mask > 0) pen.path('up', 'sector', sectorsPath(mask, COUNTED), at, { fill });
   if (mask < 63) {
-    const gone = { stroke: pen.colors.failStroke, width: 1.25, dash: [7, 6] };
-    pen.path('gone', 'sector', sectorsPath(63 - mask, COUNTED), at, gone);
+    const downStyle = { stroke: pen.colors.failStroke, width: 1.25, dash: [7, 6] };
+    pen.path('gone', 'sector', sectorsPath(63 - mask, COUNTED), at, downStyle);
     drawOutline(pen, plan, cell, mask);
   }
   drawHealing(pen, plan, cell);
@@ -127,9 +127,9 @@ function drawName(
   const label = grid.r >= FIGURES_R ? badgeOf(status, percent) : '';
   const badge = pen.measure(label, faces.micro.font) <= 0.6 * grid.r ? label : '';
   const [x, y] = [cell.x + middle.x, cell.y + middle.y + (badge ? -1 : 4.5)];
-  const gone = isAway(status);
+  const isUnavailable = isAway(status);
   const background = sectorStyle(pen.colors, tones, status, fleet.health[cell.at] ?? 0, 1).fill;
-  const fill = gone
+  const fill = isUnavailable
     ? pen.colors.failText
     : background === pen.colors.text
       ? pen.colors.stage
@@ -138,7 +138,7 @@ function drawName(
   const maxWidth = NARROWEST * grid.r;
   const face = pen.measure(host.id, faces.name.font) <= maxWidth ? 'name' : 'micro';
   if (pen.measure(host.id, faces[face].font) > maxWidth) return;
-  if (gone) drawLabelBackdrop(pen, slot, x, y, badge);
+  if (isUnavailable) drawLabelBackdrop(pen, slot, x, y, badge);
   pen.text(`host ${slot}`, host.id, x, y, { face, ...how });
   if (badge) pen.text(`badge ${slot}`, badge, x, y + 13, { face: 'micro', ...how });
 }

@@ -13,7 +13,7 @@ const SCALE = 0.24;
 const SLOT = 'b';
 const HEALTHY = 4;
 /** A group's outline. */
-const WHOLE = 0.1;
+const OUTLINE_SCALE = 0.1;
 
 const sector =
   (status: SegmentStatus): LegendEntry['draw'] =>
@@ -64,13 +64,16 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
     name: 'Closed outline',
     description: 'the protection group has a write quorum',
     draw: (pen, { x, y }) =>
-      pen.path('seal', 'seal', CLOSED, [x, y, WHOLE], { stroke: pen.colors.ackStroke, width: 2 }),
+      pen.path('seal', 'seal', CLOSED, [x, y, OUTLINE_SCALE], {
+        stroke: pen.colors.ackStroke,
+        width: 2,
+      }),
   },
   {
     name: 'Broken outline',
     description: 'the protection group has no write quorum, so its writes are blocked',
     draw: (pen, { x, y }) =>
-      pen.path('open', 'seal', brokenPath(0b000111), [x, y, WHOLE], {
+      pen.path('open', 'seal', brokenPath(0b000111), [x, y, OUTLINE_SCALE], {
         stroke: pen.colors.failStroke,
         width: 2.5,
       }),

@@ -44,10 +44,10 @@ const WIDTHS = { names: 3, count: 2, texture: 1.25 } as const;
 
 /** Places that the nodes pointed at hold, as bits, by group. */
 function carried({ fleet, options }: FleetPlan): ReadonlyMap<number, number> {
-  const wanted = Uint8Array.from(fleet.hosts, ({ id }) => (options.hosts.has(id) ? 1 : 0));
+  const isHighlighted = Uint8Array.from(fleet.hosts, ({ id }) => (options.hosts.has(id) ? 1 : 0));
   const found = new Map<number, number>();
   for (let at = 0; at < fleet.seats.length; at++) {
-    if (fleet.states[at] === 0 || wanted[fleet.seats[at] ?? 0] === 0) continue;
+    if (fleet.states[at] === 0 || isHighlighted[fleet.seats[at] ?? 0] === 0) continue;
     const group = Math.floor(at / 6);
     found.set(group, (found.get(group) ?? 0) | (1 << (at % 6)));
   }

@@ -102,10 +102,15 @@ function drawMatrixCursor(pen: Pen, { options, fleet, colors }: FleetPlan, grid:
   const { cursor } = options;
   if (cursor === null || cursor.group >= fleet.size) return;
   const x = grid.left + cursor.group * grid.columnPx;
-  const whole = { x, y: grid.top - 22, w: grid.columnPx, h: grid.rowPx * fleet.hosts.length + 22 };
+  const columnBox = {
+    x,
+    y: grid.top - 22,
+    w: grid.columnPx,
+    h: grid.rowPx * fleet.hosts.length + 22,
+  };
   const row = fleet.seats[cursor.group * 6 + (cursor.place ?? 0)] ?? 0;
   const one = { x, y: grid.top + row * grid.rowPx, w: grid.columnPx, h: grid.rowPx };
-  const box = cursor.place === null ? whole : one;
+  const box = cursor.place === null ? columnBox : one;
   pen.rect('cursor', 'frame', box, 3, { stroke: colors.focus, width: 2 });
 }
 

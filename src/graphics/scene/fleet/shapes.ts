@@ -16,8 +16,8 @@ const joined = new Map<string, string>();
 /** Several sectors as one path, by their bits. */
 export function sectorsPath(mask: number, shape: HexagonShape): string {
   const key = `${mask} ${shape.r} ${shape.hole} ${shape.gap}`;
-  const known = joined.get(key);
-  if (known !== undefined) return known;
+  const cached = joined.get(key);
+  if (cached !== undefined) return cached;
   const slots = [...SLOTS].filter((_, k) => ((mask >> k) & 1) === 1);
   const fresh = slots.map((slot) => sectorPath(slot, shape)).join('');
   joined.set(key, fresh);

@@ -57,7 +57,7 @@ export function drawStripes(
   const row: Row = { x: x - (step * pages.size) / 2, y, step };
   const place = (all: Pages): Pages => all.map((page) => page - pages.first);
   for (const each of pages.databases) {
-    const of = each.tables.flatMap(({ pages: own }) => place(own));
+    const of = each.tables.flatMap(({ pages: tablePages }) => place(tablePages));
     drawKind(pen, `pages of ${each.database}`, of, row, shapeOf(each.number, pen.colors));
   }
   const system = place([...pages.map, ...pages.undo, ...pages.catalogue]);

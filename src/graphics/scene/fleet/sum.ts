@@ -21,7 +21,7 @@ function placesIn({ size, states, answering, healing }: Fleet) {
 }
 
 /** A camera draws the same fleet many times. */
-const known = new WeakMap<Fleet, ReturnType<typeof placesIn>>();
+const slotCountCache = new WeakMap<Fleet, ReturnType<typeof placesIn>>();
 
 /** All groups as one large hexagon: a sector is full where it answers everywhere, and dead where it does nowhere. */
 export function drawSum(pen: Pen, { fleet, grid, options }: FleetPlan): void {
@@ -31,8 +31,8 @@ export function drawSum(pen: Pen, { fleet, grid, options }: FleetPlan): void {
   const { free } = grid.seats;
   const [x, y, r] = [free.x * k + dx, free.y * k + dy, free.r * k * 0.84];
   const at = [x, y, r / UNIT] as const;
-  const places = known.get(fleet) ?? placesIn(fleet);
-  known.set(fleet, places);
+  const places = slotCountCache.get(fleet) ?? placesIn(fleet);
+  slotCountCache.set(fleet, places);
   pen.path('outline', 'seal', CLOSED, at, { stroke: colors.lineStrong, width: 1.25 });
   places.forEach(({ all, reachable, heal }, i) => {
     const slot = 'abcdef'.charAt(i);

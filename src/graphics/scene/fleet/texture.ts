@@ -116,7 +116,7 @@ function drawSeams(pen: Pen, { grid, size }: FleetPlan, appearance: number): voi
       tileW: w,
       tileH: 3 * r,
       parts: [
-        { d: goneIn(63 - (appearance >> 3), r, w), fill: pen.colors.stage },
+        { d: downSectorsPath(63 - (appearance >> 3), r, w), fill: pen.colors.stage },
         { d: seams, ...stroke },
       ],
     },
@@ -124,7 +124,7 @@ function drawSeams(pen: Pen, { grid, size }: FleetPlan, appearance: number): voi
 }
 
 /** Sectors of the cells that a tile shows: one whole, and the quarters of four others. */
-function goneIn(mask: number, r: number, w: number): string {
+function downSectorsPath(mask: number, r: number, w: number): string {
   const middles = [
     [w / 2, r],
     [0, 2.5 * r],
@@ -155,13 +155,13 @@ function drawOdd(pen: Pen, plan: FleetPlan, key: string, cells: readonly Cell[])
   const shifted = (path: string): string =>
     cells.map(({ x }) => moved(path, (x - first.x) / scale)).join('');
   const at = [first.x, first.y, scale] as const;
-  pen.path(`ground ${key}`, 'sector', shifted(WHOLE), at, { fill: plan.colors.stage });
+  pen.path(`ground ${key}`, 'sector', shifted(FULL_CELL_PATH), at, { fill: plan.colors.stage });
   pen.path(`odd ${key}`, 'sector', shifted(sectorsPath(appearance >> 3, TINY) || RING), at, {
     fill,
   });
 }
 
-const WHOLE = sectorsPath(63, { ...TINY, r: 99 });
+const FULL_CELL_PATH = sectorsPath(63, { ...TINY, r: 99 });
 /** A group of which nobody answers. */
 const RING = 'M-30 0L0 -30L30 0L0 30Z';
 

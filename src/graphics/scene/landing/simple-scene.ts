@@ -41,11 +41,11 @@ export function segmentCardRect(
 
 /** The newest records that any copy holds, oldest first. */
 export function newest(segments: readonly SegmentView[]): readonly Lsn[] {
-  const known = segments.flatMap(({ recent, ahead }) => [
+  const lsns = segments.flatMap(({ recent, ahead }) => [
     ...recent,
     ...ahead.flatMap(({ first, last }) => [first, last]),
   ]);
-  return [...new Set(known)].sort((a, b) => a - b).slice(-PLACES);
+  return [...new Set(lsns)].sort((a, b) => a - b).slice(-PLACES);
 }
 
 /** One node is labeled as the example of its kind. During a step, the node that stored the write first shows LSNs. */

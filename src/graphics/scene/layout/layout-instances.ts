@@ -17,10 +17,10 @@ interface Placed {
   readonly stack: StackPlace | null;
 }
 
-type Own = readonly { readonly id: string }[];
+type ZoneInstances = readonly { readonly id: string }[];
 
-const idsFrom = (own: Own, count: number): readonly string[] =>
-  own.slice(count).map(({ id }) => id);
+const idsFrom = (zoneInstances: ZoneInstances, count: number): readonly string[] =>
+  zoneInstances.slice(count).map(({ id }) => id);
 
 const gapIn = ({ narrow }: LayoutMetrics): number => (narrow ? 4 : 8);
 
@@ -42,8 +42,14 @@ const slot = (x: number, w: number, m: LayoutMetrics): Rect =>
   rect(Math.round(x), Math.round(m.rowY - m.capsule / 2), w, m.capsule);
 
 /** The lead in the middle of its zone, and whatever else is there at its outer side. */
-function aroundLead(az: Az, band: Rect, own: Own, isLast: boolean, m: LayoutMetrics): Placed {
-  const [lead, second] = own;
+function aroundLead(
+  az: Az,
+  band: Rect,
+  zoneInstances: ZoneInstances,
+  isLast: boolean,
+  m: LayoutMetrics,
+): Placed {
+  const [lead, second] = zoneInstances;
   if (!lead) return { places: [], stack: null };
   const gap = gapIn(m);
   const availablePx = band.w - 2 * m.pad;
@@ -58,23 +64,27 @@ function aroundLead(az: Az, band: Rect, own: Own, isLast: boolean, m: LayoutMetr
   const beside = slot(isLast ? right(box) + gap : box.x - gap - side, side, m);
   const places = [placeOf(lead.id, az, box, true, m)];
   if (isAlone) return { places, stack: null };
-  if (own.length > 2) return { places, stack: { az, rect: beside, hidden: idsFrom(own, 1) } };
+  if (zoneInstances.length > 2)
+    return { places, stack: { az, rect: beside, hidden: idsFrom(zoneInstances, 1) } };
   return { places: [...places, placeOf(second.id, az, beside, false, m)], stack: null };
 }
 
 /** Side by side around the middle of their zone, smaller the more they are; the last may be a pile. */
-function inRow(az: Az, band: Rect, own: Own, m: LayoutMetrics): Placed {
+function inRow(az: Az, band: Rect, zoneInstances: ZoneInstances, m: LayoutMetrics): Placed {
   const gap = gapIn(m);
   const availablePx = band.w - 2 * m.pad + gap;
   const fits = Math.max(1, Math.floor(availablePx / ((m.narrow ? BARE_PX : SIGNED_PX) + gap)));
-  const count = Math.min(own.length, fits);
+  const count = Math.min(zoneInstances.length, fits);
   const w = Math.min(m.other, Math.floor(availablePx / Math.max(1, count)) - gap);
   const start = band.x + (band.w - count * (w + gap) + gap) / 2;
   const at = (k: number): Rect => slot(start + k * (w + gap), w, m);
-  const shown = own.length > count ? count - 1 : count;
+  const shown = zoneInstances.length > count ? count - 1 : count;
   return {
-    places: own.slice(0, shown).map(({ id }, k) => placeOf(id, az, at(k), false, m)),
-    stack: shown < own.length ? { az, rect: at(shown), hidden: idsFrom(own, shown) } : null,
+    places: zoneInstances.slice(0, shown).map(({ id }, k) => placeOf(id, az, at(k), false, m)),
+    stack:
+      shown < zoneInstances.length
+        ? { az, rect: at(shown), hidden: idsFrom(zoneInstances, shown) }
+        : null,
   };
 }
 
@@ -87,8 +97,10 @@ export function placeInstances(
   selected: string | null,
 ): Placed {
   const rank = (id: string): number => (id === lead ? 0 : id === selected ? 1 : 2);
-  const own = instances.filter((each) => each.az === az).sort((a, b) => rank(a.id) - rank(b.id));
-  return own[0]?.id === lead
-    ? aroundLead(az, band, own, az === zones.at(-1), m)
-    : inRow(az, band, own, m);
+  const zoneInstances = instances
+    .filter((each) => each.az === az)
+    .sort((a, b) => rank(a.id) - rank(b.id));
+  return zoneInstances[0]?.id === lead
+    ? aroundLead(az, band, zoneInstances, az === zones.at(-1), m)
+    : inRow(az, band, zoneInstances, m);
 }

@@ -21,8 +21,8 @@ function shown(
   if (segments.length <= capacity) return segments;
   const rank = (id: SegmentId): number =>
     id === selected ? 0 : id.startsWith(`${focusGroup}/`) ? 1 : 2;
-  const wanted = new Set([...segments].sort((a, b) => rank(a) - rank(b)).slice(0, capacity));
-  return segments.filter((id) => wanted.has(id));
+  const visibleIds = new Set([...segments].sort((a, b) => rank(a) - rank(b)).slice(0, capacity));
+  return segments.filter((id) => visibleIds.has(id));
 }
 
 /** One ruler below the other, down to the foot of the node. */

@@ -94,8 +94,8 @@ export function layoutCluster(
     const { places, stack } = placeInstances(az, band, topology, m, selected);
     for (const place of places) instances.set(place.id, place);
     if (stack) stacks.push(stack);
-    const own = topology.hosts.filter((host) => host.az === az);
-    for (const host of placeNodes(own, band, m, options)) hosts.set(host.id, host);
+    const zoneHosts = topology.hosts.filter((host) => host.az === az);
+    for (const host of placeNodes(zoneHosts, band, m, options)) hosts.set(host.id, host);
   }
   const lead = instances.get(topology.lead ?? '');
   const hexagon = placeHexagon(lead, zones, m);

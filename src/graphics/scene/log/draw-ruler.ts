@@ -56,21 +56,25 @@ export function drawLogRuler(
   const { left, right, narrow, rowPx, view } = plan;
   const y = lineY(plan, row);
   const { gaps, endX } = drawRecords(pen, plan, ruler, y, everywhere);
-  const isGone = ruler.segment !== null && isAway(segmentStatus(view, ruler.segment));
-  const ends = [left, ...gaps.flatMap(({ fromX, toX }) => [fromX, toX]), isGone ? endX : right];
+  const isUnavailable = ruler.segment !== null && isAway(segmentStatus(view, ruler.segment));
+  const ends = [
+    left,
+    ...gaps.flatMap(({ fromX, toX }) => [fromX, toX]),
+    isUnavailable ? endX : right,
+  ];
   pen.lines(
     'line',
     'ruler',
     ends.flatMap((x) => [x, y]),
     { stroke: colors.text, width: 1.5 },
   );
-  if (isGone) {
+  if (isUnavailable) {
     const dashed = { stroke: colors.failStroke, width: 1.5, dash: [5, 4] };
     pen.lines('gone', 'state', [endX, y, right, y], dashed);
   }
   pen.text('name', ruler.name, narrow ? 8 : 24, y, {
     face: rowPx < 24 ? 'name' : narrow ? 'clientName' : 'plate',
-    fill: isGone ? colors.failText : colors.text,
+    fill: isUnavailable ? colors.failText : colors.text,
     maxWidth: left - 10,
   });
   const labelY = y - Math.min(16, rowPx * 0.25);

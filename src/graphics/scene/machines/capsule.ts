@@ -105,11 +105,11 @@ const nameOf = ({ id, role }: InstanceView): string =>
 /** Its name as large as the capsule allows, or its id where that is still too much. */
 function lettering(pen: Pen, { rect: box, power }: InstancePlace, instance: InstanceView) {
   const name = nameOf(instance);
-  const wanted = clamp(Math.round(box.h * 0.43), MIN_FONT_PX, 20);
+  const preferredPx = clamp(Math.round(box.h * 0.43), MIN_FONT_PX, 20);
   const availablePx = box.w - (power ? 40 : 14);
-  const share = availablePx / pen.measure(name, sized('ui', wanted, 650).font);
-  const letterPx = Math.floor(wanted * Math.min(1, share));
-  return letterPx < MIN_FONT_PX ? { name: instance.id, letterPx: wanted } : { name, letterPx };
+  const share = availablePx / pen.measure(name, sized('ui', preferredPx, 650).font);
+  const letterPx = Math.floor(preferredPx * Math.min(1, share));
+  return letterPx < MIN_FONT_PX ? { name: instance.id, letterPx: preferredPx } : { name, letterPx };
 }
 
 const MIN_FONT_PX = 13;

@@ -77,12 +77,12 @@ function drawReading(
   group: GroupView,
   reading: QuorumReading,
   middle: Middle,
-  own: string,
+  idPrefix: string,
 ): void {
   const hosts = new Map(group.segments.map((segment) => [segment.member, segment]));
   const sectors = reading.sectors.map(({ slot, member, state }): SegmentSector => {
     const segment = hosts.get(member);
-    const id = `${own}${segment?.id ?? member}`;
+    const id = `${idPrefix}${segment?.id ?? member}`;
     return { id, slot, host: segment?.host ?? '', appearance: LOOKS[state] };
   });
   drawGroupHexagon(pen, place, sectors, fitting(middle, place));
@@ -154,9 +154,9 @@ export function drawGroup(
   for (const [k, at] of places.entries()) {
     const reading = readings[k];
     if (!reading) continue;
-    const own = reading.members.join('');
-    pen.for(`${pen.owner}.${own}`, 1, () =>
-      drawReading(pen, at, group, reading, middle(reading, at), `${own}:`),
+    const idPrefix = reading.members.join('');
+    pen.for(`${pen.owner}.${idPrefix}`, 1, () =>
+      drawReading(pen, at, group, reading, middle(reading, at), `${idPrefix}:`),
     );
   }
 }

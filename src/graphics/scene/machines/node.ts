@@ -64,10 +64,10 @@ export const nodeScene = (view: ClusterView, options: DisplayOptions): NodeScene
 
 /** A function that answers for each group once. */
 function onceEach(find: (group: GroupView) => GroupLogs): NodeScene['logsOf'] {
-  const known = new Map<GroupView, GroupLogs>();
+  const cache = new Map<GroupView, GroupLogs>();
   return (group) => {
-    const found = known.get(group) ?? find(group);
-    known.set(group, found);
+    const found = cache.get(group) ?? find(group);
+    cache.set(group, found);
     return found;
   };
 }
@@ -96,7 +96,7 @@ function drawSegment(
   place: SegmentLayout,
   pad: number,
   scene: NodeScene,
-  gone: boolean,
+  isDown: boolean,
 ): void {
   const { view, options, segments, logsOf } = scene;
   const segment = segments.get(place.id);
@@ -106,7 +106,7 @@ function drawSegment(
   pen.for(segment.id, isNear ? 1 : QUIET, () => {
     const log = logIn(place.rect, pad);
     const noted = drawNote(pen, view, segment, right(log), bottom(log) - 1, log.w);
-    const trackState = { ranges: view.volume.ranges, settled: logsOf(group).settled, gone };
+    const trackState = { ranges: view.volume.ranges, settled: logsOf(group).settled, isDown };
     drawLog(pen, segment, group, { ...log, w: log.w - noted }, trackState);
   });
 }

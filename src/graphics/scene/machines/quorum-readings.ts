@@ -51,17 +51,17 @@ function membersIn(quorum: Expression): readonly string[] {
 /** Which part a member takes in a change of its place. */
 function partOf({ places }: GroupView, member: string): MemberSector['part'] {
   if (places.some(({ replacement }) => replacement?.member === member)) return 'new';
-  const own = places.find((place) => place.member === member);
-  return own?.replacement ? 'old' : 'settled';
+  const place = places.find((place) => place.member === member);
+  return place?.replacement ? 'old' : 'settled';
 }
 
-type Known = Omit<MeterView['slots'][number], 'host'>;
+type MemberAckState = Omit<MeterView['slots'][number], 'host'>;
 
-function readings(group: GroupView, quorum: Expression, all: readonly Known[]) {
+function readings(group: GroupView, quorum: Expression, all: readonly MemberAckState[]) {
   const has = new Set(all.filter(({ state }) => state === 'acked').map(({ member }) => member));
   // Who had answered and has no power any more: what it made safe stays so, but it counts no longer.
   const left = new Set(group.segments.filter(isOff).map(({ member }) => member));
-  const stateNow = ({ member, state }: Known): MeterState =>
+  const stateNow = ({ member, state }: MemberAckState): MeterState =>
     state === 'acked' && left.has(member) ? 'down' : state;
   return partsOf(quorum).map(([joiner, part]): QuorumReading => {
     const members = membersIn(part);
@@ -108,7 +108,7 @@ export function recoveryQuorumSets(
   recovery: RecoveryView,
 ): readonly QuorumReading[] {
   const groupRecovery = recovery.groups.find(({ id }) => id === group.id);
-  const ackStates = group.segments.map((segment): Known => {
+  const ackStates = group.segments.map((segment): MemberAckState => {
     const { id, slot, member } = segment;
     const hasResponded = groupRecovery?.answered.includes(id) ?? false;
     return { slot, member, state: hasResponded ? 'acked' : isOff(segment) ? 'down' : 'sent' };

@@ -99,11 +99,12 @@ function drawRange(
   segment: SegmentView,
   box: Rect,
 ): void {
-  const kept = ticks.findLast(({ lsn }) => lsn <= range.above);
+  const lastRetained = ticks.findLast(({ lsn }) => lsn <= range.above);
   const next = ticks.find(({ lsn }) => lsn > range.upTo);
   const within = ticks.filter(({ lsn }) => annuls(range, lsn));
-  if (!kept || (!next && within.length === 0 && kept.lsn !== ticks.at(-1)?.lsn)) return;
-  const from = kept.x + 2.5;
+  if (!lastRetained || (!next && within.length === 0 && lastRetained.lsn !== ticks.at(-1)?.lsn))
+    return;
+  const from = lastRetained.x + 2.5;
   const pitch = box.w / placesIn(box.w);
   const to = next ? next.x - 2.5 : Math.min(box.x + box.w, from + pitch * (within.length || 1));
   if (to - from < 2) return;
@@ -116,7 +117,7 @@ interface TrackState {
   /** What lies above it stands out. */
   readonly settled: Lsn;
   /** Its machine has no power: what is drawn lies on the disk. */
-  readonly gone: boolean;
+  readonly isDown: boolean;
 }
 
 /** Upright strokes, and at one that takes a change back a barb that points back. */
@@ -140,16 +141,16 @@ export function drawLog(
   segment: SegmentView,
   group: GroupView,
   { x, y, w, h }: Rect,
-  { ranges, settled, gone }: TrackState,
+  { ranges, settled, isDown }: TrackState,
 ): void {
   const { colors } = pen;
   const base = y + h;
   const all = rulerTicks(segment, group, x, w);
   const ticks = all.filter((tick) => !isAnnulled(tick, segment, ranges));
   const solid = ticks.filter(({ held }) => held === 'solid');
-  const isFresh = ({ lsn }: Tick): boolean => lsn > settled && !gone;
+  const isFresh = ({ lsn }: Tick): boolean => lsn > settled && !isDown;
   const upright = (some: readonly Tick[]) => strokesOf(some, segment, base, h * 0.63);
-  const line = { stroke: gone ? colors.ghost : colors.tick, width: 1.5 };
+  const line = { stroke: isDown ? colors.ghost : colors.tick, width: 1.5 };
   pen.lines('log', 'ruler', [x, base, x + w, base], line);
   pen.lines('records', 'ruler', upright(solid.filter((tick) => !isFresh(tick))), line);
   const ahead = ticks.filter(({ held }) => held === 'ahead');

@@ -38,9 +38,9 @@ export function lateAcksPlot(
   const shown = commitsIn(metrics.commits, range).filter(
     ({ queuedUs }) => queuedUs >= range.fromUs,
   );
-  const known = shown.filter(({ returned }) => returned.timeUs <= nowUs);
+  const upToNow = shown.filter(({ returned }) => returned.timeUs <= nowUs);
   const drawn = thinned(shown, ({ acks, queuedUs }) => (acks.at(-1)?.atUs ?? 0) - queuedUs);
-  const halfUs = median(known, ({ waitedUs }) => waitedUs);
+  const halfUs = median(upToNow, ({ waitedUs }) => waitedUs);
   const longUs = Math.max(MIN_SLOW_US, LONG_TIMES * (halfUs ?? 0));
   const late = drawn.flatMap(lateOf);
   const stalls = stallsIn(late, longUs);
@@ -51,7 +51,7 @@ export function lateAcksPlot(
   return {
     id: 'answers',
     name: 'Commits and late acks',
-    finding: findingOf(known, nowUs, longUs, waiting),
+    finding: findingOf(upToNow, nowUs, longUs, waiting),
     figure: {
       label: 'Median latency',
       short: 'Median',

@@ -67,14 +67,14 @@ interface Label {
 /** What lines and guides are called, at their ends, pushed apart where they would lie upon each other. */
 export function labelsOf(panel: Panel, y: Scale): readonly Label[] {
   const [bottom = 0, top = 0] = y.range();
-  const wanted = [
+  const preferred = [
     ...panel.guides.map(({ value, label }) => ({ text: label, y: y(value) })),
     ...panel.marks.flatMap((mark) => endOf(mark, y)),
   ]
     // Where there is no room for all, they keep the order of what they name.
     .toSorted((a, b) => a.y - b.y)
     .map((label) => ({ ...label, y: Math.max(top + 2, Math.min(bottom - 5, label.y)) }));
-  return apart(wanted, bottom - 5);
+  return apart(preferred, bottom - 5);
 }
 
 function endOf(mark: PlotMark, y: Scale): readonly Label[] {

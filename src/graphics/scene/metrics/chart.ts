@@ -233,7 +233,7 @@ export function readingAt(
   px: number,
   py: number,
 ): ChartReading | null {
-  const timeUs = Math.round(clamp(time.invert(px), range.fromUs, range.knownUs));
+  const timeUs = Math.round(clamp(time.invert(px), range.fromUs, range.dataEndUs));
   const point = plot.holds
     ? plot.points[indexAt(plot, timeUs)]
     : least(

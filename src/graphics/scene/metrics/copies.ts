@@ -22,7 +22,7 @@ export function segmentHealthPlot(
   const changes = shown.map(
     ({ at, healthy }): Mark2 => [Math.max(range.fromUs, at.timeUs), healthy],
   );
-  const line = changes.concat(changes.slice(-1).map(([, healthy]) => [range.knownUs, healthy]));
+  const line = changes.concat(changes.slice(-1).map(([, healthy]) => [range.dataEndUs, healthy]));
   return {
     id: 'copies',
     name: 'Healthy segments',

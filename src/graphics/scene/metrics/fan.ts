@@ -18,18 +18,18 @@ export function fanPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
     .filter(isSealed)
     .filter(({ queuedUs }) => queuedUs >= range.fromUs);
   const drawn = thinned(shown, ({ waitedUs }) => waitedUs);
-  const known = shown.filter(({ queuedUs }) => queuedUs <= nowUs);
+  const upToNow = shown.filter(({ queuedUs }) => queuedUs <= nowUs);
   const axis = axisFromZero([reach(drawn)], 0.5, 4);
   const [, top] = axis.domain;
   const cut = drawn.filter((commit) => lastMs(commit) > top);
   return {
     id: 'fan',
     name: 'Time to write quorum',
-    finding: findingOf(known.length > 0 ? known : shown),
+    finding: findingOf(upToNow.length > 0 ? upToNow : shown),
     figure: {
       label: 'Quorum latency',
       short: 'Quorum',
-      value: known.length > 0 ? `${figure(median(known, sealMs) ?? 0)} ms` : '–',
+      value: upToNow.length > 0 ? `${figure(median(upToNow, sealMs) ?? 0)} ms` : '–',
     },
     key: 'Each bar is a commit, split where acks arrived. The thick line marks the write quorum. Pale parts are acks that came later.',
     holds: false,
@@ -114,10 +114,10 @@ function findingOf(commits: readonly Sealed[]): string {
   const last = commits.at(-1);
   if (!last) return 'No commits in this time range';
   const full = Math.max(...commits.map(({ acks }) => acks.length));
-  const whole = commits.filter(({ acks }) => acks.length === full);
+  const fullyAcked = commits.filter(({ acks }) => acks.length === full);
   const needed = last.acks.filter(isCounted(last)).length;
   const seal = figure(median(commits, sealMs) ?? 0);
-  const end = figure(median(whole, lastMs) ?? 0);
+  const end = figure(median(fullyAcked, lastMs) ?? 0);
   return needed < full
     ? `A write quorum (${needed} acks) takes a median of ${seal} ms; all ${full} take ${end} ms`
     : `A write quorum needs all ${full} acks and takes a median of ${seal} ms`;

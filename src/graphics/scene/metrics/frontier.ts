@@ -11,16 +11,16 @@ export function frontierPlot(metrics: Metrics, stretch: TimeRange, nowUs: number
   const shown = samplesIn(metrics.frontier, stretch);
   const drawn = thinned(shown, openOf);
   const last = shown.at(-1);
-  const held = last ? [...drawn, { ...last, at: { timeUs: stretch.knownUs, n: 0 } }] : drawn;
-  const known = shown.filter(({ at }) => at.timeUs <= nowUs);
+  const held = last ? [...drawn, { ...last, at: { timeUs: stretch.dataEndUs, n: 0 } }] : drawn;
+  const upToNow = shown.filter(({ at }) => at.timeUs <= nowUs);
   return {
     id: 'frontier',
     name: 'Latest and durable LSN',
-    finding: findingOf(known.length > 0 ? known : shown),
+    finding: findingOf(upToNow.length > 0 ? upToNow : shown),
     figure: {
       label: 'Max records in flight',
       short: 'In flight',
-      value: String(max(known, openOf) ?? 0),
+      value: String(max(upToNow, openOf) ?? 0),
     },
     key: 'Top: the latest LSN, the VCL, the VDL and each replica’s read point. Bottom: redo records that are not durable yet.',
     holds: true,

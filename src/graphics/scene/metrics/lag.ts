@@ -13,7 +13,7 @@ export function lagPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
   const shown = samplesIn(metrics.lags, range).filter(({ at }) => at.timeUs >= range.fromUs);
   const replicas = [...new Set(shown.map(({ replica }) => replica))].toSorted();
   const drawn = thinned(shown, ({ lagUs }) => lagUs);
-  const known = shown.filter(({ at }) => at.timeUs <= nowUs);
+  const upToNow = shown.filter(({ at }) => at.timeUs <= nowUs);
   const axis = axisFromZero(
     drawn.map(({ lagUs }) => msOf(lagUs)),
     0.5,
@@ -22,11 +22,11 @@ export function lagPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
   return {
     id: 'lag',
     name: 'Replica lag',
-    finding: findingOf(known.length > 0 ? known : shown),
+    finding: findingOf(upToNow.length > 0 ? upToNow : shown),
     figure: {
       label: 'Replica lag',
       short: 'Lag',
-      value: known.length > 0 ? lengthText(median(known, ({ lagUs }) => lagUs) ?? 0) : '–',
+      value: upToNow.length > 0 ? lengthText(median(upToNow, ({ lagUs }) => lagUs) ?? 0) : '–',
     },
     key: 'Each dot shows how far a read replica was behind the writer when it advanced its read point.',
     holds: false,

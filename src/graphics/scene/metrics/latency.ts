@@ -36,7 +36,7 @@ export function latencyPlot(
 ): Plot {
   const shown = commitsIn(metrics.commits, range);
   const drawn = thinned(shown, ({ waitedUs }) => waitedUs);
-  const known = shown.filter((commit) => whenOf(commit) <= nowUs);
+  const upToNow = shown.filter((commit) => whenOf(commit) <= nowUs);
   const open = waiting.map(({ sinceUs }): Mark2 => [nowUs, msOf(Math.max(0, nowUs - sinceUs))]);
   const axis = axisFromZero(
     [...drawn.map(({ waitedUs }) => msOf(waitedUs)), ...open.map(([, ms]) => ms)],
@@ -47,11 +47,11 @@ export function latencyPlot(
   return {
     id: 'latency',
     name: 'Commit latency',
-    finding: findingOf(known.length > 0 ? known : shown, open),
+    finding: findingOf(upToNow.length > 0 ? upToNow : shown, open),
     figure: {
       label: 'Max latency',
       short: 'Max',
-      value: known.length > 0 ? lengthText(sortedWaits(known).at(-1) ?? 0) : '–',
+      value: upToNow.length > 0 ? lengthText(sortedWaits(upToNow).at(-1) ?? 0) : '–',
     },
     key: `Each dot is a commit; rings are commits still waiting. Lines show percentiles over the last ${WINDOW} commits.`,
     holds: false,

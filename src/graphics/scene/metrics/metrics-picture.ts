@@ -113,8 +113,8 @@ function pictureOf(
   for (const chart of charts)
     pen.for(chart.plot.id, 1, () => {
       drawChart(pen, chart, nowUs);
-      const chosen = chart.plot.points.find(({ txn }) => txn !== null && txn === selected);
-      if (chosen) drawRing(pen, 'selected', chart, chosen, pen.colors.selected);
+      const selectedPoint = chart.plot.points.find(({ txn }) => txn !== null && txn === selected);
+      if (selectedPoint) drawRing(pen, 'selected', chart, selectedPoint, pen.colors.selected);
       if (reading?.plot === chart.plot.id)
         drawRing(pen, 'read', chart, reading.point, pen.colors.text);
     });

@@ -151,12 +151,12 @@ describe('the stretch of time that is shown', () => {
     expect(at(millis(350))).toEqual(at(UNTIL_US));
     const early = at(millis(150));
     expect(early.fromUs).toBe(millis(100));
-    expect(early.knownUs).toBe(early.toUs);
+    expect(early.dataEndUs).toBe(early.toUs);
   });
 
   it('begins with what held before it', () => {
     const samples = [0, 10, 20, 30].map((timeUs) => ({ at: { timeUs } }));
-    const found = samplesIn(samples, { fromUs: 15, toUs: 25, knownUs: 25 });
+    const found = samplesIn(samples, { fromUs: 15, toUs: 25, dataEndUs: 25 });
     expect(found.map(({ at }) => at.timeUs)).toEqual([10, 20]);
   });
 

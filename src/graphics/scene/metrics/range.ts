@@ -6,7 +6,7 @@ export interface TimeRange {
   readonly fromUs: number;
   readonly toUs: number;
   /** What holds at the end is known to hold until then. */
-  readonly knownUs: number;
+  readonly dataEndUs: number;
 }
 
 /** How long a stretch is to be; `auto` takes one in which single commits can be told apart. */
@@ -36,12 +36,12 @@ export function timeRange(metrics: Metrics, times: Times, span: RangeLength): Ti
   const { fromUs } = metrics;
   if (lengthUs === 'all') {
     const totalUs = Math.max(MIN_RANGE_US, edgeUs - fromUs);
-    return { fromUs, toUs: fromUs + totalUs * (1 + END_PADDING_SHARE), knownUs: edgeUs };
+    return { fromUs, toUs: fromUs + totalUs * (1 + END_PADDING_SHARE), dataEndUs: edgeUs };
   }
   const newest = edgeUs + lengthUs * END_PADDING_SHARE;
   const isNear = nowUs >= newest - lengthUs;
   const toUs = Math.max(isNear ? newest : nowUs + lengthUs / 2, fromUs + lengthUs);
-  return { fromUs: toUs - lengthUs, toUs, knownUs: Math.min(edgeUs, toUs) };
+  return { fromUs: toUs - lengthUs, toUs, dataEndUs: Math.min(edgeUs, toUs) };
 }
 
 /** The shortest span with enough commits before the present moment; all there is when none has. */
@@ -82,11 +82,11 @@ const MAX_POINTS = 300;
 export function thinned<S>(all: readonly S[], heightOf: (each: S) => number): readonly S[] {
   const run = Math.ceil(all.length / MAX_POINTS);
   if (run <= 1) return all;
-  const kept: S[] = [];
+  const result: S[] = [];
   for (let i = 0; i < all.length; i += run) {
     const [first, ...others] = all.slice(i, i + run);
     if (first === undefined) break;
-    kept.push(others.reduce((a, b) => (heightOf(b) > heightOf(a) ? b : a), first));
+    result.push(others.reduce((a, b) => (heightOf(b) > heightOf(a) ? b : a), first));
   }
-  return kept;
+  return result;
 }

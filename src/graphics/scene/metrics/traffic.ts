@@ -16,12 +16,12 @@ export interface CommitCost extends Traffic {
 export function trafficPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot {
   const { commits } = metrics;
   const costs = thinned(costsOf(commits, commitsIn(commits, range)), messageCount);
-  const known = costs.filter(({ commit }) => whenOf(commit) <= nowUs);
+  const upToNow = costs.filter(({ commit }) => whenOf(commit) <= nowUs);
   const stacked = (
     from: (cost: CommitCost) => number,
     to: (cost: CommitCost) => number,
   ): readonly Mark3[] => costs.map((cost) => [whenOf(cost.commit), from(cost), to(cost)]);
-  const newest = known.at(-1);
+  const newest = upToNow.at(-1);
   const none = () => 0;
   const writes = ({ writes }: CommitCost) => writes;
   const writesAndAcks = (cost: CommitCost) => cost.writes + cost.acks;

@@ -30,13 +30,15 @@ export interface Axis {
 /** Kept free of cutting before and after whatever happens. */
 const PAD_US = 60;
 /** Idle time up to this long is shown as it is; longer, it shrinks slowly to the least. */
-const PLAIN_PX = 56;
+const UNCOLLAPSED_IDLE_PX = 56;
 const MIN_COLLAPSED_PX = 30;
 const SHRINK = 0.25;
 
 /** How much room idle time gets: continuous in `px`, so that nothing jumps while it lasts. */
 const foldedPx = (px: number): number =>
-  px <= PLAIN_PX ? px : Math.max(MIN_COLLAPSED_PX, PLAIN_PX - (px - PLAIN_PX) * SHRINK);
+  px <= UNCOLLAPSED_IDLE_PX
+    ? px
+    : Math.max(MIN_COLLAPSED_PX, UNCOLLAPSED_IDLE_PX - (px - UNCOLLAPSED_IDLE_PX) * SHRINK);
 
 /** Where an axis is being built: what was added, and where the next stretch begins. */
 interface Building {
@@ -54,16 +56,16 @@ interface Settled extends Building {
 }
 
 // A picture is drawn with every frame, of a run of thousands of stretches of which the last one changes.
-const kept = new WeakMap<readonly Stir[], Settled>();
+const prefixCache = new WeakMap<readonly Stir[], Settled>();
 
 function settledFor(stirs: readonly Stir[], { fromUs, toUs }: Stir, pxPerUs: number): Settled {
-  const known = kept.get(stirs);
-  const fits = known?.fromUs === fromUs && known.pxPerUs === pxPerUs && known.startUs <= toUs;
+  const cached = prefixCache.get(stirs);
+  const fits = cached?.fromUs === fromUs && cached.pxPerUs === pxPerUs && cached.startUs <= toUs;
   const base: Settled =
-    known && fits
-      ? known
+    cached && fits
+      ? cached
       : { fromUs, pxPerUs, stirs: 0, stretches: [], startUs: fromUs, startPx: 0 };
-  kept.set(stirs, base);
+  prefixCache.set(stirs, base);
   // The last one may still grow, and what ends after the axis is cut off at its end.
   for (; base.stirs < stirs.length - 1; base.stirs++) {
     const stir = stirs[base.stirs];
@@ -76,10 +78,10 @@ function settledFor(stirs: readonly Stir[], { fromUs, toUs }: Stir, pxPerUs: num
 function add(to: Building, untilUs: Micros, idle: boolean, pxPerUs: number): void {
   const { startUs, startPx } = to;
   if (untilUs <= startUs) return;
-  const plainPx = (untilUs - startUs) * pxPerUs;
-  const px = idle ? foldedPx(plainPx) : plainPx;
+  const fullPx = (untilUs - startUs) * pxPerUs;
+  const px = idle ? foldedPx(fullPx) : fullPx;
   const ends = { toUs: untilUs, toPx: startPx + px };
-  to.stretches.push({ fromUs: startUs, fromPx: startPx, ...ends, folded: px < plainPx });
+  to.stretches.push({ fromUs: startUs, fromPx: startPx, ...ends, folded: px < fullPx });
   to.startUs = untilUs;
   to.startPx = startPx + px;
 }

@@ -12,7 +12,7 @@ import type { FollowedWrite, SpacetimeDisplayOptions, Trip } from './seen.ts';
 export function commitToFollow(
   commits: readonly CommitLife[],
   { group, selected, cursor }: SpacetimeDisplayOptions,
-  chosen: LocalEvent | SentMessage | null,
+  selectedMark: LocalEvent | SentMessage | null,
   { fromUs, toUs }: { readonly fromUs: Micros; readonly toUs: Micros },
 ): CommitLife | null {
   const seen = commits.filter(
@@ -21,10 +21,13 @@ export function commitToFollow(
       (commit.durableUs ?? commit.brokenUs ?? toUs) >= fromUs &&
       (group === 'all' || commit.group === group),
   );
-  const isWhole = ({ closedUs, durableUs }: CommitLife): boolean =>
+  const isFullyVisible = ({ closedUs, durableUs }: CommitLife): boolean =>
     closedUs >= fromUs && durableUs !== null && durableUs <= toUs;
-  if (chosen === null) return seen.findLast(isWhole) ?? seen.at(-1) ?? null;
-  const atCursor = cursor && 'action' in chosen && chosen.action === 'return' ? chosen.lsn : null;
+  if (selectedMark === null) return seen.findLast(isFullyVisible) ?? seen.at(-1) ?? null;
+  const atCursor =
+    cursor && 'action' in selectedMark && selectedMark.action === 'return'
+      ? selectedMark.lsn
+      : null;
   const id = Number(selected?.id);
   const isMeant = ({ lsn, txn }: CommitLife): boolean =>
     lsn === atCursor ||
@@ -56,8 +59,8 @@ export function followed(
     const brought = sent.find(
       (each) => each.lost === null && each.dueUs <= (back?.sentUs ?? each.dueUs),
     );
-    const there = brought ?? sent[0] ?? null;
-    return there || back ? [{ there, back, slot, part: partOf(commit, receivedAck) }] : [];
+    const redo = brought ?? sent[0] ?? null;
+    return redo || back ? [{ redo, back, slot, part: partOf(commit, receivedAck) }] : [];
   });
   const reply = since.find(({ kind, txns }) => kind === 'reply' && txns.includes(txn)) ?? null;
   const isQuery = ({ kind, from, to }: SentMessage): boolean =>

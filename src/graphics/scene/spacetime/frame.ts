@@ -65,9 +65,9 @@ function drawOutage(pen: Pen, plan: SpacetimePlan, { id, fromUs, toUs }: Outage)
 
 /** What is down now, though nothing that is kept tells since when. */
 function olderOutages({ view, history, axis }: SpacetimePlan): readonly Outage[] {
-  const known = new Set(history.outages.flatMap(({ id, toUs }) => (toUs === null ? id : [])));
+  const recorded = new Set(history.outages.flatMap(({ id, toUs }) => (toUs === null ? id : [])));
   const down = [...view.hosts, ...view.instances].filter(
-    (node) => isOff(node) && !known.has(node.id),
+    (node) => isOff(node) && !recorded.has(node.id),
   );
   const fromUs = beginOf(axis);
   return down.map(({ id }) => ({ id, fromUs, toUs: null }));

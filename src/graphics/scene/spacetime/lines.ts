@@ -29,20 +29,24 @@ export function lineOf(
 
 /** Every message but those of the write that is followed: routine ones without colour, a few strokes for all. */
 export function drawMessages(pen: Pen, plan: SpacetimePlan): void {
-  const { write, cone, chosen, options } = plan;
-  const own = [
+  const { write, cone, selectedMark, options } = plan;
+  const writeMessages = [
     write?.query,
     write?.reply,
-    ...(write?.trips.flatMap(({ there, back }) => [there, back]) ?? []),
+    ...(write?.trips.flatMap(({ redo, back }) => [redo, back]) ?? []),
   ];
   const strokes = { cone: [] as number[], plain: [] as number[], aside: [] as number[] };
   const special: SeenMessage[] = [];
   const others = plan.messages.filter(
-    ({ message }) => !own.includes(message) || message.lost !== null,
+    ({ message }) => !writeMessages.includes(message) || message.lost !== null,
   );
   for (const seen of others) {
     const { message } = seen;
-    if (message === chosen || options.pointed === `m${message.order}` || !isRoutine(message)) {
+    if (
+      message === selectedMark ||
+      options.pointed === `m${message.order}` ||
+      !isRoutine(message)
+    ) {
       special.push(seen);
       continue;
     }

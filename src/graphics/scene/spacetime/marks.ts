@@ -52,8 +52,8 @@ function touches(messages: SpacetimePlan['messages']): ReadonlyMap<string, reado
   const touched = new Map<string, number[]>();
   const touch = (lane: Lane, n: number | null): void => {
     if (n === null) return;
-    const known = touched.get(lane.id);
-    if (known) known.push(n);
+    const existing = touched.get(lane.id);
+    if (existing) existing.push(n);
     else touched.set(lane.id, [n]);
   };
   for (const { message, from, to } of messages) {

@@ -51,15 +51,16 @@ export function spacetimePlan(
     messages: messagesIn(history, lanes, fromUs, toUs),
     events: eventsIn(history, lanes, fromUs, toUs),
   };
-  const chosen = markNamed(seen, options.cursor?.mark ?? null) ?? lastAbout(seen, options.selected);
-  const commit = commitToFollow(history.commits, options, chosen, { fromUs, toUs });
+  const selectedMark =
+    markNamed(seen, options.cursor?.mark ?? null) ?? lastAbout(seen, options.selected);
+  const commit = commitToFollow(history.commits, options, selectedMark, { fromUs, toUs });
   const end =
     commit &&
     history.events.findLast(({ action, lsn }) => action === 'return' && lsn === commit.lsn);
-  const tip = markNamed(seen, options.pointed) ?? (commit && !options.cursor ? end : chosen);
+  const tip = markNamed(seen, options.pointed) ?? (commit && !options.cursor ? end : selectedMark);
   return {
     ...{ view, history, options, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
-    ...{ scrollPx, toUs, chosen, ...seen },
+    ...{ scrollPx, toUs, selectedMark, ...seen },
     write: commit && followed(commit, history.messages, view),
     cone: tip ? history.coneOf(tip) : null,
     xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
@@ -67,7 +68,7 @@ export function spacetimePlan(
 }
 
 /** A picture is drawn with every frame, and its view changes with events only. */
-const keptLanes = new WeakMap<ClusterView, { readonly key: string; readonly lanes: Lanes }>();
+const laneCache = new WeakMap<ClusterView, { readonly key: string; readonly lanes: Lanes }>();
 
 function lanesFor(
   view: ClusterView,
@@ -75,10 +76,10 @@ function lanesFor(
   heightPx: number,
 ): Lanes {
   const key = `${group} ${heightPx}`;
-  const known = keptLanes.get(view);
-  if (known?.key === key) return known.lanes;
+  const cached = laneCache.get(view);
+  if (cached?.key === key) return cached.lanes;
   const lanes = lanesOf(view, group, heightPx);
-  keptLanes.set(view, { key, lanes });
+  laneCache.set(view, { key, lanes });
   return lanes;
 }
 

@@ -19,13 +19,13 @@ function lineUnlessLost(plan: SpacetimePlan, message: SentMessage | null): Messa
 
 /** A sail for each round trip that counted: what it covers, the write has waited for. */
 export function drawSails(pen: Pen, plan: SpacetimePlan): void {
-  for (const { there, back, part } of plan.write?.trips ?? []) {
-    const [out, home] = [lineUnlessLost(plan, there), lineUnlessLost(plan, back)];
+  for (const { redo, back, part } of plan.write?.trips ?? []) {
+    const [out, home] = [lineUnlessLost(plan, redo), lineUnlessLost(plan, back)];
     if (!out || home?.state !== 'arrived' || part === 'late') continue;
     const corners = [out.x0, out.y0, out.x1, out.y1, home.x0, home.y0, home.x1, home.y1];
     const cloth = { fill: pen.colors.redo, fade: pen.colors.ack };
     const strength = part === 'decides' ? 2 * SAIL : SAIL;
-    pen.for(`sail ${there?.to}`, strength, () => pen.poly('cloth', 'edge', corners, cloth, true));
+    pen.for(`sail ${redo?.to}`, strength, () => pen.poly('cloth', 'edge', corners, cloth, true));
   }
 }
 
@@ -38,15 +38,15 @@ export function drawWrite(pen: Pen, plan: SpacetimePlan): void {
   const size = clamp(plan.lanes.stepPx / 10, 4, 6.5);
   const trips = write.trips.toSorted((a, b) => PARTS.indexOf(a.part) - PARTS.indexOf(b.part));
   for (const trip of trips)
-    pen.for(`trip ${trip.there?.to ?? trip.back?.from}`, 1, () => drawTrip(pen, plan, trip, size));
+    pen.for(`trip ${trip.redo?.to ?? trip.back?.from}`, 1, () => drawTrip(pen, plan, trip, size));
   pen.for('write', 1, () => drawEnds(pen, plan, write, size));
 }
 
 const ends = ({ x0, y0, x1, y1 }: MessageLine): readonly number[] => [x0, y0, x1, y1];
 
-function drawTrip(pen: Pen, plan: SpacetimePlan, { there, back, part }: Trip, size: number): void {
+function drawTrip(pen: Pen, plan: SpacetimePlan, { redo, back, part }: Trip, size: number): void {
   const { colors } = pen;
-  const [out, home] = [lineUnlessLost(plan, there), lineUnlessLost(plan, back)];
+  const [out, home] = [lineUnlessLost(plan, redo), lineUnlessLost(plan, back)];
   const isLate = part === 'late';
   const line = (stroke: string): Stroke =>
     isLate

@@ -37,7 +37,7 @@ export interface SpacetimeDisplayOptions {
 
 /** A commit record's way to one copy, and that of its answer. */
 export interface Trip {
-  readonly there: SentMessage | null;
+  readonly redo: SentMessage | null;
   readonly back: SentMessage | null;
   readonly slot: string;
   /** `late`: the write quorum was complete without it. */
@@ -71,7 +71,7 @@ export interface SpacetimePlan extends PictureSize {
   readonly events: readonly SeenEvent[];
   readonly write: FollowedWrite | null;
   /** What the cursor stands on, or else what is selected. */
-  readonly chosen: LocalEvent | SentMessage | null;
+  readonly selectedMark: LocalEvent | SentMessage | null;
   /** What could have affected what is pointed at, chosen, or the write: it is in ink. */
   readonly cone: Cone | null;
   /** Where a moment stands in the picture. */

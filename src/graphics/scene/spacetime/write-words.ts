@@ -9,9 +9,9 @@ import type { FollowedWrite, SpacetimePlan } from './seen.ts';
 
 /** What the diagram says first: of its write, else of what is chosen, else of the last thing out of the ordinary. */
 export function spacetimeCaption(plan: SpacetimePlan): string {
-  const { write, chosen, events, messages, history } = plan;
+  const { write, selectedMark, events, messages, history } = plan;
   if (write) return describeWrite(write);
-  const mark = chosen ?? events.findLast(({ event }) => !isRoutine(event))?.event;
+  const mark = selectedMark ?? events.findLast(({ event }) => !isRoutine(event))?.event;
   if (mark) return describeMark(plan, mark);
   if (history.stirs.length === 0) return 'Nothing has happened yet.';
   const count = messages.length;
@@ -68,12 +68,12 @@ export function waitParts({
   commit,
   trips,
 }: FollowedWrite): readonly (readonly [string, Micros])[] {
-  const { there, back } = trips.find(({ part }) => part === 'decides') ?? {};
-  if (!there || !back || there.lost !== null || commit.durableUs === null) return [];
+  const { redo, back } = trips.find(({ part }) => part === 'decides') ?? {};
+  if (!redo || !back || redo.lost !== null || commit.durableUs === null) return [];
   const parts = [
-    ['Batching', there.sentUs - commit.closedUs],
-    ['Network, outbound', there.dueUs - there.sentUs],
-    ['Disk write', back.sentUs - there.dueUs],
+    ['Batching', redo.sentUs - commit.closedUs],
+    ['Network, outbound', redo.dueUs - redo.sentUs],
+    ['Disk write', back.sentUs - redo.dueUs],
     ['Network, return', back.dueUs - back.sentUs],
     ['Waiting for earlier writes', commit.durableUs - back.dueUs],
   ] as const;

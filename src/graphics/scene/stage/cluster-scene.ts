@@ -52,13 +52,13 @@ function actorParcels(
   const lit = litOwners(view, options);
   return actorsOf(view, layout, options).map(({ node, box, inputs, draw }, k) => {
     // What is dimmed follows from messages too, which are no input of anything.
-    const known = lit ? null : inputs;
-    const same = known && unchanged(before[k], node, known);
+    const dependencies = lit ? null : inputs;
+    const same = dependencies && unchanged(before[k], node, dependencies);
     if (same) return same;
     const pen = new Pen(colors, measure);
     draw(pen);
     const items = node === FRAMES ? pen.items : dimmed(pen.items, lit, options, colors);
-    return { node, area: areaAround(box), items, inputs: known };
+    return { node, area: areaAround(box), items, inputs: dependencies };
   });
 }
 
@@ -67,10 +67,10 @@ const itemsOf = (parcels: readonly Parcel[]): Items => parcels.flatMap(({ items 
 /** The rebuild to show: the followed one, else the one that began last. One at a time. */
 export function featured(view: ClusterView, options: DisplayOptions): RebuildView | null {
   const { followedRead } = options;
-  const own = view.rebuilds.find(
+  const followed = view.rebuilds.find(
     ({ instance, page }) => instance === followedRead?.instance && page === followedRead.page,
   );
-  return own ?? view.rebuilds[view.rebuilds.length - 1] ?? null;
+  return followed ?? view.rebuilds[view.rebuilds.length - 1] ?? null;
 }
 
 function frontItems(
@@ -131,7 +131,7 @@ export interface ClusterFrame {
   readonly dirty: LayerChanges;
 }
 
-interface Kept {
+interface FrameCache {
   readonly view: ClusterView;
   readonly layout: ClusterLayout;
   readonly options: DisplayOptions;
@@ -148,12 +148,12 @@ function below(
   layout: ClusterLayout,
   options: DisplayOptions,
   measure: Measure,
-  last: Kept | null,
-): { readonly kept: Kept; readonly dirty: Omit<LayerChanges, 'front'> } {
+  last: FrameCache | null,
+): { readonly cache: FrameCache; readonly dirty: Omit<LayerChanges, 'front'> } {
   const seenAlike =
     last !== null && last.layout === layout && hasSameOptions(last.options, options);
   if (seenAlike && last.view === view && samePointed(last.options, options)) {
-    return { kept: { ...last, options }, dirty: { ground: false, actors: false, patches: null } };
+    return { cache: { ...last, options }, dirty: { ground: false, actors: false, patches: null } };
   }
   const lit = litOwners(view, options) ?? [];
   const grounds = `${backgroundCacheKey(view, options)} ${[...lit].join()}`;
@@ -161,13 +161,13 @@ function below(
   const ground = grounded ? last.ground : backgroundItems(view, layout, options, measure);
   const parcels = actorParcels(view, layout, options, measure, seenAlike ? last.parcels : []);
   if (!seenAlike) {
-    const kept = { view, layout, options, ground, grounds, parcels, actors: itemsOf(parcels) };
-    return { kept, dirty: { ground: true, actors: true, patches: null } };
+    const cache = { view, layout, options, ground, grounds, parcels, actors: itemsOf(parcels) };
+    return { cache, dirty: { ground: true, actors: true, patches: null } };
   }
   const patches = patchesBetween(last.parcels, parcels);
   const still = patches !== null && patches.length === 0;
   return {
-    kept: {
+    cache: {
       view,
       layout,
       options,
@@ -185,7 +185,7 @@ function below(
  * only what it changed is to be painted. `forget` when fonts have arrived.
  */
 export function createSceneBuilder(measure: Measure) {
-  let last: Kept | null = null;
+  let last: FrameCache | null = null;
   return {
     frame(
       view: ClusterView,
@@ -193,9 +193,9 @@ export function createSceneBuilder(measure: Measure) {
       layout: ClusterLayout,
       options: DisplayOptions,
     ): ClusterFrame {
-      const { kept, dirty } = below(view, layout, options, measure, last);
-      last = kept;
-      const { ground, actors } = kept;
+      const { cache, dirty } = below(view, layout, options, measure, last);
+      last = cache;
+      const { ground, actors } = cache;
       const front = frontItems(view, shownUs, layout, options, measure);
       const scene = { ...sceneOf(layout, options), ground, actors, front };
       return { scene, dirty: { ...dirty, front: true } };

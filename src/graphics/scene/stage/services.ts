@@ -1,13 +1,13 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { centre, rect, right } from '../drawing/geometry.ts';
-import { drawIcon, type OwnIcon } from '../drawing/icons.ts';
+import { type CustomIcon, drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ServicePlace } from '../layout/layout-types.ts';
 import { newsOf } from '../layout/service-news.ts';
 import { faces } from '../theme/fonts.ts';
 
 /** What each is called while it has nothing to tell, and its icon. */
-const SERVICES: Readonly<Record<string, readonly [name: string, icon: OwnIcon]>> = {
+const SERVICES: Readonly<Record<string, readonly [name: string, icon: CustomIcon]>> = {
   control: [
     'control plane',
     [

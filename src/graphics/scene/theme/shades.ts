@@ -39,8 +39,8 @@ const made = new Map<Theme, Shades>();
 
 /** The same object for the same theme, so that it can be compared by identity. */
 export function shades(theme: Theme): Shades {
-  const known = made.get(theme);
-  if (known) return known;
+  const cached = made.get(theme);
+  if (cached) return cached;
   const fresh = shadesOf(theme);
   made.set(theme, fresh);
   return fresh;

@@ -95,8 +95,8 @@ const fixed = new WeakMap<ClusterLayout, readonly Rect[]>();
 
 /** What a label may never cover, whatever flies. */
 function staticObstacles(layout: ClusterLayout): readonly Rect[] {
-  const known = fixed.get(layout);
-  if (known) return known;
+  const cached = fixed.get(layout);
+  if (cached) return cached;
   const { hexagon, groups } = layout;
   const around = ({ x, y, r }: typeof hexagon): Rect => rect(x - r, y - r, 2 * r, 2 * r);
   const fresh = [

@@ -31,10 +31,10 @@ export function bundlesOf(
   for (const flight of flights) {
     const place = Math.floor(progress(flight, shownUs) / CLOSE);
     const key = `${flight.kind}|${flight.from}|${flight.to}|${flight.toHost}|${place}`;
-    const own = display.followedTxn !== null && flight.txns.includes(display.followedTxn);
-    const same = own ? undefined : found.get(key);
+    const isFollowed = display.followedTxn !== null && flight.txns.includes(display.followedTxn);
+    const same = isFollowed ? undefined : found.get(key);
     if (same) same.count++;
-    else found.set(own ? `${key}|${flight.id}` : key, { flight, count: 1 });
+    else found.set(isFollowed ? `${key}|${flight.id}` : key, { flight, count: 1 });
   }
   return [...found.values()].map(({ flight, count }) => ({
     ...airborne(flight, layout, shownUs),
@@ -129,8 +129,8 @@ export function drawFlights(
   for (const bundle of bundles) {
     const { flight } = bundle;
     const strength = isLit(flight, display) ? 1 : dim;
-    const own = String(flight.id);
-    pen.for(own, strength * 0.5, () => {
+    const ownerId = String(flight.id);
+    pen.for(ownerId, strength * 0.5, () => {
       drawRoute(pen, bundle, display.focusGroup);
     });
   }

@@ -15,11 +15,11 @@ interface Filling {
   readonly fromHost: string;
 }
 
-const known = new WeakMap<ClusterView, readonly Filling[]>();
+const hydrationCache = new WeakMap<ClusterView, readonly Filling[]>();
 
 /** New copies that are being filled, found once for an event. */
 function fillings(view: ClusterView): readonly Filling[] {
-  const found = known.get(view);
+  const found = hydrationCache.get(view);
   if (found) return found;
   const fresh = view.groups.flatMap((group) =>
     group.places.flatMap(({ replacement }) => {
@@ -28,7 +28,7 @@ function fillings(view: ClusterView): readonly Filling[] {
       return [{ group, replacement, fromHost: from.host }];
     }),
   );
-  known.set(view, fresh);
+  hydrationCache.set(view, fresh);
   return fresh;
 }
 

@@ -18,12 +18,12 @@ export const areaAround = (box: Rect): Rect => inset(box, -REACH);
 
 /** The parcel of before, if it was drawn from the same inputs. */
 export function unchanged(
-  known: Parcel | undefined,
+  previous: Parcel | undefined,
   node: string,
   inputs: readonly unknown[],
 ): Parcel | null {
-  if (known?.node !== node || known.inputs?.length !== inputs.length) return null;
-  return known.inputs.every((input, k) => input === inputs[k]) ? known : null;
+  if (previous?.node !== node || previous.inputs?.length !== inputs.length) return null;
+  return previous.inputs.every((input, k) => input === inputs[k]) ? previous : null;
 }
 
 /**
@@ -37,9 +37,9 @@ export function patchesBetween(
   if (before.length !== after.length) return null;
   const changed: Parcel[] = [];
   for (const [k, parcel] of after.entries()) {
-    const known = before[k];
-    if (known?.node !== parcel.node) return null;
-    if (known !== parcel && !sameItems(known.items, parcel.items)) changed.push(parcel);
+    const previous = before[k];
+    if (previous?.node !== parcel.node) return null;
+    if (previous !== parcel && !sameItems(previous.items, parcel.items)) changed.push(parcel);
   }
   return changed.map(({ area }) => ({
     area,

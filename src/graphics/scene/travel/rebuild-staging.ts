@@ -31,9 +31,9 @@ interface Boxes {
 }
 
 /** Within the zone's own air: the page over its host's inlet, the records on the roomier side. */
-function inZone(own: Rect, inlet: number): Boxes {
-  const h = Math.min(own.h, TALLEST);
-  const area = rect(own.x, own.y + Math.round((own.h - h) / 2), own.w, h);
+function inZone(zoneArea: Rect, inlet: number): Boxes {
+  const h = Math.min(zoneArea.h, TALLEST);
+  const area = rect(zoneArea.x, zoneArea.y + Math.round((zoneArea.h - h) / 2), zoneArea.w, h);
   const rest = inset(area, 6, 4);
   const w = Math.round(clamp(rest.w * 0.46, PAGE.min, PAGE.max));
   const x = Math.round(clamp(inlet - w / 2, rest.x, right(rest) - w));
@@ -46,9 +46,9 @@ function inZone(own: Rect, inlet: number): Boxes {
 }
 
 /** Followed, when all else is dark: as much of the air as it likes, wherever the host is. */
-function inTheOpen(own: Rect, inlet: number, stage: Rect): Boxes {
-  const h = Math.min(own.h + 6, TALLEST);
-  const y = own.y + Math.round((own.h - h) / 2);
+function inTheOpen(zoneArea: Rect, inlet: number, stage: Rect): Boxes {
+  const h = Math.min(zoneArea.h + 6, TALLEST);
+  const y = zoneArea.y + Math.round((zoneArea.h - h) / 2);
   const w = Math.min(PAGE.max, Math.round(stage.w * 0.46));
   const beside = Math.min(STACK, stage.w - w - GAP);
   const toRight = inlet + w / 2 + GAP + beside <= right(stage) || inlet < stage.x + stage.w / 2;
@@ -69,11 +69,13 @@ export function stageRebuild(
   followed: boolean,
 ): Staging | null {
   const host = layout.hosts.get(rebuild.host);
-  const own = host ? layout.rebuild.get(host.az) : undefined;
-  if (!host || !own) return null;
+  const zoneArea = host ? layout.rebuild.get(host.az) : undefined;
+  if (!host || !zoneArea) return null;
   const { inlet } = host;
   const stage = inset(rect(0, 0, layout.viewport.widthPx, layout.viewport.heightPx), 8, 0);
-  const { area, page, stack } = followed ? inTheOpen(own, inlet.x, stage) : inZone(own, inlet.x);
+  const { area, page, stack } = followed
+    ? inTheOpen(zoneArea, inlet.x, stage)
+    : inZone(zoneArea, inlet.x);
   const toRight = stack.x > page.x;
   const { x, w } = page;
   const middle = x + Math.round(w / 2);

@@ -148,16 +148,16 @@ const cache = new WeakMap<ClusterLayout, Map<string, Route>>();
 
 /** The fixed way of a message. Worked out once for a layout, since every frame asks again. */
 export function routeOf(layout: ClusterLayout, ends: Ends): Route {
-  let known = cache.get(layout);
-  if (!known) {
-    known = new Map();
-    cache.set(layout, known);
+  let routes = cache.get(layout);
+  if (!routes) {
+    routes = new Map();
+    cache.set(layout, routes);
   }
   const key = `${ends.from}>${ends.to}@${ends.fromHost}>${ends.toHost}`;
-  const found = known.get(key);
+  const found = routes.get(key);
   if (found) return found;
   const fresh = build(layout, ends);
-  known.set(key, fresh);
+  routes.set(key, fresh);
   return fresh;
 }
 

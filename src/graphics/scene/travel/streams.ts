@@ -19,10 +19,10 @@ export function edgesOf(flights: readonly FlightView[]): readonly Edge[] {
   const edges = new Map<string, Edge>();
   for (const flight of flights) {
     const key = `${flight.kind}|${flight.from}|${flight.to}|${flight.toHost}`;
-    const known = edges.get(key);
-    if (known) {
-      known.messages++;
-      known.records += flight.count;
+    const existing = edges.get(key);
+    if (existing) {
+      existing.messages++;
+      existing.records += flight.count;
     } else edges.set(key, { flight, messages: 1, records: flight.count });
   }
   return [...edges.values()];

@@ -21,15 +21,15 @@ const sizeOf = ({ w, h }: Rect): number => Math.sqrt(Math.max(1, w * h));
 
 /** From one place to another: the middle goes straight, the size grows evenly. */
 function placed(
-  own: Rect,
+  source: Rect,
   from: Rect,
   to: Rect,
   share: number,
 ): Omit<Passage, 'items' | 'strength'> {
   const size = sizeOf(from) * (sizeOf(to) / sizeOf(from)) ** share;
-  const k = size / sizeOf(own);
+  const k = size / sizeOf(source);
   const { x, y } = pointBetween(centre(from), centre(to), share);
-  const middle = centre(own);
+  const middle = centre(source);
   return { k, x: x - middle.x * k, y: y - middle.y * k };
 }
 
@@ -65,8 +65,8 @@ function passages(
     if (by !== name || run.length === 0) {
       run = [];
       name = by;
-      const [own, a, b] = [frame, from, to].map(({ places }) => (by ? places[by] : undefined));
-      const transform = own && a && b ? placed(own, a, b, share) : { k: 1, x: 0, y: 0 };
+      const [source, a, b] = [frame, from, to].map(({ places }) => (by ? places[by] : undefined));
+      const transform = source && a && b ? placed(source, a, b, share) : { k: 1, x: 0, y: 0 };
       found.push({ items: run, ...transform, strength });
     }
     run.push(item);
@@ -104,7 +104,7 @@ export function hasMoved(before: DiagramFrame['places'], now: DiagramFrame['plac
 
 /** The smallest thing at a place that other pictures show as well; null where there is none. */
 export function entityIdAt(frame: DiagramFrame | null, at: Point): string | null {
-  const there = Object.entries(frame?.places ?? {}).filter(([, place]) => contains(place, at));
-  const [smallest] = there.sort(([, a], [, b]) => a.w * a.h - b.w * b.h);
+  const hits = Object.entries(frame?.places ?? {}).filter(([, place]) => contains(place, at));
+  const [smallest] = hits.sort(([, a], [, b]) => a.w * a.h - b.w * b.h);
   return smallest?.[0] ?? null;
 }

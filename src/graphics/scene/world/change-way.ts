@@ -92,11 +92,11 @@ export function drawChange(
   size: ChangeSize,
   share = 1,
 ): void {
-  const [there, back] = edgesOf(connector, pageBox, size);
+  const [rightEdge, back] = edgesOf(connector, pageBox, size);
   const fill = { fill: pen.colors.redo };
   const part = (upTo: number): readonly number[] => {
-    const end = 2 * Math.max(2, Math.round((there.length / 2) * upTo));
-    return [...there.slice(0, end), ...reversed(back.slice(0, end))];
+    const end = 2 * Math.max(2, Math.round((rightEdge.length / 2) * upTo));
+    return [...rightEdge.slice(0, end), ...reversed(back.slice(0, end))];
   };
   pen.for(`${pen.owner}.way`, PALE, () => pen.poly('whole', 'tail', part(share), fill, true));
   for (let shade = 1; shade < SHADES; shade++) {

@@ -92,8 +92,8 @@ const made = new WeakMap<QuestionViewport, Honeycomb>();
 
 /** As many small hexagons around a large one, as large as the room allows. */
 export function honeycombIn(viewport: QuestionViewport, count: number): Honeycomb {
-  const known = made.get(viewport);
-  if (known?.count === count) return known;
+  const cached = made.get(viewport);
+  if (cached?.count === count) return cached;
   const { widthPx, top, captionY, narrow, k } = viewport;
   const large = { x: widthPx / 2, y: (top + captionY) / 2, r: (narrow ? 76 : 116) * k };
   let [low, high] = [0.5, large.r];

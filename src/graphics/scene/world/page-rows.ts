@@ -12,7 +12,7 @@ export interface PageLine {
   readonly was: string | null;
   /** A change wrote it. */
   readonly isNew: boolean;
-  readonly isGone: boolean;
+  readonly isDeleted: boolean;
 }
 
 export interface PageDisplay {
@@ -83,7 +83,7 @@ interface Columns {
 
 function drawLine(pen: Pen, place: Rect, line: PageLine, columns: Columns): void {
   const { colors } = pen;
-  const { key, text, was, isNew, isGone } = line;
+  const { key, text, was, isNew, isDeleted } = line;
   const { pad, letters, keyWidth } = columns;
   const y = place.y + place.h / 2;
   const base = y + letters * 0.35;
@@ -99,7 +99,7 @@ function drawLine(pen: Pen, place: Rect, line: PageLine, columns: Columns): void
   const at = x + keyWidth;
   const maxWidth = right(place) - pad - at;
   const wide = pen.text('text', text, at, base, { face: face(isNew ? 700 : 450), fill, maxWidth });
-  if (isGone) drawStruck(pen, 'gone', [x, at + wide], y);
+  if (isDeleted) drawStruck(pen, 'gone', [x, at + wide], y);
   if (was === null) return;
   const old = sized('mono', Math.max(13, Math.round(letters * 0.82)), 450);
   const width = pen.measure(was, old.font);

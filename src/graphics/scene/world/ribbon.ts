@@ -30,7 +30,7 @@ export function bandAlong(
   points: readonly number[],
   halfAt: (share: number) => number,
 ): readonly number[] {
-  const [there, back]: [number[], number[]] = [[], []];
+  const [forwardEdge, back]: [number[], number[]] = [[], []];
   const last = points.length - 2;
   for (let i = 0; i <= last; i += 2) {
     const [x = 0, y = 0] = points.slice(i, i + 2);
@@ -39,10 +39,10 @@ export function bandAlong(
     const length = Math.hypot(bx - ax, by - ay) || 1;
     const half = halfAt(i / last);
     const [dx, dy] = [(-(by - ay) / length) * half, ((bx - ax) / length) * half];
-    there.push(x + dx, y + dy);
+    forwardEdge.push(x + dx, y + dy);
     back.unshift(x - dx, y - dy);
   }
-  return [...there, ...back];
+  return [...forwardEdge, ...back];
 }
 
 /** Content on its way: it widens to where it goes. */

@@ -27,7 +27,7 @@ interface Line {
   readonly id: string;
   readonly key: string;
   readonly text: string;
-  readonly isGone: boolean;
+  readonly isDeleted: boolean;
 }
 
 const rowText = ({ key, values }: Row): string =>
@@ -38,8 +38,8 @@ const rowText = ({ key, values }: Row): string =>
 
 /** What a page keeps, line by line. */
 function linesOf({ body }: Page): readonly Line[] {
-  const line = (id: string, key: string, text: string, isGone = false): Line => ({
-    ...{ id, key, text, isGone },
+  const line = (id: string, key: string, text: string, isDeleted = false): Line => ({
+    ...{ id, key, text, isDeleted },
   });
   switch (body.kind) {
     case 'leaf':
@@ -84,7 +84,7 @@ const TITLES: Readonly<Record<Page['body']['kind'], string>> = {
 };
 
 const isSame = (a: Line | undefined, b: Line): boolean =>
-  a !== undefined && a.text === b.text && a.isGone === b.isGone;
+  a !== undefined && a.text === b.text && a.isDeleted === b.isDeleted;
 
 /** The line that each record wrote, in order; of several, the first. */
 function writtenBy({ stored, later }: CopiedPage): readonly (string | null)[] {
@@ -98,7 +98,7 @@ function writtenBy({ stored, later }: CopiedPage): readonly (string | null)[] {
 }
 
 /** Where not all have room, those that changed, and else the last. */
-function chosen(
+function selectVisibleEntries(
   lines: readonly Line[],
   written: readonly (string | null)[],
   maxLines: number,
@@ -119,7 +119,7 @@ export function describePageContents(
   const { no, stored, later, made } = page;
   const before = new Map(linesOf(stored).map((line) => [line.id, line]));
   const written = writtenBy(page);
-  const lines = chosen(linesOf(made), written, maxLines);
+  const lines = selectVisibleEntries(linesOf(made), written, maxLines);
   const changes = later.map(({ lsn }, i): Change => {
     const line = lines.findIndex(({ id }) => id === written[i]);
     return { lsn, line: line < 0 ? null : line, isApplied: lsn <= made.lsn };

@@ -1,7 +1,7 @@
 import type { Measure } from '../../../graphics/scene/drawing/display.ts';
 import { spellCount } from '../../../text/format.ts';
 import { createSegmentRenderer } from '../copy/copy-picture.ts';
-import { clusterCaption, own } from '../own/own.ts';
+import { clusterCaption, sandboxQuestion } from '../own/own.ts';
 import type { DrawMoment, Moment, Question, QuestionCaption } from '../question.ts';
 import { volumePicture } from '../volume-picture.ts';
 import { groupOf, type Height } from './height.ts';
@@ -51,11 +51,11 @@ function drawn(height: Height, measure: Measure): DrawMoment {
     case 'volume':
       return volumePicture(measure);
     case 'group': {
-      const draw = own.picture(measure);
-      let known: { readonly moment: Moment; readonly looked: Moment } | null = null;
+      const draw = sandboxQuestion.picture(measure);
+      let cached: { readonly moment: Moment; readonly looked: Moment } | null = null;
       return (moment, viewport, display) => {
-        if (known?.moment !== moment) known = { moment, looked: inGroup(height.group, moment) };
-        return draw(known.looked, viewport, display);
+        if (cached?.moment !== moment) cached = { moment, looked: inGroup(height.group, moment) };
+        return draw(cached.looked, viewport, display);
       };
     }
     case 'copy':

@@ -101,10 +101,10 @@ export function arcPointsUpTo(clock: Clock, swing: Swing, us: number): readonly 
   const { fromUs, toUs } = swing;
   const part = Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
   // Even steps of the angle: the ends are the steepest.
-  const whole = Math.acos(1 - 2 * part) / Math.PI;
+  const angleFraction = Math.acos(1 - 2 * part) / Math.PI;
   const timeAt = interpolateNumber(fromUs, toUs);
   return quantize((t) => {
-    const { x, y } = pointAt(clock, swing, timeAt(easeSinInOut(whole * t)));
+    const { x, y } = pointAt(clock, swing, timeAt(easeSinInOut(angleFraction * t)));
     return [x, y];
   }, STEPS + 1).flat();
 }

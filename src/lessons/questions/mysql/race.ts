@@ -102,15 +102,15 @@ function runBoth(run: Run, fromUs: Micros): Race | null {
 }
 
 /** Whoever asks again for the same act has it at once. */
-const known = new WeakMap<Act, Race | null>();
+const raceCache = new WeakMap<Act, Race | null>();
 
 /** What an act of a run makes both write. */
 export function raceOf(run: Run, { at, act }: Intervention): Race | null {
-  const found = known.get(act);
+  const found = raceCache.get(act);
   if (found !== undefined) return found;
   const upTo = run.interventions.findIndex((each) => each.act === act) + 1;
   const race = runBoth({ ...run, interventions: run.interventions.slice(0, upTo) }, at.timeUs);
-  known.set(act, race);
+  raceCache.set(act, race);
   return race;
 }
 

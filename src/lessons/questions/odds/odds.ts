@@ -24,8 +24,8 @@ const under = (quorumModel: '2/3' | '4/6'): Opening => ({
 });
 
 /** What the figures rest on, beside what can be chosen. */
-function assumptions(chosen: readonly number[]): string {
-  const { groups, down, repair } = quorumParamsFromSliders(chosen);
+function assumptions(sliderSteps: readonly number[]): string {
+  const { groups, down, repair } = quorumParamsFromSliders(sliderSteps);
   return [
     `These figures are computed, not measured, for ${formatNumber(Number(groups))} protection groups of 10 GB.`,
     `A failed node loses its segment, and the repair takes ${formatRiskSetting('repair', repair)} (SIGMOD 2017, §2.2).`,
@@ -35,29 +35,29 @@ function assumptions(chosen: readonly number[]): string {
 }
 
 /** How many times safer six copies are, at least: one digit means something. */
-function timesSafer(chosen: readonly number[]): string {
-  const { three, six } = risksFor(chosen);
+function timesSafer(sliderSteps: readonly number[]): string {
+  const { three, six } = risksFor(sliderSteps);
   const times = Math.min(1 / six, MAX_REPORTED_YEARS) * three;
   const digit = 10 ** Math.floor(Math.log10(times));
   return roughText(Math.floor(times / digit) * digit);
 }
 
 function caption(moment: Moment): QuestionCaption {
-  const { chosen } = moment;
-  const common = { fields: slidersFor(chosen), assumes: assumptions(chosen) };
+  const { sliderSteps } = moment;
+  const common = { fields: slidersFor(sliderSteps), assumes: assumptions(sliderSteps) };
   if (!hasSix(moment)) {
-    const terabytes = Number(quorumParamsFromSliders(chosen).groups) * GROUP_TB;
+    const terabytes = Number(quorumParamsFromSliders(sliderSteps).groups) * GROUP_TB;
     return {
       ...common,
-      headline: `With three copies, data is lost ${oftenText(risksFor(chosen).three)}.`,
+      headline: `With three copies, data is lost ${oftenText(risksFor(sliderSteps).three)}.`,
       why: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
       action: { label: 'Add three copies', opens: under('4/6') },
     };
   }
   return {
     ...common,
-    headline: `Six copies are over ${timesSafer(chosen)} times safer than three.`,
-    why: `Assuming independent failures and repair in ${formatRiskSetting('repair', quorumParamsFromSliders(chosen).repair)}.`,
+    headline: `Six copies are over ${timesSafer(sliderSteps)} times safer than three.`,
+    why: `Assuming independent failures and repair in ${formatRiskSetting('repair', quorumParamsFromSliders(sliderSteps).repair)}.`,
     isAnswered: true,
   };
 }

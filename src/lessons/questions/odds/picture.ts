@@ -76,7 +76,7 @@ function layout(moment: Moment, viewport: QuestionViewport): Years {
       at: { x: on, y: at(0, y).y },
     };
   };
-  const { three, six } = risksFor(moment.chosen);
+  const { three, six } = risksFor(moment.sliderSteps);
   const fates = hasSix(moment)
     ? [fate('three', 'ace', three), fate('group', 'abcdef', six)]
     : [fate('group', 'ace', three)];
@@ -179,7 +179,7 @@ function placesOf({ fates, ruler }: Years): Readonly<Record<string, Rect>> {
 }
 
 function described(moment: Moment): string {
-  const { three, six } = risksFor(moment.chosen);
+  const { three, six } = risksFor(moment.sliderSteps);
   const describeRisk = (copies: string, perYear: number): string =>
     `With ${copies} copies, data is lost ${oftenText(perYear)}.`;
   return describeRisk('three', three) + (hasSix(moment) ? ` ${describeRisk('six', six)}` : '');

@@ -23,9 +23,9 @@ const SLIDERS: readonly (readonly [label: string, setting: 'node' | 'zone'])[] =
 ];
 
 /** All that the laboratory is asked; what nobody can choose here is as usual there. */
-export function quorumParamsFromSliders(chosen: readonly number[]): QuorumExperimentParams {
+export function quorumParamsFromSliders(sliderSteps: readonly number[]): QuorumExperimentParams {
   const settings = SLIDERS.flatMap(([, name], i) => {
-    const step = STEPS[name][0][chosen[i] ?? -1];
+    const step = STEPS[name][0][sliderSteps[i] ?? -1];
     return step ? [[name, step] as const] : [];
   });
   return readQuorum(new Map(settings));
@@ -35,8 +35,8 @@ export function quorumParamsFromSliders(chosen: readonly number[]): QuorumExperi
 export const formatRiskSetting = (name: SettingName, value: string): string =>
   settingText(name, lengthOf(value));
 
-export function slidersFor(chosen: readonly number[]): readonly Field[] {
-  const params = quorumParamsFromSliders(chosen);
+export function slidersFor(sliderSteps: readonly number[]): readonly Field[] {
+  const params = quorumParamsFromSliders(sliderSteps);
   return SLIDERS.map(([label, name]) => {
     const steps: readonly string[] = STEPS[name][0];
     return {
@@ -48,15 +48,15 @@ export function slidersFor(chosen: readonly number[]): readonly Field[] {
   });
 }
 
-const known = new Map<string, Risks>();
+const lossRateCache = new Map<string, Risks>();
 
 /** Computed once for each place of the sliders: it takes a good part of a frame. */
-export function risksFor(chosen: readonly number[]): Risks {
-  const params = quorumParamsFromSliders(chosen);
+export function risksFor(sliderSteps: readonly number[]): Risks {
+  const params = quorumParamsFromSliders(sliderSteps);
   const key = `${params.node} ${params.zone}`;
   const perYear = (rule: '2/3' | '4/6'): number =>
     outlookUnder(rule, failureTimesFromParams(params), Number(params.groups)).data.perYear;
-  const risks = known.get(key) ?? { three: perYear('2/3'), six: perYear('4/6') };
-  known.set(key, risks);
+  const risks = lossRateCache.get(key) ?? { three: perYear('2/3'), six: perYear('4/6') };
+  lossRateCache.set(key, risks);
   return risks;
 }

@@ -3,7 +3,7 @@ import { writerOf } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
 import { clusterStatusCaption } from '../told.ts';
-import { ownPicture } from './picture.ts';
+import { createSandboxRenderer } from './picture.ts';
 
 /** Nothing happens by itself: all that comes is the reader's own doing. */
 const opening = (): Opening => {
@@ -29,12 +29,12 @@ export function clusterCaption(moment: Moment, idle: string): QuestionCaption {
 }
 
 /** A cluster of one's own: whatever is typed or killed, the sentence says what everybody waits for. */
-export const own: Question = {
+export const sandboxQuestion: Question = {
   opening,
   caption: (moment) =>
     clusterCaption(
       moment,
       'Run SQL above, or use the power icons to kill a node, an instance, or an AZ.',
     ),
-  picture: ownPicture,
+  picture: createSandboxRenderer,
 };

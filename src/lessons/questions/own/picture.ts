@@ -65,7 +65,7 @@ const described = ({ view, group }: Moment): string =>
   `${group.healthy} of ${group.copies} segments are available. ${describeNodeStatuses([...view.instances, ...view.hosts])}`;
 
 /** The same six copies as everywhere, and a sign of power on all that can be switched off. */
-export const ownPicture = (measure: Measure): DrawMoment =>
+export const createSandboxRenderer = (measure: Measure): DrawMoment =>
   layered(measure, {
     layout: ({ view }, viewport) => ({
       ...strungGroup(

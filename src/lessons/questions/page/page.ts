@@ -102,8 +102,8 @@ function aboutReader(reader: InstanceView): QuestionCaption | null {
 const othersIn = ({ view, group }: Moment, { focus, page }: Seen): number =>
   group.segments.filter(({ id, host, kind, scl }) => {
     const node = hostIn(view, host);
-    const isWhole = kind === 'full' && scl >= (page?.later.at(-1)?.lsn ?? 0);
-    return id !== focus.segment && isWhole && node !== undefined && isNodeReachable(node);
+    const isUpToDate = kind === 'full' && scl >= (page?.later.at(-1)?.lsn ?? 0);
+    return id !== focus.segment && isUpToDate && node !== undefined && isNodeReachable(node);
   }).length;
 
 const othersText = (count: number): string =>

@@ -32,9 +32,9 @@ const seen = new WeakMap<Moment, Seen>();
 
 /** The same for the same moment. */
 export function seenIn(moment: Moment): Seen {
-  const known = seen.get(moment) ?? computeState(moment);
-  seen.set(moment, known);
-  return known;
+  const state = seen.get(moment) ?? computeState(moment);
+  seen.set(moment, state);
+  return state;
 }
 
 function computeState(moment: Moment): Seen {
@@ -60,8 +60,8 @@ function readIn({ run, view, back }: Moment): PageReadLifecycle | null {
     since.push(event);
   }
   return since.reduceRight<PageReadLifecycle | null>((lifecycle, { notes, ...at }) => {
-    const own = notes.filter((note) => 'instance' in note && note.instance === endpoint);
-    return pageAfterEvent(lifecycle, { ...at, notes: own });
+    const endpointNotes = notes.filter((note) => 'instance' in note && note.instance === endpoint);
+    return pageAfterEvent(lifecycle, { ...at, notes: endpointNotes });
   }, null);
 }
 

@@ -125,7 +125,7 @@ function drawLog(pen: Pen, stand: Stand, { nowUs, usPx }: Shown): void {
   const { endX, rulerY: y, bar } = layout;
   pen.lines('log', 'ruler', [0, y, endX, y], { stroke: colors.text, width: 2 });
   pen.lines('ahead', 'ruler', [endX, y, widthPx, y], { stroke: colors.lineStrong, width: 1 }, 0.6);
-  const known: number[] = [];
+  const appliedTicks: number[] = [];
   const { w, h } = bar;
   for (const { lsn, atUs } of pursuit?.changes ?? []) {
     const x = endX - (nowUs - atUs) * usPx;
@@ -137,9 +137,9 @@ function drawLog(pen: Pen, stand: Stand, { nowUs, usPx }: Shown): void {
         stroke: colors.redoStroke,
         width: 1.5,
       });
-    } else known.push(x, y, x, y - h * 0.45);
+    } else appliedTicks.push(x, y, x, y - h * 0.45);
   }
-  pen.lines('known', 'ruler', known, { stroke: colors.muted, width: 1.5 });
+  pen.lines('known', 'ruler', appliedTicks, { stroke: colors.muted, width: 1.5 });
 }
 
 /** How far it is from one to the other. */

@@ -102,10 +102,10 @@ function slow({ reader, changes }: Pursuit, sinceUs: number): QuestionCaption {
   const before = changes.filter(({ atUs }) => atUs <= sinceUs);
   const since = changes.filter(({ atUs }) => atUs > sinceUs);
   const stale = `Only queries sent to ${reader.id} see stale rows, until it catches up.`;
-  const isKnown = since.length > 0 && waitOf(since) < STILL * waitOf(before);
+  const isLatencyUnchanged = since.length > 0 && waitOf(since) < STILL * waitOf(before);
   return {
     headline: 'Replica lag grows, and the writer does not wait.',
-    why: isKnown ? `Commits still take ${half(since)}. ${stale}` : stale,
+    why: isLatencyUnchanged ? `Commits still take ${half(since)}. ${stale}` : stale,
     action: speedUp(reader.id),
     isAnswered: true,
   };

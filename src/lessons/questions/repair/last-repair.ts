@@ -20,11 +20,11 @@ const STEPS: readonly AuroraNote['type'][] = ['host-chosen', 'copied', 'gossip-f
 function notesAbout(segment: SegmentId, { back }: Moment) {
   const found: { readonly note: AuroraNote; readonly timeUs: Micros }[] = [];
   for (const { timeUs, notes } of back()) {
-    const own = notes.filter((note) => 'segment' in note && note.segment === segment);
+    const segmentNotes = notes.filter((note) => 'segment' in note && note.segment === segment);
     found.unshift(
-      ...own.filter(({ type }) => STEPS.includes(type)).map((note) => ({ note, timeUs })),
+      ...segmentNotes.filter(({ type }) => STEPS.includes(type)).map((note) => ({ note, timeUs })),
     );
-    if (own.some(({ type }) => type === 'host-chosen')) return found;
+    if (segmentNotes.some(({ type }) => type === 'host-chosen')) return found;
   }
   return [];
 }
@@ -56,13 +56,13 @@ export const newestReplacement = ({ group }: Moment) =>
     .toSorted((a, b) => (a.member < b.member ? -1 : 1))
     .at(-1);
 
-const known = new WeakMap<Moment, LastRepair | null>();
+const repairCache = new WeakMap<Moment, LastRepair | null>();
 
 /** Null unless a repair has finished and all six nodes are up, or if its events are no longer kept. */
 export function lastRepair(moment: Moment): LastRepair | null {
   const { segments, healthy, copies } = moment.group;
   const newest = newestReplacement(moment);
   if (!newest || segments.length > copies || healthy < copies) return null;
-  if (!known.has(moment)) known.set(moment, read(newest, moment));
-  return known.get(moment) ?? null;
+  if (!repairCache.has(moment)) repairCache.set(moment, read(newest, moment));
+  return repairCache.get(moment) ?? null;
 }

@@ -122,7 +122,7 @@ function finished({ host, sources, tookUs, gossipPeer }: LastRepair): QuestionCa
 }
 
 /** Six copies, and nobody is missed. */
-function whole(moment: Moment): QuestionCaption {
+function healthyGroupCaption(moment: Moment): QuestionCaption {
   const { view, group, run } = moment;
   const repair = lastRepair(moment);
   if (repair) return finished(repair);
@@ -169,7 +169,9 @@ function caption(moment: Moment): QuestionCaption | null {
   const writer = writerOf(view);
   if (!writer || !isNodeReachable(writer) || !group.writesOk) return null;
   const [repair] = repairsOf(group);
-  return repair ? repaired(repair, moment) : (missed(deadIn(view, group), moment) ?? whole(moment));
+  return repair
+    ? repaired(repair, moment)
+    : (missed(deadIn(view, group), moment) ?? healthyGroupCaption(moment));
 }
 
 /** How is a lost segment repaired? */

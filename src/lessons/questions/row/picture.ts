@@ -29,12 +29,12 @@ interface Layout extends RowPlaces {
 const groupName = ({ id }: GroupView): string => `group:${id}`;
 
 function linesOf({ leaf, key }: FoundRow): readonly PageLine[] {
-  return leaf.body.rows.map(({ key: own, values, deleted }) => ({
+  return leaf.body.rows.map(({ key: rowKey, values, deleted }) => ({
     key: '',
     text: String(values[1] || '(empty)'),
     was: null,
-    isNew: own === key,
-    isGone: deleted,
+    isNew: rowKey === key,
+    isDeleted: deleted,
   }));
 }
 

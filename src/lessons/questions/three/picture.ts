@@ -25,14 +25,14 @@ import { holdersOf, isTorn, neededIn, reachedBy } from './holders.ts';
 
 /** A group that hangs together, or its two halves. */
 interface Stage {
-  readonly whole: StrungGroup | null;
+  readonly intact: StrungGroup | null;
   readonly halves: readonly Half[];
 }
 
 const stageOf = (moment: Moment, viewport: QuestionViewport): Stage =>
   isTorn(moment)
-    ? { whole: null, halves: halvesOf(moment.view, viewport) }
-    : { whole: strungGroup(moment.view, viewport), halves: [] };
+    ? { intact: null, halves: halvesOf(moment.view, viewport) }
+    : { intact: strungGroup(moment.view, viewport), halves: [] };
 
 /** Who has the row, and who knows nothing of it. */
 function sectorsAt(moment: Moment): readonly SegmentSector[] {
@@ -119,22 +119,22 @@ function drawLost(pen: Pen, { at, narrow, k }: QuestionViewport): void {
 
 function drawActors(
   pen: Pen,
-  { whole, halves }: Stage,
+  { intact, halves }: Stage,
   moment: Moment,
   viewport: QuestionViewport,
 ): void {
   for (const half of halves) drawSide(pen, half, moment, viewport);
   if (moment.lost !== null) drawLost(pen, viewport);
-  if (!whole) return;
+  if (!intact) return;
   const { length } = holdersOf(moment);
   const sealed = length >= neededIn(moment.group);
   const middle = { big: String(length), small: plural(length, 'copy', 'copies'), sealed };
-  actorsOf(pen, whole, viewport, { sectors: sectorsAt(moment), middle, types: true });
-  drawClient(pen, whole, moment, viewport, { side: viewport.narrow ? -1 : 1, aside: 0 });
+  actorsOf(pen, intact, viewport, { sectors: sectorsAt(moment), middle, types: true });
+  drawClient(pen, intact, moment, viewport, { side: viewport.narrow ? -1 : 1, aside: 0 });
 }
 
-const placesOf = ({ whole, halves }: Stage, moment: Moment): Readonly<Record<string, Rect>> =>
-  whole ? placesOfGroup(whole, sectorsAt(moment)) : placesOfHalves(halves, sectorsAt(moment));
+const placesOf = ({ intact, halves }: Stage, moment: Moment): Readonly<Record<string, Rect>> =>
+  intact ? placesOfGroup(intact, sectorsAt(moment)) : placesOfHalves(halves, sectorsAt(moment));
 
 function described(moment: Moment): string {
   const holders = holdersOf(moment).map(({ host }) => host);
@@ -148,13 +148,13 @@ function described(moment: Moment): string {
 export const threePicture = (measure: Measure): DrawMoment =>
   layered(measure, {
     layout: stageOf,
-    ground: (pen, { whole }, { narrow, at }) => {
-      const centre = whole?.hexagon ?? at(narrow ? 195 : 720, narrow ? 322 : 424);
+    ground: (pen, { intact }, { narrow, at }) => {
+      const centre = intact?.hexagon ?? at(narrow ? 195 : 720, narrow ? 322 : 424);
       drawThirds(pen, { centre, narrow, zones: [], short: true });
     },
     actors: drawActors,
-    front: (pen, { whole, halves }, { view, group }, display) => {
-      for (const each of whole ? [whole] : halves)
+    front: (pen, { intact, halves }, { view, group }, display) => {
+      for (const each of intact ? [intact] : halves)
         drawStrung(pen, view, each, hostsOf(group), display, 1.7);
     },
     places: placesOf,

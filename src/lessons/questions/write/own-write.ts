@@ -3,5 +3,5 @@ import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connecti
 import type { Moment } from '../question.ts';
 
 /** What the reader has written last; null while somebody else has. */
-export const ownWrite = ({ write }: Moment): WriteLifecycle | null =>
+export const latestUserWrite = ({ write }: Moment): WriteLifecycle | null =>
   write?.session === FIRST_CONSOLE_SESSION ? write : null;

@@ -8,11 +8,11 @@ import { boxAround } from '../../../graphics/scene/world/question-room.ts';
 import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
 import { createSixNodeRenderer, toLandingMoment } from '../plates.ts';
 import type { DrawMoment, Moment } from '../question.ts';
-import { ownWrite } from './own-write.ts';
+import { latestUserWrite } from './own-write.ts';
 
 /** Until somebody writes, nothing is counted. */
 function shown(moment: Moment): SimpleMoment {
-  const write = ownWrite(moment);
+  const write = latestUserWrite(moment);
   const group = write ? moment.group : { ...moment.group, meter: null };
   return { ...toLandingMoment({ ...moment, write, group }), stepping: write !== null };
 }

@@ -14,7 +14,7 @@ import type {
 } from '../question.ts';
 import { writePasses } from '../until.ts';
 import { writeAt } from '../write-at.ts';
-import { ownWrite } from './own-write.ts';
+import { latestUserWrite } from './own-write.ts';
 import { writePicture } from './picture.ts';
 
 /** Slow enough to see where each message goes. */
@@ -125,7 +125,7 @@ function writeStageCaption(write: WriteLifecycle, moment: Moment): QuestionCapti
 function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const writer = writerOf(view);
-  const write = ownWrite(moment);
+  const write = latestUserWrite(moment);
   const { waits, writesOk } = groupQuorumStatus(view, group, write);
   if (!writer || !isNodeReachable(writer) || waits || !writesOk) return null;
   if (write) return writeStageCaption(write, moment);

@@ -42,8 +42,8 @@ function middleOf(moment: Moment): Middle {
       : { big: String(recovery.vcl), small: 'VCL' };
   }
   const { healthy, copies } = moment.group;
-  const isWhole = writerOf(view)?.id === 'W' && !view.instances.some(isOff);
-  if (isWhole || healthy < copies)
+  const isBeforeCrash = writerOf(view)?.id === 'W' && !view.instances.some(isOff);
+  if (isBeforeCrash || healthy < copies)
     return { big: String(healthy), small: plural(healthy, 'copy', 'copies') };
   return { big: lost === null ? '0' : '1', small: 'lost' };
 }

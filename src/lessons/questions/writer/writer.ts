@@ -40,7 +40,7 @@ const findsVcl: Until = {
 };
 
 /** The writer lives, and is the one that the run began with. */
-function whole({ view }: Moment): QuestionCaption {
+function healthyWriterCaption({ view }: Moment): QuestionCaption {
   const replicas = openReplicas(view).map(({ id }) => id);
   return {
     headline: 'Every write goes through one writer.',
@@ -112,7 +112,7 @@ function caption(moment: Moment): QuestionCaption | null {
   if (!isNodeReachable(writer) || view.hosts.some((host) => isOff(host) || isStarting(host))) {
     return null;
   }
-  return writer.id === 'W' ? whole(moment) : handedOver(writer, moment);
+  return writer.id === 'W' ? healthyWriterCaption(moment) : handedOver(writer, moment);
 }
 
 /** What if the writer crashes? */

@@ -15,9 +15,9 @@ import {
   printShard,
   type Shard,
   type ShardPiece,
+  SINGLE_SHARD,
   shardFrom,
   shardPieces,
-  WHOLE_SHARD,
 } from './shard.ts';
 
 interface Joined {
@@ -25,7 +25,7 @@ interface Joined {
   readonly report: unknown;
   /** What is to be said beside it: what failed, what it took, and what is missing. */
   readonly remarks: readonly string[];
-  readonly isWhole: boolean;
+  readonly isComplete: boolean;
 }
 
 /** A file, and what it says was asked. */
@@ -33,7 +33,7 @@ interface Source {
   readonly path: string;
   readonly header: ResultsHeader;
   /** It is of one shard, and can go on; files that were put together are of several. */
-  readonly isOwn: boolean;
+  readonly isResumable: boolean;
 }
 
 /** What files of results have together. */
@@ -55,7 +55,7 @@ export async function joinCommand(
   const { first, lines } = gathered.value;
   const engine = engineFor(first.header.engine);
   const question = createJob(first.header.asked, engine);
-  const now = question.ok && headerOf(question.value.argv, WHOLE_SHARD);
+  const now = question.ok && headerOf(question.value.argv, SINGLE_SHARD);
   if (!question.ok || !now || !isSame({ ...now, engine }, first.header))
     return err(
       `${first.path} was made by another version of Redoscope: use that version to join it.`,
@@ -76,7 +76,7 @@ export async function joinCommand(
         ? [`Some results are missing. To produce them, run this${by}:`, ...missing]
         : []),
     ],
-    isWhole: missing.length === 0,
+    isComplete: missing.length === 0,
   });
 }
 
@@ -88,8 +88,8 @@ async function gather(paths: readonly string[]): Promise<Result<Gathered>> {
     if (!results.ok) return results;
     const { headers, isUtf16 } = results.value;
     if (headers.length === 0) return err(`${path} is not a file written by --results.`);
-    const isOwn = !isUtf16 && new Set(headers.map(({ shard }) => shard)).size === 1;
-    for (const header of headers) sources.push({ path, header, isOwn });
+    const isResumable = !isUtf16 && new Set(headers.map(({ shard }) => shard)).size === 1;
+    for (const header of headers) sources.push({ path, header, isResumable });
     for (const line of results.value.lines) lines.set(line.from, line);
   }
   const [first] = sources;
@@ -97,7 +97,7 @@ async function gather(paths: readonly string[]): Promise<Result<Gathered>> {
   const other = sources.find(({ header }) => !isSame(header, first.header));
   if (other) return err(differText(first, other));
   const files = new Map(
-    sources.map(({ path, header, isOwn }) => [header.shard, isOwn ? path : null]),
+    sources.map(({ path, header, isResumable }) => [header.shard, isResumable ? path : null]),
   );
   return ok({ first, lines, files });
 }
@@ -138,11 +138,11 @@ function missingOf(
   const folder = dirname(first.path);
   return Array.from({ length: of }, (_, i) => ({ number: i + 1, of })).flatMap((shard) => {
     const file = files.get(printShard(shard)) ?? join(folder, `${shard.number}.jsonl`);
-    return isWhole(shardPieces(size, shard), lines) ? [] : [[shard, file] as const];
+    return hasAllPieces(shardPieces(size, shard), lines) ? [] : [[shard, file] as const];
   });
 }
 
-function isWhole(pieces: Iterable<ShardPiece>, lines: Gathered['lines']): boolean {
+function hasAllPieces(pieces: Iterable<ShardPiece>, lines: Gathered['lines']): boolean {
   for (const { from } of pieces) if (!lines.has(from)) return false;
   return true;
 }

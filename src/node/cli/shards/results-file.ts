@@ -45,7 +45,7 @@ function parsed(text: string): unknown {
   }
 }
 
-const isKnown = (value: unknown): value is ResultsHeader | ResultsLine => {
+const isHeaderOrLine = (value: unknown): value is ResultsHeader | ResultsLine => {
   if (typeof value !== 'object' || value === null) return false;
   const { format, asked, from, batch } = value as Partial<ResultsHeader & ResultsLine>;
   return format === FORMAT ? Array.isArray(asked) : Number.isInteger(from) && batch !== undefined;
@@ -66,13 +66,13 @@ export async function readResults(path: string): Promise<Result<Results>> {
   const lines: ResultsLine[] = [];
   // As `jq` prints them, each stands on many lines, of which only its first and last are not indented.
   let spread = '';
-  const read = (given: string): void => {
-    const text = given.replace(/^\uFEFF/, '').trimEnd();
+  const read = (rawLine: string): void => {
+    const text = rawLine.replace(/^\uFEFF/, '').trimEnd();
     spread = text.startsWith('{') ? text : spread + text;
     if (text === '{' || /^\s/.test(text)) return;
     const line = parsed(spread);
     spread = '';
-    if (isKnown(line)) 'format' in line ? headers.push(line) : lines.push(line);
+    if (isHeaderOrLine(line)) 'format' in line ? headers.push(line) : lines.push(line);
   };
   let rest = '';
   let decoder: TextDecoder | null = null;

@@ -12,7 +12,7 @@ export interface ShardPiece {
   readonly to: number;
 }
 
-export const WHOLE_SHARD: Shard = { number: 1, of: 1 };
+export const SINGLE_SHARD: Shard = { number: 1, of: 1 };
 
 /** Even a short question can be shared among so many. */
 const PIECES = 1_000;
@@ -35,7 +35,7 @@ export function shardFrom(text: string): Result<Shard> {
  */
 export function* shardPieces(
   size: number,
-  { number, of }: Shard = WHOLE_SHARD,
+  { number, of }: Shard = SINGLE_SHARD,
 ): Generator<ShardPiece> {
   const length = Math.min(MAX_PARTS_PER_PIECE, Math.ceil(size / PIECES));
   const pieces = Math.ceil(size / length);

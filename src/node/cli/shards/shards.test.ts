@@ -8,7 +8,7 @@ import { questionIn } from '../question-of.ts';
 import { inShell, joinCommand } from './join.ts';
 import type { ShardedQuestion } from './question.ts';
 import { headerOf, printLine } from './results-file.ts';
-import { shardFrom, shardPieces, WHOLE_SHARD } from './shard.ts';
+import { SINGLE_SHARD, shardFrom, shardPieces } from './shard.ts';
 import { shareCommand } from './share.ts';
 import { doneHere } from './workers.ts';
 
@@ -82,7 +82,7 @@ describe('files of results', () => {
     ]) {
       const joined = await joinCommand(files as string[], questionIn);
       if (!joined.ok) throw new Error(joined.problem);
-      expect(joined.value.isWhole).toBe(true);
+      expect(joined.value.isComplete).toBe(true);
       expect(JSON.stringify(joined.value.report)).toBe(expected);
     }
   });
@@ -93,7 +93,7 @@ describe('files of results', () => {
     writeFileSync(path, printLine(headerOf(question.argv, { number: 2, of: 2 })));
     const joined = await joinCommand([path], questionIn);
     if (!joined.ok) throw new Error(joined.problem);
-    expect(joined.value.isWhole).toBe(false);
+    expect(joined.value.isComplete).toBe(false);
     const command = "npx redoscope lab first-write --ask 'quorum?groups=1' --shard";
     expect(joined.value.remarks.slice(-2)).toEqual([
       `  ${command} 1/2 --results ${join(folder, '1.jsonl')}`,
@@ -114,7 +114,7 @@ describe('files of results', () => {
     expect(joined.value.remarks.at(-1)).toBe(
       `  npx redoscope fuzz --seeds 1..3 --faults network --shard 3/3 --results ${join(folder, '3.jsonl')}`,
     );
-    const again = await shareCommand(question, { shard: WHOLE_SHARD, results: all }, 1);
+    const again = await shareCommand(question, { shard: SINGLE_SHARD, results: all }, 1);
     expect(again).toMatchObject({
       problem: expect.stringMatching(/UTF-16, so results cannot be appended/),
     });
@@ -137,7 +137,7 @@ describe('files of results', () => {
     const spread = lines.map((line) => JSON.stringify(JSON.parse(line), sorted, 2));
     writeFileSync(join(folder, 'sorted'), spread.join('\r\n'));
     const joined = await joinCommand([join(folder, 'sorted')], questionIn);
-    expect(joined).toMatchObject({ value: { isWhole: true } });
+    expect(joined).toMatchObject({ value: { isComplete: true } });
     expect(joined).toEqual(await joinCommand([path], questionIn));
   });
 
@@ -148,7 +148,7 @@ describe('files of results', () => {
   });
 
   it('are refused by name where they answer something else, or nothing', async () => {
-    const header = (line: string) => printLine(headerOf(asked(line).argv, WHOLE_SHARD));
+    const header = (line: string) => printLine(headerOf(asked(line).argv, SINGLE_SHARD));
     const [a, b, c] = ['a', 'b', 'c'].map((name) => join(folder, name)) as [string, string, string];
     writeFileSync(a, header('fuzz --seeds 1..9'));
     writeFileSync(b, header('fuzz --seeds 1..8'));
@@ -162,7 +162,7 @@ describe('files of results', () => {
     );
     expect(await problem(a, c)).toBe(`${c} is not a file written by --results.`);
     expect(await problem(join(folder, 'none'))).toMatch(/none cannot be read: ENOENT/);
-    const share = { shard: WHOLE_SHARD, results: a };
+    const share = { shard: SINGLE_SHARD, results: a };
     expect(await shareCommand(asked('fuzz --seeds 1..8'), share, 1)).toMatchObject({
       problem: `${a} has the results of a different command: choose another file.`,
     });
@@ -238,7 +238,7 @@ describe('a recipe', () => {
       const { status, stderr } = spawnSync('sh', ['-c', script], { cwd, env, encoding: 'utf8' });
       expect([status, stderr]).toEqual([0, '0 of 2 done\n1 of 2 done\n2 of 2 done\n']);
       const joined = await joinCommand([join(cwd, 'results/2.jsonl')], questionIn);
-      expect(joined).toMatchObject({ value: { report: { runs: 2 }, isWhole: false } });
+      expect(joined).toMatchObject({ value: { report: { runs: 2 }, isComplete: false } });
     },
     120_000,
   );

@@ -19,15 +19,15 @@ export async function shareCommand(
   { shard, results }: Share,
   workers: number | null,
 ): Promise<Result<null>> {
-  const known = await begun(results, printLine(headerOf(question.argv, shard)));
-  if (!known.ok) return known;
+  const completed = await begun(results, printLine(headerOf(question.argv, shard)));
+  if (!completed.ok) return completed;
   const size = partsIn(shardPieces(question.size, shard));
-  let done = partsIn(known.value.values());
+  let done = partsIn(completed.value.values());
   let problem: string | null = null;
   const stalls: StallReport[] = [];
   console.error(`${done} of ${size} done`);
   const died = await carriedOut(
-    missingIn(question, shard, known.value),
+    missingIn(question, shard, completed.value),
     nodeThreads(workers),
     ({ data, cpuMs }, { from, to }) => {
       if (isStalled(data)) {
@@ -50,23 +50,27 @@ export async function shareCommand(
 }
 
 /** Whoever asks next is given the next piece. */
-function* missingIn(question: ShardedQuestion, shard: Shard, known: Known): Generator<PartsOrder> {
+function* missingIn(
+  question: ShardedQuestion,
+  shard: Shard,
+  completed: CompletedPieces,
+): Generator<PartsOrder> {
   for (const piece of shardPieces(question.size, shard))
-    if (!known.has(piece.from)) yield question.order(piece);
+    if (!completed.has(piece.from)) yield question.order(piece);
 }
 
 /** What a file has, by the first part of each piece. */
-type Known = ReadonlyMap<number, ShardPiece>;
+type CompletedPieces = ReadonlyMap<number, ShardPiece>;
 
 const NEWLINE = 0x0a;
 
 /** What a file has; begins it where there is none. */
-async function begun(path: string, header: string): Promise<Result<Known>> {
+async function begun(path: string, header: string): Promise<Result<CompletedPieces>> {
   const cannot = written(path, '');
   if (cannot !== null) return err(cannot);
-  const known = await readResults(path);
-  if (!known.ok) return known;
-  const { headers, lines, isUtf16 } = known.value;
+  const contents = await readResults(path);
+  if (!contents.ok) return contents;
+  const { headers, lines, isUtf16 } = contents.value;
   if (isUtf16)
     return err(
       `${path} is UTF-16, so results cannot be appended to it: choose another file, then join both.`,

@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
-import { shardFrom, WHOLE_SHARD } from './shard.ts';
+import { SINGLE_SHARD, shardFrom } from './shard.ts';
 import type { Share } from './share.ts';
 
 /** Where the runs of a command are carried out. */
@@ -37,10 +37,10 @@ function workersFrom(text: string | undefined): Result<number | null> {
 
 function shareFrom({ shard, results, log, table }: Options): Result<Share | null> {
   if (results === undefined && shard === undefined) return ok(null);
-  const own = shard === undefined ? ok(WHOLE_SHARD) : shardFrom(shard);
-  if (!own.ok) return own;
+  const parsedShard = shard === undefined ? ok(SINGLE_SHARD) : shardFrom(shard);
+  if (!parsedShard.ok) return parsedShard;
   if (!results) return err('Specify a results file, like --results 3.jsonl.');
   if (log !== undefined || table)
     return err('--log and --table cannot be combined with --results. Use join to get a report.');
-  return ok({ shard: own.value, results });
+  return ok({ shard: parsedShard.value, results });
 }

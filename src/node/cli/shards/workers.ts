@@ -37,19 +37,19 @@ export const nodeThreads = (count: number | null = null): Threads => ({
   thread: () => {
     // Maps travel as they are.
     const child = fork(process.argv[1] ?? '', [WORKER], { serialization: 'advanced' });
-    let isWanted = true;
+    let isActive = true;
     const thread: Thread = {
       onmessage: null,
       onerror: null,
       postMessage: (order) => child.send(order),
       terminate: () => {
-        isWanted = false;
+        isActive = false;
         child.kill();
       },
     };
     child.on('message', (done) => thread.onmessage?.(done as Done));
     child.on('exit', (code, signal) => {
-      if (isWanted) thread.onerror?.(code ?? signal);
+      if (isActive) thread.onerror?.(code ?? signal);
     });
     return thread;
   },

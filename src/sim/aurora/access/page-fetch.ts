@@ -64,15 +64,15 @@ export function sendPageRead(
   const inOrder = untried.toSorted((a, b) => a.latencyUs - b.latencyUs);
   const first = read.attempts.length === 0;
   const count = first && read.request % PROBE_EVERY === 0 ? 2 : 1;
-  const chosen = inOrder.slice(0, count);
-  const waitUs = (chosen[0]?.latencyUs ?? RETRY_US / HEDGE_FACTOR) * HEDGE_FACTOR;
+  const targets = inOrder.slice(0, count);
+  const waitUs = (targets[0]?.latencyUs ?? RETRY_US / HEDGE_FACTOR) * HEDGE_FACTOR;
   const overdue: Overdue = { type: 'OVERDUE', request: read.request };
   const effects = [arm(`overdue #${read.request}`, Math.floor(waitUs), overdue)];
-  chosen.forEach(({ segment }, i) => {
+  targets.forEach(({ segment }, i) => {
     effects.push(...question(instance, read, segment, i > 0 || !first, knowledge));
   });
-  const kept = again ? [] : read.attempts;
-  const attempts = [...kept, ...chosen.map(({ segment }) => ({ segment, atUs }))];
+  const previous = again ? [] : read.attempts;
+  const attempts = [...previous, ...targets.map(({ segment }) => ({ segment, atUs }))];
   return { read: { ...read, attempts }, effects };
 }
 

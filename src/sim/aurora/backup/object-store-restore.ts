@@ -18,17 +18,17 @@ interface Choice {
 }
 
 /** Chooses what to restore for a time: VDLs only, so that every choice is consistent (§9, UG). */
-function choose(store: ObjectStore, wantedUs: number): Choice {
+function choose(store: ObjectStore, targetUs: number): Choice {
   const { marks, snapshot, older } = store;
   const newest = latest(store);
-  if (wantedUs >= newest.atUs)
+  if (targetUs >= newest.atUs)
     return { mark: newest, isLatest: true, pages: snapshot.pages, withLog: true };
-  if (wantedUs >= snapshot.mark.atUs) {
-    const at = marks.firstIndex(({ atUs }) => atUs > wantedUs) - 1;
+  if (targetUs >= snapshot.mark.atUs) {
+    const at = marks.firstIndex(({ atUs }) => atUs > targetUs) - 1;
     const mark = marks.at(at) ?? snapshot.mark;
     return { mark, isLatest: false, pages: snapshot.pages, withLog: true };
   }
-  const from = older.findLast(({ mark }) => mark.atUs <= wantedUs) ?? older[0] ?? snapshot;
+  const from = older.findLast(({ mark }) => mark.atUs <= targetUs) ?? older[0] ?? snapshot;
   return { mark: from.mark, isLatest: false, pages: from.pages, withLog: false };
 }
 

@@ -108,11 +108,11 @@ export const upToOf = (store: ObjectStore, group: GroupId): Lsn =>
  */
 export function taken(store: ObjectStore, stage: Stage): Mutable<ObjectStore> {
   const next = cloneStore(store);
-  const known = get(store.groups, stage.group);
-  let upTo = known?.upTo ?? 0;
-  let log = known?.log ?? AppendLog.empty<LogRecord>();
+  const stored = get(store.groups, stage.group);
+  let upTo = stored?.upTo ?? 0;
+  let log = stored?.log ?? AppendLog.empty<LogRecord>();
   for (const record of stage.records) {
-    if (record.lsn <= upTo || (known !== undefined && record.prevSegmentLsn > upTo)) continue;
+    if (record.lsn <= upTo || (stored !== undefined && record.prevSegmentLsn > upTo)) continue;
     upTo = record.lsn;
     log = log.push(record);
     next.records++;
@@ -173,16 +173,16 @@ function recordsAbove({ groups }: ObjectStore, above: Lsn): number {
 
 /** Snapshots lie a second apart, or a third of their age where that is more; the first one stays. */
 function thinned(older: readonly Snapshot[], nowUs: Micros): readonly Snapshot[] {
-  const kept: Snapshot[] = [];
+  const retained: Snapshot[] = [];
   let lastUs = Number.NEGATIVE_INFINITY;
   for (const snapshot of older) {
     const { atUs } = snapshot.mark;
     const apartUs = Math.max(SNAPSHOT_APART_US, (nowUs - atUs) / SNAPSHOT_DENSITY);
     if (atUs - lastUs < apartUs && snapshot !== older[older.length - 1]) continue;
-    kept.push(snapshot);
+    retained.push(snapshot);
     lastUs = atUs;
   }
-  return kept;
+  return retained;
 }
 
 /** The snapshot brought forward: from staged versions where they help, else record by record. */

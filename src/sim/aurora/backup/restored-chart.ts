@@ -35,7 +35,7 @@ function assemble(volume: RestoredVolume, { message }: Delivery<Restore>): Outco
   const { mark, wantedUs, isLatest, groups } = message;
   const next = cloneRestoredVolume(volume);
   next.mark = mark;
-  next.wantedUs = wantedUs;
+  next.targetUs = wantedUs;
   next.isLatest = isLatest;
   next.left = groups;
   next.total = groups.length;
@@ -91,10 +91,17 @@ function opened(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
   const layout = { groups: 0, pagesPerGroup: volume.pagesPerGroup };
   const undo = undoPagesIn(layout, pageIn(volume, CATALOGUE)).map((no) => pageIn(volume, no));
   volume.history = historyOf(undo);
-  const { id, records, mark, wantedUs } = volume;
+  const { id, records, mark, targetUs } = volume;
   const atUs = mark?.atUs ?? 0;
   effects.push(
-    note({ type: 'volume-restored', volume: id, lsn: pointOf(volume), atUs, wantedUs, records }),
+    note({
+      type: 'volume-restored',
+      volume: id,
+      lsn: pointOf(volume),
+      atUs,
+      wantedUs: targetUs,
+      records,
+    }),
     // The chart moves on when this arrives.
     { kind: 'send', to: id, message: signal('READY') },
   );
@@ -106,8 +113,8 @@ function query(
   { message, atUs }: Delivery<Query>,
 ): Outcome<RestoredVolume> {
   const { session, statement, text } = message;
-  const known = volume.sessions.find(({ id }) => id === session);
-  const database = known?.database ?? volume.firstDatabase;
+  const existing = volume.sessions.find(({ id }) => id === session);
+  const database = existing?.database ?? volume.firstDatabase;
   const statementNote = note({ type: 'statement', instance: volume.id, session, text });
   const started = startSelect(statement, database, { atUs, lastId: 0 });
   if (!started.ok)

@@ -21,7 +21,7 @@ export interface RestoredVolume {
   readonly id: ActorId;
   /** The consistency point it shows: every record at or below, none above. Null before the first restore. */
   readonly mark: Mark | null;
-  readonly wantedUs: Micros;
+  readonly targetUs: Micros;
   /** Later than asked for was not in the backup: this is the latest there is. */
   readonly isLatest: boolean;
   /** Groups whose pages are not built yet. */
@@ -51,7 +51,7 @@ export interface RestoredVolumeInput {
 export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume => ({
   id: input.id,
   mark: null,
-  wantedUs: 0,
+  targetUs: 0,
   isLatest: false,
   left: [],
   total: 0,
@@ -69,7 +69,7 @@ export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume =>
 export const cloneRestoredVolume = (volume: RestoredVolume): Mutable<RestoredVolume> => ({
   id: volume.id,
   mark: volume.mark,
-  wantedUs: volume.wantedUs,
+  targetUs: volume.targetUs,
   isLatest: volume.isLatest,
   left: volume.left,
   total: volume.total,

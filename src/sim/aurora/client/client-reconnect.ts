@@ -15,7 +15,7 @@ const ENDPOINT_LOOKUP_INTERVAL = { fromUs: 100_000, toUs: 300_000 };
 const HOPELESS_US = 60_000_000;
 
 /** The connection was gone before the statement came, and nothing was open on it: ask on a new one. */
-export const isGone = (
+export const isStaleConnection = (
   { inTransaction }: Pick<Client, 'inTransaction'>,
   { refused }: Reply,
 ): boolean => refused === 'no-connection' && !inTransaction;
@@ -89,7 +89,7 @@ export function found(client: Client, delivery: Delivery<Endpoint>): Outcome<Cli
   const owed = playsBy(engine, 'late replies are dropped') ? [endpoint] : [];
   return [
     { ...next, unresponsive: [...next.unresponsive, ...owed] },
-    [...effects, send(id, given(client, WRITER_REPLACED_MESSAGE))],
+    [...effects, send(id, connectionLostReply(client, WRITER_REPLACED_MESSAGE))],
   ];
 }
 
@@ -97,7 +97,7 @@ const WRITER_REPLACED_MESSAGE =
   'The writer stopped responding and was replaced. If a commit was in progress, its outcome is unknown.';
 const NO_WRITER = 'Could not connect to a writer within one minute. The statement was not run.';
 
-const given = ({ session }: Client, problem: string): Reply => ({
+const connectionLostReply = ({ session }: Client, problem: string): Reply => ({
   ...NOTHING,
   session,
   problem,
@@ -111,5 +111,5 @@ export const isWithoutHope = ({ sinceUs }: Client, atUs: Micros): boolean =>
 /** Nobody writes: the statement fails. */
 export const loseHope = (client: Client): Outcome<Client> => [
   client,
-  [send(client.id, given(client, NO_WRITER))],
+  [send(client.id, connectionLostReply(client, NO_WRITER))],
 ];

@@ -30,7 +30,7 @@ import {
 import { dropLateReply, routed, timeOutRead, withReadTimer } from './client-read-timeout.ts';
 import {
   found,
-  isGone,
+  isStaleConnection,
   isToRetry,
   isWithoutHope,
   learnWriter,
@@ -143,8 +143,8 @@ function resendOnNewConnection(client: Client): Outcome<Client> {
 
 /** The writer was looked up: the statement goes there. */
 function resendToResolvedWriter(client: Client, delivery: Delivery<Endpoint>): Outcome<Client> {
-  const [known, lookupEffects] = learnWriter(client, delivery);
-  const [next, sendEffects] = resendOnNewConnection(known);
+  const [updated, lookupEffects] = learnWriter(client, delivery);
+  const [next, sendEffects] = resendOnNewConnection(updated);
   return [next, [...lookupEffects, ...sendEffects]];
 }
 
@@ -170,7 +170,7 @@ export const clientMachine = setup({
     isLate: ({ context, event }) => isLate(context, event),
     isForeign: ({ context, event }) => !isReply(context, event),
     isConnectionGone: ({ context, event }) =>
-      isReply(context, event) && isGone(context, event.message),
+      isReply(context, event) && isStaleConnection(context, event.message),
     isToRetry: ({ context, event }) => isReply(context, event) && isToRetry(context, event.message),
     hasMore: ({ context, event }) =>
       event.type === 'REPLY' && queueAfter(context, event.message).length > 0,

@@ -107,12 +107,12 @@ function startingFrom(written: ReadonlyMap<PageNo, Page>): (no: PageNo) => Page 
 }
 
 function memoised(config: ClusterConfig): (id: ActorId) => Place {
-  const known = new Map<ActorId, Place>();
+  const cache = new Map<ActorId, Place>();
   return (id) => {
-    let place = known.get(id);
+    let place = cache.get(id);
     if (place === undefined) {
       place = placeFor(config, id);
-      known.set(id, place);
+      cache.set(id, place);
     }
     return place;
   };

@@ -9,11 +9,11 @@ import { hostFor } from './control-hosts.ts';
 import {
   type GroupWork,
   membershipIn,
+  type PendingReplacement,
   REPAIR_TIMEOUT_ROUNDS,
   type Repair,
-  type Wanted,
   withMembership,
-  withWanted,
+  withPendingReplacement,
   workIn,
 } from './control-work.ts';
 
@@ -28,38 +28,38 @@ export function withCandidate(
   effects: Effect[],
 ): Repair {
   const work = workIn(repair, group);
-  const wanted = work?.wanted.find((each) => each.slot === slot);
-  if (work === undefined || wanted === undefined) return repair;
-  const silent = wanted.silent + 1;
-  const waited = wanted.waited + 1;
-  const isAwaitingHost = wanted.candidate !== null && silent < REPAIR_TIMEOUT_ROUNDS;
-  if (wanted.added || wanted.joined || isAwaitingHost)
-    return withWanted(repair, work, { ...wanted, silent, waited });
+  const pending = work?.replacements.find((each) => each.slot === slot);
+  if (work === undefined || pending === undefined) return repair;
+  const silent = pending.silent + 1;
+  const waited = pending.waited + 1;
+  const isAwaitingHost = pending.candidate !== null && silent < REPAIR_TIMEOUT_ROUNDS;
+  if (pending.added || pending.joined || isAwaitingHost)
+    return withPendingReplacement(repair, work, { ...pending, silent, waited });
   const membership = membershipIn(repair, group);
-  const host = hostFor(repair, membership, wanted);
-  if (host !== null) return ordered(repair, work, wanted, host, effects);
-  if (wanted.silent === 0)
-    effects.push(note({ type: 'no-host', group, segment: wanted.segment, az: azOfSlot(slot) }));
-  return withWanted(repair, work, { ...wanted, silent, waited });
+  const host = hostFor(repair, membership, pending);
+  if (host !== null) return ordered(repair, work, pending, host, effects);
+  if (pending.silent === 0)
+    effects.push(note({ type: 'no-host', group, segment: pending.segment, az: azOfSlot(slot) }));
+  return withPendingReplacement(repair, work, { ...pending, silent, waited });
 }
 
 /** The host is asked to carry a new member, which is named now if it was not before. */
 function ordered(
   repair: Repair,
   work: GroupWork,
-  wanted: Wanted,
+  pending: PendingReplacement,
   host: HostId,
   effects: Effect[],
 ): Repair {
   const { group } = work;
-  const { segment, reason, tried } = wanted;
+  const { segment, reason, tried } = pending;
   const membership = membershipIn(repair, group);
-  const number = wanted.number ?? membership.named;
+  const number = pending.number ?? membership.named;
   const candidate = memberOn(group, number, host);
   const order: CopyOrder = {
     membership,
     kind: placeOf(membership, segment)?.kind ?? 'full',
-    sources: sourcesFor(repair, membership, wanted),
+    sources: sourcesFor(repair, membership, pending),
     copyUs: Math.ceil((repair.settings.segmentBytes * 8) / repair.settings.copyMbps),
   };
   const carry: Carry = { type: 'CARRY', segment: candidate, order };
@@ -69,25 +69,26 @@ function ordered(
       note({ type: 'host-chosen', group, segment: candidate, instead: segment, reason }),
     );
   const triedHosts = tried.includes(host) ? [host] : [...tried, host];
-  const waited = wanted.waited + 1;
-  const next = withWanted(repair, work, {
-    ...wanted,
+  const waited = pending.waited + 1;
+  const next = withPendingReplacement(repair, work, {
+    ...pending,
     number,
     candidate,
     tried: triedHosts,
     silent: 0,
     waited,
   });
-  return wanted.number === null ? withMembership(next, withName(membership)) : next;
+  return pending.number === null ? withMembership(next, withName(membership)) : next;
 }
 
 /** Full peers, suspected ones last; groups and places begin with different ones, to share the work. */
 function sourcesFor(
   repair: Repair,
   membership: Membership,
-  { slot }: Wanted,
+  { slot }: PendingReplacement,
 ): readonly SegmentId[] {
-  const suspects = workIn(repair, membership.group)?.wanted.map(({ segment }) => segment) ?? [];
+  const suspects =
+    workIn(repair, membership.group)?.replacements.map(({ segment }) => segment) ?? [];
   const full = membership.places.filter(({ kind }) => kind === 'full').map(({ member }) => member);
   const well = full.filter((member) => !suspects.includes(member));
   const at = (membership.group + slot.charCodeAt(0)) % Math.max(1, well.length);

@@ -137,11 +137,11 @@ function cannotWaitLonger(
   { membership, hosted }: Growth,
   isHopeless: (host: HostId) => boolean,
 ): boolean {
-  const isThere = (id: SegmentId): boolean => hosted.includes(id);
+  const isHosted = (id: SegmentId): boolean => hosted.includes(id);
   return (
     growsOnQuorum(control) &&
-    satisfies(writeSet(membership), isThere) &&
-    membersOf(membership).every((id) => isThere(id) || isHopeless(partsOf(id).host ?? ''))
+    satisfies(writeSet(membership), isHosted) &&
+    membersOf(membership).every((id) => isHosted(id) || isHopeless(partsOf(id).host ?? ''))
   );
 }
 
@@ -184,8 +184,8 @@ export function hosted(control: Control, { message }: Delivery<Hosted>): Outcome
 export function growAgain(control: Control, _: Delivery<Signal<'GROW_AGAIN'>>): Outcome<Control> {
   const { growth } = control;
   if (growth === null) return retryLateMembers(control);
-  const isThere = (id: SegmentId): boolean => growth.hosted.includes(id);
-  const missing = membersOf(growth.membership).filter((id) => !isThere(id));
+  const isHosted = (id: SegmentId): boolean => growth.hosted.includes(id);
+  const missing = membersOf(growth.membership).filter((id) => !isHosted(id));
   const tried = [...growth.tried, ...missing.map((id) => partsOf(id).host ?? '')];
   const membership = placed(control, growth.membership, growth.hosted, tried);
   const next: Growth = { ...growth, membership, tried };
@@ -196,14 +196,14 @@ export function growAgain(control: Control, _: Delivery<Signal<'GROW_AGAIN'>>): 
 
 /** The group exists from now on: the map is in the metadata, under the next geometry epoch. */
 function founded(control: Control, growth: Growth): Outcome<Control> {
-  const { group, membership, by, hosted: there } = growth;
+  const { group, membership, by, hosted } = growth;
   const epoch = control.geometryEpoch + 1;
   const effects: Effect[] = [];
   const grown = { ...withMembership(control.repair, membership), groups: group + 1 };
   const repair = reformNewGroup(grown, group, effects);
   const lateMembers = [
     ...control.lateMembers,
-    ...membersOf(membership).filter((id) => !there.includes(id)),
+    ...membersOf(membership).filter((id) => !hosted.includes(id)),
   ];
   const next: Control = { ...control, repair, geometryEpoch: epoch, growth: null, lateMembers };
   const recipients = new Set([control.writer, ...(by === null ? [] : [by])]);
@@ -211,7 +211,7 @@ function founded(control: Control, growth: Growth): Outcome<Control> {
     next,
     [
       lateMembers.length > 0 ? arm('grow', GROW_AGAIN_US, signal('GROW_AGAIN')) : disarm('grow'),
-      note({ type: 'group-founded', group, epoch, segments: there.length }),
+      note({ type: 'group-founded', group, epoch, segments: hosted.length }),
       ...[...recipients].map((id) => geometry(next, id, group)),
       ...effects,
     ],

@@ -31,10 +31,10 @@ function lacksWriter(control: Control): boolean {
 /** Members that are not being replaced already. */
 const unsuspectedMembers = ({ repair }: Control): readonly SegmentId[] =>
   membershipsIn(repair).flatMap(({ group, places }) => {
-    const wanted = workIn(repair, group)?.wanted ?? [];
+    const replacements = workIn(repair, group)?.replacements ?? [];
     return places
       .map(({ member }) => member)
-      .filter((id) => !wanted.some(({ segment }) => segment === id));
+      .filter((id) => !replacements.some(({ segment }) => segment === id));
   });
 
 const hostOf = ({ repair }: Control, segment: SegmentId): HostId =>

@@ -10,7 +10,7 @@ import {
   type Slot,
   zoneOfHost,
 } from '../volume/topology.ts';
-import { membershipsIn, type Repair, type Wanted, workIn } from './control-work.ts';
+import { membershipsIn, type PendingReplacement, type Repair, workIn } from './control-work.ts';
 
 /**
  * The host that is to carry a place of a group, an old one's or a new one's: in the zone of the place, none
@@ -20,10 +20,10 @@ import { membershipsIn, type Repair, type Wanted, workIn } from './control-work.
 export function hostFor(
   repair: Repair,
   membership: Membership,
-  { slot, tried }: Pick<Wanted, 'slot' | 'tried'>,
+  { slot, tried }: Pick<PendingReplacement, 'slot' | 'tried'>,
 ): HostId | null {
   const { group } = membership;
-  const others = workIn(repair, group)?.wanted.filter((each) => each.slot !== slot) ?? [];
+  const others = workIn(repair, group)?.replacements.filter((each) => each.slot !== slot) ?? [];
   const promised = others.flatMap(({ candidate }) => candidate ?? []);
   const open = openHosts(repair, slot, [...membersOf(membership), ...promised]);
   const suspected = suspectedHosts(repair);
@@ -83,15 +83,17 @@ const segmentsOf = (repair: Repair): readonly SegmentId[] =>
 
 /** Segments that hosts were asked to carry and that no membership has yet. */
 const promisedSegments = ({ works }: Repair): readonly SegmentId[] =>
-  works.flatMap(({ wanted }) =>
-    wanted.flatMap(({ candidate, added }) => (candidate === null || added ? [] : [candidate])),
+  works.flatMap(({ replacements }) =>
+    replacements.flatMap(({ candidate, added }) =>
+      candidate === null || added ? [] : [candidate],
+    ),
   );
 
 /** Hosts of which some segment is suspected: nothing new goes there. */
 function suspectedHosts({ works, settings }: Repair): ReadonlySet<HostId> {
   const hosts = new Set<HostId>();
-  for (const { wanted } of works)
-    for (const { segment, reason, isResponding } of wanted)
+  for (const { replacements } of works)
+    for (const { segment, reason, isResponding } of replacements)
       if (reason === 'suspected' && !isResponding)
         hosts.add(hostOfSegment(settings.hostsPerZone, segment));
   return hosts;

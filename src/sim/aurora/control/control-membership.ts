@@ -31,7 +31,7 @@ import {
   roundSoon,
   withMembership,
   withoutWork,
-  withWanted,
+  withPendingReplacement,
   withWork,
   workIn,
 } from './control-work.ts';
@@ -46,7 +46,7 @@ export function round(control: Control, { message }: Delivery<Round>): Outcome<C
   if (work === undefined) return [control, []];
   const effects: Effect[] = [];
   let repair = withWork(control.repair, { ...work, rounds: work.rounds + 1 });
-  for (const { slot } of work.wanted) repair = withCandidate(repair, group, slot, effects);
+  for (const { slot } of work.replacements) repair = withCandidate(repair, group, slot, effects);
   const membership = membershipIn(repair, group);
   effects.push(...sendMembership(membersOf(membership), membership, control));
   return proceed({ ...control, repair }, group, effects, true);
@@ -66,15 +66,15 @@ export function joined(control: Control, { message }: Delivery<Joined>): Outcome
   const { group, segment } = message;
   const { repair } = control;
   const work = workIn(repair, group);
-  const wanted = work?.wanted.find(({ candidate }) => candidate === segment);
-  if (work === undefined || wanted === undefined) {
+  const pending = work?.replacements.find(({ candidate }) => candidate === segment);
+  if (work === undefined || pending === undefined) {
     // Said twice, and meanwhile it has become a member, or has been one.
-    const isKept = playsBy(repair.settings.engine, 'a late word erases no former member')
+    const mustRetain = playsBy(repair.settings.engine, 'a late word erases no former member')
       ? isHeld(repair, group, segment)
       : placeOf(membershipIn(repair, group), segment) !== undefined;
-    return [control, isKept ? [] : [erase(segment)]];
+    return [control, mustRetain ? [] : [erase(segment)]];
   }
-  const next = withWanted(repair, work, { ...wanted, joined: true, silent: 0 });
+  const next = withPendingReplacement(repair, work, { ...pending, joined: true, silent: 0 });
   return proceed({ ...control, repair: next }, group, [], false);
 }
 
@@ -90,10 +90,10 @@ export function recorded(control: Control, { message }: Delivery<Recorded>): Out
   const work = workIn(repair, group);
   if (work === undefined || epoch !== membershipIn(repair, group).epoch) return [control, []];
   const others = work.reports.filter((report) => report.segment !== segment);
-  const wanted = work.wanted.map((each) =>
+  const replacements = work.replacements.map((each) =>
     each.candidate === segment ? { ...each, silent: 0 } : each,
   );
-  const next = { ...work, wanted, reports: [...others, { segment, scl, highest, based }] };
+  const next = { ...work, replacements, reports: [...others, { segment, scl, highest, based }] };
   return proceed({ ...control, repair: withWork(repair, next) }, group, [], false);
 }
 
@@ -104,10 +104,10 @@ export function onSuspectResponding(
 ): Outcome<Control> {
   const { group, segment } = message;
   const work = workIn(control.repair, group);
-  const wanted = work?.wanted.find((each) => each.segment === segment);
-  if (work === undefined || wanted === undefined || wanted.reason !== 'suspected')
+  const pending = work?.replacements.find((each) => each.segment === segment);
+  if (work === undefined || pending === undefined || pending.reason !== 'suspected')
     return [control, []];
-  const repair = withWanted(control.repair, work, { ...wanted, isResponding: true });
+  const repair = withPendingReplacement(control.repair, work, { ...pending, isResponding: true });
   return proceed({ ...control, repair }, group, [], false);
 }
 
@@ -184,9 +184,9 @@ function counted(control: Control, group: GroupId, effects: Effect[]): Control {
 
 /** Nothing to do at present: the next look is due, or all of it is over. */
 function restOrGoOn(control: Control, work: GroupWork, effects: Effect[]): Control {
-  const { group, wanted, reform, settled, before, retired } = work;
+  const { group, replacements, reform, settled, before, retired } = work;
   const { towards } = membershipIn(control.repair, group);
-  const isOver = wanted.length === 0 && reform === null && towards === null;
+  const isOver = replacements.length === 0 && reform === null && towards === null;
   if (isOver && settled && before === null) {
     effects.push(...retired.map(erase));
     return { ...control, repair: withoutWork(control.repair, group) };

@@ -29,15 +29,19 @@ export function patch(control: Control, { message, atUs }: Delivery<Patch>): Out
   const { target } = message;
   const all = hostIds(repair.settings.hostsPerZone);
   const meant = all.filter((host) => host === target || zoneOfHost(host) === target);
-  const known = repair.patching;
-  const queued = known === null ? [] : [...known.queue, known.current];
+  const existing = repair.patching;
+  const queued = existing === null ? [] : [...existing.queue, existing.current];
   const fresh = meant.filter((host) => !queued.includes(host));
   if (fresh.length === 0) return [control, NO_EFFECTS];
   const inOrder = (az: string) => fresh.filter((host) => zoneOfHost(host) === az);
-  const queue = [...(known?.queue ?? []), ...AZS.flatMap(inOrder)];
-  const patching = { queue, current: known?.current ?? null, sinceUs: known?.sinceUs ?? atUs };
+  const queue = [...(existing?.queue ?? []), ...AZS.flatMap(inOrder)];
+  const patching = {
+    queue,
+    current: existing?.current ?? null,
+    sinceUs: existing?.sinceUs ?? atUs,
+  };
   const next = { ...control, repair: { ...repair, patching } };
-  return known === null ? nextHost(next, atUs) : [next, NO_EFFECTS];
+  return existing === null ? nextHost(next, atUs) : [next, NO_EFFECTS];
 }
 
 /** The next host of the queue goes down, once every group is whole. */

@@ -30,12 +30,12 @@ export function extendedLoss(
   const { az, on } = message;
   const { repair } = control;
   const { quorumModel, mutations } = repair.settings;
-  const isGivenUp = repair.reform !== null;
-  if (quorumModel !== '4/6' || isGivenUp !== !on) return [control, NO_EFFECTS];
+  const isZoneExcluded = repair.reform !== null;
+  if (quorumModel !== '4/6' || isZoneExcluded !== !on) return [control, NO_EFFECTS];
   if (!on && repair.reform?.az !== az) return [control, NO_EFFECTS];
   const model = modelFor(quorumModel, mutations);
   const target: Reform = on ? without(model, az) : { model, away: [] };
-  const reform: ZoneReform = { az, wanted: on ? 'given up' : 'taken back', done: false };
+  const reform: ZoneReform = { az, goal: on ? 'given up' : 'taken back', done: false };
   return [{ ...control, repair: directed(repair, reform, target) }, started(repair.groups)];
 }
 
@@ -47,7 +47,7 @@ const without = (model: ModelName, az: Az): Reform => ({
 /** A group that is added while a zone is given up goes the same way as all others. */
 export function reformNewGroup(repair: Repair, group: GroupId, effects: Effect[]): Repair {
   const { reform } = repair;
-  if (reform?.wanted !== 'given up') return repair;
+  if (reform?.goal !== 'given up') return repair;
   effects.push(roundSoon(group, 0));
   const { model } = membershipIn(repair, group);
   return withWork(repair, { ...newWork(group), reform: without(model, reform.az) });
@@ -76,8 +76,8 @@ export function reformIfComplete(control: Control, effects: Effect[]): Control {
   if (reform.done) return finished(control, reform);
   if (!isReady(control)) return control;
   const geometryEpoch = control.geometryEpoch + 1;
-  const { az, wanted } = reform;
-  effects.push(note({ type: 'geometry', epoch: geometryEpoch, az, state: wanted }));
+  const { az, goal } = reform;
+  effects.push(note({ type: 'geometry', epoch: geometryEpoch, az, state: goal }));
   effects.push(...repair.works.map(({ group }) => roundSoon(group, 0)));
   return { ...control, geometryEpoch, repair: { ...repair, reform: { ...reform, done: true } } };
 }
@@ -87,24 +87,24 @@ function isReady(control: Control): boolean {
   for (let group = 0; group < repair.groups; group++) {
     const work = workIn(repair, group);
     const membership = membershipIn(repair, group);
-    const isThere = work?.reform === null && membership.towards === null;
-    if (work === undefined || isThere) {
-      if (!isAsWanted(repair, group)) return false;
+    const isUnchanging = work?.reform === null && membership.towards === null;
+    if (work === undefined || isUnchanging) {
+      if (!hasTargetQuorum(repair, group)) return false;
     } else if (!isComplete(control, membership, work)) return false;
   }
   return true;
 }
 
-function isAsWanted(repair: Repair, group: GroupId): boolean {
+function hasTargetQuorum(repair: Repair, group: GroupId): boolean {
   const { away } = membershipIn(repair, group);
-  return away.length > 0 === (repair.reform?.wanted === 'given up');
+  return away.length > 0 === (repair.reform?.goal === 'given up');
 }
 
 /** When every group has the zone back, nothing is left to remember of its loss. */
-function finished(control: Control, { wanted }: ZoneReform): Control {
+function finished(control: Control, { goal }: ZoneReform): Control {
   const { repair } = control;
   const isOver =
-    wanted === 'taken back' &&
+    goal === 'taken back' &&
     membershipsIn(repair).every(({ away, towards }) => away.length === 0 && towards === null);
   return isOver ? { ...control, repair: { ...repair, reform: null } } : control;
 }

@@ -22,9 +22,9 @@ import type { Control } from './control-state.ts';
 import {
   type GroupWork,
   membershipIn,
+  type PendingReplacement,
   REPAIR_TIMEOUT_ROUNDS,
   replaced,
-  type Wanted,
 } from './control-work.ts';
 
 /** Changes of one group that go on together: expressions double with each (protocol choice). */
@@ -86,17 +86,21 @@ export function nextStep(control: Control, work: GroupWork): Step | null {
   const membership = membershipIn(control.repair, work.group);
   if (work.before !== null) {
     if (!work.recorded) return null;
-    return boundKnown(control, membership, work);
+    return recordDurableBound(control, membership, work);
   }
-  for (const wanted of work.wanted) {
-    const step = stepFor(control, membership, work, wanted);
+  for (const pending of work.replacements) {
+    const step = stepFor(control, membership, work, pending);
     if (step !== null) return step;
   }
   return reformStep(control, membership, work);
 }
 
 /** What was durable before the present epoch is known now: a new member has to hold it. */
-function boundKnown(control: Control, membership: Membership, work: GroupWork): Step | null {
+function recordDurableBound(
+  control: Control,
+  membership: Membership,
+  work: GroupWork,
+): Step | null {
   const { before } = work;
   if (before === null) return null;
   const durable = maxDurableLsn(control, before, work);
@@ -116,17 +120,18 @@ function stepFor(
   control: Control,
   membership: Membership,
   work: GroupWork,
-  wanted: Wanted,
+  pending: PendingReplacement,
 ): Step | null {
-  const { isResponding, joined, candidate, segment, reason, slot } = wanted;
-  if (!wanted.added) {
-    if (isResponding || isMistaken(control, work, wanted)) return dropped(membership, work, wanted);
-    const others = work.wanted.filter((each) => each.added).length;
+  const { isResponding, joined, candidate, segment, reason, slot } = pending;
+  if (!pending.added) {
+    if (isResponding || isMistaken(control, work, pending))
+      return dropped(membership, work, pending);
+    const others = work.replacements.filter((each) => each.added).length;
     if (!joined || candidate === null || others >= MAX_CONCURRENT_REPLACEMENTS) return null;
     const next = added(membership, slot, candidate, reason);
     const after = {
       ...begun(work, membership),
-      wanted: replaced(work, { ...wanted, added: true }),
+      replacements: replaced(work, { ...pending, added: true }),
     };
     return {
       membership: next,
@@ -135,15 +140,16 @@ function stepFor(
     };
   }
   if (candidate === null) return null;
-  if (isResponding || wanted.silent >= REPAIR_TIMEOUT_ROUNDS) return back(membership, work, wanted);
-  return fill(control, membership, work, wanted) ?? finish(control, membership, work, wanted);
+  if (isResponding || pending.silent >= REPAIR_TIMEOUT_ROUNDS)
+    return back(membership, work, pending);
+  return fill(control, membership, work, pending) ?? finish(control, membership, work, pending);
 }
 
 /** A suspicion that had to wait, of a member that has answered the control plane meanwhile. */
 function isMistaken(
   { repair }: Control,
   { reports }: GroupWork,
-  { reason, joined, waited, segment, priorReport }: Wanted,
+  { reason, joined, waited, segment, priorReport }: PendingReplacement,
 ): boolean {
   if (reason !== 'suspected' || joined || waited < REPAIR_TIMEOUT_ROUNDS) return false;
   const report = reports.find((each) => each.segment === segment);
@@ -156,18 +162,22 @@ const isHydrated = ({ places }: Membership, id: SegmentId): boolean =>
   places.some(({ replacement }) => replacement?.segment === id && replacement.hydrated);
 
 /** A suspicion that is over before anything was changed. */
-function dropped(membership: Membership, work: GroupWork, { slot, candidate }: Wanted): Step {
-  const wanted = work.wanted.filter((each) => each.slot !== slot);
+function dropped(
+  membership: Membership,
+  work: GroupWork,
+  { slot, candidate }: PendingReplacement,
+): Step {
+  const replacements = work.replacements.filter((each) => each.slot !== slot);
   const retired = candidate === null ? work.retired : [...work.retired, candidate];
-  return { membership, work: { ...work, wanted, retired }, noteEffect: null };
+  return { membership, work: { ...work, replacements, retired }, noteEffect: null };
 }
 
 /** The member is back, or the new one is gone: the old one keeps its place (SIGMOD'18 §4.1). */
-function back(membership: Membership, work: GroupWork, wanted: Wanted): Step {
-  const { slot, candidate, segment, isResponding } = wanted;
+function back(membership: Membership, work: GroupWork, pending: PendingReplacement): Step {
+  const { slot, candidate, segment, isResponding } = pending;
   const next = backwards(membership, slot);
   const again = {
-    ...wanted,
+    ...pending,
     number: null,
     candidate: null,
     joined: false,
@@ -175,12 +185,12 @@ function back(membership: Membership, work: GroupWork, wanted: Wanted): Step {
     silent: 0,
   };
   const left = isResponding
-    ? work.wanted.filter((each) => each.slot !== slot)
+    ? work.replacements.filter((each) => each.slot !== slot)
     : replaced(work, again);
   const retired = candidate === null ? work.retired : [...work.retired, candidate];
   return {
     membership: next,
-    work: { ...begun(work, membership), wanted: left, retired },
+    work: { ...begun(work, membership), replacements: left, retired },
     noteEffect: stepNote(next, 'back', segment, candidate),
   };
 }
@@ -190,7 +200,7 @@ function fill(
   control: Control,
   membership: Membership,
   work: GroupWork,
-  { slot, candidate }: Wanted,
+  { slot, candidate }: PendingReplacement,
 ): Step | null {
   const place = membership.places.find((each) => each.slot === slot);
   const replacement = place?.replacement ?? null;
@@ -216,7 +226,7 @@ function finish(
   control: Control,
   membership: Membership,
   work: GroupWork,
-  { slot, candidate, segment }: Wanted,
+  { slot, candidate, segment }: PendingReplacement,
 ): Step | null {
   if (candidate === null) return null;
   const scl = work.reports.find((report) => report.segment === candidate)?.scl ?? 0;
@@ -231,7 +241,7 @@ function finish(
     membership: next,
     work: {
       ...begun(work, membership),
-      wanted: work.wanted.filter((each) => each.slot !== slot),
+      replacements: work.replacements.filter((each) => each.slot !== slot),
       retired: [...work.retired, segment],
     },
     noteEffect: stepNote(next, 'forward', candidate, segment),

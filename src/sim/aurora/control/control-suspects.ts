@@ -21,11 +21,11 @@ import {
   type GroupWork,
   membershipIn,
   newWork,
+  type PendingReplacement,
   type Repair,
   type Report,
   roundSoon,
-  type Wanted,
-  withWanted,
+  withPendingReplacement,
   withWork,
   workIn,
 } from './control-work.ts';
@@ -84,16 +84,16 @@ export function want(
   let { repair } = control;
   for (const segment of segments) {
     repair = suspectedAnew(repair, segment);
-    const wanted = newWanted(repair, segment, reason);
-    if (wanted === null) continue;
+    const pending = newPendingReplacement(repair, segment, reason);
+    if (pending === null) continue;
     const { group } = partsOf(segment);
     const work = workIn(repair, group);
     effects.push(note({ type: 'suspected', group, segment, by }));
     if (work === undefined) effects.push(roundSoon(group, 0));
-    const known = work ?? newWork(group);
-    repair = withWork(repair, { ...known, wanted: [...known.wanted, wanted] });
+    const current = work ?? newWork(group);
+    repair = withWork(repair, { ...current, replacements: [...current.replacements, pending] });
     if (work !== undefined && playsBy(repair.settings.engine, 'repair waits for no round'))
-      repair = withCandidate(repair, group, wanted.slot, effects);
+      repair = withCandidate(repair, group, pending.slot, effects);
   }
   return [repair === control.repair ? control : { ...control, repair }, effects];
 }
@@ -104,19 +104,26 @@ const findReport = (work: GroupWork | undefined, segment: SegmentId): Report | n
 /** Whoever is suspected once more has to answer once more. */
 function suspectedAnew(repair: Repair, segment: SegmentId): Repair {
   const work = workIn(repair, partsOf(segment).group);
-  const known = work?.wanted.find((each) => each.segment === segment);
-  if (work === undefined || known === undefined) return repair;
-  return withWanted(repair, work, { ...known, priorReport: findReport(work, segment) });
+  const existing = work?.replacements.find((each) => each.segment === segment);
+  if (work === undefined || existing === undefined) return repair;
+  return withPendingReplacement(repair, work, {
+    ...existing,
+    priorReport: findReport(work, segment),
+  });
 }
 
 /** What is wanted in the place of a member; null when that is under way, or it is not one. */
-function newWanted(repair: Repair, segment: SegmentId, reason: ReplaceReason): Wanted | null {
+function newPendingReplacement(
+  repair: Repair,
+  segment: SegmentId,
+  reason: ReplaceReason,
+): PendingReplacement | null {
   const { group } = partsOf(segment);
   const place = placeOf(membershipIn(repair, group), segment);
   if (place === undefined || place.member !== segment) return null;
   const work = workIn(repair, group);
-  const isKnown = work?.wanted.some((each) => each.segment === segment) ?? false;
-  if (isKnown) return null;
+  const isPending = work?.replacements.some((each) => each.segment === segment) ?? false;
+  if (isPending) return null;
   return {
     slot: place.slot,
     segment,

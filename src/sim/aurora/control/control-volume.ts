@@ -92,12 +92,12 @@ export function recordRange(
   const { instance, boot, range, tails } = message;
   if (range.epoch !== control.volumeEpoch)
     return refused(control, { type: 'OPEN_VOLUME', instance, boot, expected: range.epoch - 1 });
-  const isKnown = control.ranges.some(({ epoch }) => epoch === range.epoch);
-  const ranges = isKnown ? control.ranges : [...control.ranges, range];
-  const ends = isKnown ? control.ends : [...control.ends, tails];
+  const isRecorded = control.ranges.some(({ epoch }) => epoch === range.epoch);
+  const ranges = isRecorded ? control.ranges : [...control.ranges, range];
+  const ends = isRecorded ? control.ends : [...control.ends, tails];
   const reply: RangeRecorded = { type: 'RANGE_RECORDED', epoch: range.epoch, ranges };
   const effects: Effect[] = [send(instance, reply)];
-  if (!isKnown) effects.push(note({ type: 'range-recorded', ...range }));
+  if (!isRecorded) effects.push(note({ type: 'range-recorded', ...range }));
   return [{ ...control, ranges, ends }, effects];
 }
 

@@ -26,7 +26,7 @@ export type RepairSettings = Pick<
 >;
 
 /** A member that is to be replaced: the look-out for a host, then the change itself. */
-export interface Wanted {
+export interface PendingReplacement {
   readonly slot: Slot;
   readonly segment: SegmentId;
   readonly reason: ReplaceReason;
@@ -61,7 +61,7 @@ export interface Report {
 /** One group that is being changed. Part of the metadata: it outlives an outage of the control plane. */
 export interface GroupWork {
   readonly group: GroupId;
-  readonly wanted: readonly Wanted[];
+  readonly replacements: readonly PendingReplacement[];
   readonly reform: Reform | null;
   /** By members that have recorded the present epoch. */
   readonly reports: readonly Report[];
@@ -82,7 +82,7 @@ export interface GroupWork {
 /** A zone that is given up for long, or is to be. */
 export interface ZoneReform {
   readonly az: Az;
-  readonly wanted: 'given up' | 'taken back';
+  readonly goal: 'given up' | 'taken back';
   readonly done: boolean;
 }
 
@@ -133,7 +133,7 @@ export const workIn = ({ works }: Repair, group: GroupId): GroupWork | undefined
 /** Work in a group that has only begun: its present epoch is recorded, nobody is wanted. */
 export const newWork = (group: GroupId): GroupWork => ({
   group,
-  wanted: [],
+  replacements: [],
   reform: null,
   reports: [],
   recorded: true,
@@ -146,20 +146,25 @@ export const newWork = (group: GroupId): GroupWork => ({
 
 /** The repair with one group's work changed, begun, or, when nothing is left of it, taken away. */
 export function withWork(repair: Repair, work: GroupWork): Repair {
-  const known = repair.works.some(({ group }) => group === work.group);
-  const works = known
+  const exists = repair.works.some(({ group }) => group === work.group);
+  const works = exists
     ? repair.works.map((each) => (each.group === work.group ? work : each))
     : [...repair.works, work];
   return { ...repair, works };
 }
 
 /** What is wanted in a group, with `by` in the place of what was wanted at the same slot. */
-export const replaced = ({ wanted }: GroupWork, by: Wanted): readonly Wanted[] =>
-  wanted.map((each) => (each.slot === by.slot ? by : each));
+export const replaced = (
+  { replacements }: GroupWork,
+  by: PendingReplacement,
+): readonly PendingReplacement[] => replacements.map((each) => (each.slot === by.slot ? by : each));
 
 /** The repair with one wanted member of a group changed. */
-export const withWanted = (repair: Repair, work: GroupWork, wanted: Wanted): Repair =>
-  withWork(repair, { ...work, wanted: replaced(work, wanted) });
+export const withPendingReplacement = (
+  repair: Repair,
+  work: GroupWork,
+  pending: PendingReplacement,
+): Repair => withWork(repair, { ...work, replacements: replaced(work, pending) });
 
 /** The repair once a group's work is over. */
 export const withoutWork = (repair: Repair, group: GroupId): Repair => ({

@@ -38,7 +38,7 @@ const SILENT =
   'The writer did not respond to this replica within 5 s. Any open transaction is lost.';
 const BEHIND =
   'The read timed out after 5 s, waiting for the replica to catch up. Run it again, or send it to the writer.';
-const GONE =
+const REPLICA_STOPPED_ERROR =
   'The replica stopped or lost its connection to the writer. Any open transaction is lost.';
 
 const isReady = ({ vdl }: Replica, held: Held | null): boolean =>
@@ -99,7 +99,7 @@ function passOn(
   changeSession(
     replica,
     id,
-    open ? { txn: txn && { ...txn, own: open.txn } } : { txn: null, lost: false },
+    open ? { txn: txn && { ...txn, writerTxn: open.txn } } : { txn: null, lost: false },
   );
   const waitedUs = atUs - query.atUs;
   const effects = [
@@ -140,5 +140,5 @@ export function waitOn(before: Replica, { message, atUs }: Delivery<ForwardDue>)
 /** The replica stops, is promoted, or follows another writer: all that was forwarded is over. */
 export const abandon = (replica: Mutable<Replica>): readonly Effect[] =>
   replica.forwarders.flatMap((each) =>
-    each.held ? breakOff(replica, each, GONE) : letGo(replica, each),
+    each.held ? breakOff(replica, each, REPLICA_STOPPED_ERROR) : letGo(replica, each),
   );

@@ -38,11 +38,12 @@ const IDLE_US = 60_000_000;
 const WORKING: ForwardResult = { kind: 'working' };
 const lost = (problem: string): ForwardResult => ({ kind: 'lost', problem });
 const RESTARTED = lost('The writer stopped. Any open transaction is lost.');
-const GIVEN_UP = 'The writer rolled back the forwarded transaction. Start it again.';
+const ROLLED_BACK_ERROR = 'The writer rolled back the forwarded transaction. Start it again.';
 const openAt = (instance: ActorId): string =>
   `This session has an open transaction on ${instance}. End it there, or use another session.`;
 
-const knownOf = ({ forwarded }: Writer, id: SessionId) => forwarded.find((each) => each.id === id);
+const findForwardedSession = ({ forwarded }: Writer, id: SessionId) =>
+  forwarded.find((each) => each.id === id);
 
 /** Whether the writer's end of the connection is the replica's for now. */
 const isInUse = ({ response }: ForwardedSession): boolean =>
@@ -58,9 +59,9 @@ function sendResult(
 
 /** A client asks the writer itself: it may not get into what it has begun through a replica. */
 export function takeDirect(writer: Writer, query: Delivery<Query>): Outcome<Writer> {
-  const known = knownOf(writer, query.message.session);
-  if (!known || !isInUse(known)) return startHere(writer, query);
-  return [writer, [unanswered(known.id, openAt(known.replica))]];
+  const existing = findForwardedSession(writer, query.message.session);
+  if (!existing || !isInUse(existing)) return startHere(writer, query);
+  return [writer, [unanswered(existing.id, openAt(existing.replica))]];
 }
 
 /** A replica asks for one of its sessions, perhaps not for the first time. */
@@ -71,30 +72,30 @@ export function takeRequest(writer: Writer, delivery: Delivery<Forward>): Outcom
   if (epoch !== writer.epoch) return [writer, [sendResult(request, RESTARTED)]];
   if (wants === 'vdl')
     return [writer, [sendResult(request, { kind: 'vdl', vdl: writer.volume.vdl })]];
-  const known = knownOf(writer, id);
+  const existing = findForwardedSession(writer, id);
   const forgetsAnswer =
-    known?.response.kind === 'ran' && mutated(writer.settings.mutations, 'forward-runs-twice');
-  if (!known || known.requestedUs < requestedUs || forgetsAnswer)
+    existing?.response.kind === 'ran' && mutated(writer.settings.mutations, 'forward-runs-twice');
+  if (!existing || existing.requestedUs < requestedUs || forgetsAnswer)
     return hindered(writer, request) ?? run(writer, request, wants, delivery);
-  const alive = known.response.kind === 'working' ? [dueIn(id, IDLE_US)] : [];
-  return [writer, [sendResult(known, known.response), ...alive]];
+  const alive = existing.response.kind === 'working' ? [dueIn(id, IDLE_US)] : [];
+  return [writer, [sendResult(existing, existing.response), ...alive]];
 }
 
 /** What happens instead when a new request cannot be run now; null when it can. */
 function hindered(writer: Writer, request: ForwardedSession): Outcome<Writer> | null {
   const { id, replica, requestedUs, begunUs } = request;
-  const known = knownOf(writer, id);
+  const existing = findForwardedSession(writer, id);
   const refused = (problem: string): Outcome<Writer> => [
     writer,
     [sendResult(request, { kind: 'refused', problem })],
   ];
-  if (known && isInUse(known)) {
-    if (known.replica !== replica) return refused(openAt(known.replica));
-    if (begunUs === known.begunUs && known.response.kind === 'ran') return null;
+  if (existing && isInUse(existing)) {
+    if (existing.replica !== replica) return refused(openAt(existing.replica));
+    if (begunUs === existing.begunUs && existing.response.kind === 'ran') return null;
     // Word of its end was lost. The request comes again, and finds the connection free.
-    return cancel(writer, known, 'given up');
+    return cancel(writer, existing, 'given up');
   }
-  if (begunUs !== null && begunUs < requestedUs) return refused(GIVEN_UP);
+  if (begunUs !== null && begunUs < requestedUs) return refused(ROLLED_BACK_ERROR);
   const isBusy =
     hasWork(writer.db, id) || [...writer.commits].some(({ session }) => session === id);
   return isBusy || get(writer.db.sessions, id)?.txn ? refused(openAt('the writer')) : null;
@@ -120,38 +121,38 @@ function run(
 
 /** The replica has given up. Its word may overtake the request that it is about, which is then not run. */
 function end(writer: Writer, request: ForwardedSession): Outcome<Writer> {
-  const known = knownOf(writer, request.id);
-  if (known && isInUse(known)) {
+  const existing = findForwardedSession(writer, request.id);
+  if (existing && isInUse(existing)) {
     const isMeant =
-      known.replica === request.replica &&
-      (known.begunUs ?? known.requestedUs) <= request.requestedUs;
-    return isMeant ? cancel(writer, known, 'given up') : [writer, []];
+      existing.replica === request.replica &&
+      (existing.begunUs ?? existing.requestedUs) <= request.requestedUs;
+    return isMeant ? cancel(writer, existing, 'given up') : [writer, []];
   }
-  if (known && known.requestedUs >= request.requestedUs) return [writer, []];
+  if (existing && existing.requestedUs >= request.requestedUs) return [writer, []];
   const next = cloneWriter(writer);
-  next.forwarded = replacing(writer.forwarded, { ...request, response: lost(GIVEN_UP) });
+  next.forwarded = replacing(writer.forwarded, { ...request, response: lost(ROLLED_BACK_ERROR) });
   return [next, []];
 }
 
 /** Nothing was heard of a forwarded session for as long as it may be idle. */
 export function expire(writer: Writer, { message }: Delivery<ForwardDue>): Outcome<Writer> {
-  const known = knownOf(writer, message.session);
-  return known && isInUse(known) ? cancel(writer, known, 'idle') : [writer, []];
+  const existing = findForwardedSession(writer, message.session);
+  return existing && isInUse(existing) ? cancel(writer, existing, 'idle') : [writer, []];
 }
 
 /** Rolls back and frees the locks, unless the commit is in the log. */
 function cancel(
   writer: Writer,
-  known: ForwardedSession,
+  existing: ForwardedSession,
   cause: 'idle' | 'given up',
 ): Outcome<Writer> {
-  const { id, replica } = known;
+  const { id, replica } = existing;
   const { work, txn } = sessionOf(writer.db, id);
   if (work === null ? txn === null : work.commit !== null) return [writer, []];
   const next = cloneWriter(writer);
   const busy = work === null ? submit(writer.db, id, { kind: 'rollback' }) : writer.db;
-  next.db = rollingBack(busy, id, cause === 'idle' ? IDLE : GIVEN_UP);
-  next.forwarded = replacing(writer.forwarded, { ...known, response: WORKING });
+  next.db = rollingBack(busy, id, cause === 'idle' ? IDLE : ROLLED_BACK_ERROR);
+  next.forwarded = replacing(writer.forwarded, { ...existing, response: WORKING });
   return [next, [note({ type: 'forward-cancelled', replica, session: id, cause }), runSoon(id)]];
 }
 
@@ -159,14 +160,16 @@ function cancel(
 function redirect(
   writer: Mutable<Writer>,
   effects: Effect[],
-  toResult: (known: ForwardedSession, reply: Reply) => ForwardResult,
+  toResult: (existing: ForwardedSession, reply: Reply) => ForwardResult,
 ): void {
-  for (const known of writer.forwarded) {
-    if (known.response.kind !== 'working') continue;
-    const at = effects.findIndex((each) => each.kind === 'send' && each.to === clientOf(known.id));
+  for (const existing of writer.forwarded) {
+    if (existing.response.kind !== 'working') continue;
+    const at = effects.findIndex(
+      (each) => each.kind === 'send' && each.to === clientOf(existing.id),
+    );
     const effect = effects[at];
     if (effect?.kind !== 'send') continue;
-    const done = { ...known, response: toResult(known, effect.message as Reply) };
+    const done = { ...existing, response: toResult(existing, effect.message as Reply) };
     writer.forwarded = replacing(writer.forwarded, done);
     effects[at] = sendResult(done, done.response);
     effects.push(isInUse(done) ? dueIn(done.id, IDLE_US) : notDue(done.id));

@@ -35,10 +35,10 @@ import type {
 } from '../messages/recovery-messages.ts';
 import { complete, completeAgain, stored, truncatedLate } from '../recovery/recovery-complete.ts';
 import {
+  onVolumeReadyAcked,
   opened,
   readUndo,
   readyAgain,
-  readyKnown,
   undoPageArrived,
 } from '../recovery/recovery-open.ts';
 import {
@@ -228,7 +228,7 @@ const OPEN = {
     GEOMETRY: { actions: step(asWriter(lazyWriterGrowth.forward('adoptGeometry'))) },
     ASK_AGAIN_TO_GROW: { actions: step(asWriter(lazyWriterGrowth.forward('retryVolumeGrowth'))) },
     READY_AGAIN: { actions: step(asWriter(readyAgain)) },
-    ENDPOINT: [FENCED, { actions: step(asWriter(readyKnown)) }],
+    ENDPOINT: [FENCED, { actions: step(asWriter(onVolumeReadyAcked)) }],
     REFUSED: [FENCED, { actions: step(asWriter(refresh)) }],
     STREAM: FENCED,
     PATCH: [

@@ -51,8 +51,8 @@ export const refuse = (instance: Instance, { message }: Delivery<Query>): Outcom
 export function crash(instance: Instance, { message }: Delivery<Crash>): Outcome<Instance> {
   const [stopped, clientEffects] = emptied(instance);
   const next = message.engineOnly ? withSurvivingCache(stopped, instance) : stopped;
-  const kept = message.engineOnly && { cachedPages: cacheOf(next).size };
-  const down = note({ type: 'instance', instance: instance.id, state: 'down', ...kept });
+  const cacheInfo = message.engineOnly && { cachedPages: cacheOf(next).size };
+  const down = note({ type: 'instance', instance: instance.id, state: 'down', ...cacheInfo });
   return [next, [disarm('*'), down, ...clientEffects]];
 }
 
@@ -118,12 +118,12 @@ export function standBack(instance: Instance): Outcome<Instance> {
 
 function booting(instance: Instance, inUs: Micros, effects: Effect[]): Outcome<Instance> {
   const cachedPages = cacheOf(instance).size;
-  const kept = cacheSurvives(instance) && cachedPages > 0 && { cachedPages };
+  const cacheInfo = cacheSurvives(instance) && cachedPages > 0 && { cachedPages };
   return [
     { ...instance, boot: instance.boot + 1 },
     [
       ...effects,
-      note({ type: 'instance', instance: instance.id, state: 'restarting', ...kept }),
+      note({ type: 'instance', instance: instance.id, state: 'restarting', ...cacheInfo }),
       arm('boot', inUs, signal('REGISTER_DUE')),
       ...heartbeatSoon(instance),
     ],

@@ -115,9 +115,9 @@ function reload(
   atUs: Micros,
 ): Outcome<Writer> {
   const { id, db, nextLsn } = writer;
-  const kept = sessions.length;
-  const patch = { phase: 'done', sinceUs: atUs, kept, nextLsn } as const;
-  const done = patchNote(writer, 'done', kept, atUs - sinceUs, held.length);
+  const preservedSessions = sessions.length;
+  const patch = { phase: 'done', sinceUs: atUs, preservedSessions, nextLsn } as const;
+  const done = patchNote(writer, 'done', preservedSessions, atUs - sinceUs, held.length);
   return [
     { ...writer, db: sessions.reduce(withSession, db), patch },
     [...effects, done, ...held.map((query) => send(id, query))],
@@ -152,7 +152,7 @@ export function patchView(writer: Writer, atUs: Micros): { patch?: PatchView; pa
   if (phase === 'done')
     return patch.nextLsn < writer.nextLsn
       ? {}
-      : { patch: { phase, sessions: patch.kept, held: 0 } };
+      : { patch: { phase, sessions: patch.preservedSessions, held: 0 } };
   if (phase === 'given up' && atUs - patch.sinceUs > REMEMBERED_US) return {};
   return { patch: { phase, sessions: blockingSessions(writer).length, held: 0 } };
 }

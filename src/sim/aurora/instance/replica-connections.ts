@@ -33,12 +33,12 @@ export const onReplicaConnection =
       const [closed, effects] = withoutTransaction(replica, id);
       return [closed, [...effects, refusedAt(id, NOT_THE_WRITER, 'not-serving')]];
     }
-    const isKnown = replica.sessions.some((each) => each.id === id);
+    const hasSession = replica.sessions.some((each) => each.id === id);
     if (!begins)
-      return isKnown
+      return hasSession
         ? run(replica, query)
         : [replica, [refusedAt(id, NO_CONNECTION, 'no-connection')]];
-    const [opened, closing] = isKnown
+    const [opened, closing] = hasSession
       ? withoutTransaction(replica, id)
       : [withNewSession(replica, id), []];
     const [next, effects] = run(opened, query);

@@ -252,9 +252,9 @@ function afterReadTimeout(): readonly Hand[] {
       at(1, { op: 'isolate', target: 'R2', on: true }),
       at(300, { op: 'crash', target: 'W' }),
     ]);
-    const isThere = (): boolean =>
+    const isReached = (): boolean =>
       holds(clientIn(trial.kernel, 'app1').context, trial.stateOf('app1'));
-    if (!trial.until(isThere, 2)) throw new Error('the read never timed out');
+    if (!trial.until(isReached, 2)) throw new Error('the read never timed out');
     return trial;
   };
   const late = ['idle', 'reconnecting'].map((state) => ({
@@ -292,11 +292,11 @@ export function handed(): readonly string[] {
   const reply = { ...raw, row: 'application: ready REPLY', message: message('REPLY', {}) };
   return [...AS_BORN, ...AT_SEGMENTS, ...inRecovery(), ...afterReadTimeout(), raw, reply].flatMap(
     (hand) => {
-      const { row, to, message: given } = hand;
+      const { row, to, message: injected } = hand;
       const [machine, before] = placed(hand);
       const event = {
-        type: given.type,
-        message: given,
+        type: injected.type,
+        message: injected,
         from: 'R2',
         to,
         atUs: 0,
@@ -305,8 +305,8 @@ export function handed(): readonly string[] {
       };
       const { accepted, snapshot } = drive(machine, before, before.context, event);
       const target = row.split('→')[1]?.replace('#instance.', '');
-      const isThere = target === undefined || JSON.stringify(snapshot.value).includes(target);
-      return accepted && isThere ? [row] : [];
+      const reachedTarget = target === undefined || JSON.stringify(snapshot.value).includes(target);
+      return accepted && reachedTarget ? [row] : [];
     },
   );
 }

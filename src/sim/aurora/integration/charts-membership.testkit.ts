@@ -97,12 +97,12 @@ const gossips = { type: 'GOSSIP', segment: '0/a', scl: 1, epochs, ranges: [] };
 const stale = { type: 'REFUSED', group: 0, segment: '0/a', epochs: newer };
 const join = { type: 'JOIN', order };
 const founding = { membership: one, lsn: 1, epochs, ranges: [], pages: [] };
-const plain = (type: string) => ({ type });
+const bareMessage = (type: string) => ({ type });
 
 /** Messages that cross on their way so rarely that no script waits for it: they are handed over. */
 const HANDED: readonly Handed[] = [
   ...['idle', 'waiting', 'reconnecting'].map(
-    (state): Handed => ['you1', 'client', state, plain('SIMULATION')],
+    (state): Handed => ['you1', 'client', state, bareMessage('SIMULATION')],
   ),
   ...['complete', 'catchingUp'].flatMap((state): readonly Handed[] => [
     ['0/f', 'segment', state, join],
@@ -110,25 +110,25 @@ const HANDED: readonly Handed[] = [
     ['0/f', 'segment', state, membershipMessage],
     ['0/f', 'segment', state, stale],
     ['0/f', 'segment', state, { type: 'COPY', segment: '0/g@C3', part: 0 } as Handed[3]],
-    ['0/f', 'segment', state, plain('RETIRED'), 'retired'],
-    ['0/f', 'segment', state, plain('ERASE'), 'absent'],
-    ['0/f', 'segment', state, plain('LOST'), 'absent'],
+    ['0/f', 'segment', state, bareMessage('RETIRED'), 'retired'],
+    ['0/f', 'segment', state, bareMessage('ERASE'), 'absent'],
+    ['0/f', 'segment', state, bareMessage('LOST'), 'absent'],
   ]),
   ['0/g@C3', 'segment', 'hydrating', join],
   ['0/g@C3', 'segment', 'hydrating', membershipRequest],
   ['0/g@C3', 'segment', 'hydrating', reads],
-  ['0/g@C3', 'segment', 'hydrating', plain('LOST'), 'absent'],
-  ['0/g@C3', 'segment', 'hydrating', plain('ERASE'), 'absent'],
-  ['0/g@C3', 'segment', 'hydrating', plain('COPY_AGAIN')],
+  ['0/g@C3', 'segment', 'hydrating', bareMessage('LOST'), 'absent'],
+  ['0/g@C3', 'segment', 'hydrating', bareMessage('ERASE'), 'absent'],
+  ['0/g@C3', 'segment', 'hydrating', bareMessage('COPY_AGAIN')],
   ['0/f', 'segment', 'retired', membershipRequest],
   ['0/f', 'segment', 'retired', writes],
   ['0/f', 'segment', 'retired', reads],
   ['0/f', 'segment', 'retired', gossips],
-  ['0/f', 'segment', 'retired', plain('RETIRE_AGAIN')],
-  ['0/f', 'segment', 'retired', plain('ERASE'), 'absent'],
-  ['0/f', 'segment', 'retired', plain('LOST'), 'absent'],
-  ['0/f', 'segment', 'retired', plain('HOST_DOWN'), 'down'],
-  ['0/f', 'segment', 'down', plain('HOST_UP'), 'retired', { retired: true }],
+  ['0/f', 'segment', 'retired', bareMessage('RETIRE_AGAIN')],
+  ['0/f', 'segment', 'retired', bareMessage('ERASE'), 'absent'],
+  ['0/f', 'segment', 'retired', bareMessage('LOST'), 'absent'],
+  ['0/f', 'segment', 'retired', bareMessage('HOST_DOWN'), 'down'],
+  ['0/f', 'segment', 'down', bareMessage('HOST_UP'), 'retired', { retired: true }],
   ['W', 'instance', 'open', membershipRequest],
   ['W', 'instance', 'open', stale],
   ['W', 'instance', 'recovering', membershipRequest],
@@ -137,14 +137,14 @@ const HANDED: readonly Handed[] = [
   ['R1', 'instance', 'following', membershipRequest],
   ['R1', 'instance', 'following', membershipMessage],
   ['R1', 'instance', 'attaching', membershipMessage],
-  ['A1', 'storage node', 'restarting', plain('LOSE'), 'lost'],
+  ['A1', 'storage node', 'restarting', bareMessage('LOSE'), 'lost'],
   [
     'control',
     'control plane',
     'available',
     { type: 'RETIRING', group: 0, segment: '0/f' } as Handed[3],
   ],
-  ['control', 'control plane', 'available', plain('PATCH_NEXT')],
+  ['control', 'control plane', 'available', bareMessage('PATCH_NEXT')],
   ['control', 'control plane', 'available', { type: 'SUSPECT', segment: '0/f' } as Handed[3]],
   ['control', 'control plane', 'available', { type: 'HOST_MISSED', host: 'A1' } as Handed[3]],
   ['0/f', 'segment', 'complete', { type: 'FOUND', founding } as Handed[3]],

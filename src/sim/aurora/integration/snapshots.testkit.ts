@@ -108,12 +108,12 @@ export class Snapshots {
     const inOrder = [...this.#rows].toSorted(([a], [b]) => Number(a) - Number(b));
     return inOrder.flatMap(([key, versions]) => {
       const values = versions.findLast(({ lsn }) => lsn <= view)?.values ?? null;
-      return values !== null && isWanted(Number(key), select) ? [values] : [];
+      return values !== null && matchesWhere(Number(key), select) ? [values] : [];
     });
   }
 }
 
-const isWanted = (key: number, { where }: Select): boolean =>
+const matchesWhere = (key: number, { where }: Select): boolean =>
   where.every((condition) => {
     if (!('value' in condition)) return true;
     const { is, value } = condition;

@@ -111,7 +111,7 @@ export interface Erase {
 }
 
 /** A segment to its host: there is nothing left of it here. */
-export interface Gone {
+export interface SegmentErasedMessage {
   readonly type: 'GONE';
   readonly segment: SegmentId;
 }

@@ -62,13 +62,13 @@ export function narrateMessage(event: AuroraEvent, lookups: Lookups): NarrationL
       'The user acts on the cluster',
       'The next events show the effects.',
     );
-  const own = envelope.timer !== null;
+  const isTimer = envelope.timer !== null;
   const arrives =
     envelope.from === 'outside'
       ? `${to} receives a command: ${what}`
       : `${to} receives the ${what} from ${from}`;
-  const sentence = own ? `Timer fires on ${to}: ${what}` : arrives;
-  const why = own ? 'It set this timer earlier.' : 'The message causes no notable change.';
+  const sentence = isTimer ? `Timer fires on ${to}: ${what}` : arrives;
+  const why = isTimer ? 'It set this timer earlier.' : 'The message causes no notable change.';
   return messageLine(envelope, lookups, 'trace', clip(sentence, LONGEST), why);
 }
 

@@ -5,7 +5,7 @@ import type { AuroraNote } from '../notes/notes.ts';
 import { beatOf, isCommit } from './beats.ts';
 import { narrate } from './narrate.ts';
 import { EXTREME, eventWithNotes, LOOKUPS, ORDINARY, record } from './notes.testkit.ts';
-import { OWN_CHOICE, RULES } from './rules.ts';
+import { RULES, UNPUBLISHED_SOURCE_LABEL } from './rules.ts';
 import { LONGEST, percent, span } from './words.ts';
 
 const sentences = (event: AuroraEvent): readonly string[] =>
@@ -209,14 +209,14 @@ describe('narration', () => {
     const sourceOf = (type: string, notes: readonly AuroraNote[] = []) =>
       narrate(eventWithNotes(notes, { type }), LOOKUPS)[0]?.source;
     for (const own of ['TICK', 'SUBMIT', 'QUERY', 'REPLY', 'DISK', 'DISK_READY', 'PURGE', 'PROBE'])
-      expect([own, sourceOf(own)]).toEqual([own, OWN_CHOICE]);
+      expect([own, sourceOf(own)]).toEqual([own, UNPUBLISHED_SOURCE_LABEL]);
     expect(['READ_PAGE', 'GOSSIP', 'STREAM'].map((type) => sourceOf(type))).toEqual([
       "SIGMOD'18 §3.1",
       "SIGMOD'18 §2.3",
       "SIGMOD'17 §4.2.4",
     ]);
     const asked = ['workload', 'partition', 'loss-rate', 'duplicate-rate', 'drop-armed'] as const;
-    for (const type of asked) expect(sourceOf('', [ORDINARY[type]])).toBe(OWN_CHOICE);
+    for (const type of asked) expect(sourceOf('', [ORDINARY[type]])).toBe(UNPUBLISHED_SOURCE_LABEL);
   });
 
   it('never repeats a popular mistake', () => {
@@ -351,7 +351,7 @@ function sourcesListed(): readonly string[] {
   const [, service = ''] = text.split('## Documentation of the service');
   const pages = [...service.matchAll(/^- \*\*(.+?)\*\*/gm)];
   return [
-    OWN_CHOICE,
+    UNPUBLISHED_SOURCE_LABEL,
     ...headings.map((match) => match[1] ?? ''),
     ...pages.map((match) => `AWS documentation: ${match[1]}`),
   ];

@@ -66,7 +66,7 @@ export const RECOVERY: Tellers<RecoveryNote['type']> = {
   'recovery-points': ({ instance, vcl, vdl, surviving, annulled }, { nameOf }) => ({
     glyph: 'durable',
     sentence: `${nameOf(instance)} finds that the volume is durable up to LSN ${vdl}`,
-    why: `The VCL is ${vcl} and the VDL is ${vdl}. ${kept(surviving, annulled)}.`,
+    why: `The VCL is ${vcl} and the VDL is ${vdl}. ${describeSurvivingRecords(surviving, annulled)}.`,
     rule: RULES.recoverPoints,
     refs: { instances: [instance], lsns: [only(vdl)] },
   }),
@@ -110,7 +110,7 @@ export const RECOVERY: Tellers<RecoveryNote['type']> = {
   }),
 };
 
-const kept = (surviving: number, annulled: number): string =>
+const describeSurvivingRecords = (surviving: number, annulled: number): string =>
   `Recovery keeps ${formatCount(surviving, 'record')} that may never have been acknowledged, and truncates ${formatCount(annulled, 'record')}`;
 
 function refused(

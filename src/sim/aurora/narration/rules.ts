@@ -5,7 +5,7 @@ export interface PublishedRule {
 }
 
 /** Where a rule is this program's own choice, because nothing is published. */
-export const OWN_CHOICE = 'Our choice';
+export const UNPUBLISHED_SOURCE_LABEL = 'Our choice';
 
 /** A page of the service's documentation, by its name in docs/sources.md. */
 const documented = (page: string): string => `AWS documentation: ${page}`;
@@ -83,7 +83,7 @@ export const RULES = {
     'The writer streams redo to replicas in whole mini-transactions, and acknowledges commits without waiting for replicas.',
   ),
   streamResumes: rule(
-    OWN_CHOICE,
+    UNPUBLISHED_SOURCE_LABEL,
     'The writer buffers the redo stream until every replica has received it, so a replica can resume after a short interruption.',
   ),
   fallsBehind: rule(
@@ -231,7 +231,7 @@ export const RULES = {
     'Opening the volume raises its epoch, and storage rejects requests with an older one. There is no lease to wait out.',
   ),
   promiseOnRead: rule(
-    OWN_CHOICE,
+    UNPUBLISHED_SOURCE_LABEL,
     'Recovery’s first request carries the new epoch, so the old writer cannot make more records durable during recovery.',
   ),
   recoverPoints: rule(
@@ -243,7 +243,7 @@ export const RULES = {
     'Recovery discards all records after the VDL by durably recording a truncation range that covers every LSN the old writer could have allocated.',
   ),
   completeFirst: rule(
-    OWN_CHOICE,
+    UNPUBLISHED_SOURCE_LABEL,
     'Before it serves queries, a recovered writer copies the surviving records to a write quorum of every protection group.',
   ),
   undoBehind: rule(
@@ -275,7 +275,7 @@ export const RULES = {
     'Each step of a membership change records a new epoch on a write quorum. A request with an older epoch is rejected, and its sender fetches the current one.',
   ),
   hydration: rule(
-    OWN_CHOICE,
+    UNPUBLISHED_SOURCE_LABEL,
     'A new segment counts toward the read quorum only once it has all that was durable when it joined. Otherwise, a read quorum could miss a durable record.',
   ),
   repairTime: rule(
@@ -299,11 +299,11 @@ export const RULES = {
     'In a protection group with full and tail segments, only the full segments store pages. Tail segments store only redo records.',
   ),
   ownFault: rule(
-    OWN_CHOICE,
+    UNPUBLISHED_SOURCE_LABEL,
     'The user or the scenario chose this fault or setting, to show its effects.',
   ),
   gossipPeriod: rule(
-    OWN_CHOICE,
+    UNPUBLISHED_SOURCE_LABEL,
     'Aurora’s gossip interval is not published. In the simulator, each segment gossips with one peer about every 100 ms.',
   ),
   messages: rule(
@@ -311,7 +311,7 @@ export const RULES = {
     'Messages can be delayed, duplicated or lost. Receiving one twice does no harm.',
   ),
   ownWay: rule(
-    OWN_CHOICE,
+    UNPUBLISHED_SOURCE_LABEL,
     'Aurora’s messages and timeouts are not published in this detail, so this step is the simulator’s own design.',
   ),
 } as const satisfies Readonly<Record<string, PublishedRule>>;

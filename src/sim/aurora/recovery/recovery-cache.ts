@@ -5,7 +5,7 @@ import { type PageCache, renewed } from '../../database/pages/page-cache.ts';
 import type { LogRecord } from '../volume/record.ts';
 
 /** What is at hand of a group's log, and where it ends. */
-interface KnownGroup {
+interface GroupLogTail {
   readonly tail: Lsn;
   readonly records: readonly LogRecord[];
 }
@@ -18,7 +18,7 @@ interface KnownGroup {
 export function refreshed(
   cache: PageCache,
   current: readonly Lsn[],
-  groups: readonly KnownGroup[],
+  groups: readonly GroupLogTail[],
   groupOf: (page: number) => number,
 ): PageCache {
   const pending = groups.map((group, id) => missedBy(group, current[id] ?? 0));
@@ -29,7 +29,7 @@ export function refreshed(
 }
 
 /** The group's records above a point, in order; null when not all of them are at hand. */
-function missedBy({ tail, records }: KnownGroup, above: Lsn): readonly LogRecord[] | null {
+function missedBy({ tail, records }: GroupLogTail, above: Lsn): readonly LogRecord[] | null {
   const byLsn = new Map(records.map((record) => [record.lsn, record]));
   const found: LogRecord[] = [];
   for (let lsn = tail; lsn > above; ) {

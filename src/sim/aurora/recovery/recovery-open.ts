@@ -70,8 +70,10 @@ function emptyDatabase(writer: Writer): Writer['db'] {
   const db = openDatabase(databaseOptions(settings, groups.length), boot);
   const warm = recovery?.warm ?? null;
   if (warm === null) return db;
-  const known = foundBy(writer).groups;
-  const cache = refreshed(writer.db.cache, warm.tails, known, (page) => groupOf(db.layout, page));
+  const recoveredGroups = foundBy(writer).groups;
+  const cache = refreshed(writer.db.cache, warm.tails, recoveredGroups, (page) =>
+    groupOf(db.layout, page),
+  );
   return databaseWith(db, { cache: { ...cache, asPrinted: db.cache.asPrinted } });
 }
 
@@ -86,7 +88,7 @@ function want(
   const fromCache = pages.flatMap((no) => cached(writer.db.cache, no) ?? []);
   writer.recovery = {
     ...recovery,
-    wanted: [...recovery.wanted, ...pages],
+    neededPages: [...recovery.neededPages, ...pages],
     pages: [...recovery.pages, ...fromCache],
   };
   for (const no of pages)
@@ -96,11 +98,11 @@ function want(
 
 /** With the catalogue, the undo pages are known; with them, the volume can be opened. */
 function goOn(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
-  const { wanted, pages } = recoveryOf(writer);
+  const { neededPages, pages } = recoveryOf(writer);
   const catalogue = pageOf(pages, CATALOGUE);
-  if (catalogue === undefined || pages.length < wanted.length) return;
+  if (catalogue === undefined || pages.length < neededPages.length) return;
   const undo = undoPagesIn(writer.db.layout, catalogue);
-  const missing = undo.filter((no) => !wanted.includes(no));
+  const missing = undo.filter((no) => !neededPages.includes(no));
   if (missing.length > 0) want(writer, missing, atUs, effects);
   else effects.push(arm('phase', 0, signal('OPENED')));
 }
@@ -184,4 +186,4 @@ export function readyAgain(writer: Writer, _: Delivery<Signal<'READY_AGAIN'>>): 
 }
 
 /** The control plane knows. */
-export const readyKnown = (writer: Writer): Outcome<Writer> => [writer, [disarm('ready')]];
+export const onVolumeReadyAcked = (writer: Writer): Outcome<Writer> => [writer, [disarm('ready')]];

@@ -117,10 +117,10 @@ export function recorded(
   const group = writer.groups.at(id);
   const before = recovery.polls[id];
   if (group === undefined || before === undefined || epochs.volume !== writer.epoch) return null;
-  const { responses, truncated: known } = before;
+  const { responses, truncated: confirmed } = before;
   const after: GroupPoll = {
     responses,
-    truncated: known.includes(segment) ? known : [...known, segment],
+    truncated: confirmed.includes(segment) ? confirmed : [...confirmed, segment],
   };
   const next = cloneWriter(writer);
   next.groups = writer.groups.with(id, completeTo(group, segment, scl));

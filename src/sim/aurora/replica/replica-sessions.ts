@@ -65,17 +65,17 @@ export function readHere(
 ): Outcome<Replica> {
   const { session: id, statement } = message;
   const { firstDatabase } = replica.settings;
-  const known =
+  const existing =
     replica.sessions.find((each) => each.id === id) ?? newSession(id, firstDatabase, replica.vdl);
-  if (known.lost) return reportLostTransaction(replica, known, effects);
-  const step = transactionStep(known, statement, replica);
+  if (existing.lost) return reportLostTransaction(replica, existing, effects);
+  const step = transactionStep(existing, statement, replica);
   if (step !== null) {
     effects.push(note({ type: 'replied', instance: replica.id, session: id, rows: 0 }));
     const { session, ...outcome } = step;
     effects.push(replyWithResult(id, { kind: 'done', changed: 0, ...outcome }));
     return [withSession(replica, session), effects];
   }
-  const started = startSelect(statement, known.database, { atUs, lastId: 0 });
+  const started = startSelect(statement, existing.database, { atUs, lastId: 0 });
   if (!started.ok) {
     const isLed =
       id >= FIRST_CONSOLE_SESSION && playsBy(replica.settings.engine, 'writes forwarded');
@@ -87,7 +87,9 @@ export function readHere(
     return [replica, effects];
   }
   const renewsView = mutated(replica.settings.mutations, 'snapshot-per-select');
-  const reader = renewsView ? { ...known, txn: known.txn && { ...known.txn, view: null } } : known;
+  const reader = renewsView
+    ? { ...existing, txn: existing.txn && { ...existing.txn, view: null } }
+    : existing;
   const session = { ...withView(reader, statement, replica.vdl), work: started.value };
   const next = withSession(replica, session);
   const waitUs = reserveVcpu(next, statement, atUs);
@@ -142,7 +144,7 @@ function progress(
     if (page !== undefined && !used.includes(no)) used.push(no);
     return page;
   };
-  const view = { lsn: session.view, own: session.txn?.own ?? null, history: replica.history };
+  const view = { lsn: session.view, own: session.txn?.writerTxn ?? null, history: replica.history };
   const { statement } = session.work;
   const step = advanceSelect(session.work, getPage, view);
   const cache = used.reduce(touched, replica.cache);

@@ -28,7 +28,7 @@ export interface ReplicaStatus {
 
 /** What a replica would say of itself now. */
 export const statusOf = (replica: Replica, nowUs: Micros): ReplicaStatus => ({
-  durableLsn: replica.knownVdl,
+  durableLsn: replica.writerVdl,
   highestReceivedLsn: replica.highest,
   currentReadLsn: replica.vdl,
   oldestReadViewLsn: oldestReadPoint(replica),

@@ -104,8 +104,8 @@ function take(replica: Mutable<Replica>, stream: Stream, atUs: Micros, effects: 
   replica.highest = Math.max(replica.highest, last ?? 0);
   if (last !== null) replica.arrivals = replica.arrivals.push({ last, atUs });
   replica.rate = withPart(replica.rate, stream, atUs);
-  replica.knownVdl = Math.max(replica.knownVdl, vdl);
-  replica.knownAtUs = vdlAtUs;
+  replica.writerVdl = Math.max(replica.writerVdl, vdl);
+  replica.writerVdlAtUs = vdlAtUs;
 }
 
 /**
@@ -128,7 +128,7 @@ function apply(replica: Mutable<Replica>, atUs: Micros, effects: Effect[]): void
   }
   if (replica.vdl === from) return;
   replica.queue = queue.drop(done);
-  replica.lagUs = atUs - replica.knownAtUs;
+  replica.lagUs = atUs - replica.writerVdlAtUs;
   noteReplay(replica, atUs);
   const { id, vdl, lagUs } = replica;
   effects.push(note({ type: 'read-view', replica: id, from, to: vdl, lagUs }));
@@ -137,9 +137,9 @@ function apply(replica: Mutable<Replica>, atUs: Micros, effects: Effect[]): void
 }
 
 /** The VDL it knows; under mutations anything it was sent, or one record less than whole mini-transactions. */
-function limitOf({ settings: { mutations }, knownVdl }: Replica): Lsn {
+function limitOf({ settings: { mutations }, writerVdl }: Replica): Lsn {
   if (mutated(mutations, 'replica-beyond-vdl')) return Number.POSITIVE_INFINITY;
-  return mutated(mutations, 'replica-record-by-record') ? knownVdl - 1 : knownVdl;
+  return mutated(mutations, 'replica-record-by-record') ? writerVdl - 1 : writerVdl;
 }
 
 /** How long the parts that are through now had waited for the VDL that covers them. */
@@ -233,8 +233,8 @@ export function oldestReadPoint(replica: Replica): Lsn {
 /** A part of the stream did not come: the writer is asked for it, or for a place to begin at. */
 export function requestStreamAttach(replica: Replica): Outcome<Replica> {
   const { id, cache, epoch, streamEpoch } = replica;
-  const known = cache.size > 0 && streamEpoch === epoch;
-  const sequence = known ? replica.sequence : null;
+  const canResume = cache.size > 0 && streamEpoch === epoch;
+  const sequence = canResume ? replica.sequence : null;
   const attach: Attach = { type: 'ATTACH', replica: id, sequence, epoch: streamEpoch };
   const resolve: Resolve = { type: 'RESOLVE' };
   return [
@@ -259,8 +259,8 @@ export function takeUp(
   for (let more = following(replica); more !== undefined; more = following(replica))
     take(replica, more, atUs, effects);
   replica.early = replica.early.filter(({ sequence }) => sequence > replica.sequence);
-  replica.knownVdl = Math.max(replica.knownVdl, vdl);
-  replica.knownAtUs = Math.max(replica.knownAtUs, vdlAtUs);
+  replica.writerVdl = Math.max(replica.writerVdl, vdl);
+  replica.writerVdlAtUs = Math.max(replica.writerVdlAtUs, vdlAtUs);
   replica.feedbackDue = false;
   apply(replica, atUs, effects);
   feedbackSoon(replica, effects);
@@ -271,14 +271,17 @@ export function takeUp(
  * The cache as of the writer's VDL (protocol choice). Nothing in it is annulled, since a replica applies
  * nothing above VDL; pages of groups whose log the writer has not back to there are let go.
  */
-function keptCache({ cache, groups, settings }: Replica, { tails, records }: Attached): PageCache {
+function cacheAfterAttach(
+  { cache, groups, settings }: Replica,
+  { tails, records }: Attached,
+): PageCache {
   if (!playsBy(settings.engine, 'caches outlive the writer')) return emptyCache(cache.capacity);
   const before = [...groups].map(({ tail }) => tail);
-  const known = tails.map((tail, id) => ({
+  const groupLogs = tails.map((tail, id) => ({
     tail,
     records: records.filter(({ group }) => group === id),
   }));
-  return refreshed(cache, before, known, (page) => groupOf(settings, page));
+  return refreshed(cache, before, groupLogs, (page) => groupOf(settings, page));
 }
 
 /**
@@ -294,7 +297,7 @@ export function attached(
   next.epoch = message.epoch;
   next.streamEpoch = message.epoch;
   next.ranges = message.ranges;
-  next.cache = keptCache(replica, message);
+  next.cache = cacheAfterAttach(replica, message);
   learnGeometry(next, message.geometry);
   message.tails.forEach((tail, id) => {
     next.groups = inEpoch(withTail(next.groups, id, tail), id, message.epoch);
@@ -302,8 +305,8 @@ export function attached(
   next.sessions = replica.sessions.map(cutOff);
   next.history = message.history;
   next.vdl = message.vdl;
-  next.knownVdl = message.vdl;
-  next.knownAtUs = message.vdlAtUs;
+  next.writerVdl = message.vdl;
+  next.writerVdlAtUs = message.vdlAtUs;
   next.sequence = message.sequence;
   next.contactUs = atUs;
   next.queue = AppendLog.of(message.records.filter(({ lsn }) => lsn > message.vdl));

@@ -28,7 +28,7 @@ interface ReadTransaction {
   /** The root pages of the tables that it has read. */
   readonly tables: readonly PageNo[];
   /** What it is at the writer, once it has forwarded a change. */
-  readonly own?: TxnId | null;
+  readonly writerTxn?: TxnId | null;
 }
 
 /** A read under way, and the records of its page that were applied meanwhile. */
@@ -84,8 +84,8 @@ export interface Replica {
   /** The VDL it has applied up to: no page here holds anything above. */
   readonly vdl: Lsn;
   /** The writer's VDL as far as it has been told, and when the writer got there. */
-  readonly knownVdl: Lsn;
-  readonly knownAtUs: Micros;
+  readonly writerVdl: Lsn;
+  readonly writerVdlAtUs: Micros;
   readonly sequence: number;
   /** Whose stream the parts are counted in: the volume epoch of its writer. */
   readonly streamEpoch: number;
@@ -147,8 +147,8 @@ export function newReplica(input: ReplicaInput): Replica {
     cache: input.warm.slice(0, cachePages).reduce(held, emptyCache(cachePages)),
     history: emptyHistory,
     vdl: lsn,
-    knownVdl: lsn,
-    knownAtUs: 0,
+    writerVdl: lsn,
+    writerVdlAtUs: 0,
     sequence: 0,
     streamEpoch: 1,
     early: [],
@@ -194,8 +194,8 @@ export function cloneReplica(replica: Replica): Mutable<Replica> {
     cache: replica.cache,
     history: replica.history,
     vdl: replica.vdl,
-    knownVdl: replica.knownVdl,
-    knownAtUs: replica.knownAtUs,
+    writerVdl: replica.writerVdl,
+    writerVdlAtUs: replica.writerVdlAtUs,
     sequence: replica.sequence,
     streamEpoch: replica.streamEpoch,
     early: replica.early,

@@ -117,6 +117,6 @@ export function applyConsistencyPoints(
   const last = marks[marks.length - 1];
   if (segment.upkeep.backupEveryUs === 0) return;
   if (last !== undefined && vdlAtUs - last.atUs < MARK_EVERY_US) return;
-  const kept = marks.length < MAX_VDL_TIMESTAMPS ? marks : marks.filter((_, i) => i % 2 === 1);
-  segment.backup = { ...segment.backup, marks: [...kept, { vdl, atUs: vdlAtUs }] };
+  const retained = marks.length < MAX_VDL_TIMESTAMPS ? marks : marks.filter((_, i) => i % 2 === 1);
+  segment.backup = { ...segment.backup, marks: [...retained, { vdl, atUs: vdlAtUs }] };
 }

@@ -85,8 +85,8 @@ const armRepairRetry = (): Effect => arm('repair', REPAIR_AGAIN_US, signal('REPA
 function question(segment: Segment, { page, lsn, attempts }: BadBlock): readonly Effect[] {
   const peer = segment.peers[(page + attempts) % segment.peers.length];
   if (peer === undefined) return [];
-  const wanted: FetchBlock = { type: 'FETCH_BLOCK', segment: segment.id, page, lsn };
-  return [send(peer, wanted)];
+  const request: FetchBlock = { type: 'FETCH_BLOCK', segment: segment.id, page, lsn };
+  return [send(peer, request)];
 }
 
 /** No answer, or none that helps: the next peer is asked, for ever if need be. */

@@ -75,10 +75,10 @@ function thinnedOut({ upkeep }: Segment, stored: StoredPage): StoredPage {
  * only what is in the object store (§2.1). What a peer may still lack is kept for a minute.
  */
 export function collect(segment: Segment, { atUs, random }: Delivery<DiskDone>): Outcome<Segment> {
-  const wanted = collectable(segment);
-  const heldSinceUs = wanted > segment.allCompleteTo ? (segment.heldSinceUs ?? atUs) : null;
+  const collectableLsn = collectable(segment);
+  const heldSinceUs = collectableLsn > segment.allCompleteTo ? (segment.heldSinceUs ?? atUs) : null;
   const waitOver = heldSinceUs !== null && atUs - heldSinceUs >= KEEP_FOR_LAGGARDS_US;
-  const target = waitOver ? wanted : Math.min(wanted, segment.allCompleteTo);
+  const target = waitOver ? collectableLsn : Math.min(collectableLsn, segment.allCompleteTo);
   const next = cloneSegment(segment);
   next.heldSinceUs = heldSinceUs;
   const mayDrop = foldedElsewhere(segment, target);
@@ -98,8 +98,8 @@ export function collect(segment: Segment, { atUs, random }: Delivery<DiskDone>):
 /** Nobody reads below this any more, and the object store has it. */
 function collectable({ pgmrpl, scl, backup, upkeep, mutations }: Segment): Lsn {
   const unread = mutated(mutations, 'collect-ignores-reads') ? scl : Math.min(pgmrpl, scl);
-  const isKept = upkeep.backupEveryUs > 0 && !mutated(mutations, 'collect-before-backup');
-  return !isKept ? unread : Math.min(unread, backup.upTo);
+  const waitsForBackup = upkeep.backupEveryUs > 0 && !mutated(mutations, 'collect-before-backup');
+  return !waitsForBackup ? unread : Math.min(unread, backup.upTo);
 }
 
 /**

@@ -123,8 +123,8 @@ export function receiveFill(segment: Segment, { message }: Delivery<GossipFill>)
   const reason = staleness(segment, epochs);
   if (reason !== null) return refusal(segment, { from: peer, what: 'GOSSIP_FILL', reason, epochs });
   const effects: Effect[] = [...requestMembershipIfNewer(segment, peer, epochs)];
-  const known = withPeerScl(learnt(segment, message, effects), peer, scl);
-  const next = withFolded(known, message.folded);
+  const updated = withPeerScl(learnt(segment, message, effects), peer, scl);
+  const next = withFolded(updated, message.folded);
   if (scl > next.scl) {
     const job = { kind: 'fill', fill: message } as const;
     effects.push(send(segment.host, diskJob(segment, job)));

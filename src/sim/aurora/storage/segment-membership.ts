@@ -11,11 +11,11 @@ import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Refused } from '../messages/messages.ts';
 import type {
-  Gone,
   MembershipIs,
   MembershipRequest,
   Recorded,
   Retiring,
+  SegmentErasedMessage,
 } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { playsBy } from '../settings/engine-version.ts';
@@ -96,11 +96,11 @@ const isIn = (membership: Membership, id: SegmentId): boolean =>
 /** The others of the group may be others now; what is known of those who stay, stays. */
 function reseat(segment: Mutable<Segment>, membership: Membership): void {
   const { id, peers, peerScl, epochs } = segment;
-  const known = new Map(peers.map((peer, i) => [peer, peerScl[i] ?? 0]));
+  const sclByPeer = new Map(peers.map((peer, i) => [peer, peerScl[i] ?? 0]));
   segment.membership = membership;
   segment.epochs = { ...epochs, membership: membership.epoch };
   segment.peers = peersOf(membership, id);
-  segment.peerScl = segment.peers.map((peer) => known.get(peer) ?? 0);
+  segment.peerScl = segment.peers.map((peer) => sclByPeer.get(peer) ?? 0);
 }
 
 /** A member from now on: what was written since it was filled went to others, so it asks them all. */
@@ -159,9 +159,9 @@ function wish({ id, group }: Segment): readonly Effect[] {
 
 /** Nobody needs this copy any more: its room is free. */
 export function eraseAll(segment: Segment): Outcome<Segment> {
-  const gone: Gone = { type: 'GONE', segment: segment.id };
+  const erased: SegmentErasedMessage = { type: 'GONE', segment: segment.id };
   const [next, effects] = lost(segment);
-  return [next, [...effects, send(segment.host, gone)]];
+  return [next, [...effects, send(segment.host, erased)]];
 }
 
 /** The disk is gone with everything on it. */

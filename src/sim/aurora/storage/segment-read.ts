@@ -126,7 +126,7 @@ export function baseRead(
   const isSound = read.written === null || isAsWritten(read.base, read.written);
   if (!isSound && !mutated(segment.mutations, 'no-checksum'))
     return refuseCorruptBase(segment, read, atUs);
-  if (read.readPoint < segment.floor) return goneMeanwhile(segment, read);
+  if (read.readPoint < segment.floor) return refuseBelowFloor(segment, read);
   const applying = rebuildOf(read);
   applying.phase = 'applying';
   return proceed(replaced(segment, applying), applying, [baseNote(segment, applying)]);
@@ -143,7 +143,7 @@ function refuseCorruptBase(segment: Segment, read: Rebuild, atUs: Micros): Outco
 }
 
 /** What the read needs was collected while the disk was busy: its reader had been given up. */
-function goneMeanwhile(segment: Segment, read: Rebuild): Outcome<Segment> {
+function refuseBelowFloor(segment: Segment, read: Rebuild): Outcome<Segment> {
   const next = cloneSegment(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
   const request = { request: read.request, page: read.base.no };
@@ -245,7 +245,7 @@ function proceed(segment: Mutable<Segment>, read: Rebuild, effects: Effect[]): O
 
 /** Keeps the built page, the newest image of each page only, the longest unused goes. */
 function withBuilt({ built, builtLimit }: Segment, image: Page): readonly Page[] {
-  const known = built.find(({ no }) => no === image.no);
-  const keep = known !== undefined && known.lsn > image.lsn ? known : image;
+  const existing = built.find(({ no }) => no === image.no);
+  const keep = existing !== undefined && existing.lsn > image.lsn ? existing : image;
   return [keep, ...built.filter(({ no }) => no !== image.no)].slice(0, builtLimit);
 }

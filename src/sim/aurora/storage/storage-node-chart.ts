@@ -4,7 +4,13 @@ import { arm, type Delivery, disarm, NO_EFFECTS, type Outcome, send } from '../.
 import { type Signal, type Signals, signal } from '../../engine/signal.ts';
 import type { Disk } from '../messages/messages.ts';
 import type { Found, Host } from '../messages/messages-growth.ts';
-import type { Carry, Gone, Join, Patched, Ready } from '../messages/messages-membership.ts';
+import type {
+  Carry,
+  Join,
+  Patched,
+  Ready,
+  SegmentErasedMessage,
+} from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { CONTROL, type SegmentId } from '../volume/topology.ts';
 import { backgroundTurn, enqueue, finish } from './storage-disk.ts';
@@ -53,7 +59,10 @@ function withSegment(node: StorageNode, segment: SegmentId): StorageNode {
 }
 
 /** A segment has nothing left here. */
-function gone(node: StorageNode, { message }: Delivery<Gone>): Outcome<StorageNode> {
+function onSegmentErased(
+  node: StorageNode,
+  { message }: Delivery<SegmentErasedMessage>,
+): Outcome<StorageNode> {
   const segments = node.segments.filter((id) => id !== message.segment);
   return [{ ...node, segments }, NO_EFFECTS];
 }
@@ -140,7 +149,7 @@ export type StorageNodeEvent =
   | Delivery<Disk>
   | Delivery<Host>
   | Delivery<Carry>
-  | Delivery<Gone>
+  | Delivery<SegmentErasedMessage>
   | Delivery<Ready>
   | Signals<
       | 'DISK_READY'
@@ -174,7 +183,7 @@ export const storageNodeMachine = setup({
         BACKGROUND_READY: { actions: step(backgroundTurn) },
         HOST: { actions: step(host) },
         CARRY: { actions: step(carry) },
-        GONE: { actions: step(gone) },
+        GONE: { actions: step(onSegmentErased) },
         READY: { actions: step(ready) },
         HEALTH_CHECK: { actions: step(reportHealthy) },
         CRASH: { target: 'down', actions: step(crash) },

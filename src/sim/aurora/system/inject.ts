@@ -103,11 +103,11 @@ function segmentsIn({ groups, settings }: Server, disks: Disks): Result<readonly
       `There is no ${of} ${index}: the highest index is ${count - 1}. See SHOW VOLUME STATUS.`,
     );
   if (of === 'disk') return ok(members[index] ?? []);
-  const own = members
+  const hosted = members
     .flat()
     .filter((id) => hostOfSegment(settings.hostsPerZone, id) === hosts[index]);
-  return own.length > 0
-    ? ok(own)
+  return hosted.length > 0
+    ? ok(hosted)
     : err(`Storage node ${index} (${hosts[index]}) holds no segments.`);
 }
 
@@ -117,6 +117,6 @@ function share(all: readonly ActorId[], ppm: number, random: number): readonly A
   const drawn = all
     .map((id, i) => ({ id, lot: redraw(random, i + 1) }))
     .sort((a, b) => a.lot - b.lot);
-  const chosen = new Set(drawn.slice(0, count).map(({ id }) => id));
-  return all.filter((id) => chosen.has(id));
+  const selected = new Set(drawn.slice(0, count).map(({ id }) => id));
+  return all.filter((id) => selected.has(id));
 }

@@ -57,18 +57,18 @@ function lagOf({ feedback, silentSinceUs }: ReplicaLink, atUs: Micros): Micros |
 }
 
 /** The writer lists every instance; a replica lists itself and the writer. `pending` is the query's probe, if any. */
-function hostsKnownTo(
+function hostStatusRows(
   server: Server,
   atUs: Micros,
   pending: StatusQuery | undefined,
 ): readonly (readonly Value[])[] {
   if (server.role === 'replica') {
-    const { id, writer, lagUs, knownAtUs, contactUs } = server;
+    const { id, writer, lagUs, writerVdlAtUs, contactUs } = server;
     if (!pending) return [rowOf(writer, 'writer', null, 0), rowOf(id, 'replica', atUs, lagUs)];
-    const own = isProbeComplete(server, pending)
-      ? rowOf(id, 'replica', atUs, recentLag(lagUs, knownAtUs, atUs))
+    const localRow = isProbeComplete(server, pending)
+      ? rowOf(id, 'replica', atUs, recentLag(lagUs, writerVdlAtUs, atUs))
       : rowOf(id, 'replica', contactUs, atUs - contactUs);
-    return [rowOf(writer, 'writer', contactUs, 0), own];
+    return [rowOf(writer, 'writer', contactUs, 0), localRow];
   }
   const replicas = server.replicas
     .map((link) =>
@@ -110,7 +110,7 @@ export function replicaStatus(
   if (!checks.ok) return checks;
   const plan = planResult(REPLICA_HOST_STATUS, select);
   if (!plan.ok) return plan;
-  const rows = hostsKnownTo(server, atUs, pending).filter((row) => satisfies(row, checks.value));
+  const rows = hostStatusRows(server, atUs, pending).filter((row) => satisfies(row, checks.value));
   return ok(buildResult(plan.value, rows));
 }
 

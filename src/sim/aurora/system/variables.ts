@@ -24,8 +24,12 @@ function sessionAt(server: Server, id: SessionId | null) {
   };
   if (id === null) return fresh;
   if (server.role === 'writer') return { ...fresh, ...get(server.db.sessions, id) };
-  const isOwn = (each: { readonly id: SessionId }): boolean => each.id === id;
-  return { ...fresh, ...server.sessions.find(isOwn), ...server.forwarders.find(isOwn) };
+  const isThisSession = (each: { readonly id: SessionId }): boolean => each.id === id;
+  return {
+    ...fresh,
+    ...server.sessions.find(isThisSession),
+    ...server.forwarders.find(isThisSession),
+  };
 }
 
 /** Those that mean something here, by name. */
@@ -76,12 +80,12 @@ export function selectVariables(
 ): Result<QueryResult> {
   const columns: Values['columns'][number][] = [];
   for (const { value, as } of statement.columns) {
-    const known =
+    const resolved =
       typeof value === 'object' && value?.is === 'variable'
         ? variableIn(server, id, value)
         : ok(value);
-    if (!known.ok) return known;
-    columns.push({ value: known.value, as });
+    if (!resolved.ok) return resolved;
+    columns.push({ value: resolved.value, as });
   }
   const { database, lastId } = sessionAt(server, id);
   return ok(valuesOf(settled({ kind: 'values', columns }, database, { atUs, lastId })));

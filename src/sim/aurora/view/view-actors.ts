@@ -34,17 +34,17 @@ function seen(world: World, id: ActorId): Seen<unknown> {
   const actor = world.actor(id);
   if (actor !== undefined) return described(actor.snapshot.value, actor.context);
   const { cluster } = world.network;
-  let known = unborn.get(cluster);
-  if (known === undefined) {
-    known = new Map();
-    unborn.set(cluster, known);
+  let byActor = unborn.get(cluster);
+  if (byActor === undefined) {
+    byActor = new Map();
+    unborn.set(cluster, byActor);
   }
-  let first = known.get(id);
+  let first = byActor.get(id);
   if (first === undefined) {
     const { machine, input } = birthOf(cluster, id);
     const { snapshot, context } = begin(machine, input);
     first = described(snapshot.value, context);
-    known.set(id, first);
+    byActor.set(id, first);
   }
   return first;
 }

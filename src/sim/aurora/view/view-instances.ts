@@ -257,7 +257,7 @@ function readerSession(
   const state = waits
     ? (`waiting for the ${waits.request ? 'writer' : 'stream'}` as const)
     : 'idle';
-  return { session, state, txn: txn?.own ?? null, heldBy: null, detail };
+  return { session, state, txn: txn?.writerTxn ?? null, heldBy: null, detail };
 }
 
 /** Transactions that are open or wait for durability, as the log knows them. */
@@ -272,10 +272,10 @@ export function transactionViews(world: World): readonly TransactionView[] {
   for (const { txn, session, lsn } of writer.commits)
     found.set(txn, { ...blank(txn, session), commitLsn: lsn, state: 'waiting for durability' });
   for (const { txn, lsn, group } of writer.volume.pending) {
-    const known = found.get(txn);
-    if (known === undefined) continue;
-    const groups = known.groups.includes(group) ? known.groups : [...known.groups, group];
-    found.set(txn, { ...known, first: known.first ?? lsn, last: lsn, groups });
+    const existing = found.get(txn);
+    if (existing === undefined) continue;
+    const groups = existing.groups.includes(group) ? existing.groups : [...existing.groups, group];
+    found.set(txn, { ...existing, first: existing.first ?? lsn, last: lsn, groups });
   }
   return [...found.values()];
 }

@@ -71,15 +71,15 @@ export function changesView(world: World): Changing {
   const current = patching?.current ?? null;
   return {
     patching: [...(current === null ? [] : [current]), ...(patching?.queue ?? [])],
-    withoutZone: reform?.wanted === 'given up' ? reform.az : null,
+    withoutZone: reform?.goal === 'given up' ? reform.az : null,
   };
 }
 
 /** Hosts of members that are to be replaced because nobody hears of them. */
 export function suspectedHosts(world: World): readonly string[] {
   const { works } = controlIn(world).context.repair;
-  const suspected = works.flatMap(({ wanted }: GroupWork): readonly SegmentId[] =>
-    wanted
+  const suspected = works.flatMap(({ replacements }: GroupWork): readonly SegmentId[] =>
+    replacements
       .filter(({ reason, isResponding }) => reason === 'suspected' && !isResponding)
       .map((w) => w.segment),
   );

@@ -125,10 +125,10 @@ export function watchView(world: World): Watching {
 /** Where the cluster endpoint leads. */
 export function endpointView(world: World, instances: readonly InstanceView[]): EndpointView {
   const { writer, endpointSinceUs } = controlIn(world).context;
-  const there = instances.find(({ id }) => id === writer);
+  const target = instances.find(({ id }) => id === writer);
   return {
     writer,
     sinceUs: endpointSinceUs,
-    moving: there?.state !== 'open' || there.role !== 'writer',
+    moving: target?.state !== 'open' || target.role !== 'writer',
   };
 }

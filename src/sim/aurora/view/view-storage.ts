@@ -81,12 +81,12 @@ export function groupView(world: World, group: WriterGroup): GroupView {
 }
 
 function isReachable(world: World, segment: SegmentView | undefined): boolean {
-  if (segment === undefined || GONE.includes(segment.state)) return false;
+  if (segment === undefined || UNREACHABLE_STATES.includes(segment.state)) return false;
   if (segment.simulated === 'disk-failure') return false;
   return !world.network.isolated.includes(segment.host);
 }
 
-const GONE: readonly SegmentView['state'][] = ['down', 'absent', 'retired'];
+const UNREACHABLE_STATES: readonly SegmentView['state'][] = ['down', 'absent', 'retired'];
 
 const memo = new WeakMap<Segment, SegmentView>();
 
@@ -95,9 +95,13 @@ function segmentView(world: World, group: WriterGroup, id: SegmentId, at: number
   const ackedScl = group.points.scl[at] ?? 0;
   const state = stateOf(seen, group.membership);
   const percent = percentCopied(seen.context, world.position.timeUs);
-  const known = memo.get(seen.context);
-  if (known?.ackedScl === ackedScl && known.state === state && known.percent === percent)
-    return known;
+  const cachedView = memo.get(seen.context);
+  if (
+    cachedView?.ackedScl === ackedScl &&
+    cachedView.state === state &&
+    cachedView.percent === percent
+  )
+    return cachedView;
   const slot = slotIn(group.membership, id);
   const view = { ...freshView(seen, slot, ackedScl), state, percent };
   memo.set(seen.context, view);

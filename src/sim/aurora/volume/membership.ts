@@ -140,12 +140,12 @@ const shapes = new Map<string, Indexed>();
 
 function indexedOf(membership: Membership): Indexed {
   const shape = shapeOf(membership);
-  let known = shapes.get(shape);
-  if (known === undefined) {
-    known = { write: writeByIndex(membership), read: readByIndex(membership) };
-    shapes.set(shape, known);
+  let quorums = shapes.get(shape);
+  if (quorums === undefined) {
+    quorums = { write: writeByIndex(membership), read: readByIndex(membership) };
+    shapes.set(shape, quorums);
   }
-  return known;
+  return quorums;
 }
 
 function shapeOf({ model, places, away, towards }: Membership): string {
@@ -219,15 +219,15 @@ const expressions = new WeakMap<Membership, Map<Quorum<number>, Quorum<SegmentId
 
 /** An expression over positions with the members' names in it, made once for each membership. */
 function named(membership: Membership, quorum: Quorum<number>): Quorum<SegmentId> {
-  let known = expressions.get(membership);
-  if (known === undefined) {
-    known = new Map();
-    expressions.set(membership, known);
+  let cache = expressions.get(membership);
+  if (cache === undefined) {
+    cache = new Map();
+    expressions.set(membership, cache);
   }
-  let found = known.get(quorum);
+  let found = cache.get(quorum);
   if (found === undefined) {
     found = renamed(quorum, membersOf(membership));
-    known.set(quorum, found);
+    cache.set(quorum, found);
   }
   return found;
 }

@@ -44,9 +44,9 @@ export function acknowledged(
 ): GroupPoints {
   const scl = ack.scl > (points.scl[at] ?? 0) ? points.scl.with(at, ack.scl) : points.scl;
   const { pgcl, tail, held } = points;
-  const known: GroupPoints = { scl, pgcl, tail, held };
-  if (rule === 'perRecord') return countedByRecord(known, write, at, ack.got);
-  if (ack.scl <= pgcl || scl === points.scl) return known;
+  const updated: GroupPoints = { scl, pgcl, tail, held };
+  if (rule === 'perRecord') return countedByRecord(updated, write, at, ack.got);
+  if (ack.scl <= pgcl || scl === points.scl) return updated;
   const reached = quorumPoint(write, (member) => scl[member] ?? 0);
   return { scl, pgcl: Math.max(pgcl, reached), tail, held };
 }

@@ -40,9 +40,9 @@ export function watchQuorums(
     if (overdue.has(each.group)) still.push(looked(group, each, effects));
     else effects.push(...regained(each, atUs));
   }
-  const known = new Set(still.map(({ group }) => group));
+  const tracked = new Set(still.map(({ group }) => group));
   for (const group of overdue)
-    if (!known.has(group))
+    if (!tracked.has(group))
       still.push({
         group,
         sinceUs: atUs,

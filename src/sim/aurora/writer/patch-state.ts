@@ -18,7 +18,7 @@ export type WriterPatch =
   | {
       readonly phase: 'done';
       readonly sinceUs: Micros;
-      readonly kept: number;
+      readonly preservedSessions: number;
       readonly nextLsn: Lsn;
     };
 

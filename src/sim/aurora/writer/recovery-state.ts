@@ -41,7 +41,7 @@ export interface Recovery {
   /** The control plane has it on record, so segments may hear of it. */
   readonly isRecorded: boolean;
   /** Pages of the catalogue and of undo: those it needs, and those it has. */
-  readonly wanted: readonly PageNo[];
+  readonly neededPages: readonly PageNo[];
   readonly pages: readonly Page[];
   /** Every other instance of the cluster. */
   readonly others: readonly ActorId[];

@@ -25,7 +25,7 @@ export const newRecovery = (expected: number, sinceUs: Micros, warm: Warm | null
   found: null,
   range: null,
   isRecorded: false,
-  wanted: [],
+  neededPages: [],
   pages: [],
   others: [],
 });

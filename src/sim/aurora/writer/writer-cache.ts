@@ -14,7 +14,8 @@ import type { Writer } from './writer.ts';
 export function admitPage(writer: Mutable<Writer>, page: Page, effects: Effect[]): void {
   const { vdl } = writer.volume;
   const db = admit(writer.db, page, vdl);
-  if (db.cache.size === writer.db.cache.size) effects.push(...gone(writer.db, db, writer.id, vdl));
+  if (db.cache.size === writer.db.cache.size)
+    effects.push(...notesForEvictedPages(writer.db, db, writer.id, vdl));
   writer.db = db;
 }
 
@@ -25,10 +26,17 @@ export function evictions(
   instance: string,
   vdl: number,
 ): readonly Effect[] {
-  return after.cache.size < before.cache.size ? gone(before, after, instance, vdl) : NO_EFFECTS;
+  return after.cache.size < before.cache.size
+    ? notesForEvictedPages(before, after, instance, vdl)
+    : NO_EFFECTS;
 }
 
-function gone(before: Database, after: Database, instance: string, vdl: number): readonly Effect[] {
+function notesForEvictedPages(
+  before: Database,
+  after: Database,
+  instance: string,
+  vdl: number,
+): readonly Effect[] {
   return pagesOf(before.cache).flatMap(({ no, lsn }) =>
     cached(after.cache, no) === undefined
       ? [note({ type: 'evicted', instance, page: no, lsn, vdl })]

@@ -36,10 +36,10 @@ export function requestVolumeGrowth(writer: Mutable<Writer>, effects: Effect[]):
 }
 
 function question(writer: Writer): readonly Effect[] {
-  return [whatIsThere(writer, true), arm('grow', GROWTH_RETRY_US, signal('ASK_AGAIN_TO_GROW'))];
+  return [requestGeometry(writer, true), arm('grow', GROWTH_RETRY_US, signal('ASK_AGAIN_TO_GROW'))];
 }
 
-function whatIsThere({ groups }: Writer, full: boolean): Effect {
+function requestGeometry({ groups }: Writer, full: boolean): Effect {
   const request: GeometryRequest = { type: 'ASK_GEOMETRY', groups: groups.length, full };
   return send(CONTROL, request);
 }
@@ -61,7 +61,7 @@ export function adoptGeometry(writer: Writer, { message }: Delivery<GeometryIs>)
   // One message has overtaken another: a group has its place in the volume, and none may be left out.
   const leavesOut = fresh[0]?.membership.group !== writer.groups.length;
   if (leavesOut && playsBy(writer.settings.engine, 'groups are taken in their order'))
-    return [writer, [whatIsThere(writer, false)]];
+    return [writer, [requestGeometry(writer, false)]];
   const effects: Effect[] = [disarm('grow')];
   const next = cloneWriter(writer);
   const groups: WriterGroup[] = [...writer.groups];

@@ -67,11 +67,11 @@ export const startStatement = (writer: Writer, query: Delivery<Query>): Outcome<
 /** A statement begins on a connection; the connection is opened with the first one. */
 export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): Outcome<Writer> {
   const { session, statement, text, begins } = message;
-  const known = get(writer.db.sessions, session);
-  if (!known && !begins) return [writer, [refusedAt(session, NO_CONNECTION, 'no-connection')]];
+  const existing = get(writer.db.sessions, session);
+  if (!existing && !begins) return [writer, [refusedAt(session, NO_CONNECTION, 'no-connection')]];
   if (hasWork(writer.db, session)) return [writer, [refusedAt(session, BUSY, 'busy')]];
-  if (begins && known?.txn && ownsTransactions(writer)) return closeAbandoned(writer, session);
-  const db = known ? writer.db : openSession(writer.db, session, writer.settings.firstDatabase);
+  if (begins && existing?.txn && ownsTransactions(writer)) return closeAbandoned(writer, session);
+  const db = existing ? writer.db : openSession(writer.db, session, writer.settings.firstDatabase);
   const effects: Effect[] = [note({ type: 'statement', instance: writer.id, session, text })];
   const next = cloneWriter(writer);
   next.db = submit(db, session, statement);

@@ -193,7 +193,7 @@ function joined(writer: Writer, { message }: Delivery<Attach>): Outcome<Writer> 
   };
   const unsent = outbox[0]?.lsn ?? Number.MAX_SAFE_INTEGER;
   const sent = volume.pending.slice(0).filter(({ lsn }) => lsn < unsent);
-  const isKnown = playsBy(writer.settings.engine, 'caches outlive the writer');
+  const includesDurable = playsBy(writer.settings.engine, 'caches outlive the writer');
   const attached: Attached = {
     type: 'ATTACHED',
     epoch,
@@ -204,7 +204,7 @@ function joined(writer: Writer, { message }: Delivery<Attach>): Outcome<Writer> 
     tails: [...groups].map(({ durableTail }) => durableTail),
     geometry: geometryOf(writer),
     history: db.history,
-    records: isKnown ? [...durableSince(writer), ...sent] : sent,
+    records: includesDurable ? [...durableSince(writer), ...sent] : sent,
   };
   const others = writer.replicas.filter(({ id }) => id !== link.id);
   const next = cloneWriter(writer);

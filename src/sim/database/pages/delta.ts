@@ -73,9 +73,9 @@ export interface Stamped extends Draft {
  */
 export function applyDelta(page: Page | undefined, no: PageNo, lsn: Lsn, delta: Delta): Page {
   const at = lsn & (REMEMBERED - 1);
-  const known = made[at];
-  if (known?.delta === delta && known.from === page && isOf(known.image, no, lsn))
-    return known.image;
+  const entry = made[at];
+  if (entry?.delta === delta && entry.from === page && isOf(entry.image, no, lsn))
+    return entry.image;
   const image: Page = { no, lsn, body: bodyAfter((page ?? freePage(no)).body, lsn, delta) };
   made[at] = { delta, from: page, image };
   return image;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { bootstrapVolume, DEFAULT_KEYS, DEFAULT_VOLUME } from '../volume.ts';
-import { type KeptPage, shapeOf } from './first-pages.ts';
+import { type PrebuiltPage, shapeOf } from './first-pages.ts';
 import type { Layout } from './layout.ts';
 import type { Page } from './page.ts';
 
@@ -10,7 +10,7 @@ const LAYOUTS: readonly Layout[] = [{ groups: 1, pagesPerGroup: 31 }];
 /** Another volume that says the same: nothing is kept of it, so its statements run. */
 const SAME = structuredClone(DEFAULT_VOLUME);
 
-function kept({ no, body }: Page): KeptPage {
+function kept({ no, body }: Page): PrebuiltPage {
   if (body.kind !== 'leaf') return { no, body };
   const from = (Number(body.rows[0]?.key) - DEFAULT_KEYS.first) / DEFAULT_KEYS.step;
   return { no, rows: [from, from + body.rows.length] };

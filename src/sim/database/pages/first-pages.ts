@@ -4,22 +4,22 @@ import type { Layout } from './layout.ts';
 import type { Page, PageBody } from './page.ts';
 
 /** A page as it is kept: of a leaf only where its rows begin and end among those of the table. */
-export type KeptPage =
+export type PrebuiltPage =
   | { readonly no: PageNo; readonly rows: readonly [from: number, to: number] }
   | { readonly no: PageNo; readonly body: PageBody };
 
-const KEPT = PAGES as Readonly<Record<string, readonly KeptPage[]>>;
+const PREBUILT_PAGES = PAGES as Readonly<Record<string, readonly PrebuiltPage[]>>;
 
 /** What a layout is kept by. */
 export const shapeOf = ({ groups, pagesPerGroup }: Layout): string => `${groups} ${pagesPerGroup}`;
 
 /** The pages that the default table's rows lie in, where they are kept as data: in the usual layouts. */
-export const keptPages = (
+export const loadPrebuiltPages = (
   layout: Layout,
   lsn: Lsn,
   rows: readonly Row[],
 ): readonly Page[] | undefined =>
-  KEPT[shapeOf(layout)]?.map((page) => ({
+  PREBUILT_PAGES[shapeOf(layout)]?.map((page) => ({
     no: page.no,
     lsn,
     body: 'rows' in page ? { kind: 'leaf', rows: rows.slice(...page.rows) } : page.body,

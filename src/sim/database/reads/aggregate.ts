@@ -10,8 +10,8 @@ export function aggregated(
   distinct: boolean,
   collated: boolean,
 ): Value {
-  const there = all.filter((value) => value !== null);
-  const values = distinct ? distinctBy(there, (value) => ranked(value, collated)) : there;
+  const nonNull = all.filter((value) => value !== null);
+  const values = distinct ? distinctBy(nonNull, (value) => ranked(value, collated)) : nonNull;
   switch (of) {
     case 'count':
       return values.length;
@@ -20,10 +20,10 @@ export function aggregated(
     case 'max':
       return outermost(values, 1, collated);
     case 'sum':
-      if (!values.every(isWhole)) return inexact(values);
+      if (!values.every(isInteger)) return inexact(values);
       return values.length === 0 ? null : exact(sumOf(values));
     case 'avg':
-      if (!values.every(isWhole)) return inexact(values) / values.length;
+      if (!values.every(isInteger)) return inexact(values) / values.length;
       return values.length === 0 ? null : average(sumOf(values), BigInt(values.length));
   }
 }
@@ -35,7 +35,7 @@ function outermost(values: readonly Key[], direction: -1 | 1, collated: boolean)
   return extreme;
 }
 
-const isWhole = (value: Key): boolean => Number.isSafeInteger(value);
+const isInteger = (value: Key): boolean => Number.isSafeInteger(value);
 
 /** A sum of DOUBLEs: every addition is rounded, in the order of the rows. */
 const inexact = (values: readonly Key[]): number =>

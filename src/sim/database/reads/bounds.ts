@@ -34,13 +34,16 @@ export function withUpperBound(range: KeyRange, to: Key, toOpen: boolean): KeyRa
 }
 
 /** The range of a WHERE that only bounds a key of whole numbers; null for any other. */
-export function plainRange({ columns, key }: Table, where: readonly Condition[]): KeyRange | null {
+export function simpleKeyRange(
+  { columns, key }: Table,
+  where: readonly Condition[],
+): KeyRange | null {
   const column = columns[key];
   if (column?.type.kind !== 'int' && column?.type.kind !== 'bigint') return null;
-  const isPlain = (condition: Condition): condition is Condition & Bound =>
+  const isKeyBound = (condition: Condition): condition is Condition & Bound =>
     'value' in condition &&
     typeof condition.value === 'number' &&
     condition.is !== '!=' &&
     sameName(condition.column, column.name);
-  return where.every(isPlain) ? rangeWithin(where) : null;
+  return where.every(isKeyBound) ? rangeWithin(where) : null;
 }

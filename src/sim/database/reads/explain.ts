@@ -78,7 +78,7 @@ const together = (before: VisitedPage, { rows, transaction }: VisitedPage): Visi
 function newOn({ path, rows }: LeafRows, { pages, fetched }: Survey): readonly VisitedPage[] {
   const readFrom = (page: PageNo) => (fetched.includes(page) ? 'storage' : 'cache');
   const branches = path.branches.filter(({ no }) => pages.every(({ page }) => page !== no));
-  const there = rows.filter(({ deleted }) => !deleted);
+  const liveRows = rows.filter(({ deleted }) => !deleted);
   const { no } = path.leaf;
   return [
     ...branches.map(
@@ -93,8 +93,8 @@ function newOn({ path, rows }: LeafRows, { pages, fetched }: Survey): readonly V
     {
       page: no,
       kind: 'leaf',
-      rows: there.length,
-      transaction: newest(there),
+      rows: liveRows.length,
+      transaction: newest(liveRows),
       readFrom: readFrom(no),
     },
   ];

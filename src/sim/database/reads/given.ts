@@ -1,6 +1,6 @@
 import type { Value } from '../ids.ts';
 import { converted, lazyValueConversion } from '../statements/column-value.ts';
-import type { Given } from '../statements/statement.ts';
+import type { ValueExpr } from '../statements/statement.ts';
 import type { Column } from '../statements/table.ts';
 
 /** What a statement's values may depend on beside its text. */
@@ -15,11 +15,11 @@ export interface Circumstances {
 
 /** What a statement gives, as SQL would write it; undefined for what is left to the column. */
 export function resolved(
-  given: Given | undefined,
+  expr: ValueExpr | undefined,
   { atUs, lastId }: Circumstances,
 ): Value | undefined {
-  if (typeof given !== 'object' || given === null) return given;
-  switch (given.is) {
+  if (typeof expr !== 'object' || expr === null) return expr;
+  switch (expr.is) {
     case 'default':
       return undefined;
     case 'now':
@@ -32,14 +32,14 @@ export function resolved(
 }
 
 /** The same for a column: where nothing is given, some take the time. */
-export function givenTo(
+export function evaluateForColumn(
   column: Column,
-  given: Given | undefined,
+  expr: ValueExpr | undefined,
   when: Circumstances,
 ): Value | undefined {
-  if (when.byManual && (typeof given === 'string' || typeof given === 'number'))
-    return converted(column, given);
-  const value = resolved(given, when);
+  if (when.byManual && (typeof expr === 'string' || typeof expr === 'number'))
+    return converted(column, expr);
+  const value = resolved(expr, when);
   return value === undefined && column.stamps
     ? lazyValueConversion.module.clockText(when.atUs)
     : value;

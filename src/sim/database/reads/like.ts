@@ -12,13 +12,13 @@ export function isLike(text: string, pattern: string, collated: boolean): boolea
   /** Where the rest of the pattern was last tried after the latest `%`. */
   let tried: { readonly at: number; readonly part: number } | null = null;
   while (at < characters.length) {
-    const wanted = parts[part];
-    if (wanted === '%') {
+    const token = parts[part];
+    if (token === '%') {
       part++;
       tried = { at, part };
     } else if (
-      wanted !== undefined &&
-      (wanted === '_' || ranked(itself(wanted), collated) === characters[at])
+      token !== undefined &&
+      (token === '_' || ranked(itself(token), collated) === characters[at])
     ) {
       at++;
       part++;

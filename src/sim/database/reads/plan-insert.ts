@@ -2,9 +2,9 @@ import { formatCount } from '../../../text/format.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import { storedIn } from '../statements/column-value.ts';
-import type { Given } from '../statements/statement.ts';
+import type { ValueExpr } from '../statements/statement.ts';
 import { keyOf, type Table } from '../statements/table.ts';
-import { type Circumstances, givenTo } from './given.ts';
+import { type Circumstances, evaluateForColumn } from './given.ts';
 import { columnIndex } from './plan.ts';
 
 /** Rows to insert, and what AUTO_INCREMENT had to do with them. */
@@ -20,7 +20,7 @@ export interface Inserts {
 export function planInsert(
   table: Table,
   names: readonly string[] | null,
-  rows: readonly (readonly Given[])[],
+  rows: readonly (readonly ValueExpr[])[],
   when: Circumstances,
 ): Result<Inserts> {
   const places = planColumns(table, names);
@@ -31,11 +31,11 @@ export function planInsert(
   for (const row of rows) {
     const problem = problemOfLength(table, places.value.length, row.length, names !== null);
     if (problem !== null) return err(problem);
-    const given = table.columns.map((column, i) =>
-      givenTo(column, row[places.value.indexOf(i)], when),
+    const input = table.columns.map((column, i) =>
+      evaluateForColumn(column, row[places.value.indexOf(i)], when),
     );
-    const numbered = withNumber(table, given, next);
-    if (numbered !== given) firstId ??= next ?? null;
+    const numbered = withNumber(table, input, next);
+    if (numbered !== input) firstId ??= next ?? null;
     const filled = filledRow(table, numbered);
     if (!filled.ok) return filled;
     full.push(filled.value);
@@ -44,11 +44,11 @@ export function planInsert(
   return ok({ rows: full, next, firstId });
 }
 
-type GivenRow = readonly (Value | undefined)[];
+type InputRow = readonly (Value | undefined)[];
 
 /** A row with the number of AUTO_INCREMENT, which takes NULL and 0 for no value. */
-const withNumber = ({ key }: Table, given: GivenRow, next: number | undefined): GivenRow =>
-  next === undefined || (given[key] ?? 0) !== 0 ? given : given.with(key, next);
+const withNumber = ({ key }: Table, input: InputRow, next: number | undefined): InputRow =>
+  next === undefined || (input[key] ?? 0) !== 0 ? input : input.with(key, next);
 
 function planColumns(table: Table, names: readonly string[] | null): Result<readonly number[]> {
   if (names === null) return ok(table.columns.map((_, i) => i));
@@ -72,11 +72,11 @@ function problemOfLength(
   return `Got ${formatCount(values, 'value')} for ${formatCount(places, 'column')} of ${name}: give one value per column.`;
 }
 
-/** The row as it is kept. `given`: a value for each column as SQL writes it, undefined for none. */
-function filledRow(table: Table, given: GivenRow): Result<readonly Value[]> {
+/** The row as it is kept. `input`: a value for each column as SQL writes it, undefined for none. */
+function filledRow(table: Table, input: InputRow): Result<readonly Value[]> {
   const values: Value[] = [];
   for (const [i, column] of table.columns.entries()) {
-    const value = given[i];
+    const value = input[i];
     if (value === undefined && column.required) {
       return err(`Column ${column.name} of ${table.name} has no default: give it a value.`);
     }

@@ -4,7 +4,7 @@ import { isNumberType } from '../statements/column-type.ts';
 import { converted, lazyValueConversion, shownOf, storedIn } from '../statements/column-value.ts';
 import type { Assignment, Term } from '../statements/statement.ts';
 import { type Column, sameName, type Table } from '../statements/table.ts';
-import { type Circumstances, givenTo } from './given.ts';
+import { type Circumstances, evaluateForColumn } from './given.ts';
 import { columnIndex } from './plan.ts';
 import { lazyQueries } from './read.ts';
 
@@ -55,9 +55,9 @@ function planAssignment(table: Table, assignment: Assignment, when: Circumstance
   if (!at.ok) return at;
   const column = table.columns[at.value];
   // `id = id` is how an upsert is told to do nothing.
-  const isKept =
+  const isSelfAssignment =
     'of' in assignment && assignment.plus === 0 && sameName(assignment.of, assignment.column);
-  if (column === undefined || (at.value === table.key && !(when.byManual && isKept))) {
+  if (column === undefined || (at.value === table.key && !(when.byManual && isSelfAssignment))) {
     return err(`The primary key cannot be changed: delete the row and insert a new one.`);
   }
   if ('term' in assignment) {
@@ -66,10 +66,10 @@ function planAssignment(table: Table, assignment: Assignment, when: Circumstance
     return found.ok ? ok({ column: at.value, of: null, value: null, term }) : found;
   }
   if (!('value' in assignment)) return planCopy(table, assignment, at.value, column);
-  const given = givenTo(column, assignment.value, when);
+  const input = evaluateForColumn(column, assignment.value, when);
   const value = storedIn(
     column,
-    given === undefined ? shownOf(column.type, column.default) : given,
+    input === undefined ? shownOf(column.type, column.default) : input,
     table.collated === true,
   );
   return value.ok ? ok({ column: at.value, of: null, value: value.value }) : value;
@@ -129,12 +129,12 @@ function setOne(
   const { column: at, of, value, term } = setter;
   const column = table.columns[at];
   if (column === undefined || (of === null && term === undefined)) return ok(value);
-  const given =
+  const input =
     term === undefined
       ? ok(copied(table, setter, setter.inserted ? inserted : row))
       : lazyQueries.module.termIn(table, term, row, inserted);
-  if (!given.ok) return given;
-  return storedIn(column, byManual ? converted(column, given.value) : given.value);
+  if (!input.ok) return input;
+  return storedIn(column, byManual ? converted(column, input.value) : input.value);
 }
 
 function copied({ columns }: Table, { of, value }: Setter, from: readonly Value[]): Value {

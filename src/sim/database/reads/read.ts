@@ -142,7 +142,7 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
   const catalogue = catalogueOf(page);
   switch (statement.kind) {
     case 'use':
-      return toReadProgress(chosenDatabase(catalogue, statement.database));
+      return toReadProgress(selectDatabase(catalogue, statement.database));
     case 'explain': {
       const survey = lazyQueries.module.startSurvey(statement, catalogue, database);
       return survey.ok
@@ -166,7 +166,7 @@ function toReadProgress(result: Result<QueryResult>): ReadProgress {
     : { kind: 'failed', problem: result.problem };
 }
 
-function chosenDatabase(catalogue: CatalogueBody, name: string): Result<QueryResult> {
+function selectDatabase(catalogue: CatalogueBody, name: string): Result<QueryResult> {
   const found = findDatabase(catalogue, name);
   if (!found.ok) return found;
   return ok({ kind: 'done', changed: 0, says: `Now using database ${found.value.name}.` });

@@ -3,7 +3,7 @@ import { ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import type { Condition } from '../statements/select.ts';
 import type { Table } from '../statements/table.ts';
-import { plainRange } from './bounds.ts';
+import { simpleKeyRange } from './bounds.ts';
 import type { Check } from './check.ts';
 import type { Selection } from './where.ts';
 
@@ -12,7 +12,7 @@ export const lazyConditions = new Lazy<typeof import('./where.ts') & typeof impo
 
 /** The keys to scan for a WHERE, and what their rows must satisfy. */
 export function select(table: Table, where: readonly Condition[]): Result<Selection> {
-  const range = plainRange(table, where);
+  const range = simpleKeyRange(table, where);
   return range === null ? lazyConditions.module.planWhere(table, where) : ok({ range, checks: [] });
 }
 

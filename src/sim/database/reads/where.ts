@@ -71,9 +71,11 @@ function planOne(table: Table, condition: Condition): Result<Check> {
 function momentIn(type: ColumnType, value: Key): string | null {
   if (type.kind !== 'date' && type.kind !== 'datetime' && type.kind !== 'timestamp') return null;
   const exact = timeText(String(value), 6);
-  const kept =
+  const truncated =
     type.kind === 'date' ? exact?.slice(0, 10) : timeText(String(value), type.fraction ?? 0);
-  return exact && kept && /[1-9]/.test(exact.slice(kept.length)) ? exact : (kept ?? null);
+  return exact && truncated && /[1-9]/.test(exact.slice(truncated.length))
+    ? exact
+    : (truncated ?? null);
 }
 
 function comparedWith(

@@ -30,16 +30,20 @@ const tenTo = (power: number): bigint => BigInt(`1${'0'.repeat(power)}`);
 export function withoutExponent(text: string): string {
   const found = /^(-?)(\d*)\.?(\d*)e([+-]?\d{1,3})$/i.exec(text);
   if (found === null) return text;
-  const [, sign, whole = '', rest = '', exponent] = found;
+  const [, sign, integerPart = '', rest = '', exponent] = found;
   const scale = rest.length - Number(exponent);
-  return shownDecimal(BigInt(sign + whole + rest) * tenTo(Math.max(0, -scale)), Math.max(0, scale));
+  return shownDecimal(
+    BigInt(sign + integerPart + rest) * tenTo(Math.max(0, -scale)),
+    Math.max(0, scale),
+  );
 }
 
 function exactOf(value: number | string): Exact | null {
-  const [, sign, whole = '', rest = ''] = /^\s*([+-]?)(\d*)\.?(\d*)\s*$/.exec(String(value)) ?? [];
-  if (whole + rest === '') return null;
+  const [, sign, integerPart = '', rest = ''] =
+    /^\s*([+-]?)(\d*)\.?(\d*)\s*$/.exec(String(value)) ?? [];
+  if (integerPart + rest === '') return null;
   const scale = rest.length;
-  return { over: BigInt(sign + whole + rest), under: tenTo(scale), scale };
+  return { over: BigInt(sign + integerPart + rest), under: tenTo(scale), scale };
 }
 
 function exactly(a: Exact, op: Operator, b: Exact): Exact {
@@ -89,12 +93,12 @@ function combined(a: Amount | null, op: Operator, b: Amount | null): Result<Amou
 function rounded({ over, under }: Exact, scale: number): Value {
   const twice = (2n * over * tenTo(scale)) / under;
   const digits = (twice + (twice < 0n ? -1n : 1n)) / 2n;
-  const isWhole = scale === 0 && Number.isSafeInteger(Number(digits));
-  return isWhole ? Number(digits) : shownDecimal(digits, scale);
+  const isInteger = scale === 0 && Number.isSafeInteger(Number(digits));
+  return isInteger ? Number(digits) : shownDecimal(digits, scale);
 }
 
 /** A number as a whole one; what is no number stays. Of a DOUBLE halves go to the even side. */
-export function wholeOf(value: number | string): Value {
+export function roundToInteger(value: number | string): Value {
   if (typeof value === 'number')
     return Math.abs(value % 1) === 0.5 ? 2 * Math.round(value / 2) + 0 : Math.round(value) + 0;
   const exact = exactOf(value);

@@ -1,5 +1,5 @@
 /** Whole numbers by how many bytes MySQL keeps them in, and the most that each holds with a sign. */
-export const WHOLE = {
+export const INTEGER_MAX_VALUES = {
   tinyint: 127,
   smallint: 32_767,
   mediumint: 8_388_607,
@@ -8,14 +8,14 @@ export const WHOLE = {
   bigint: Number.MAX_SAFE_INTEGER,
 } as const;
 
-export type WholeKind = keyof typeof WHOLE;
+export type IntegerKind = keyof typeof INTEGER_MAX_VALUES;
 
 /**
  * What a column holds. How a row keeps it: a decimal as a whole number of its last digit, dates and
  * times as ISO text of a fixed length, so that every kind is in order as numbers and texts are.
  */
 export type ColumnType =
-  | { readonly kind: WholeKind; readonly unsigned?: true }
+  | { readonly kind: IntegerKind; readonly unsigned?: true }
   /** TINYINT(1), which MySQL means by BOOLEAN. */
   | { readonly kind: 'boolean' }
   | { readonly kind: 'decimal'; readonly digits: number; readonly scale: number }

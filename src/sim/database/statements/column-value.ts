@@ -12,22 +12,22 @@ export const lazyValueConversion = new Lazy<
 
 /** What a row keeps for a value as SQL writes it, or why the column cannot hold it. */
 export const storedIn = (column: Column, literal: Value, converts = true): Result<Value> =>
-  isKeptAsIs(column, literal)
+  isStoredAsIs(column, literal)
     ? ok(literal)
     : lazyValueConversion.module.storedIn(column, literal, converts);
 
 /** What MySQL makes of a value before it looks whether the column can hold it. */
 export const converted = (column: Column, literal: Value): Value =>
-  isKeptAsIs(column, literal) ? literal : lazyValueConversion.module.converted(column, literal);
+  isStoredAsIs(column, literal) ? literal : lazyValueConversion.module.converted(column, literal);
 
-function isKeptAsIs({ type }: Column, literal: Value): boolean {
+function isStoredAsIs({ type }: Column, literal: Value): boolean {
   if (type.kind === 'bigint') return Number.isSafeInteger(literal) && !type.unsigned;
   return type.kind === 'varchar' && typeof literal === 'string' && literal.length <= type.length;
 }
 
 /** What a column's values are compared with for a value in a WHERE, or why there is nothing to compare. */
 export const comparableIn = (column: Column, literal: Key, converts: boolean): Result<Key> =>
-  isKeptAsIs(column, literal)
+  isStoredAsIs(column, literal)
     ? ok(literal)
     : lazyValueConversion.module.comparableIn(column, literal, converts);
 

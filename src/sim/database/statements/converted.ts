@@ -1,6 +1,6 @@
 import type { Value } from '../ids.ts';
-import { wholeOf, withoutExponent } from './arithmetic.ts';
-import { WHOLE } from './column-type.ts';
+import { roundToInteger, withoutExponent } from './arithmetic.ts';
+import { INTEGER_MAX_VALUES } from './column-type.ts';
 import { roundedTime } from './date-text.ts';
 import type { Column } from './table.ts';
 
@@ -26,6 +26,8 @@ export function converted({ type }: Column, value: Value): Value {
     case 'decimal':
       return withoutExponent(text);
     default:
-      return type.kind in WHOLE || type.kind === 'boolean' ? wholeOf(value) : value;
+      return type.kind in INTEGER_MAX_VALUES || type.kind === 'boolean'
+        ? roundToInteger(value)
+        : value;
   }
 }

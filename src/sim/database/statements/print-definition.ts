@@ -49,12 +49,12 @@ function optionsOf({ countsFrom, collate, comment }: CreateTable): readonly stri
 const guard = (ifMissing: boolean): string => (ifMissing ? 'IF NOT EXISTS ' : '');
 
 function columnText(column: ColumnDefinition): string {
-  const { name: called, type, notNull, default: given, counts, renews, comment } = column;
+  const { name: called, type, notNull, default: defaultValue, counts, renews, comment } = column;
   const parts = [
     name(called),
     typeText(type),
     ...(notNull ? ['NOT NULL'] : []),
-    ...(given === undefined ? [] : [`DEFAULT ${defaultText(given)}`]),
+    ...(defaultValue === undefined ? [] : [`DEFAULT ${defaultText(defaultValue)}`]),
     ...(renews ? ['ON UPDATE CURRENT_TIMESTAMP'] : []),
     ...(counts ? ['AUTO_INCREMENT'] : []),
     ...(comment === undefined ? [] : [`COMMENT ${literal(comment)}`]),
@@ -62,8 +62,10 @@ function columnText(column: ColumnDefinition): string {
   return parts.join(' ');
 }
 
-const defaultText = (given: NonNullable<ColumnDefinition['default']> | null): string =>
-  typeof given === 'object' && given !== null ? 'CURRENT_TIMESTAMP' : literal(given);
+const defaultText = (defaultValue: NonNullable<ColumnDefinition['default']> | null): string =>
+  typeof defaultValue === 'object' && defaultValue !== null
+    ? 'CURRENT_TIMESTAMP'
+    : literal(defaultValue);
 
 /** The statement that makes a table like this one, for SHOW CREATE TABLE. */
 export function definitionOf({ name: table, columns, key, next, comment }: Table): CreateTable {

@@ -1,5 +1,5 @@
 import { literal, name, tableText } from './print-words.ts';
-import type { AnyOf, Chosen, Condition, Order, Output, Select } from './select.ts';
+import type { AnyOf, Condition, Order, Output, RowSelection, Select } from './select.ts';
 import type { Term } from './statement.ts';
 
 export function printSelect(select: Select): string {
@@ -17,7 +17,12 @@ const ordered = (order: readonly Order[], select: Pick<Select, 'columns' | 'tabl
   order.length === 0 ? '' : ` ORDER BY ${order.map((each) => orderText(each, select)).join(', ')}`;
 
 /** The rows that an UPDATE or DELETE changes. */
-export function chosen({ table, where: conditions, order = [], limit }: Chosen): string {
+export function printRowSelection({
+  table,
+  where: conditions,
+  order = [],
+  limit,
+}: RowSelection): string {
   const by = ordered(order, { columns: 'all', table });
   return `${where(conditions)}${by}${limitText(limit ?? null, undefined)}`;
 }

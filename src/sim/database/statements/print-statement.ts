@@ -1,6 +1,6 @@
 import { Lazy } from '../../engine/lazy.ts';
-import { given, literal, name, tableText, valueText } from './print-words.ts';
-import type { Chosen, Comparison, Condition, Select } from './select.ts';
+import { literal, name, printValueExpr, tableText, valueText } from './print-words.ts';
+import type { Comparison, Condition, RowSelection, Select } from './select.ts';
 import type { Assignment, IsolationLevel, Statement } from './statement.ts';
 
 /** How statements are written that the built-in workload never has. */
@@ -80,8 +80,8 @@ export const levelText = (level: IsolationLevel): string => level.replace('-', '
 
 function select(statement: Select): string {
   const { table, columns, where, limit, offset, order, distinct, lock } = statement;
-  const isPlain = columns === 'all' && limit === null && !(offset || order || distinct || lock);
-  if (!isPlain) return lazyStatementPrinters.module.printSelect(statement);
+  const isSimple = columns === 'all' && limit === null && !(offset || order || distinct || lock);
+  if (!isSimple) return lazyStatementPrinters.module.printSelect(statement);
   return `SELECT * FROM ${tableText(table)}${rowsOf({ table, where })}`;
 }
 
@@ -89,11 +89,11 @@ const isComparison = (condition: Condition): condition is Extract<Condition, { i
   /^[!<=>]+$/.test(condition.is);
 
 /** A WHERE that only says which keys it wants; what else chooses rows is written by who knows more. */
-function rowsOf(statement: Chosen): string {
+function rowsOf(statement: RowSelection): string {
   const { where, order, limit } = statement;
   const bounds = where.filter(isComparison);
   if (where.length === 0 || bounds.length < where.length || order || limit !== undefined)
-    return lazyStatementPrinters.module.chosen(statement);
+    return lazyStatementPrinters.module.printRowSelection(statement);
   return ` WHERE ${bounds.map(({ column, is, value }) => `${name(column)} ${is} ${literal(value)}`).join(' AND ')}`;
 }
 
@@ -101,7 +101,7 @@ type Only<K extends Statement['kind']> = Extract<Statement, { readonly kind: K }
 
 function insert({ table, columns, rows, onDuplicate }: Only<'insert'>): string {
   const names = columns === null ? '' : ` (${columns.map(name).join(', ')})`;
-  const values = rows.map((row) => `(${row.map(given).join(', ')})`).join(', ');
+  const values = rows.map((row) => `(${row.map(printValueExpr).join(', ')})`).join(', ');
   const into = `INTO ${tableText(table)}${names} VALUES ${values}`;
   if (onDuplicate === 'replace') return `REPLACE ${into}`;
   if (onDuplicate === 'ignore') return `INSERT IGNORE ${into}`;
@@ -114,7 +114,7 @@ const assignments = (set: readonly Assignment[]): string => set.map(assignmentTe
 
 function assignmentText(assignment: Assignment): string {
   const column = name(assignment.column);
-  if ('value' in assignment) return `${column} = ${given(assignment.value)}`;
+  if ('value' in assignment) return `${column} = ${printValueExpr(assignment.value)}`;
   if ('inserted' in assignment) return `${column} = VALUES(${name(assignment.inserted)})`;
   if ('term' in assignment)
     return `${column} = ${lazyStatementPrinters.module.termText(assignment.term)}`;

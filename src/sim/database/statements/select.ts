@@ -42,7 +42,7 @@ export interface Order {
 }
 
 /** Which rows an UPDATE or DELETE changes. */
-export interface Chosen {
+export interface RowSelection {
   readonly table: TableName;
   readonly where: readonly Condition[];
   readonly order?: readonly Order[];

@@ -1,11 +1,11 @@
 import type { Value } from '../ids.ts';
 import type { Definition, Show } from './definition.ts';
-import type { Chosen, Select } from './select.ts';
+import type { RowSelection, Select } from './select.ts';
 import type { SystemStatement } from './system.ts';
 import type { TableName } from './table.ts';
 
 /** What a statement gives for a column: a value, or one that is known only when it runs. */
-export type Given = Value | { readonly is: 'default' | 'now' | 'today' | 'last-id' };
+export type ValueExpr = Value | { readonly is: 'default' | 'now' | 'today' | 'last-id' };
 
 export type Operator = '+' | '-' | '*' | '/';
 
@@ -21,7 +21,7 @@ export type Term =
  * ON DUPLICATE KEY UPDATE is what would have been inserted.
  */
 export type Assignment =
-  | { readonly column: string; readonly value: Given }
+  | { readonly column: string; readonly value: ValueExpr }
   | { readonly column: string; readonly of: string; readonly plus: number | string }
   | { readonly column: string; readonly inserted: string }
   | { readonly column: string; readonly term: Term };
@@ -50,12 +50,12 @@ export type Statement =
       readonly table: TableName;
       /** null: the table's own order; missing trailing values take their default. */
       readonly columns: readonly string[] | null;
-      readonly rows: readonly (readonly Given[])[];
+      readonly rows: readonly (readonly ValueExpr[])[];
       /** ON DUPLICATE KEY UPDATE; empty: a duplicate is an error. Or INSERT IGNORE, or REPLACE. */
       readonly onDuplicate: readonly Assignment[] | 'ignore' | 'replace';
     }
-  | (Chosen & { readonly kind: 'update'; readonly set: readonly Assignment[] })
-  | (Chosen & { readonly kind: 'delete' })
+  | (RowSelection & { readonly kind: 'update'; readonly set: readonly Assignment[] })
+  | (RowSelection & { readonly kind: 'delete' })
   | Values
   | {
       readonly kind: 'begin';
@@ -80,7 +80,7 @@ export type Statement =
 export interface Values {
   readonly kind: 'values';
   readonly columns: readonly {
-    readonly value: Given | { readonly is: 'database' };
+    readonly value: ValueExpr | { readonly is: 'database' };
     readonly as: string;
   }[];
 }

@@ -3,11 +3,11 @@ import { err, ok, type Result } from '../../engine/result.ts';
 import type { Key, Value } from '../ids.ts';
 import {
   type ColumnType,
+  INTEGER_MAX_VALUES,
+  type IntegerKind,
   isNumberType,
   isTextType,
   TYPE_LIMITS,
-  WHOLE,
-  type WholeKind,
 } from './column-type.ts';
 import { dateText, timeText } from './date-text.ts';
 import type { Column } from './table.ts';
@@ -50,20 +50,20 @@ function stored(name: string, type: ColumnType, literal: Key): Result<Key> {
       return err(`Column ${name} is DOUBLE: give it a number.`);
     }
     case 'boolean':
-      return storedWhole(name, { kind: 'tinyint' }, literal);
+      return toStoredInteger(name, { kind: 'tinyint' }, literal);
     default:
-      return storedWhole(name, type, literal);
+      return toStoredInteger(name, type, literal);
   }
 }
 
 function storedText(
   name: string,
   type: Extract<ColumnType, { readonly kind: 'varchar' | 'char' | 'text' }>,
-  given: string,
+  input: string,
 ): Result<string> {
   const limit = type.kind === 'text' ? TYPE_LIMITS.text : type.length;
   // MySQL gives back a CHAR without the spaces at its end.
-  const text = type.kind === 'char' ? given.replace(/ +$/, '') : given;
+  const text = type.kind === 'char' ? input.replace(/ +$/, '') : input;
   // No text has more characters than code units, and most are short.
   if (text.length <= limit) return ok(text);
   const length = [...text].length;
@@ -81,12 +81,12 @@ function dated(name: string, type: ColumnType, text: string | null): Result<stri
   );
 }
 
-function storedWhole(
+function toStoredInteger(
   name: string,
-  type: { readonly kind: WholeKind; readonly unsigned?: true },
+  type: { readonly kind: IntegerKind; readonly unsigned?: true },
   literal: Key,
 ): Result<number> {
-  const max = WHOLE[type.kind];
+  const max = INTEGER_MAX_VALUES[type.kind];
   const isWidest = type.kind === 'bigint';
   const highest = type.unsigned && !isWidest ? 2 * max + 1 : max;
   const lowest = type.unsigned ? 0 : isWidest ? -max : -max - 1;
@@ -105,11 +105,11 @@ function storedDecimal(
   text: string,
 ): Result<number> {
   const { digits, scale } = type;
-  const [, sign, whole = '', rest = ''] = /^\s*([+-]?)(\d*)\.?(\d*)\s*$/.exec(text) ?? [];
-  const before = whole.replace(/^0+/, '');
-  if (whole + rest !== '' && before.length <= digits - scale) {
-    const kept = Number(`0${before}${rest.padEnd(scale, '0').slice(0, scale)}`);
-    const rounded = kept + ((rest[scale] ?? '0') >= '5' ? 1 : 0);
+  const [, sign, integerPart = '', rest = ''] = /^\s*([+-]?)(\d*)\.?(\d*)\s*$/.exec(text) ?? [];
+  const before = integerPart.replace(/^0+/, '');
+  if (integerPart + rest !== '' && before.length <= digits - scale) {
+    const truncated = Number(`0${before}${rest.padEnd(scale, '0').slice(0, scale)}`);
+    const rounded = truncated + ((rest[scale] ?? '0') >= '5' ? 1 : 0);
     if (String(rounded).length <= digits) return ok(sign === '-' ? 0 - rounded : rounded);
   }
   const max = shownDecimal(Number('9'.repeat(digits)), scale);
@@ -168,8 +168,8 @@ export const shownOf = (type: ColumnType, value: Value): Value =>
 /** The same of a sum or an average of what rows keep, which may be digits as text. */
 export function shownTotal(type: ColumnType, total: Value): Value {
   if (type.kind !== 'decimal' || type.scale === 0 || total === null) return total;
-  const [whole = '', rest = ''] = String(total).split('.');
-  return shownDecimal(BigInt(whole + rest), type.scale + rest.length);
+  const [integerPart = '', rest = ''] = String(total).split('.');
+  return shownDecimal(BigInt(integerPart + rest), type.scale + rest.length);
 }
 
 /** A column's value and a number more, as SQL would write the sum. NULL plus anything is NULL. */
@@ -180,8 +180,8 @@ export function sumOf(type: ColumnType, value: Value, plus: Value): Value {
   const terms = [String(shownOf(type, value)), String(plus)];
   const scale = Math.max(...terms.map((term) => (term.split('.')[1] ?? '').length));
   const [a = 0n, b = 0n] = terms.map((term) => {
-    const [whole = '', rest = ''] = term.split('.');
-    return BigInt(whole + rest.padEnd(scale, '0'));
+    const [integerPart = '', rest = ''] = term.split('.');
+    return BigInt(integerPart + rest.padEnd(scale, '0'));
   });
   return shownDecimal(a + b, scale);
 }

@@ -36,6 +36,6 @@ export const problemOfCopied = (to: Column, from: Column, name: string): string 
 
 function isOfOtherKind({ type }: Column, literal: Key): boolean {
   if (type.kind === 'varchar') return typeof literal === 'number';
-  const isWhole = (type.kind === 'int' || type.kind === 'bigint') && !type.unsigned;
-  return isWhole && typeof literal === 'string';
+  const isInteger = (type.kind === 'int' || type.kind === 'bigint') && !type.unsigned;
+  return isInteger && typeof literal === 'string';
 }

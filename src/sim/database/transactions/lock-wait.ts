@@ -14,8 +14,8 @@ const SECOND_US = 1_000_000;
 
 export function setLockWait(db: Database, session: Session, seconds: number): Step {
   const result = messageResult(`Lock wait timeout set to ${seconds} s for this session.`);
-  const own = sessionWith(session, { lockWaitS: seconds });
-  return on(withSession(db, inPhase(own, { kind: 'reply', result })));
+  const updated = sessionWith(session, { lockWaitS: seconds });
+  return on(withSession(db, inPhase(updated, { kind: 'reply', result })));
 }
 
 /**

@@ -17,7 +17,8 @@ export function save(
   }: Extract<Statement, { readonly kind: 'savepoint' | 'rollback-to' | 'release-savepoint' }>,
 ): Step {
   const { txn } = session;
-  const into = (own: Session, phase: Phase): Step => on(withSession(db, inPhase(own, phase)));
+  const into = (updated: Session, phase: Phase): Step =>
+    on(withSession(db, inPhase(updated, phase)));
   if (!txn) return failed(db, session, 'No transaction is open: run BEGIN first.');
   const at = txn.savepoints.findLastIndex((each) => sameName(each.name, name));
   const found = txn.savepoints[at];

@@ -22,10 +22,10 @@ export function alterTable(
   db: Database,
   session: Session,
   catalogue: CatalogueBody,
-  { name: wanted, add }: AlterTable,
+  { name: tableName, add }: AlterTable,
   atUs: number,
 ): Step {
-  const found = findTable(catalogue, wanted, session.database);
+  const found = findTable(catalogue, tableName, session.database);
   if (!found.ok) return failed(db, session, found.problem);
   const problem = problemOfMoreColumns(catalogue, add.length);
   if (problem !== null) return failed(db, session, problem);

@@ -29,21 +29,21 @@ export function runChange(
     const messages = [rowsText(changed, set === null ? 'deleted' : 'updated'), ...unchanged(same)];
     return finished(before, session, { kind: 'done', changed, says: messages.join(' ') });
   }
-  const { db, session: own } = withTransaction(before, session, false);
+  const { db, session: txnSession } = withTransaction(before, session, false);
   const leaf = rowsFrom(getPage, phase.table, phase.rest);
   if (leaf.kind === 'miss') return missed(db, leaf);
-  if (leaf.kind === 'damage') return failed(db, own, leaf.problem);
+  if (leaf.kind === 'damage') return failed(db, txnSession, leaf.problem);
   for (const row of leaf.rows) {
-    const wait = findRowLockConflict(db, own.id, phase.table, row.key);
-    if (wait !== null) return waitsFor(db, own.id, wait);
+    const wait = findRowLockConflict(db, txnSession.id, phase.table, row.key);
+    if (wait !== null) return waitsFor(db, txnSession.id, wait);
     if (!row.deleted && isSelected(row.values, phase.checks)) {
-      return changeOne(db, own, phase, phase.rest, leaf, row, getPage);
+      return changeOne(db, txnSession, phase, phase.rest, leaf, row, getPage);
     }
   }
-  return on(withSession(db, inPhase(own, goneOn(phase, leaf.rest, phase.changed))));
+  return on(withSession(db, inPhase(txnSession, advancePhase(phase, leaf.rest, phase.changed))));
 }
 
-const goneOn = (
+const advancePhase = (
   { kind, table, checks, set, same }: Change,
   rest: KeyRange | null,
   changed: number,
@@ -62,13 +62,13 @@ function changeOne(
   const values = afterSet(table, row, set ?? [], set !== null && goesByManual(db, session.id));
   if (!values.ok) return failed(db, session, values.problem);
   const next = locked(db, session, table, row.key);
-  const own = sessionOf(next, session.id);
-  if (own.txn === null) return on(next);
+  const txnSession = sessionOf(next, session.id);
+  if (txnSession.txn === null) return on(next);
   const rest = after(range, row.key);
   if (values.value === null)
-    return on(withSession(next, inPhase(own, { ...phase, rest, same: phase.same + 1 })));
-  const onward = goneOn(phase, rest, phase.changed + 1);
-  return changeRow(next, own, own.txn, getPage, {
+    return on(withSession(next, inPhase(txnSession, { ...phase, rest, same: phase.same + 1 })));
+  const onward = advancePhase(phase, rest, phase.changed + 1);
+  return changeRow(next, txnSession, txnSession.txn, getPage, {
     table,
     leaf: path.leaf,
     before: row,

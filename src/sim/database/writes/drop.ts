@@ -40,18 +40,19 @@ export function removeTables(
   if (tables.length === 0 && database === null)
     return finished(before, session, messageResult(message));
   // Locks that it waits for become its own, and a transaction's end gives them on.
-  const { db, session: own } = withTransaction(before, session, false);
+  const { db, session: txnSession } = withTransaction(before, session, false);
   for (const table of tables) {
-    const wait = lockOn(db, own.id, table);
-    if (wait !== null) return waitsFor(db, own.id, wait);
+    const wait = lockOn(db, txnSession.id, table);
+    if (wait !== null) return waitsFor(db, txnSession.id, wait);
   }
-  if (statement.kind === 'truncate-table') return truncate(db, own, tables, message, getPage);
+  if (statement.kind === 'truncate-table')
+    return truncate(db, txnSession, tables, message, getPage);
   const drops = tables.map(
     ({ root, name }): Delta => ({ kind: 'drop-table', root, name, txn: db.nextTxn }),
   );
   const last: readonly Delta[] =
     database === null ? [] : [{ kind: 'drop-database', name: database }];
-  return removed(db, own, [], [...drops, ...last], message);
+  return removed(db, txnSession, [], [...drops, ...last], message);
 }
 
 function planRemoval(

@@ -32,19 +32,19 @@ export function runInsert(
   if (values === undefined) {
     return inserted(before, session, phase);
   }
-  const { db, session: own } = withTransaction(before, session, false);
+  const { db, session: txnSession } = withTransaction(before, session, false);
   const { table } = phase;
   const key = keyOf(table, values);
-  const wait = findRowLockConflict(db, own.id, table, key);
-  if (wait !== null) return waitsFor(db, own.id, wait);
+  const wait = findRowLockConflict(db, txnSession.id, table, key);
+  if (wait !== null) return waitsFor(db, txnSession.id, wait);
   const path = descend(getPage, table.root, key);
   if (path.kind === 'miss') return missed(db, path);
-  if (path.kind === 'damage') return failed(db, own, path.problem);
+  if (path.kind === 'damage') return failed(db, txnSession, path.problem);
   const row = rowIn(path.leaf, key) ?? null;
   if (row === null && path.leaf.body.rows.length >= LEAF_ROWS)
-    return lazyPageSplit.module.splitForInsert(db, own, path, key, getPage);
-  if (row !== null && !row.deleted) return onDuplicate(db, own, phase, path, row, getPage);
-  return write(db, own, phase, path, row, values, getPage);
+    return lazyPageSplit.module.splitForInsert(db, txnSession, path, key, getPage);
+  if (row !== null && !row.deleted) return onDuplicate(db, txnSession, phase, path, row, getPage);
+  return write(db, txnSession, phase, path, row, values, getPage);
 }
 
 /** The answer, with the number that AUTO_INCREMENT gave: the first one, when there are several. */
@@ -59,8 +59,8 @@ function inserted(db: Database, session: Session, phase: Insert): Step {
   else if (skipped > 0) messages.push(`${formatCount(skipped, 'row')} skipped: duplicate key.`);
   if (firstId !== null)
     messages.push(`AUTO_INCREMENT assigned ${numbersFrom(firstId, rows.length)}.`);
-  const own = sessionWith(session, { lastId: firstId ?? session.lastId });
-  return finished(db, own, { kind: 'done', changed: count, says: messages.join(' ') });
+  const nextSession = sessionWith(session, { lastId: firstId ?? session.lastId });
+  return finished(db, nextSession, { kind: 'done', changed: count, says: messages.join(' ') });
 }
 
 const numbersFrom = (first: number, rows: number): string =>
@@ -77,11 +77,11 @@ function write(
 ): Step {
   const { table } = phase;
   const next = locked(db, session, table, keyOf(table, values));
-  const own = sessionOf(next, session.id);
-  if (own.txn === null) return on(next);
+  const txnSession = sessionOf(next, session.id);
+  if (txnSession.txn === null) return on(next);
   const onward = withNext(phase, phase.skipped);
   const change = { table, leaf, before: row, values, deleted: false, onward };
-  return changeRow(next, own, own.txn, getPage, change);
+  return changeRow(next, txnSession, txnSession.txn, getPage, change);
 }
 
 const withNext = (
@@ -107,11 +107,11 @@ function onDuplicate(
   getPage: GetPage,
 ): Step {
   const { table, onDuplicate: setters } = phase;
-  const given = phase.rows[phase.next] ?? [];
+  const newValues = phase.rows[phase.next] ?? [];
   if (setters === 'ignore') {
     return on(withSession(db, inPhase(session, withNext(phase, phase.skipped + 1))));
   }
-  if (setters === 'replace') return write(db, session, phase, path, row, given, getPage);
+  if (setters === 'replace') return write(db, session, phase, path, row, newValues, getPage);
   if (setters.length === 0) {
     const name = table.columns[table.key]?.name ?? 'key';
     return failed(
@@ -121,7 +121,7 @@ function onDuplicate(
     );
   }
   const byManual = goesByManual(db, session.id);
-  const values = afterSet(table, widened(row, table.schema), setters, byManual, given);
+  const values = afterSet(table, widened(row, table.schema), setters, byManual, newValues);
   if (!values.ok) return failed(db, session, values.problem);
   if (values.value === null) {
     const next = locked(db, session, table, row.key);

@@ -27,17 +27,17 @@ export function runPick(before: Database, session: Session, phase: Pick, getPage
     }, null);
     return on(withSession(before, inPhase(session, { ...onward, rest: ranges })));
   }
-  const { db, session: own } = withTransaction(before, session, false);
+  const { db, session: txnSession } = withTransaction(before, session, false);
   const leaf = rowsFrom(getPage, table, rest);
   if (leaf.kind === 'miss') return missed(db, leaf);
-  if (leaf.kind === 'damage') return failed(db, own, leaf.problem);
+  if (leaf.kind === 'damage') return failed(db, txnSession, leaf.problem);
   for (const row of leaf.rows) {
-    const wait = findRowLockConflict(db, own.id, table, row.key);
-    if (wait !== null) return waitsFor(db, own.id, wait);
+    const wait = findRowLockConflict(db, txnSession.id, table, row.key);
+    if (wait !== null) return waitsFor(db, txnSession.id, wait);
   }
   const more = leaf.rows.filter(({ deleted, values }) => !deleted && satisfies(values, checks));
   const all = [...found, ...more.map(({ values }) => values)];
   const isEnough = order.length === 0 && limit !== null && all.length >= limit;
   const next: Pick = { ...phase, found: all, rest: isEnough ? null : leaf.rest };
-  return on(withSession(db, inPhase(own, next)));
+  return on(withSession(db, inPhase(txnSession, next)));
 }

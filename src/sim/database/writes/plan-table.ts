@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { type ColumnType, TYPE_LIMITS, WHOLE } from '../statements/column-type.ts';
+import { type ColumnType, INTEGER_MAX_VALUES, TYPE_LIMITS } from '../statements/column-type.ts';
 import type { ColumnDefinition, CreateTable } from '../statements/definition.ts';
 import { type Column, sameName, type Table } from '../statements/table.ts';
 import { typeText } from '../statements/type-text.ts';
@@ -46,24 +46,24 @@ export function planColumn(
   isKey: boolean,
   converts: boolean,
 ): Result<Column> {
-  const { name, type, default: given = null, counts, renews, comment } = definition;
+  const { name, type, default: defaultValue = null, counts, renews, comment } = definition;
   const problem = problemOfName(name) ?? problemOfColumn(definition, isKey, converts);
   if (problem !== null) return err(problem);
   const nullable = !definition.notNull && !isKey;
-  const stamps = typeof given === 'object' && given !== null;
+  const stamps = typeof defaultValue === 'object' && defaultValue !== null;
   const column: Column = {
     name,
     type,
     nullable,
     default: null,
-    required: !nullable && given === null,
+    required: !nullable && defaultValue === null,
     ...(stamps ? { stamps } : {}),
     ...(renews ? { renews } : {}),
     ...(counts ? { counts } : {}),
     ...(comment === undefined ? {} : { comment }),
   };
-  if (given === null || stamps) return ok(column);
-  const value = storedIn(column, given, converts);
+  if (defaultValue === null || stamps) return ok(column);
+  const value = storedIn(column, defaultValue, converts);
   if (value.ok) return ok({ ...column, default: value.value });
   return err(`Invalid DEFAULT. ${value.problem}`);
 }
@@ -73,14 +73,14 @@ function problemOfColumn(
   isKey: boolean,
   converts: boolean,
 ): string | null {
-  const { name, type, default: given, counts, renews } = definition;
+  const { name, type, default: defaultValue, counts, renews } = definition;
   const wrong = problemOfType(type, converts);
   if (wrong !== null) return `Column ${name}: ${wrong}`;
   const hasTime = type.kind === 'datetime' || type.kind === 'timestamp';
-  if (!hasTime && (renews || (typeof given === 'object' && given !== null))) {
+  if (!hasTime && (renews || (typeof defaultValue === 'object' && defaultValue !== null))) {
     return `Column ${name} is ${typeText(type)}: CURRENT_TIMESTAMP works only with DATETIME and TIMESTAMP.`;
   }
-  if (counts && !(isKey && type.kind in WHOLE)) {
+  if (counts && !(isKey && type.kind in INTEGER_MAX_VALUES)) {
     return `Column ${name}: AUTO_INCREMENT works only on an integer primary key.`;
   }
   if (isKey && type.kind === 'text')

@@ -92,8 +92,8 @@ export function interpreted(): Driver {
   };
   const scopes = new WeakMap<AnyStateMachine, AnyActorScope>();
   const scopeOf = (machine: AnyStateMachine): AnyActorScope => {
-    const known = scopes.get(machine);
-    if (known !== undefined) return known;
+    const cached = scopes.get(machine);
+    if (cached !== undefined) return cached;
     const scope = inertScope(machine, collect);
     scopes.set(machine, scope);
     return scope;
@@ -139,7 +139,7 @@ export function compiled(reference: Driver = interpreted()): Driver {
   return (machine, snapshot, context, event) => {
     const plan = plans.find(machine, snapshot, event.type);
     if (plan === 'interpret') return reference(machine, snapshot, context, event);
-    const branch = chosen(plan, context, event);
+    const branch = selectBranch(plan, context, event);
     if (branch === undefined) return { snapshot, context, effects: NO_EFFECTS, accepted: false };
     if (!branch.moves) return applyRule(snapshot, branch.rule, context, event);
     if (branch.to !== null) return applyRule(branch.to, branch.rule, context, event);
@@ -149,7 +149,11 @@ export function compiled(reference: Driver = interpreted()): Driver {
   };
 }
 
-function chosen(plan: readonly Branch[], context: unknown, event: EventObject): Branch | undefined {
+function selectBranch(
+  plan: readonly Branch[],
+  context: unknown,
+  event: EventObject,
+): Branch | undefined {
   for (const branch of plan)
     if (branch.guard === null || branch.guard({ context, event })) return branch;
   return undefined;

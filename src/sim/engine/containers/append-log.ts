@@ -53,8 +53,8 @@ export class AppendLog<T> {
       tail.push(item);
       return new AppendLog(this.#chunks, this.#skip, this.length + 1);
     }
-    const own = tail === undefined ? [item] : [...tail.slice(0, used), item];
-    return new AppendLog([...this.#chunks.slice(0, at), own], this.#skip, this.length + 1);
+    const newChunk = tail === undefined ? [item] : [...tail.slice(0, used), item];
+    return new AppendLog([...this.#chunks.slice(0, at), newChunk], this.#skip, this.length + 1);
   }
 
   /** Without its first `count` entries. */
@@ -62,10 +62,10 @@ export class AppendLog<T> {
     if (count <= 0) return this;
     if (count >= this.length) return AppendLog.empty<T>();
     const place = this.#skip + count;
-    const whole = place >> BITS;
+    const droppedChunks = place >> BITS;
     const end = Math.ceil((this.#skip + this.length) / CHUNK);
     return new AppendLog(
-      whole === 0 ? this.#chunks : this.#chunks.slice(whole, end),
+      droppedChunks === 0 ? this.#chunks : this.#chunks.slice(droppedChunks, end),
       place & (CHUNK - 1),
       this.length - count,
     );

@@ -27,10 +27,10 @@ export class Vector<T> {
   with(index: number, item: T): Vector<T> {
     const chunk = this.#chunks[index >> BITS];
     if (chunk === undefined || index >= this.length) return this;
-    const own = chunk.slice();
-    own[index & (WIDTH - 1)] = item;
+    const newChunk = chunk.slice();
+    newChunk[index & (WIDTH - 1)] = item;
     const chunks = this.#chunks.slice();
-    chunks[index >> BITS] = own;
+    chunks[index >> BITS] = newChunk;
     return new Vector(chunks, this.length);
   }
 

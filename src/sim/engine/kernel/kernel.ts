@@ -173,8 +173,8 @@ export class Kernel<S extends System> {
   #intervene(intervention: S['intervention']): SimEvent<S> {
     this.#applied++;
     this.#tick(Math.max(intervention.at.timeUs, this.#nowUs));
-    const isThere = (id: ActorId): boolean => this.actor(id) !== undefined;
-    this.#react(this.#model.react(this.#network, intervention, isThere));
+    const actorExists = (id: ActorId): boolean => this.actor(id) !== undefined;
+    this.#react(this.#model.react(this.#network, intervention, actorExists));
     const message = { type: 'INTERVENTION', intervention };
     const envelope = this.#createEnvelope(OUTSIDE, OUTSIDE, message, this.#nowUs, 0, null, null);
     return this.#happened(
@@ -307,12 +307,12 @@ export class Kernel<S extends System> {
 
   #delayUs(delay: Delay, id: ActorId, random: number): Micros {
     if (typeof delay === 'number') return delay;
-    const own = redraw(random, DELAY);
+    const delayRandom = redraw(random, DELAY);
     if ('table' in delay) {
-      const drawn = this.#model.sample(delay.table, id, this.#network, own);
+      const drawn = this.#model.sample(delay.table, id, this.#network, delayRandom);
       return Math.floor((drawn * (delay.permille ?? 1000)) / 1000) + (delay.extraUs ?? 0);
     }
-    return delay.fromUs + below(own, delay.toUs - delay.fromUs);
+    return delay.fromUs + below(delayRandom, delay.toUs - delay.fromUs);
   }
 
   #createEnvelope(

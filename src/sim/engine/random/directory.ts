@@ -19,7 +19,7 @@ export interface Entry {
   /** By receiver, then by kind. */
   readonly links: Map<ActorId, Map<string, Link>>;
   /** Those that lead back to it, as its timers' do. */
-  readonly own: Map<string, Link>;
+  readonly selfLinks: Map<string, Link>;
 }
 
 /**
@@ -50,8 +50,13 @@ export class Directory {
   entry(id: ActorId): Entry {
     let entry = this.#entries.get(id);
     if (entry === undefined) {
-      const own = new Map<string, Link>();
-      entry = { index: this.#names.length, hash: hashText(id), links: new Map([[id, own]]), own };
+      const selfLinks = new Map<string, Link>();
+      entry = {
+        index: this.#names.length,
+        hash: hashText(id),
+        links: new Map([[id, selfLinks]]),
+        selfLinks,
+      };
       this.#entries.set(id, entry);
       this.#names.push(id);
     }
@@ -78,7 +83,7 @@ export class Directory {
   }
 
   timerLink(self: Entry, id: ActorId, timer: string): Link {
-    return self.own.get(timer) ?? this.#linkOf(self.own, self, id, familyOf(timer));
+    return self.selfLinks.get(timer) ?? this.#linkOf(self.selfLinks, self, id, familyOf(timer));
   }
 
   /** Who is at the end of a link. */

@@ -38,6 +38,6 @@ export function quantileAt(table: Quantiles, random: number): Micros {
   const index = octave * STEPS + ((random >>> bits) & (STEPS - 1));
   const low = table[index] ?? 0;
   const high = table[index + 1] ?? low;
-  const whole = 1 << bits;
-  return low + Math.floor(((high - low) * (random & (whole - 1))) / whole + 0.5);
+  const stepSize = 1 << bits;
+  return low + Math.floor(((high - low) * (random & (stepSize - 1))) / stepSize + 0.5);
 }

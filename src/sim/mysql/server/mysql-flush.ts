@@ -46,7 +46,7 @@ function waitsForCache({ sessions, waiting }: Mysql['db']): boolean {
 export function startFlush(mysql: Mutable<Mysql>, atUs: Micros, effects: Effect[]): void {
   mysql.flushing = false;
   if (mysql.flush !== null) return;
-  const pages = chosen(mysql);
+  const pages = selectPagesToFlush(mysql);
   if (pages.length === 0) {
     // Nothing may go before its redo has.
     writeLog(mysql, atUs, effects);
@@ -66,7 +66,7 @@ export function startFlush(mysql: Mutable<Mysql>, atUs: Micros, effects: Effect[
 
 const RETRY_US = 2_000;
 
-function chosen({ dirty, db, logged, setup }: Mysql): readonly Page[] {
+function selectPagesToFlush({ dirty, db, logged, setup }: Mysql): readonly Page[] {
   const candidates: { readonly page: Page; readonly since: number }[] = [];
   each(dirty, (no: PageNo, since) => {
     const page = cached(db.cache, no);

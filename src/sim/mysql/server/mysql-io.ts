@@ -94,7 +94,7 @@ function isStaging({ ios }: Mysql): boolean {
 }
 
 /** The standby has it on both its volumes and has said so: all five steps are done. */
-export function stagedThere(
+export function completeStandbyWrite(
   mysql: Mutable<Mysql>,
   staged: Staged,
   atUs: Micros,

@@ -29,8 +29,8 @@ export function startStatement(mysql: Mysql, { message, atUs }: Delivery<Query>)
   const { session, statement, text } = message;
   const { id, firstDatabase } = mysql.setup;
   if (hasWork(mysql.db, session)) return [mysql, []];
-  const known = get(mysql.db.sessions, session) !== undefined;
-  const db = known ? mysql.db : openSession(mysql.db, session, firstDatabase);
+  const hasSession = get(mysql.db.sessions, session) !== undefined;
+  const db = hasSession ? mysql.db : openSession(mysql.db, session, firstDatabase);
   const effects: Effect[] = [note({ type: 'statement', instance: id, session, text })];
   const next = cloneInstance(mysql);
   next.db = submit(db, session, statement);

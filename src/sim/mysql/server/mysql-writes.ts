@@ -11,7 +11,7 @@ import {
   writeCheckpoint,
   writePages,
 } from './mysql-flush.ts';
-import { stagedThere, withoutStandby, writtenHere } from './mysql-io.ts';
+import { completeStandbyWrite, withoutStandby, writtenHere } from './mysql-io.ts';
 import { logWritten } from './mysql-log.ts';
 import { purgeSoon } from './mysql-sessions.ts';
 import { wake } from './mysql-wake.ts';
@@ -29,7 +29,7 @@ export function written(mysql: Mysql, { message, atUs }: Delivery<Written>): Out
 export function staged(mysql: Mysql, { message, atUs }: Delivery<Staged>): Outcome<Mysql> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  const io = stagedThere(next, message, atUs, effects);
+  const io = completeStandbyWrite(next, message, atUs, effects);
   if (io === null) return [mysql, NO_EFFECTS];
   completed(next, io, atUs, effects);
   return [next, effects];

@@ -104,13 +104,13 @@ const apart =
     const meanwhile = between(rng, complete);
     script.perhaps(200, { op: 'read', target: REPLICA }).do(...meanwhile);
     script.wait(0, meanwhile.length > 0 ? 150 : 10);
-    const gone = rng.permille(700) ? complete.slice(0, 4) : rng.some(hosts, rng.below(4));
-    script.do(...crashes([WRITER, ...gone]));
+    const crashed = rng.permille(700) ? complete.slice(0, 4) : rng.some(hosts, rng.below(4));
+    script.do(...crashes([WRITER, ...crashed]));
     if (rng.permille(400)) {
       const next = rng.permille(700) ? complete : rng.some(hosts, 2);
       script.wait(130, 200).do({ op: 'read', target: REPLICA }).wait(10, 40);
       script.do(...crashes([REPLICA, ...next]));
-      script.do(...[WRITER, ...gone].map((target): Act => ({ op: 'restore', target })));
+      script.do(...[WRITER, ...crashed].map((target): Act => ({ op: 'restore', target })));
     }
     return script.acts.flat();
   };
@@ -122,7 +122,7 @@ const replaced: Between = (rng, complete) => {
 };
 
 /** A zone goes and is given up for long. */
-const givenUp: Between = (rng) => {
+const loseZoneLongTerm: Between = (rng) => {
   const az = rng.pick(AZS) ?? 'C';
   return [
     { op: 'crash-zone', az },
@@ -175,6 +175,6 @@ export const APART_PROFILES: readonly Profile[] = [
     says: 'Segments diverge, an Availability Zone fails and the write quorum changes to 3 of 4, and then the writer crashes.',
     changes: calm,
     lengthMs: LENGTH_MS,
-    always: apart(givenUp),
+    always: apart(loseZoneLongTerm),
   },
 ];

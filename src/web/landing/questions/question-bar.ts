@@ -51,7 +51,7 @@ export class QuestionBar {
   #goTo(count: number): void {
     // Whoever drags the slider has moved it: it may have to go back.
     this.#shown = '';
-    const { from, to } = this.#player.kept();
+    const { from, to } = this.#player.cachedRange();
     const event = this.#player.eventAt(Math.max(from, Math.min(count, to)));
     if (event) this.#player.seek({ timeUs: event.timeUs, n: event.n });
   }
@@ -98,7 +98,7 @@ export class QuestionBar {
     const from = Math.min(this.#from, count);
     const length = Math.max(
       MIN_TIMELINE_EVENTS,
-      Math.ceil((player.kept().to - from) * HEADROOM_FACTOR),
+      Math.ceil((player.cachedRange().to - from) * HEADROOM_FACTOR),
     );
     const key = `${from}/${count}/${length}`;
     if (key === this.#shown) return;

@@ -40,10 +40,10 @@ const newestOf = ({ scl, ahead }: SegmentView, records: readonly Lsn[]): Lsn | u
 
 function logs(moment: SimpleMoment, layout: SimpleLayout): readonly Origin[] {
   const segments = membersInSlots(moment);
-  const known = newest(segments);
+  const recentLsns = newest(segments);
   return segments.flatMap((holder) => {
     const card = segmentCardRect(moment, layout, holder.id);
-    const lsn = newestOf(holder, known);
+    const lsn = newestOf(holder, recentLsns);
     if (!card || lsn === undefined) return [];
     const { host } = holder;
     const name = `Show where ${host} got its latest redo record`;

@@ -103,15 +103,15 @@ const byFullName = (action: Action): Action => ({ ...action, short: undefined })
 function segmentActions(view: ClusterView, id: string): readonly Action[] {
   const segment = segmentOf(view, id);
   if (!segment) return [];
-  const own = acts(view, id, 'segment');
+  const directActions = acts(view, id, 'segment');
   return [
     selects('node', segment.host, `node ${segment.host}`),
     selects('group', segment.group, `PG ${segment.group}`),
-    ...own,
+    ...directActions,
     ...acts(view, segment.host, 'node')
       .filter(
         ({ group, id: name }) =>
-          ['Fault', 'Heal'].includes(group) && own.every((action) => action.id !== name),
+          ['Fault', 'Heal'].includes(group) && directActions.every((action) => action.id !== name),
       )
       .map(byFullName),
   ];
@@ -138,7 +138,7 @@ function groupActions(view: ClusterView, id: number): readonly Action[] {
     ...acts(view, String(id), 'group'),
     // One to bring back, and one to break.
     ...(['Heal', 'Fault'] as const).flatMap(
-      (wanted) => powers.find(({ group }) => group === wanted) ?? [],
+      (actionGroup) => powers.find(({ group }) => group === actionGroup) ?? [],
     ),
   ];
 }

@@ -15,7 +15,9 @@ const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   history: loadedLater(async () => (await import('./history.tsx')).HistoryDialog),
   about: loadedLater(async () => (await import('./about.tsx')).AboutDialog),
   palette: loadedLater(async () => (await import('./palette/palette.tsx')).PaletteDialog),
-  chart: loadedLater(async () => (await import('../inspector/chart/whole-chart.tsx')).WholeChart),
+  chart: loadedLater(
+    async () => (await import('../inspector/chart/whole-chart.tsx')).FullChartDialog,
+  ),
   'raw-link': loadedLater(async () => (await import('./raw-link.tsx')).RawLinkDialog),
 };
 

@@ -50,7 +50,7 @@ function Group({ name, commands }: GroupProps) {
     <section className={styles['group']}>
       <h3>{name}</h3>
       <dl>
-        {commands.filter(isThere).map((command) => (
+        {commands.filter(isListed).map((command) => (
           <div key={command.id}>
             <dt>{command.title()}</dt>
             <dd>
@@ -58,7 +58,7 @@ function Group({ name, commands }: GroupProps) {
                 <kbd key={keys}>{keys}</kbd>
               ))}
               {hasKeys(command) ? null : <span>via Search</span>}
-              {(command.timelineKeys ?? []).filter(isOwn(command)).map((keys) => (
+              {(command.timelineKeys ?? []).filter(isTimelineOnly(command)).map((keys) => (
                 <span key={keys}>
                   <kbd>{keys.replace('Arrow', '')}</kbd> on the timeline
                 </span>
@@ -76,11 +76,11 @@ const hasKeys = ({ keys, stageKeys = [], timelineKeys = [] }: Command): boolean 
   keys.length + stageKeys.length + timelineKeys.length > 0;
 
 /** A key that does the same everywhere is named once. */
-const isOwn =
+const isTimelineOnly =
   ({ stageKeys = [] }: Command) =>
   (key: string): boolean =>
     !stageKeys.includes(key);
 
 /** Keys of groups that this volume does not have would only fill the page. */
-const isThere = ({ id, enabled }: Command): boolean =>
+const isListed = ({ id, enabled }: Command): boolean =>
   !id.startsWith('focus-group-') || enabled() === true;

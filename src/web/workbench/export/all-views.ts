@@ -10,7 +10,7 @@ const VIEW_TIMEOUT_MS = 5_000;
 const LOADING_VIEW_TIMEOUT_MS = 30_000;
 const POLL_INTERVAL_MS = 30;
 
-interface Wanted {
+interface ExportOptions {
   readonly theme: Theme;
   readonly transparent: boolean;
 }
@@ -32,7 +32,7 @@ type Make = (picture: ExportedPicture) => Promise<Uint8Array<ArrayBuffer>>;
  */
 export async function allViews(
   page: PageParts,
-  wanted: Wanted,
+  options: ExportOptions,
   {
     ending,
     make,
@@ -53,8 +53,8 @@ export async function allViews(
       onProgress(title, i + 1);
       last = id;
       setTab(id);
-      await shown(page, id, wanted.theme);
-      const picture = pictureNow(page, { ...wanted, link: links.linkHere() });
+      await shown(page, id, options.theme);
+      const picture = pictureNow(page, { ...options, link: links.linkHere() });
       if (picture) files[`${i + 1}-${id}.${ending}`] = await make(picture);
       else missing.push(title);
     }
@@ -75,9 +75,9 @@ export async function allViews(
 /** Waits until a view has its picture of the present moment, or has none to give. */
 async function shown({ showing, frames }: PageParts, view: ViewTab, theme: Theme): Promise<void> {
   const begunMs = frames.now();
-  const isThere = (): boolean =>
+  const hasPicture = (): boolean =>
     showing.isReady(view) && showing.snapshot({ theme, size: null }) !== null;
-  while (!isThere()) {
+  while (!hasPicture()) {
     const waitedMs = frames.now() - begunMs;
     const isLoading = showing.offers(view) && !showing.isReady(view);
     if (waitedMs > (isLoading ? LOADING_VIEW_TIMEOUT_MS : VIEW_TIMEOUT_MS)) return;

@@ -34,13 +34,13 @@ export function commitsTable(player: RunPlayer, link: string): ExportedTable {
   const { commits, fromUs } = reader.upToNow(player);
   const until = clockText(player.position().timeUs);
   const since = fromUs > 0 ? `from ${clockText(fromUs)}` : 'from the beginning';
-  const gone = fromUs > 0 ? ' Earlier commits are no longer in memory.' : '';
+  const evictedNote = fromUs > 0 ? ' Earlier commits are no longer in memory.' : '';
   return {
     name: 'commits',
     columns: COLUMNS,
     rows: commits.map(rowOf),
     link,
-    range: `${formatCount(commits.length, 'commit')}, ${since} to ${until}.${gone}`,
+    range: `${formatCount(commits.length, 'commit')}, ${since} to ${until}.${evictedNote}`,
     scenario: scenario.title,
     seed,
   };

@@ -21,14 +21,14 @@ const COLUMNS: ExportedTable['columns'] = [
   { key: 'transactions', head: 'Transactions (number)' },
 ];
 
-type EventsTableSource = Pick<RunPlayer, 'run' | 'count' | 'kept' | 'eventAt' | 'writerAt'>;
+type EventsTableSource = Pick<RunPlayer, 'run' | 'count' | 'cachedRange' | 'eventAt' | 'writerAt'>;
 
 /** Everything told of the run up to the present moment: as far back as accounts of events are kept. */
 export function eventsTable(player: EventsTableSource, link: string): ExportedTable {
   const { scenario, seed } = player.run();
   const narrator = new EventNarrator(narrate, player);
   const last = player.count();
-  const first = Math.max(1, player.kept().from);
+  const first = Math.max(1, player.cachedRange().from);
   const rows: ExportedTable['rows'][number][] = [];
   for (let count = first; count <= last; count++) {
     const event = player.eventAt(count);

@@ -46,9 +46,9 @@ export function legendOf(
   only?: readonly string[],
 ): readonly LegendRow[] {
   if (only) return marks(theme, only);
-  const own = view === 'cluster' ? marks(theme) : drawn(view);
+  const rows = view === 'cluster' ? marks(theme) : drawn(view);
   const note = NOTES[view];
-  return note === undefined ? own : [...own, { mark: null, name: '', description: note }];
+  return note === undefined ? rows : [...rows, { mark: null, name: '', description: note }];
 }
 
 const drawn = (view: ViewTab): readonly LegendRow[] =>

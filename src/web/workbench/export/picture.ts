@@ -7,7 +7,7 @@ import type { PageParts } from '../hooks/page.ts';
 import { legendOf } from './legend-of.ts';
 import { currentExportCaption } from './words-now.ts';
 
-interface Wanted {
+interface PictureExportOptions {
   readonly theme: Theme;
   readonly transparent: boolean;
   readonly link: string;
@@ -26,7 +26,7 @@ export interface ExportedPicture {
 /** The view on screen at the present moment, with its words around it; null when it is no picture. */
 export function pictureNow(
   page: PageParts,
-  { theme, transparent, link }: Wanted,
+  { theme, transparent, link }: PictureExportOptions,
 ): ExportedPicture | null {
   const scene = page.showing.snapshot({ theme, size: null });
   if (!scene) return null;
@@ -36,7 +36,7 @@ export function pictureNow(
     caption,
     facts,
     link,
-    legend: legendOf(tab, theme, page.showing.own?.marks),
+    legend: legendOf(tab, theme, page.showing.overrides?.marks),
   };
   const card: ExportFigure = buildExportFigure(
     scene,

@@ -29,7 +29,10 @@ export interface SequenceNow {
 
 /** What a diagram is made from. */
 export interface SequenceSources {
-  readonly player: Pick<RunPlayer, 'run' | 'position' | 'count' | 'kept' | 'eventAt' | 'loop'>;
+  readonly player: Pick<
+    RunPlayer,
+    'run' | 'position' | 'count' | 'cachedRange' | 'eventAt' | 'loop'
+  >;
   readonly store: Pick<AppStore, 'getState'>;
   readonly link: string;
 }
@@ -41,13 +44,13 @@ export interface SequenceSources {
 export function sequenceNow({ player, store, link }: SequenceSources): SequenceNow {
   const draw = (subject: SequenceSubject, { events }: Read) =>
     sequenceDiagram(events, player.run(), link, subject);
-  const txn = chosenTxn(store);
+  const txn = selectedTxn(store);
   const ofTxn = txn === null ? NOTHING : aroundTxn(player, txn);
-  const own = txn === null ? null : draw({ kind: 'transaction', txn }, ofTxn);
-  if (own?.ok) {
+  const txnDiagram = txn === null ? null : draw({ kind: 'transaction', txn }, ofTxn);
+  if (txnDiagram?.ok) {
     const until = ofTxn.cutUs === null ? 'this moment' : clockText(ofTxn.cutUs);
     const description = `It shows transaction ${txn} up to ${until}.`;
-    return { description, name: `transaction ${txn}`, text: own.value };
+    return { description, name: `transaction ${txn}`, text: txnDiagram.value };
   }
   const nowUs = player.position().timeUs;
   const loop = player.loop();
@@ -58,7 +61,8 @@ export function sequenceNow({ player, store, link }: SequenceSources): SequenceN
   const stretch = draw({ kind: 'range', fromUs, toUs }, read);
   const description = `The diagram shows all messages from ${clockText(fromUs)} to ${clockText(toUs)}.`;
   return {
-    description: own === null ? `${description} ${HOW}` : `${own.problem} ${description}`,
+    description:
+      txnDiagram === null ? `${description} ${HOW}` : `${txnDiagram.problem} ${description}`,
     name: 'sequence',
     text: stretch.ok ? stretch.value : '',
   };
@@ -86,7 +90,7 @@ function aroundTxn(player: SequenceSources['player'], txn: number): Read {
 
 const HOW = 'To diagram a single transaction, select it or follow a write first.';
 
-function chosenTxn(store: SequenceSources['store']): number | null {
+function selectedTxn(store: SequenceSources['store']): number | null {
   const { followedTxn, selection } = store.getState();
   if (followedTxn !== null) return followedTxn;
   return selection?.kind === 'transaction' ? Number(selection.id) : null;

@@ -33,7 +33,7 @@ describe('events as a table', () => {
 
   it('say which are not kept any more', async () => {
     const player = await desk(5_000);
-    const late = { ...player, kept: () => ({ from: 11, to: player.count() }) };
+    const late = { ...player, cachedRange: () => ({ from: 11, to: player.count() }) };
     const table = eventsTable({ ...late, run: player.run, eventAt: player.eventAt }, LINK);
     expect(columnOf(table, 'event')[0]).toBe(11);
     expect(table.range).toMatch(
@@ -43,7 +43,7 @@ describe('events as a table', () => {
 
   it('say so when there is none', async () => {
     const player = await desk(0);
-    const none = { ...player, count: () => 0, kept: () => ({ from: 1, to: 0 }) };
+    const none = { ...player, count: () => 0, cachedRange: () => ({ from: 1, to: 0 }) };
     const { rows, range } = eventsTable({ ...none, run: player.run }, LINK);
     expect([rows, range]).toEqual([[], 'No events yet.']);
   });

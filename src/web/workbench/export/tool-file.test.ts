@@ -37,7 +37,10 @@ describe('a file for another tool', () => {
   it('reads no more of a long loop than is at hand', async () => {
     const player = await desk(2_000);
     player.setLoop({ fromUs: 0, toUs: millis(2_000) });
-    vi.spyOn(player, 'kept').mockReturnValue({ from: player.count() - 100, to: player.count() });
+    vi.spyOn(player, 'cachedRange').mockReturnValue({
+      from: player.count() - 100,
+      to: player.count(),
+    });
     const [all, one] = [vi.spyOn(player, 'events'), vi.spyOn(player, 'eventAt')];
     expect(toolFile(player, LINK, 'shiviz')?.description).toMatch(/to (1\.99\d|2\.000) s\.$/);
     const read = all.mock.results.flatMap(({ value }) => value).length + one.mock.calls.length;
@@ -46,7 +49,7 @@ describe('a file for another tool', () => {
 
   it('is there however far somebody has gone back in a long run', async () => {
     const player = await desk(12);
-    vi.spyOn(player, 'kept').mockReturnValue({ from: 1_000_000, to: 1_032_000 });
+    vi.spyOn(player, 'cachedRange').mockReturnValue({ from: 1_000_000, to: 1_032_000 });
     expect(toolFile(player, LINK, 'shiviz')?.description).toMatch(
       /from 0\.000 ms to 1[01]\.\d+ ms\.$/,
     );

@@ -8,7 +8,7 @@ import { eventsBetween } from './happenings-between.ts';
 
 type Shown = Pick<
   RunPlayer,
-  'run' | 'count' | 'kept' | 'eventAt' | 'loop' | 'position' | 'writerAt'
+  'run' | 'count' | 'cachedRange' | 'eventAt' | 'loop' | 'position' | 'writerAt'
 >;
 
 /** A run as another tool reads it. */
@@ -42,6 +42,6 @@ function shown(player: Shown, maxEvents: number): readonly AuroraEvent[] {
   const begins = loop ? firstFrom(player, { timeUs: loop.fromUs, n: 0 }) : 1;
   const last = loop ? firstFrom(player, { timeUs: loop.toUs + 1, n: 0 }) - 1 : player.count();
   // Of a long run what is at hand, or as much as the tool takes where somebody has gone back further.
-  const first = Math.max(begins, Math.min(player.kept().from, last - maxEvents));
+  const first = Math.max(begins, Math.min(player.cachedRange().from, last - maxEvents));
   return eventsBetween(player, first, last);
 }

@@ -32,7 +32,7 @@ export function currentExportCaption({
     tab,
     view,
     moment,
-    caption: verdict?.summary ?? showing.own?.caption() ?? description,
+    caption: verdict?.summary ?? showing.overrides?.caption() ?? description,
     title: `${scenario.title}: ${view}`,
     facts: verdict
       ? [verdict.note, named]

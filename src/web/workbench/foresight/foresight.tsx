@@ -67,16 +67,16 @@ export function ForesightNote() {
 function place(tooltip: HTMLElement, control: HTMLElement): void {
   if (!tooltip.matches(':popover-open')) tooltip.showPopover();
   const { width, height } = tooltip.getBoundingClientRect();
-  const own = control.getBoundingClientRect();
-  const group = control.closest('[role=group]')?.getBoundingClientRect() ?? own;
+  const controlBox = control.getBoundingClientRect();
+  const group = control.closest('[role=group]')?.getBoundingClientRect() ?? controlBox;
   const aside = group.left - GAP_PX - width;
   const below = group.bottom + GAP_PX;
   const above = Math.max(EDGE_PX, group.top - GAP_PX - height);
   const highest = innerHeight - height - EDGE_PX;
   const [left, top] =
     aside >= EDGE_PX
-      ? [aside, Math.min(own.top, highest)]
-      : [Math.min(own.left, innerWidth - width - EDGE_PX), below <= highest ? below : above];
+      ? [aside, Math.min(controlBox.top, highest)]
+      : [Math.min(controlBox.left, innerWidth - width - EDGE_PX), below <= highest ? below : above];
   tooltip.style.setProperty('inset-inline-start', `${Math.max(EDGE_PX, left)}px`);
   tooltip.style.setProperty('inset-block-start', `${top}px`);
 }

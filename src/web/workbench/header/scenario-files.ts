@@ -12,7 +12,7 @@ type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner' | 'questions'>;
 const TABLES = /\.(?:sql|csv|tsv)$/i;
 
 /** Opens a scenario file, an export or tables, or says in a sentence why it cannot be opened. */
-export async function openGiven(page: Around, file: File): Promise<void> {
+export async function openUserFile(page: Around, file: File): Promise<void> {
   const { player, store } = page;
   const { toast, setLinkProblem } = store.getState();
   const bytes = new Uint8Array(await file.slice(0, MAX_FILE_BYTES).arrayBuffer());
@@ -82,7 +82,7 @@ export function openFile(page: Around): void {
     '.json,.html,.jsonl,.sql,.csv,.tsv,.mmd,.log,.url,.svg,.txt,application/json,text/html';
   chooser.addEventListener('change', () => {
     const [file] = chooser.files ?? [];
-    if (file) void openGiven(page, file);
+    if (file) void openUserFile(page, file);
   });
   chooser.click();
 }

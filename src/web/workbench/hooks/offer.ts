@@ -24,7 +24,7 @@ export interface ViewOffer {
   /** Whether the picture is of the present moment, and not on its way there. */
   isReady(): boolean;
   /** What it says of itself and which marks of the legend it has, where that is not as the view has it. */
-  readonly own?: { caption(): string; readonly marks: readonly string[] };
+  readonly overrides?: { caption(): string; readonly marks: readonly string[] };
 }
 
 /** Rows of one kind, with what a reader far from the page has to know about them. */
@@ -70,8 +70,8 @@ export class Showing {
     return this.offers(view) && (this.#offer?.isReady() ?? false);
   }
 
-  get own(): ViewOffer['own'] {
-    return this.#offer?.own;
+  get overrides(): ViewOffer['overrides'] {
+    return this.#offer?.overrides;
   }
 
   /** The display list of what is on screen; null when that is no picture. */

@@ -24,16 +24,16 @@ export function useCamera(element: RefObject<HTMLElement | null>, zooming: Zoomi
     const over = element.current;
     if (!over || !size || maxZoom === null) return;
     let camera: Camera | null = null;
-    let gone = false;
+    let disposed = false;
     // Nobody zooms before the first picture is there.
     void import('../../../graphics/render/camera.ts').then(({ createCamera }) => {
-      if (gone) return;
+      if (disposed) return;
       camera = createCamera(over, (transform) => latest.current.moved(transform), maxZoom);
       camera.fit();
       if (handle) handle.current = camera;
     });
     return () => {
-      gone = true;
+      disposed = true;
       camera?.fit();
       camera?.destroy();
       if (handle) handle.current = null;

@@ -4,9 +4,9 @@ import { useSyncExternalStore } from 'react';
 const lists = new Map<string, MediaQueryList>();
 
 function listOf(query: string): MediaQueryList {
-  const known = lists.get(query) ?? matchMedia(query);
-  lists.set(query, known);
-  return known;
+  const list = lists.get(query) ?? matchMedia(query);
+  lists.set(query, list);
+  return list;
 }
 
 /** Whether a media query holds now. */

@@ -11,8 +11,8 @@ export function useSlowSummary(ms: number): Summary {
       summary.state === 'playing' &&
       before?.state === 'playing' &&
       before.interventions === summary.interventions;
-    const isKept = before === summary || (goesOn && performance.now() - atMs < ms);
-    if (before && isKept) return before;
+    const canReuse = before === summary || (goesOn && performance.now() - atMs < ms);
+    if (before && canReuse) return before;
     shown.current = { summary, atMs: performance.now() };
     return summary;
   });

@@ -6,7 +6,7 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { usePage } from './page.ts';
 
 /** Picture and table show the same study, and it outlives either. */
-const known = new WeakMap<RunPlayer, Map<string, unknown>>();
+const runnersByPlayer = new WeakMap<RunPlayer, Map<string, unknown>>();
 
 /** The page's study of an experiment. `made` is called with each new one. */
 export function useStudy<S, B, R>(
@@ -14,8 +14,8 @@ export function useStudy<S, B, R>(
   made?: (study: Study<S, B, R>) => void,
 ): readonly [state: StudyState<S, R>, study: Study<S, B, R>] {
   const { player } = usePage();
-  const studies = known.get(player) ?? new Map<string, unknown>();
-  known.set(player, studies);
+  const studies = runnersByPlayer.get(player) ?? new Map<string, unknown>();
+  runnersByPlayer.set(player, studies);
   let study = studies.get(experiment.id) as Study<S, B, R> | undefined;
   if (study === undefined) {
     study = new Study(experiment, browserThreads());

@@ -20,7 +20,7 @@ export function Acts({ view, selection }: ActsProps) {
   const isOpen = useApp((state) => state.menu !== null);
   const shown = actionsFor(view, selection).slice(0, AT_HAND);
   // Only one may stand out, what mends before all else: a row of red buttons warns of nothing.
-  const wanted = shown.find(({ group }) => group === 'Heal') ?? shown[0];
+  const emphasized = shown.find(({ group }) => group === 'Heal') ?? shown[0];
   const letters = ['More', ...shown.map(({ short, label }) => short ?? label)].join('').length;
   return (
     <div
@@ -33,7 +33,7 @@ export function Acts({ view, selection }: ActsProps) {
         <ActionButton
           key={action.id}
           action={action}
-          kind={action === wanted ? KINDS[action.group] : 'plain'}
+          kind={action === emphasized ? KINDS[action.group] : 'plain'}
         />
       ))}
       <Button

@@ -19,9 +19,9 @@ export function RestoreForm({ store }: { readonly store: StoreView }) {
   const intervene = useIntervene();
   const id = useId();
   // Nothing chosen yet: the latest, which moves on with time.
-  const [chosen, setChosen] = useState<string | null>(null);
+  const [input, setInput] = useState<string | null>(null);
   const latestUs = store.restorableToUs;
-  const text = chosen ?? millisIn(latestUs);
+  const text = input ?? millisIn(latestUs);
   const toUs = microsIn(text, latestUs);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -37,7 +37,7 @@ export function RestoreForm({ store }: { readonly store: StoreView }) {
         min={0}
         max={Math.max(1, Math.floor(latestUs / 1_000))}
         value={Math.floor((toUs ?? latestUs) / 1_000)}
-        onChange={({ target }) => setChosen(millisIn(Number(target.value) * 1_000))}
+        onChange={({ target }) => setInput(millisIn(Number(target.value) * 1_000))}
       />
       <input
         id={id}
@@ -46,7 +46,7 @@ export function RestoreForm({ store }: { readonly store: StoreView }) {
         value={text}
         aria-invalid={toUs === null}
         aria-describedby={`${id}-says`}
-        onChange={({ target }) => setChosen(target.value)}
+        onChange={({ target }) => setInput(target.value)}
       />
       <Button icon={History} submits aria-disabled={toUs === null}>
         Restore

@@ -26,8 +26,9 @@ export function DialogFrame({ className, veil, children }: FrameProps) {
     event.preventDefault();
     // What was chosen in the dialog may have led the focus somewhere.
     if (document.activeElement !== document.body) return;
-    const there = opener instanceof HTMLElement && opener.isConnected && opener !== document.body;
-    (there ? opener : document.getElementById('search'))?.focus();
+    const openerExists =
+      opener instanceof HTMLElement && opener.isConnected && opener !== document.body;
+    (openerExists ? opener : document.getElementById('search'))?.focus();
   };
   return (
     <Radix.Root open onOpenChange={(open) => open || store.getState().openDialog(null)}>

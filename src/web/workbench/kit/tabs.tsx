@@ -53,9 +53,9 @@ export function TabList({
 function showInList(tab: HTMLElement): void {
   const list = tab.parentElement;
   if (!list) return;
-  const [own, listRect] = [tab.getBoundingClientRect(), list.getBoundingClientRect()];
-  const ahead = Math.max(0, own.right - listRect.right);
-  list.scrollLeft += own.left < listRect.left ? own.left - listRect.left : ahead;
+  const [tabRect, listRect] = [tab.getBoundingClientRect(), list.getBoundingClientRect()];
+  const ahead = Math.max(0, tabRect.right - listRect.right);
+  list.scrollLeft += tabRect.left < listRect.left ? tabRect.left - listRect.left : ahead;
 }
 
 interface TabProps {

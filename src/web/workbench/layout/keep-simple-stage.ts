@@ -5,7 +5,7 @@ import { SeekProgressBanner } from '../../landing/long-way.ts';
 import type { ShareCard } from '../../landing/share-card.ts';
 import type { FirstStage } from '../../landing/start.ts';
 import type { Showing } from '../hooks/offer.ts';
-import { focusOnceThere } from './regions.ts';
+import { focusWhenMounted } from './regions.ts';
 import { type Stage, Stages } from './stages.ts';
 
 /** The glyphs that the simple view draws, for the legend of an exported image. */
@@ -70,7 +70,7 @@ export function keepSimpleStage(
       view: 'cluster',
       snapshot: ({ theme }) => stage.snapshot(theme),
       isReady: () => true,
-      own: { caption: () => stage.says, marks: MARKS },
+      overrides: { caption: () => stage.says, marks: MARKS },
     });
   };
   const seekProgress = new SeekProgressBanner(app.player);
@@ -81,7 +81,7 @@ export function keepSimpleStage(
     seekProgress.show(isSimple);
     // The button that was pressed is gone: keys go on from the one that leads back.
     if (wasSimple !== null && wasSimple !== isSimple)
-      focusOnceThere(isSimple ? TOOLS_ID : 'show-simple');
+      focusWhenMounted(isSimple ? TOOLS_ID : 'show-simple');
     wasSimple = isSimple;
   };
   const stages = new Stages(app, first?.stage ?? null, () => surroundingOf(tools), turned);

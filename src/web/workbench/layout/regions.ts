@@ -16,7 +16,7 @@ export function focusRegion(direction: 1 | -1): void {
 const FOCUS_TIMEOUT_MS = 3_000;
 
 /** Focus for what is there or about to come, in place of what goes: it must never fall on nothing. */
-export function focusOnceThere(id: string): void {
+export function focusWhenMounted(id: string): void {
   const focus = (): boolean => {
     const found = document.getElementById(id);
     found?.focus();
@@ -51,6 +51,6 @@ export function focused(): EntityRef | null {
   const { activeElement } = document;
   if (!(activeElement instanceof HTMLElement)) return null;
   const { target, kind } = activeElement.dataset;
-  const known = KINDS.find((each) => each === kind);
-  return target !== undefined && known ? { kind: known, id: target } : null;
+  const entityKind = KINDS.find((each) => each === kind);
+  return target !== undefined && entityKind ? { kind: entityKind, id: target } : null;
 }

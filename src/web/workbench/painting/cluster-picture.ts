@@ -42,7 +42,7 @@ export class ClusterPicture {
   readonly #stop: () => void;
   #picture: Picture | null = null;
   #layout: ClusterLayout | null = null;
-  #chosen: Omit<UserDisplayOptions, 'theme'> = DEFAULT_DISPLAY_OPTIONS;
+  #userOptions: Omit<UserDisplayOptions, 'theme'> = DEFAULT_DISPLAY_OPTIONS;
   /** The event that the last step back undid, once that has been painted. */
   #undid: number | null = null;
   /** The frame that was asked for to paint in; 0 without one. */
@@ -78,8 +78,8 @@ export class ClusterPicture {
     else this.#paint();
   }
 
-  setDisplayOptions(chosen: Omit<UserDisplayOptions, 'theme'>): void {
-    this.#chosen = chosen;
+  setDisplayOptions(userOptions: Omit<UserDisplayOptions, 'theme'>): void {
+    this.#userOptions = userOptions;
     this.#changed();
   }
 
@@ -107,7 +107,7 @@ export class ClusterPicture {
 
   #draw(layout: ClusterLayout, { theme }: Viewport): Picture {
     const view = this.#player.view();
-    const display = this.#looks.now({ ...this.#chosen, theme }, view, performance.now());
+    const display = this.#looks.now({ ...this.#userOptions, theme }, view, performance.now());
     this.#fadeBack();
     const frame = this.#builder.frame(view, this.#player.shownUs(), layout, display);
     const at = (px: number, py: number) => messageAt(frame.scene, view, px, py);
@@ -122,7 +122,7 @@ export class ClusterPicture {
     const isNew = undid !== null && undid !== this.#undid;
     this.#undid = undid;
     const { surface } = this.host;
-    if (isNew && surface && !this.#chosen.reducedMotion) this.#fade.begin(surface);
+    if (isNew && surface && !this.#userOptions.reducedMotion) this.#fade.begin(surface);
   }
 
   /** The message that is drawn at a place. */
@@ -134,8 +134,8 @@ export class ClusterPicture {
   snapshot(theme: Theme, layout: ClusterLayout | null): Scene | null {
     if (!layout) return null;
     const view = this.#player.view();
-    const chosen = { ...this.#chosen, theme, hover: null };
-    const display = this.#looks.now(chosen, view, performance.now());
+    const userOptions = { ...this.#userOptions, theme, hover: null };
+    const display = this.#looks.now(userOptions, view, performance.now());
     const once = createSceneBuilder(this.host.viewport.measure);
     return once.frame(view, this.#player.shownUs(), layout, display).scene;
   }

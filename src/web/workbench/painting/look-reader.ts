@@ -51,16 +51,16 @@ export class DisplayOptionsReader {
   }
 
   /** `nowMs`: the time of the frame, from any origin. */
-  now(chosen: UserDisplayOptions, view: ClusterView, nowMs: number): DisplayOptions {
+  now(userOptions: UserDisplayOptions, view: ClusterView, nowMs: number): DisplayOptions {
     const playing = this.#player.state() === 'playing';
     if (playing) this.#dashPx += (nowMs - this.#paintedMs) * DASH_PX_PER_MS;
     this.#paintedMs = nowMs;
     const rateUs = this.#player.rateUs();
-    this.#lod = this.#levelFor(view, rateUs, chosen.reducedMotion);
-    const slow = rateUs <= SLOW_US && chosen.followedTxn === null;
+    this.#lod = this.#levelFor(view, rateUs, userOptions.reducedMotion);
+    const slow = rateUs <= SLOW_US && userOptions.followedTxn === null;
     this.#read = sameRead(this.#read, slow ? readAtHand(view) : null);
     return {
-      ...chosen,
+      ...userOptions,
       followedRead: this.#read,
       changed: this.#changed(),
       breathUs: rateUs * BREATH,

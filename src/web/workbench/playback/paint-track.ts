@@ -137,8 +137,8 @@ function paintLine(pen: Pen, picture: TrackPicture, colours: Colours): void {
   pen.fill(LANES.track, 0, nowUs, colours.selected, 0);
   if (!loop) return;
   context.globalAlpha = 0.16;
-  const whole = { top: 0, height: LANES.ghosts.top + LANES.ghosts.height };
-  pen.fill(whole, loop.fromUs, loop.toUs, colours.selected, 2);
+  const fullLane = { top: 0, height: LANES.ghosts.top + LANES.ghosts.height };
+  pen.fill(fullLane, loop.fromUs, loop.toUs, colours.selected, 2);
   context.globalAlpha = 1;
 }
 
@@ -172,11 +172,11 @@ function paintStretches(pen: Pen, track: Track, edgeUs: number, colours: Colours
     else if (kind === 'zone') pen.hatch(LANES.outages, fromUs, end, colours.failText);
     else pen.fill({ top: LANES.writes.top - 1, height: 1 }, fromUs, end, colours.selected, 2);
   }
-  const whole = {
+  const fullLane = {
     top: LANES.writes.top,
     height: LANES.reads.top + LANES.reads.height - LANES.writes.top,
   };
-  for (const { atUs } of track.epochs) pen.fill(whole, atUs, atUs, colours.text, 2);
+  for (const { atUs } of track.epochs) pen.fill(fullLane, atUs, atUs, colours.text, 2);
 }
 
 /** One tick for each commit; where there is no room for that, the higher the more there are. */

@@ -25,13 +25,13 @@ export function TimelineTrack() {
   const acts = useSummary((summary) => summary.interventions);
   const isStuck = useSummary(({ status }) => status.awaited !== null && !status.awaits);
   const ghosts = useGhosts();
-  const known = feed.track();
-  const scale = useScale(known, edgeUs, ghosts);
+  const timeline = feed.track();
+  const scale = useScale(timeline, edgeUs, ghosts);
   const [pointed, setPointed] = useState<number | null>(null);
   const scrub = useScrub(track, scale, edgeUs);
   const picture = useMemo(
-    () => ({ scale, edgeUs, nowUs: shownUs, track: known, ghosts, loop, acts, isStuck }),
-    [scale, edgeUs, shownUs, known, ghosts, loop, acts, isStuck],
+    () => ({ scale, edgeUs, nowUs: shownUs, track: timeline, ghosts, loop, acts, isStuck }),
+    [scale, edgeUs, shownUs, timeline, ghosts, loop, acts, isStuck],
   );
   const share = (us: Micros): string => `${100 * Math.min(1, scale.toShare(us))}%`;
 
@@ -50,7 +50,7 @@ export function TimelineTrack() {
         aria-valuemin={0}
         aria-valuemax={edgeUs}
         aria-valuenow={Math.round(shownUs)}
-        aria-valuetext={useValueText(known, shownUs)}
+        aria-valuetext={useValueText(timeline, shownUs)}
         data-keys="timeline"
         className={styles['track']}
         onPointerDown={scrub.onPointerDown}
@@ -61,7 +61,7 @@ export function TimelineTrack() {
         <span className={styles['thumb']} style={{ insetInlineStart: share(shownUs) }} />
         {pointed === null ? null : (
           <span className={styles['tip']} style={{ '--at': `${100 * pointed}%` }}>
-            <Tip us={scale.toUs(pointed)} edgeUs={edgeUs} track={known} ghosts={ghosts} />
+            <Tip us={scale.toUs(pointed)} edgeUs={edgeUs} track={timeline} ghosts={ghosts} />
           </span>
         )}
       </div>

@@ -52,12 +52,12 @@ const MAX_NAMED_HOSTS = 3;
 
 /** What was down or under way at a moment: a zone rather than its machines. */
 export function describeIncidentsAt(track: Track, us: number): string {
-  const there = track.stretches.filter((stretch) => covers(us, stretch));
-  const zones = there.filter(({ kind }) => kind === 'zone').map(({ id }) => id);
-  const hosts = there.filter(
+  const active = track.stretches.filter((stretch) => covers(us, stretch));
+  const zones = active.filter(({ kind }) => kind === 'zone').map(({ id }) => id);
+  const hosts = active.filter(
     ({ kind, id }) => kind === 'machine' && !zones.some((az) => isHostInZone(id, az)),
   );
-  const others = there.filter(({ kind }) => kind !== 'machine').map(stretchName);
+  const others = active.filter(({ kind }) => kind !== 'machine').map(stretchName);
   const named =
     hosts.length > MAX_NAMED_HOSTS
       ? [`${hosts.length} nodes and instances down`]

@@ -4,7 +4,7 @@ import { usePage } from '../hooks/page.ts';
 import styles from './print-sheet.module.css';
 import { type PrintContent, printedNow } from './printed.ts';
 import { PrintSections } from './sheet-parts.tsx';
-import { sheetIsThere } from './sheet-ready.ts';
+import { resolvePrintSheetReady } from './sheet-ready.ts';
 
 /** What is printed in place of the page: the moment as a document. There only while the browser prints. */
 export function PrintSheet() {
@@ -23,7 +23,7 @@ export function PrintSheet() {
     const after = (): void => setPrinted(null);
     addEventListener('beforeprint', before);
     addEventListener('afterprint', after);
-    sheetIsThere(true);
+    resolvePrintSheetReady(true);
     return () => {
       removeEventListener('beforeprint', before);
       removeEventListener('afterprint', after);

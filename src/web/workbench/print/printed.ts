@@ -54,7 +54,7 @@ export function printedNow(page: PageParts): PrintContent {
     otherGroups: Math.max(0, groups.length - MAX_GROUPS),
     beats: beatsBefore(page),
     // Without a picture there are no marks to explain.
-    legend: scene ? legendOf(tab, theme, showing.own?.marks) : [],
+    legend: scene ? legendOf(tab, theme, showing.overrides?.marks) : [],
   };
 }
 
@@ -63,7 +63,7 @@ function beatsBefore({ player }: PageParts): readonly EventListRow[] {
   const narrator = new EventNarrator(narrate, player);
   const found: EventListRow[] = [];
   const last = player.count();
-  const oldest = Math.max(1, player.kept().from, last - SEARCHED_EVENTS);
+  const oldest = Math.max(1, player.cachedRange().from, last - SEARCHED_EVENTS);
   for (let count = last; count >= oldest && found.length < MAX_KEY_EVENTS; count--) {
     const event = player.eventAt(count);
     if (!event) continue;

@@ -1,4 +1,4 @@
-let settle = (_isThere: boolean): void => {};
+let settle = (_isMounted: boolean): void => {};
 
 /** Comes true when printing prints the sheet; false when what makes it could not be shown. */
 export const sheetReady = new Promise<boolean>((resolve) => {
@@ -6,4 +6,4 @@ export const sheetReady = new Promise<boolean>((resolve) => {
 });
 
 /** Told by whoever shows the sheet: the first word counts. */
-export const sheetIsThere = (isThere: boolean): void => settle(isThere);
+export const resolvePrintSheetReady = (isMounted: boolean): void => settle(isMounted);

@@ -77,7 +77,7 @@ function ToggleField({ one, draft, preset, onWrite }: SettingFieldProps<ToggleSw
 
 function ChoiceField({ one, draft, preset, onWrite }: SettingFieldProps<ChoiceSwitch>) {
   const id = useId();
-  const chosen = one.read(draft.config);
+  const selected = one.read(draft.config);
   return (
     <fieldset className={styles['choice']} aria-describedby={`${id}-says`}>
       <legend>{one.label}</legend>
@@ -90,14 +90,16 @@ function ChoiceField({ one, draft, preset, onWrite }: SettingFieldProps<ChoiceSw
             id={`${id}-${value}`}
             type="radio"
             name={id}
-            checked={value === chosen}
+            checked={value === selected}
             aria-describedby={`${id}-${value}-says`}
             onChange={() => onWrite(one.write(draft.config, value))}
           />
           <label htmlFor={`${id}-${value}`}>{label}</label>
           <p id={`${id}-${value}-says`} className={styles['says']}>
             {description}
-            {value === one.read(preset) && value !== chosen ? <em> This is the default.</em> : null}
+            {value === one.read(preset) && value !== selected ? (
+              <em> This is the default.</em>
+            ) : null}
           </p>
         </div>
       ))}

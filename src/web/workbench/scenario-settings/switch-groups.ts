@@ -3,12 +3,12 @@ import { volumeLimitsText } from '../../../sim/aurora/settings/volume-limits.ts'
 import { MIN_CACHE_PAGES } from '../../../sim/database/database.ts';
 import {
   type ChoiceSwitch,
+  configField,
   GIGABYTES,
   MILLISECONDS,
   number,
   ofDetection,
   ofWorkload,
-  own,
   PERCENT_OF_MILLION,
   PERCENT_OF_THOUSAND,
   type SwitchGroup,
@@ -101,7 +101,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
     switches: [
       quorumModel,
       pgclRule,
-      number(own('allocationLimit'), [20, 10_000_000], {
+      number(configField('allocationLimit'), [20, 10_000_000], {
         label: 'LSN allocation limit',
         description: 'How many LSNs the writer can allocate beyond the VDL before it must wait.',
       }),
@@ -110,24 +110,24 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
   {
     title: 'Instances and storage nodes',
     switches: [
-      number(own('replicas'), [0, 15], {
+      number(configField('replicas'), [0, 15], {
         label: 'Read replicas',
         description: 'Replicas apply the writer’s redo stream. Commits never wait for them.',
       }),
-      number(own('vcpus'), [1, 128], {
+      number(configField('vcpus'), [1, 128], {
         label: 'vCPUs per instance',
         description:
           'Statements queue when all vCPUs are busy. An r3.large has 2, and an r3.8xlarge has 32.',
       }),
-      number(own('hostsPerZone'), [2, 100], {
+      number(configField('hostsPerZone'), [2, 100], {
         label: 'Storage nodes per AZ',
         description: 'With spare nodes, a lost segment can be rebuilt on another node.',
       }),
-      number(own('cachePages'), [MIN_CACHE_PAGES, 4_096], {
+      number(configField('cachePages'), [MIN_CACHE_PAGES, 4_096], {
         label: 'Buffer cache pages per instance',
         description: 'Pages that are not cached are read from storage.',
       }),
-      number(own('builtPages'), [1, 1_024], {
+      number(configField('builtPages'), [1, 1_024], {
         label: 'Materialized pages per segment',
         description: 'Other pages are reconstructed from the redo log on demand.',
       }),
@@ -136,25 +136,25 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
   {
     title: 'Volume and growth',
     switches: [
-      number(own('groups'), [1, 13_108], {
+      number(configField('groups'), [1, 13_108], {
         label: 'Initial protection groups',
         description: 'Each group stores six copies of a 10 GB part of the volume.',
       }),
-      number(own('pagesPerGroup'), [8, 31], {
+      number(configField('pagesPerGroup'), [8, 31], {
         label: 'Pages per protection group',
         description: 'This is kept small so that you can watch a group fill up.',
       }),
-      number(own('undoEntries'), [32, 1_024], {
+      number(configField('undoEntries'), [32, 1_024], {
         label: 'Entries per undo page',
         description:
           'A protection group starts with three undo pages and adds more while purge is blocked. Before simulator engine version 7, writes wait instead.',
       }),
-      number(own('maxGroups'), [1, 26_215], {
+      number(configField('maxGroups'), [1, 26_215], {
         label: 'Max protection groups',
         description: `A full volume adds groups up to this limit, and then rejects writes. Aurora’s published limits: ${volumeLimitsText()}.`,
       }),
       number(
-        own('segmentBytes'),
+        configField('segmentBytes'),
         [1_000, 1_000_000_000_000],
         {
           label: 'Segment size',
@@ -164,7 +164,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         GIGABYTES,
       ),
       number(
-        own('copyMbps'),
+        configField('copyMbps'),
         [1, 1_000_000],
         {
           label: 'Repair bandwidth',
@@ -178,13 +178,13 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
     title: 'Network and disks',
     switches: [
       number(
-        own('latencyPermille'),
+        configField('latencyPermille'),
         [1, 100_000],
         { label: 'Latency', description: 'Scales all network and disk latencies. 100% is normal.' },
         PERCENT_OF_THOUSAND,
       ),
       number(
-        own('lossPpm'),
+        configField('lossPpm'),
         [0, 1_000_000],
         {
           label: 'Message loss',
@@ -193,7 +193,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         PERCENT_OF_MILLION,
       ),
       number(
-        own('duplicatePpm'),
+        configField('duplicatePpm'),
         [0, 1_000_000],
         {
           label: 'Message duplication',
@@ -202,7 +202,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         PERCENT_OF_MILLION,
       ),
       number(
-        own('tailPpm'),
+        configField('tailPpm'),
         [0, 1_000_000],
         {
           label: 'Slow disk operations',
@@ -211,7 +211,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         PERCENT_OF_MILLION,
       ),
       number(
-        own('tailUs'),
+        configField('tailUs'),
         [0, 1_000_000],
         {
           label: 'Slow disk delay',
@@ -261,7 +261,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         MILLISECONDS,
       ),
       number(
-        own('repairRoundUs'),
+        configField('repairRoundUs'),
         [2_000, 10_000_000],
         {
           label: 'Repair retry interval',
@@ -280,7 +280,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         MILLISECONDS,
       ),
       number(
-        own('replicaBehindUs'),
+        configField('replicaBehindUs'),
         [1_000, DAY_US],
         {
           label: 'Max replica lag',
@@ -294,7 +294,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
     title: 'Backup and scrub',
     switches: [
       number(
-        own('backupEveryUs'),
+        configField('backupEveryUs'),
         [0, DAY_US],
         {
           label: 'Backup interval',
@@ -304,7 +304,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         MILLISECONDS,
       ),
       number(
-        own('scrubEveryUs'),
+        configField('scrubEveryUs'),
         [0, DAY_US],
         {
           label: 'Scrub interval',
@@ -327,7 +327,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         write: (config, on) => ({ ...config, workload: { ...config.workload, on } }),
       },
       source,
-      number(own('connections'), [1, 64], {
+      number(configField('connections'), [1, 64], {
         label: 'Connections',
         description: 'The maximum number of concurrent transactions.',
       }),

@@ -53,7 +53,7 @@ interface Place<T> {
 
 type KeyOf<C, T> = { [K in keyof C]: C[K] extends T ? K : never }[keyof C] & string;
 
-export const own = (key: KeyOf<ClusterConfig, number>): Place<number> => ({
+export const configField = (key: KeyOf<ClusterConfig, number>): Place<number> => ({
   id: key,
   read: (config) => config[key],
   write: (config, value) => ({ ...config, [key]: value }),

@@ -75,15 +75,20 @@ async function runAll(page: Around, id: number, scripts: readonly string[]) {
 }
 
 /** Uses the database of this name, or with a number behind it the first that has none of the tables to be made. */
-async function usedDatabase(page: Around, id: number, wanted: string, tables: Imported['taken']) {
+async function usedDatabase(
+  page: Around,
+  id: number,
+  requestedName: string,
+  tables: Imported['taken'],
+) {
   for (let number = 1; ; number++) {
-    const database = number === 1 ? wanted : `${wanted}_${number}`;
+    const database = number === 1 ? requestedName : `${requestedName}_${number}`;
     const script = `CREATE DATABASE IF NOT EXISTS ${name(database)}; USE ${name(database)}; SHOW TABLES`;
     const refused = await run(page, id, script);
     const came = lastOutcome(page, id);
-    const there = (came?.kind === 'result' && came.tables.at(-1)?.rows.flat()) || [];
+    const existing = (came?.kind === 'result' && came.tables.at(-1)?.rows.flat()) || [];
     const isTaken = tables.some(
-      (table) => table.isMade && there.some((other) => sameName(`${other}`, table.name)),
+      (table) => table.isMade && existing.some((other) => sameName(`${other}`, table.name)),
     );
     if (refused !== null || !isTaken) return { database, refused };
   }
@@ -91,15 +96,15 @@ async function usedDatabase(page: Around, id: number, wanted: string, tables: Im
 
 /** A table that is refused keeps no other from going in. */
 async function runTables(page: Around, id: number, tables: Imported['taken']) {
-  const whole: Imported['taken'][0][] = [];
+  const imported: Imported['taken'][0][] = [];
   const problems: string[] = [];
   for (const table of tables) {
     const problem = await runAll(page, id, table.scripts);
-    if (problem === null) whole.push(table);
+    if (problem === null) imported.push(table);
     else problems.push(`Table ${table.name} was not fully imported. ${problem.message}`);
     if (problem?.isFatal) break;
   }
-  return { whole, problems };
+  return { whole: imported, problems };
 }
 
 /** Makes tables of a file, in the database that it uses or one of its name, in a session of its own, and says what came of it. */
@@ -118,17 +123,17 @@ export async function importTables(page: Around, fileName: string, text: string)
   showPanel('sql');
   page.player.pause();
   const id = openSession(CLUSTER);
-  const wanted = database ?? nameOf(fileName);
-  const { database: used, refused } = await usedDatabase(page, id, wanted, taken);
-  const { whole, problems } =
+  const requestedName = database ?? nameOf(fileName);
+  const { database: used, refused } = await usedDatabase(page, id, requestedName, taken);
+  const { whole: imported, problems } =
     refused === null
       ? await runTables(page, id, taken)
       : { whole: [], problems: [refused.message] };
-  if (whole[0]) setDraft(id, `SELECT * FROM ${name(whole[0].name)} LIMIT 10`);
+  if (imported[0]) setDraft(id, `SELECT * FROM ${name(imported[0].name)} LIMIT 10`);
   const details = [...problems, ...leftOut];
-  const rows = sum(whole, (table) => table.rows);
-  const where = used === wanted ? '' : ` into database ${used}`;
-  const done = `${fileName}: imported ${formatCount(whole.length, 'table')} with ${formatCount(rows, 'row')}${where}.`;
+  const rows = sum(imported, (table) => table.rows);
+  const where = used === requestedName ? '' : ` into database ${used}`;
+  const done = `${fileName}: imported ${formatCount(imported.length, 'table')} with ${formatCount(rows, 'row')}${where}.`;
   if (details.length === 0) toast(done);
   else toast(`${done} Some parts were changed or skipped.`, { tone: 'problem', details });
 }

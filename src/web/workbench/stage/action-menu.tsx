@@ -76,10 +76,10 @@ export function OpenActionMenu({ subject }: { readonly subject: EntityRef }) {
           }}
         >
           {GROUPS.map((kinds) => {
-            const own = actions.filter(({ group }) => kinds.includes(group));
-            return own.length === 0 ? null : (
+            const sectionActions = actions.filter(({ group }) => kinds.includes(group));
+            return sectionActions.length === 0 ? null : (
               <Fragment key={kinds.join()}>
-                {own.map((action) => (
+                {sectionActions.map((action) => (
                   <Item key={action.id} {...{ action, place, choose }} />
                 ))}
                 <DropdownMenu.Separator className={styles['line']} />

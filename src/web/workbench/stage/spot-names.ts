@@ -66,9 +66,9 @@ const PARTS: Readonly<Record<InstanceView['role'], string>> = {
 function instanceName(instance: InstanceView | undefined): string {
   if (!instance) return '';
   const { id, role, readPoint } = instance;
-  const own = role === 'writer' && id === WRITER ? '' : ` ${id}`;
+  const idSuffix = role === 'writer' && id === WRITER ? '' : ` ${id}`;
   const point = role === 'replica' ? 'read point' : 'VDL';
-  return `${PARTS[role]}${own}, ${nodeStatus(instance).label}, ${point} ${readPoint}`;
+  return `${PARTS[role]}${idSuffix}, ${nodeStatus(instance).label}, ${point} ${readPoint}`;
 }
 
 function describeSegment(view: ClusterView, segment: SegmentView | undefined): string {

@@ -15,7 +15,7 @@ interface PredictionFormProps {
 /** A guess before the run. It is never counted; what is said to it comes at once. */
 export function PredictionForm({ prediction, controller, after }: PredictionFormProps) {
   const choice = useApp((state) => state.story?.choice ?? null);
-  const chosen = choice === null ? null : (prediction.choices[choice] ?? null);
+  const selected = choice === null ? null : (prediction.choices[choice] ?? null);
   return (
     <section className={styles['prediction']} aria-label="Your prediction">
       <p className={styles['asks']} id="story-asks">
@@ -42,9 +42,9 @@ export function PredictionForm({ prediction, controller, after }: PredictionForm
           </li>
         ))}
       </ul>
-      {chosen ? (
+      {selected ? (
         <p className={styles['feedback']}>
-          <Prose text={chosen.feedback} after={after} />
+          <Prose text={selected.feedback} after={after} />
         </p>
       ) : null}
     </section>

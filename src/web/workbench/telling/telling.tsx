@@ -43,12 +43,17 @@ const PHONE_MAX_LENGTH = 52;
 /** What the view in sight says first, else what is so; a table says how to read it until something is the matter. */
 function useCaption() {
   const tab = useApp((state) => state.tab);
-  const own = useApp((state) => state.viewCaption);
+  const viewCaption = useApp((state) => state.viewCaption);
   const { headline, action, awaits } = useSummary((summary) => summary.status);
   const help = useHelp();
   // The laboratory is about other runs.
   const isAmiss = tab !== 'lab' && (action !== null || awaits);
-  if (own) return { ...own, isSmall: own.text.length > LONG, more: isAmiss ? headline : '' };
+  if (viewCaption)
+    return {
+      ...viewCaption,
+      isSmall: viewCaption.text.length > LONG,
+      more: isAmiss ? headline : '',
+    };
   if (tab === 'cluster' || isAmiss)
     return { text: headline, action: help, isSmall: headline.length > LONG, more: null };
   const howToRead = VIEWS.find(({ id }) => id === tab)?.description ?? '';

@@ -92,9 +92,9 @@ const MAX_EVIDENCE_ITEMS = 12;
 function Whose({ all }: { readonly all: readonly Violation[] }) {
   const { player } = usePage();
   const { mutations, engine } = player.run().scenario.config;
-  const own = MUTATIONS.filter(({ id }) => mutations.includes(id));
+  const activeMutations = MUTATIONS.filter(({ id }) => mutations.includes(id));
   const found = new Set(all.map(({ invariant }) => invariant));
-  if (own.length === 0)
+  if (activeMutations.length === 0)
     return (
       <p className={styles['whose']}>
         {engine === ENGINE_VERSION
@@ -102,13 +102,14 @@ function Whose({ all }: { readonly all: readonly Violation[] }) {
           : 'This run uses an older engine version, including its bugs. You can replay it with the current engine in Scenario settings.'}
       </p>
     );
-  const expected = own.some(({ caughtBy }) => caughtBy.some((id) => found.has(id)));
+  const expected = activeMutations.some(({ caughtBy }) => caughtBy.some((id) => found.has(id)));
   return (
     <p className={styles['whose']}>
       {expected
         ? 'As expected, because this run deliberately breaks a protocol rule: '
         : 'This run deliberately breaks a protocol rule: '}
-      {formatList(own.map(({ title }) => `“${title}”`))}. {own.map(({ says }) => says).join(' ')}
+      {formatList(activeMutations.map(({ title }) => `“${title}”`))}.{' '}
+      {activeMutations.map(({ says }) => says).join(' ')}
     </p>
   );
 }

@@ -43,14 +43,14 @@ export function clusterShots(
   return (shownUs, timeS) => {
     const view = player.view();
     const focusGroup = choice.focusGroup ?? newestGroup(view) ?? 0;
-    const chosen = { ...choice, focusGroup, theme };
+    const userOptions = { ...choice, focusGroup, theme };
     const still = {
       hover: null,
       awaited: null,
       reducedMotion: false,
       moreContrast: false,
     } as const;
-    const display = looks.now({ ...chosen, ...still }, view, timeS * 1_000);
+    const display = looks.now({ ...userOptions, ...still }, view, timeS * 1_000);
     const { scene, dirty } = frame(view, shownUs, layoutOf(view, focusGroup), display);
     return { scene, dirty, sentence: latestCaption(), captionY: viewport.heightPx };
   };

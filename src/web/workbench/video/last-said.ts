@@ -16,7 +16,7 @@ const FARTHEST = 900;
 /** The last thing that happened and is worth a sentence of its own; the last of all where there is none. */
 export function createLatestCaptionReader(player: RunPlayer): () => string {
   const narrator = new EventNarrator(narrate, player);
-  let [known, read] = ['', 0];
+  let [caption, read] = ['', 0];
   return () => {
     const count = player.count();
     const oldest = Math.max(1, read + 1, count - FARTHEST);
@@ -24,10 +24,10 @@ export function createLatestCaptionReader(player: RunPlayer): () => string {
       const event = player.eventAt(at);
       const row = event && narrator.rows(event).findLast(({ beat }) => !ROUTINE.has(beat));
       if (!row) continue;
-      known = row.sentence;
+      caption = row.sentence;
       break;
     }
     read = count;
-    return known || (narrator.lastBeat(player)?.sentence ?? '');
+    return caption || (narrator.lastBeat(player)?.sentence ?? '');
   };
 }

@@ -10,12 +10,12 @@ const unseen: Frames = {
   request: () => 0,
   cancel: () => {},
   after: (_ms, callback) => {
-    let isWanted = true;
+    let isPending = true;
     void nextTask().then(() => {
-      if (isWanted) callback();
+      if (isPending) callback();
     });
     return () => {
-      isWanted = false;
+      isPending = false;
     };
   },
   visible: () => true,

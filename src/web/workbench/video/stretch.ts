@@ -31,8 +31,8 @@ export async function worthWatching(player: RunPlayer, second: RunPlayer): Promi
   const isRecent = write !== null && !isPast(write, now.timeUs - rateUs);
   const begunUs = isFast ? earliestUs : isRecent ? write.sinceUs : now.timeUs;
   const actUs = act && act.at.timeUs > earliestUs ? act.at.timeUs : begunUs;
-  const isThere = isFast || (isRecent && isOver(write));
-  const endUs = isThere ? now.timeUs : await nextCommit(second, player, COMMIT_TIMEOUT_S * rateUs);
+  const endsNow = isFast || (isRecent && isOver(write));
+  const endUs = endsNow ? now.timeUs : await nextCommit(second, player, COMMIT_TIMEOUT_S * rateUs);
   return {
     fromUs: Math.max(0, Math.round(Math.min(begunUs, actUs) - BEFORE_S * rateUs)),
     toUs: Math.round(endUs + AFTER_S * rateUs),

@@ -76,10 +76,10 @@ export class Studio {
   }
 
   /** Puts the first frame on the canvas, unless something else is asked for on the way to it. */
-  preview(run: Run, plan: FilmPlan, isWanted: () => boolean): Promise<void> {
+  preview(run: Run, plan: FilmPlan, isCurrent: () => boolean): Promise<void> {
     this.#endPreview();
     return this.with(run, async (second) => {
-      if (!isWanted()) return;
+      if (!isCurrent()) return;
       this.#endPreview = () => second.pause();
       await this.#film(second, plan).show(0);
       this.#endPreview = () => {};

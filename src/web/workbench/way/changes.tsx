@@ -9,8 +9,8 @@ const FIRST = 8;
 
 /** Redo records with what each changes, and on which page. */
 export function RecordChanges({ records }: { readonly records: readonly LogRecord[] }) {
-  const [isWhole, setWhole] = useState(false);
-  const shown = isWhole ? records : records.slice(0, FIRST);
+  const [showsAll, setShowsAll] = useState(false);
+  const shown = showsAll ? records : records.slice(0, FIRST);
   return (
     <>
       <table className={styles['rows']}>
@@ -33,7 +33,7 @@ export function RecordChanges({ records }: { readonly records: readonly LogRecor
         </tbody>
       </table>
       {shown.length < records.length ? (
-        <button type="button" className={styles['to']} onClick={() => setWhole(true)}>
+        <button type="button" className={styles['to']} onClick={() => setShowsAll(true)}>
           Show {records.length - shown.length} more
         </button>
       ) : null}

@@ -127,10 +127,10 @@ function misplacedZones({ items }: Drawn, { group }: WorldPicture['places']): re
   });
 }
 
-/** Everything in which a picture contradicts its caption or the run. `isOwn`: the question wrote the caption for it. */
+/** Everything in which a picture contradicts its caption or the run. `isQuestionCaption`: the question wrote the caption for it. */
 export function disagreements(
   { headline, why }: Pick<QuestionCaption, 'headline' | 'why'>,
-  isOwn: boolean,
+  isQuestionCaption: boolean,
   { scene, places }: WorldPicture,
   moment: Moment,
 ): readonly string[] {
@@ -146,7 +146,7 @@ export function disagreements(
     const found = caption.match(pattern);
     return found && !holds(drawn, found);
   });
-  const missing = isOwn ? namesIn(caption).filter((id) => !(id in places)) : [];
+  const missing = isQuestionCaption ? namesIn(caption).filter((id) => !(id in places)) : [];
   return [
     ...failed.map(([pattern]) => `contradicts ${pattern}: ${drawn.texts.join(' | ')}`),
     ...missing.map((id) => `does not draw ${id}`),

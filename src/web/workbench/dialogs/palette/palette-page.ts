@@ -7,7 +7,7 @@ import { START } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/machines.ts';
 import { openFile, saveFile } from '../../header/scenario-files.ts';
 import type { PageParts } from '../../hooks/page.ts';
-import { focusOnceThere } from '../../layout/regions.ts';
+import { focusWhenMounted } from '../../layout/regions.ts';
 import type { PaletteLine } from './palette-lines.ts';
 
 /** What can be done to the page and has no key: whoever wants it looks for it here. */
@@ -204,7 +204,7 @@ function typeSql({ store }: Pick<PageParts, 'store'>, text = ''): void {
   const draft = sessions.find(({ id }) => id === activeSession)?.draft;
   if (text !== '' && text !== draft) setDraft(draft ? openSession(CLUSTER) : activeSession, text);
   // Each session has a box of its own, which is drawn by then.
-  void nextTask().then(() => focusOnceThere('sql'));
+  void nextTask().then(() => focusWhenMounted('sql'));
 }
 
 /** Inside a transaction a write is answered before it is durable, so a read at once comes too early. */

@@ -17,7 +17,7 @@ const FILLERS = new Set(
 
 /** A text as it is compared. */
 interface Phrase {
-  readonly whole: string;
+  readonly normalized: string;
   readonly words: readonly string[];
 }
 
@@ -33,17 +33,17 @@ function read(text: string): Phrase {
     .replace(/'/g, '’')
     .replace(/\bfig\b\.? ?(?=\d)/, 'figure ')
     .trim();
-  const whole = lower.replace(/(?<=\p{L})-(?=\p{L})/gu, '');
-  const parts = whole === lower ? [] : tokenize(lower.replaceAll('-', ' '));
-  return { whole, words: [...tokenize(whole), ...parts] };
+  const normalized = lower.replace(/(?<=\p{L})-(?=\p{L})/gu, '');
+  const parts = normalized === lower ? [] : tokenize(lower.replaceAll('-', ' '));
+  return { normalized, words: [...tokenize(normalized), ...parts] };
 }
 
 /** Every item is compared again with each letter that is typed. */
-const known = new Map<string, Phrase>();
+const phraseCache = new Map<string, Phrase>();
 
 function phraseOf(text: string): Phrase {
-  const phrase = known.get(text) ?? read(text);
-  known.set(text, phrase);
+  const phrase = phraseCache.get(text) ?? read(text);
+  phraseCache.set(text, phrase);
   return phrase;
 }
 
@@ -60,12 +60,12 @@ const isBegun = (word: string, part: string): boolean =>
 const has = ({ words }: Phrase, part: string): boolean => words.some((word) => isBegun(word, part));
 
 /** The whole text, then its first word, then a beginning, then words of it in any order. */
-function likeness(phrase: Phrase, wanted: Phrase): number {
-  if (phrase.whole === wanted.whole) return 1;
-  const parts = tokenize(wanted.whole);
+function likeness(phrase: Phrase, query: Phrase): number {
+  if (phrase.normalized === query.normalized) return 1;
+  const parts = tokenize(query.normalized);
   if (parts.length === 0 || !parts.every((part) => has(phrase, part))) return 0;
-  if (phrase.words[0] === wanted.whole) return 0.95;
-  return phrase.whole.startsWith(wanted.whole) ? 0.9 : 0.8;
+  if (phrase.words[0] === query.normalized) return 0.95;
+  return phrase.normalized.startsWith(query.normalized) ? 0.9 : 0.8;
 }
 
 /** The searchable text of an item. */
@@ -95,22 +95,22 @@ export function isTyped({ name, others = [] }: Findable, typed: string): boolean
 const sentencesOf = (text = ''): readonly string[] => text.split(/(?<=[.?!]) (?=\p{Lu})/u);
 
 /** By name, else by keyword, else by one sentence of the description. */
-function matchPhrase({ name, others = [], description }: Findable, wanted: Phrase): Match {
-  const byName = likeness(phraseOf(name), wanted);
+function matchPhrase({ name, others = [], description }: Findable, query: Phrase): Match {
+  const byName = likeness(phraseOf(name), query);
   let best: Match = { score: byName };
   for (const keyword of others) {
-    const score = KEYWORD * likeness(phraseOf(keyword), wanted);
+    const score = KEYWORD * likeness(phraseOf(keyword), query);
     if (score > best.score)
       best = byName > 0 ? { score } : { score, reason: `Keyword: ${keyword}` };
   }
   if (best.score > 0) return best;
-  const reason = sentencesOf(description).find((each) => likeness(phraseOf(each), wanted) > 0);
+  const reason = sentencesOf(description).find((each) => likeness(phraseOf(each), query) > 0);
   return reason === undefined ? NO_MATCH : { score: DESCRIPTION, reason };
 }
 
-function matchScattered({ name, others = [], description = '' }: Findable, wanted: Phrase): Match {
+function matchScattered({ name, others = [], description = '' }: Findable, query: Phrase): Match {
   const phrases = [name, ...others, description].map(phraseOf);
-  const words = tokenize(wanted.whole);
+  const words = tokenize(query.normalized);
   // "Table 1" names one thing; "table" here and "1" there is no match.
   if (words.some((word) => NUMBER.test(word))) return NO_MATCH;
   const found = words.filter((word) => phrases.some((phrase) => has(phrase, word)));
@@ -122,10 +122,10 @@ function matchScattered({ name, others = [], description = '' }: Findable, wante
 
 /** How well an item matches the query as typed, else without its filler words, else by most of its words. */
 export function matchOf(item: Findable, typed: string): Match {
-  const wanted = read(typed);
-  const asTyped = matchPhrase(item, wanted);
+  const query = read(typed);
+  const asTyped = matchPhrase(item, query);
   if (asTyped.score > 0) return asTyped;
-  const essential = tokenize(wanted.whole).filter((word) => !FILLERS.has(word));
+  const essential = tokenize(query.normalized).filter((word) => !FILLERS.has(word));
   if (essential.length === 0) return NO_MATCH;
   const core = read(essential.join(' '));
   const match = matchPhrase(item, core);

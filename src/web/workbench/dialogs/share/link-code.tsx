@@ -7,15 +7,15 @@ export function LinkCode({ link }: { readonly link: string }) {
   const place = useRef<HTMLDivElement>(null);
   const [isTooLong, setTooLong] = useState(false);
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     void import('../../../landing/qr-code.ts').then(({ qrCode }) => {
-      if (!isWanted) return;
+      if (!isCurrent) return;
       const code = qrCode(link);
       setTooLong(code === null);
       place.current?.replaceChildren(...(code ? [code] : []));
     });
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [link]);
   return (

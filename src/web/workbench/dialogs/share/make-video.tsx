@@ -58,17 +58,17 @@ export function FirstFrame({ page, studio, plan }: MakeProps) {
   const planned = JSON.stringify(plan);
   const [drawn, setDrawn] = useState('');
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     const { toast } = store.getState();
     studio
-      .preview(player.run(), JSON.parse(planned), () => isWanted)
+      .preview(player.run(), JSON.parse(planned), () => isCurrent)
       .then(
         () => setDrawn(planned),
         (error: unknown) =>
           toast(`The preview could not be rendered. ${error}`, { tone: 'problem' }),
       );
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [studio, player, store, planned]);
   return (
@@ -101,10 +101,10 @@ function sizeText(plan: FilmPlan, { ending }: VideoFormat): string {
 function useFormat({ form }: FilmPlan): VideoFormat | null | undefined {
   const [format, setFormat] = useState<VideoFormat | null>();
   useEffect(() => {
-    let gone = false;
+    let isCanceled = false;
     formatFor(pixelsOf(form)).then(
       (found) => {
-        if (!gone) setFormat(found);
+        if (!isCanceled) setFormat(found);
       },
       // Its library could not be loaded: the dialog says so, as of any part of it.
       (error: unknown) =>
@@ -113,7 +113,7 @@ function useFormat({ form }: FilmPlan): VideoFormat | null | undefined {
         }),
     );
     return () => {
-      gone = true;
+      isCanceled = true;
     };
   }, [form]);
   return format;

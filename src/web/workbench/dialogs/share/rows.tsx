@@ -5,17 +5,17 @@ import styles from './rows.module.css';
 interface ChoiceProps<T> {
   readonly label: string;
   readonly options: readonly (readonly [T, string])[];
-  readonly chosen: T;
+  readonly selected: T;
   choose(option: T): void;
 }
 
 /** A setting of which one value counts. */
-export function Choice<T>({ label, options, chosen, choose }: ChoiceProps<T>) {
+export function Choice<T>({ label, options, selected, choose }: ChoiceProps<T>) {
   return (
     <label className={styles['row']}>
       {label}
       <select
-        value={options.findIndex(([option]) => option === chosen)}
+        value={options.findIndex(([option]) => option === selected)}
         onChange={({ target }) => {
           const option = options[Number(target.value)];
           if (option) choose(option[0]);
@@ -80,7 +80,7 @@ type Parts<K extends string> = Readonly<Record<K, boolean>>;
 interface SeveralProps<K extends string> {
   readonly label: string;
   readonly options: readonly (readonly [K, string])[];
-  readonly chosen: Parts<K>;
+  readonly selected: Parts<K>;
   /** What is said while nothing is chosen. */
   readonly none: string;
   readonly children?: ReactNode;
@@ -89,16 +89,16 @@ interface SeveralProps<K extends string> {
 
 /** A setting of which several parts may count. */
 export function Several<K extends string>(props: SeveralProps<K>) {
-  const { label, options, chosen, none, children, choose } = props;
-  const checkedLabels = options.filter(([part]) => chosen[part]).map(([, each]) => each);
+  const { label, options, selected, none, children, choose } = props;
+  const checkedLabels = options.filter(([part]) => selected[part]).map(([, each]) => each);
   return (
     <Fold label={label} value={checkedLabels.join(', ') || none}>
       {options.map(([part, each]) => (
         <label key={part} className={styles['check']}>
           <input
             type="checkbox"
-            checked={chosen[part]}
-            onChange={({ target }) => choose({ ...chosen, [part]: target.checked })}
+            checked={selected[part]}
+            onChange={({ target }) => choose({ ...selected, [part]: target.checked })}
           />
           {each}
         </label>

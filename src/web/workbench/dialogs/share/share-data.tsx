@@ -52,7 +52,9 @@ const laboratory = ({ run, ...labRows }: OfferedRows, lab: string): (typeof TABL
 export function ShareData() {
   const page = usePage();
   const { player, links, store } = page;
-  const isLong = useSummary(({ count }) => count > player.kept().to - player.kept().from + 1);
+  const isLong = useSummary(
+    ({ count }) => count > player.cachedRange().to - player.cachedRange().from + 1,
+  );
   const labRows = page.showing.answer?.() ?? null;
   const tables = labRows ? [laboratory(labRows, store.getState().lab), ...TABLES] : TABLES;
   const save = (

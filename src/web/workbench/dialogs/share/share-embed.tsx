@@ -39,31 +39,31 @@ export function ShareEmbed() {
   const link = links.linkHere({ include: { look: false, rate: true, theme: false } });
   if (isPart(link)) return <TooLarge />;
   const address = frameAddress(link, wishes);
-  const copy = (wanted: keyof typeof CODES): void => {
-    setKind(wanted);
-    void copying.copy(CODES[wanted](link, wishes));
+  const copy = (snippetKind: keyof typeof CODES): void => {
+    setKind(snippetKind);
+    void copying.copy(CODES[snippetKind](link, wishes));
   };
-  const buttonLabel = (wanted: keyof typeof CODES, otherwise: string): string =>
-    copying.copied?.done && kind === wanted ? 'Copied' : otherwise;
+  const buttonLabel = (snippetKind: keyof typeof CODES, otherwise: string): string =>
+    copying.copied?.done && kind === snippetKind ? 'Copied' : otherwise;
   return (
     <>
       <CopyText label="Embed code" value={CODES[kind](link, wishes)} {...copying} />
       <Choice
         label="Below the picture"
         options={SHOWS}
-        chosen={wishes.show}
+        selected={wishes.show}
         choose={(show) => setWishes({ ...wishes, show })}
       />
       <Choice
         label="Starts"
         options={BEGINNINGS}
-        chosen={wishes.plays}
+        selected={wishes.plays}
         choose={(plays) => setWishes({ ...wishes, plays })}
       />
       <Choice
         label="Theme"
         options={THEMES}
-        chosen={wishes.theme}
+        selected={wishes.theme}
         choose={(theme) => setWishes({ ...wishes, theme })}
       />
       <Fold label="Preview">

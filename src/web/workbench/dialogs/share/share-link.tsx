@@ -64,7 +64,7 @@ export function ShareLink() {
         <Choice
           label="Opens"
           options={STARTS.filter(([each]) => question || each !== 'question')}
-          chosen={start}
+          selected={start}
           choose={setStart}
         />
       )}
@@ -101,7 +101,7 @@ function With({ link, start, extras, onChange }: WithProps) {
     <Several
       label="Include"
       options={INCLUDES}
-      chosen={extras}
+      selected={extras}
       none="only the run"
       choose={(include) => onChange({ ...extras, ...include })}
     >

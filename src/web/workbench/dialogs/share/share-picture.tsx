@@ -32,19 +32,19 @@ export function SharePicture() {
   const [scale, setScale] = useState<Scale>(2);
   const [background, setBackground] = useState({ light: false, transparent: false });
   const theme = background.light ? themeOf('light', palette) : shown;
-  const wanted = { theme, transparent: background.transparent };
-  const picture = all ? null : pictureNow(page, { ...wanted, link: page.links.linkHere() });
+  const options = { theme, transparent: background.transparent };
+  const picture = all ? null : pictureNow(page, { ...options, link: page.links.linkHere() });
   const sizes = SCALES.map((each) => [each, sizeText(picture, each)] as const);
   return (
     <>
-      <Choice label="Export" options={SHOWN} chosen={all} choose={setAll} />
+      <Choice label="Export" options={SHOWN} selected={all} choose={setAll} />
       {all || picture ? (
         <>
-          <Choice label="Size" options={sizes} chosen={scale} choose={setScale} />
+          <Choice label="Size" options={sizes} selected={scale} choose={setScale} />
           <Several
             label="Background"
             options={isDark(shown) ? GROUNDS : [TRANSPARENT]}
-            chosen={background}
+            selected={background}
             none="as on screen"
             choose={setBackground}
           />
@@ -56,7 +56,7 @@ export function SharePicture() {
         </p>
       )}
       {picture ? <ShareOne page={page} picture={picture} scale={scale} /> : null}
-      {all ? <ShareAll page={page} wanted={wanted} scale={scale} /> : null}
+      {all ? <ShareAll page={page} options={options} scale={scale} /> : null}
     </>
   );
 }
@@ -126,10 +126,10 @@ function ShareOne({
 /** Every view at this moment, in one file. */
 function ShareAll({
   page,
-  wanted,
+  options,
   scale,
 }: ShareProps & {
-  readonly wanted: { readonly theme: Theme; readonly transparent: boolean };
+  readonly options: { readonly theme: Theme; readonly transparent: boolean };
 }) {
   const [progressText, setProgressText] = useState<string | null>(null);
   const isBusy = progressText !== null;
@@ -142,7 +142,7 @@ function ShareAll({
     const { toast } = page.store.getState();
     try {
       const { allViews } = await import('../../export/all-views.ts');
-      const made = await allViews(page, wanted, {
+      const made = await allViews(page, options, {
         ending,
         make: async (picture) => new Uint8Array(await (await make(picture)).arrayBuffer()),
         onProgress: (title, n) =>
@@ -195,15 +195,15 @@ function Preview({ picture }: { readonly picture: ExportedPicture }) {
     // An address that holds the picture itself cannot be taken back while the browser still loads it.
     const reader = new FileReader();
     reader.onload = () => setSource(String(reader.result));
-    let gone = false;
+    let isCanceled = false;
     picture.png(1).then(
       (blob) => {
-        if (!gone) reader.readAsDataURL(blob);
+        if (!isCanceled) reader.readAsDataURL(blob);
       },
       () => setSource(null),
     );
     return () => {
-      gone = true;
+      isCanceled = true;
       reader.abort();
     };
   }, [drawn]);

@@ -97,14 +97,14 @@ function Choices({ page, studio, first }: ChoicesProps) {
       <Choice
         label="Simulated time per second"
         options={[...new Set([...RATES, first.rateUs])].map((rate) => [rate, rateText(rate)])}
-        chosen={rangeInput.rateUs}
+        selected={rangeInput.rateUs}
         choose={(rateUs) => set({ rateUs })}
       />
-      <Choice label="Size" options={SIZES} chosen={form} choose={setForm} />
+      <Choice label="Size" options={SIZES} selected={form} choose={setForm} />
       <Several
         label="Include"
         options={isDark(shown) ? [CAPTIONS_OPTION, ['light', 'light theme']] : [CAPTIONS_OPTION]}
-        chosen={include}
+        selected={include}
         none="only the picture"
         choose={setInclude}
       />

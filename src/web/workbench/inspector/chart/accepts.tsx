@@ -23,15 +23,15 @@ interface AcceptsProps {
 export function Accepts({ view, selection, chart, lastEvent }: AcceptsProps) {
   const sendable = useSendableEvents(view, selection, chart);
   const events = acceptedIn(chart);
-  const own = sendable.filter(({ event }) => events.includes(event));
-  const others = events.filter((event) => own.every((entry) => entry.event !== event));
+  const userEvents = sendable.filter(({ event }) => events.includes(event));
+  const others = events.filter((event) => userEvents.every((entry) => entry.event !== event));
   return (
     <>
-      {own.length > 0 ? (
+      {userEvents.length > 0 ? (
         <section>
           <h3 className={styles['title']}>Events you can send</h3>
           <div role="group" aria-label="Events you can send" className={styles['deeds']}>
-            {own.map(({ event, action }) => (
+            {userEvents.map(({ event, action }) => (
               <ActionButton key={event} action={{ ...action, short: messageName(event) }} />
             ))}
           </div>
@@ -39,7 +39,7 @@ export function Accepts({ view, selection, chart, lastEvent }: AcceptsProps) {
       ) : null}
       <section>
         <h3 className={styles['title']}>
-          {own.length > 0 ? 'Other accepted events' : 'Accepted events'}, by sender
+          {userEvents.length > 0 ? 'Other accepted events' : 'Accepted events'}, by sender
         </h3>
         <dl className={styles['senders']}>
           {bySender(chart.chart.id, others).map(([sender, sent]) => (

@@ -17,7 +17,7 @@ export interface Last {
 /** The last event that an actor was sent and took, if that was not long ago. */
 export function lastOf(player: RunPlayer, actor: ActorId, view: ChartView): Last | null {
   const count = player.count();
-  const oldest = Math.max(player.kept().from, count - MAX_LOOKBACK_EVENTS);
+  const oldest = Math.max(player.cachedRange().from, count - MAX_LOOKBACK_EVENTS);
   for (let at = count; at >= oldest; at--) {
     const simEvent = player.eventAt(at);
     if (simEvent?.envelope.to === actor && simEvent.accepted)

@@ -1,4 +1,4 @@
-import { plainName } from '../../../../graphics/scene/chart/plain-name.ts';
+import { stateLabel } from '../../../../graphics/scene/chart/plain-name.ts';
 import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
 import { nameIn } from '../../../../sim/aurora/narration/name-in.ts';
 import type { Sender } from '../../../../sim/aurora/view/chart-senders.ts';
@@ -26,12 +26,12 @@ export const SENDERS: Readonly<Record<Sender, string>> = {
   restored: 'The restored volume',
 };
 
-const nameOf = (path: string): string => plainName(path.slice(path.lastIndexOf('.') + 1));
+const nameOf = (path: string): string => stateLabel(path.slice(path.lastIndexOf('.') + 1));
 
 /** Where it stands as paths from the outermost state inwards: one for each region. */
 export function statePaths({ active }: ChartView): readonly (readonly string[])[] {
   const innermost = active.filter((path) => !active.some((other) => other.startsWith(`${path}.`)));
-  return innermost.map((path) => path.split('.').map(plainName));
+  return innermost.map((path) => path.split('.').map(stateLabel));
 }
 
 /** One state, whether it is lit, and where each event leads from there. */
@@ -39,7 +39,7 @@ export function stateSentence({ chart, active }: ChartView, path: string): strin
   const state = statesOf(chart).find((each) => each.path === path);
   if (!state) return '';
   const lit = active.includes(path) ? ' (current state)' : '';
-  return `${plainName(state.name)}${lit}: ${movesText(state)}.`;
+  return `${stateLabel(state.name)}${lit}: ${movesText(state)}.`;
 }
 
 function movesText({ moves, states }: ChartState): string {

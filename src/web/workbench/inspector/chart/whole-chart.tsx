@@ -15,14 +15,20 @@ const MAX_ZOOM = 2.5;
 const MIN_ZOOM = 0.3;
 
 /** Every state and every transition of the selection's chart, to be moved about and enlarged. */
-export function WholeChart() {
+export function FullChartDialog() {
   const view = useView();
   const selection = useApp((state) => state.selection);
   if (!view || !selection) return null;
-  return <Whole view={view} selection={selection} />;
+  return <FullChartContent view={view} selection={selection} />;
 }
 
-function Whole({ view, selection }: { readonly view: ClusterView; readonly selection: EntityRef }) {
+function FullChartContent({
+  view,
+  selection,
+}: {
+  readonly view: ClusterView;
+  readonly selection: EntityRef;
+}) {
   const { chart, last } = useChart(selection);
   const [zoom, setZoom] = useState(1);
   const pane = useRef<HTMLDivElement>(null);

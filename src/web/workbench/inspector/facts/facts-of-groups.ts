@@ -70,14 +70,14 @@ const ownersTable = (group: GroupPages): FactTable => ({
     ...group.databases.flatMap(({ database, tables }) =>
       tables.map(({ table, pages }) => [database, `table ${table}`, ...listed(pages)]),
     ),
-    ...OWN.flatMap(([kind, what]) =>
+    ...SYSTEM_PAGE_KINDS.flatMap(([kind, what]) =>
       group[kind].length > 0 ? [['system', what, ...listed(group[kind])]] : [],
     ),
     ['none', 'free', ...listed(group.free)],
   ],
 });
 
-const OWN = [
+const SYSTEM_PAGE_KINDS = [
   ['catalogue', 'catalog'],
   ['undo', 'undo log'],
   ['map', 'free page map'],

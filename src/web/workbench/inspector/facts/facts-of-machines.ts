@@ -114,11 +114,12 @@ const RECOVERY_PHASE_TEXT: Readonly<Record<RecoveryPhase, string>> = {
 function openingFacts({ recovery }: InstanceView): readonly Fact[] {
   if (!recovery) return [];
   const { epoch, vcl, vdl, range } = recovery;
-  const known = (lsn: number | null): string => (lsn === null ? 'not known yet' : lsnText(lsn));
+  const formatOptionalLsn = (lsn: number | null): string =>
+    lsn === null ? 'not known yet' : lsnText(lsn);
   return [
     { label: 'Recovery epoch', term: 'recovery', value: formatNumber(epoch) },
-    { label: 'Recovered VCL', term: 'VCL', value: known(vcl) },
-    { label: 'Recovered VDL', term: 'VDL', value: known(vdl) },
+    { label: 'Recovered VCL', term: 'VCL', value: formatOptionalLsn(vcl) },
+    { label: 'Recovered VDL', term: 'VDL', value: formatOptionalLsn(vdl) },
     ...(range
       ? [
           {

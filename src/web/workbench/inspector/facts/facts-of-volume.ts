@@ -26,7 +26,10 @@ function waitOrLag(view: ClusterView): Fact {
 }
 
 /** Whoever opens the volume has to ask the copies first: until then nobody knows. */
-function known(view: ClusterView, lsn: (volume: ClusterView['volume']) => number): string {
+function formatVolumeLsn(
+  view: ClusterView,
+  lsn: (volume: ClusterView['volume']) => number,
+): string {
   const recovery = recoveringIn(view)?.recovery;
   return lsnText(recovery ? (recovery.vdl ?? 0) : lsn(view.volume));
 }
@@ -34,14 +37,14 @@ function known(view: ClusterView, lsn: (volume: ClusterView['volume']) => number
 export const safeUpTo = (view: ClusterView): Fact => ({
   label: 'Durable LSN (VDL)',
   term: 'VDL',
-  value: known(view, ({ vdl }) => vdl),
+  value: formatVolumeLsn(view, ({ vdl }) => vdl),
 });
 
 /** A recovery leaves numbers out up to where the log is safe. */
 export const newestChange = (view: ClusterView): Fact => ({
   label: 'Latest LSN',
   term: 'LSN',
-  value: known(view, ({ allocated, vdl }) => Math.max(allocated, vdl)),
+  value: formatVolumeLsn(view, ({ allocated, vdl }) => Math.max(allocated, vdl)),
 });
 
 /** The whole volume in six lines. */

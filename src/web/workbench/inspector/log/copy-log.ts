@@ -26,7 +26,7 @@ export interface SegmentLogWindow {
 /** So many stand well apart on the narrowest panel. */
 const FITS = 13;
 /** Of a copy that is far behind, so many of its own are shown before the newest. */
-const OWN = 4;
+const LAGGING_SEGMENT_TICKS = 4;
 
 /** Records of the copy’s group that any copy still names, without those that were annulled. */
 function recordsOf({ groups, volume }: ClusterView, segment: SegmentView): readonly Lsn[] {
@@ -51,9 +51,11 @@ function recordStatus({ volume }: ClusterView, segment: SegmentView, lsn: Lsn): 
 
 export function segmentLogWindow(view: ClusterView, segment: SegmentView): SegmentLogWindow {
   const all = recordsOf(view, segment);
-  const own = all.filter((lsn) => lsn <= segment.scl);
-  const isFar = own.length > 0 && all.length - own.length > FITS - OWN;
-  const shown = isFar ? [...own.slice(-OWN), ...all.slice(OWN - FITS)] : all.slice(-FITS);
+  const stored = all.filter((lsn) => lsn <= segment.scl);
+  const isFar = stored.length > 0 && all.length - stored.length > FITS - LAGGING_SEGMENT_TICKS;
+  const shown = isFar
+    ? [...stored.slice(-LAGGING_SEGMENT_TICKS), ...all.slice(LAGGING_SEGMENT_TICKS - FITS)]
+    : all.slice(-FITS);
   const last = (upTo: Lsn): number => shown.findLastIndex((lsn) => lsn <= upTo);
   const annulled = view.volume.ranges.flatMap(({ above, upTo }) => {
     const after = last(above);

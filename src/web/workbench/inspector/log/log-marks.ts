@@ -59,7 +59,7 @@ export function logMarks(
     const tick = ticks[index];
     return tick ? [makeLabel(of, placeOf(index), `${POINT_LABELS[of]} ${tick.lsn}`)] : [];
   };
-  const wanted = [
+  const candidates = [
     ...point('complete', complete),
     ...point('safe', safe),
     ...breaks.flatMap(({ annuls, after }): readonly RulerLabel[] => {
@@ -71,8 +71,8 @@ export function logMarks(
     ...(title === '' ? [] : [makeLabel('title', 0, title)]),
     ...ticks.slice(0, 1).map(({ lsn }) => makeLabel('first', 0, String(lsn))),
   ];
-  const labels = wanted.filter((each, index) =>
-    wanted.slice(0, index).every((other) => isApart(each, other)),
+  const labels = candidates.filter((each, index) =>
+    candidates.slice(0, index).every((other) => isApart(each, other)),
   );
   return { ticks: ticks.map((_, index) => placeOf(index)), breaks: gaps, labels };
 }

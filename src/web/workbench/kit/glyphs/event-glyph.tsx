@@ -59,8 +59,8 @@ interface EventGlyphProps {
 
 /** The small picture before a sentence: the stage's own mark, or an icon for what the stage has no mark for. */
 export const EventGlyph = memo(function EventGlyph({ name, beat = null }: EventGlyphProps) {
-  const own = beat === null ? undefined : BEATS[beat];
-  if (!own && isDrawn(name)) return <StageGlyph name={name} />;
-  const [Icon, className] = own ?? ICONS[name] ?? [Settings2, 'plain'];
+  const keyEventIcon = beat === null ? undefined : BEATS[beat];
+  if (!keyEventIcon && isDrawn(name)) return <StageGlyph name={name} />;
+  const [Icon, className] = keyEventIcon ?? ICONS[name] ?? [Settings2, 'plain'];
   return <Icon className={`${styles['glyph']} ${styles[className]}`} aria-hidden="true" />;
 });

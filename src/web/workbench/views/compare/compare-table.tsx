@@ -20,10 +20,10 @@ export function CompareTable() {
   const nowUs = useSummary((summary) => summary.shownUs);
   const selected = useApp((state) => txnOf(state.selection));
   if (!view) return null;
-  const known = both();
-  const pairs = pairsUpTo(known, nowUs).slice(-MAX_ROWS).reverse();
-  const shown = (pair: Pair) => shownWait(pair, known, view, nowUs);
-  const first = pairAt(known, nowUs, selected);
+  const commits = both();
+  const pairs = pairsUpTo(commits, nowUs).slice(-MAX_ROWS).reverse();
+  const shown = (pair: Pair) => shownWait(pair, commits, view, nowUs);
+  const first = pairAt(commits, nowUs, selected);
   const now = first && shown(first);
   return (
     <div className={styles['table']}>

@@ -49,7 +49,7 @@ export function CompareView() {
       label="Compare: Aurora and mirrored MySQL"
       hint={shown ? `Transaction ${shown.txn} (simulated). ${HINT}` : HINT}
       reading={bar && `${bar.description} (simulated).`}
-      isReady={() => mirrored.isThere}
+      isReady={() => mirrored.isCaughtUp}
       onKey={onKey}
       draw={(viewport) => comparisonOf(momentNow(), cursor, viewport)}
     >

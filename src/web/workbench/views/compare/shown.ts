@@ -40,7 +40,7 @@ export function shownWait(
 /** Why there is no transaction to compare. */
 function nothingIn({ scenario }: Run, { aurora }: Both): string {
   if (scenario.config.source === 'records') return 'This scenario has no transactions to compare.';
-  return aurora.isWhole
+  return aurora.isComplete
     ? 'No transaction has committed on both systems yet.'
     : 'MySQL has not yet committed any of Aurora’s recent transactions.';
 }
@@ -57,33 +57,33 @@ export function useMoment(
   const held = useRef<{ readonly pair: Pair; readonly run: unknown; readonly sinceMs: number }>(
     null,
   );
-  const pairNow = (known: Both, nowUs: number, txn: number | null): Pair | null => {
+  const pairNow = (commits: Both, nowUs: number, txn: number | null): Pair | null => {
     const last = held.current;
     const playing = player.state() === 'playing';
     const now = frames.now();
     const isHeld = last?.run === player.run() && now - last.sinceMs < HELD_MS;
     if (playing && requestedTxn === null && isHeld) return last.pair;
-    const pair = pairAt(known, nowUs, txn);
+    const pair = pairAt(commits, nowUs, txn);
     held.current = pair && { pair, run: player.run(), sinceMs: now };
     return pair;
   };
   return () => {
     const view = player.view();
-    const known = both();
+    const commits = both();
     const nowUs = player.shownUs();
-    const stopped = stoppedIn(view, mirrored.isThere ? mirrored.view() : null);
+    const stopped = stoppedIn(view, mirrored.isCaughtUp ? mirrored.view() : null);
     // What MySQL answered last says nothing of a MySQL that has stopped.
-    const newest = known.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
+    const newest = commits.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
     const pair = pairNow(
-      known,
+      commits,
       nowUs,
       requestedTxn ?? (stopped.mysql ? (newest?.txn ?? null) : null),
     );
     return {
       stopped,
-      isBehind: !mirrored.isThere && player.state() !== 'playing',
-      shown: pair && shownWait(pair, known, view, nowUs),
-      nothing: nothingIn(player.run(), known),
+      isBehind: !mirrored.isCaughtUp && player.state() !== 'playing',
+      shown: pair && shownWait(pair, commits, view, nowUs),
+      nothing: nothingIn(player.run(), commits),
     };
   };
 }

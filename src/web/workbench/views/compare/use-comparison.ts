@@ -9,8 +9,8 @@ import { type PageParts, usePage } from '../../hooks/page.ts';
 const made = new WeakMap<PageParts['player'], MirroredRun>();
 
 function mirrorOf({ player, frames }: PageParts): MirroredRun {
-  const known = made.get(player);
-  if (known) return known;
+  const cached = made.get(player);
+  if (cached) return cached;
   const fresh = new MirroredRun({ player, frames });
   made.set(player, fresh);
   return fresh;

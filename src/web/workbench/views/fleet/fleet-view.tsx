@@ -38,12 +38,12 @@ const describeCursor = (fleet: Fleet, { group, place }: FleetCursor): string => 
 /** The whole volume: a honeycomb of groups, or nodes against groups, with what losses would leave of it. */
 export function FleetView() {
   const { store } = usePage();
-  const wanted = useApp((state) => state.fleet);
+  const options = useApp((state) => state.fleet);
   const isFixed = useSummary(({ view }) => view !== null && unscalable(view) !== null);
-  const scale = isFixed ? 'live' : wanted.scale;
+  const scale = isFixed ? 'live' : options.scale;
   const liveSize = useSummary(({ view }) => view?.groups.length ?? 0);
   const size = scale === 'live' ? liveSize : scale;
-  const form = size > MATRIX_GROUPS ? 'comb' : wanted.form;
+  const form = size > MATRIX_GROUPS ? 'comb' : options.form;
   const [cursor, setCursor] = useState<FleetCursor | null>(null);
   const [under, setUnder] = useState<FleetCursor | null>(null);
   const camera = useRef<Camera | null>(null);

@@ -32,11 +32,11 @@ export function zoneAndNode(fleet: Fleet): LossTarget {
 }
 
 /** A fleet at scale takes a while to count and is asked again with every step of the run. */
-const known = new WeakMap<Fleet, Map<string, FleetLoss>>();
+const lossCache = new WeakMap<Fleet, Map<string, FleetLoss>>();
 
 function lossOf(fleet: Fleet, { name, hosts }: LossTarget): FleetLoss {
-  const losses = known.get(fleet) ?? new Map<string, FleetLoss>();
-  known.set(fleet, losses);
+  const losses = lossCache.get(fleet) ?? new Map<string, FleetLoss>();
+  lossCache.set(fleet, losses);
   const found = losses.get(name) ?? withoutHosts(fleet, ({ id }) => hosts.has(id));
   losses.set(name, found);
   return found;
@@ -66,9 +66,9 @@ type Sought = { readonly group: number } | { readonly group: null; readonly host
 
 /** What a person looks for: a group by its number, or a storage node by its name; null when there is none. */
 export function soughtIn(fleet: Fleet, text: string): Sought | null {
-  const plain = text.trim().replaceAll(',', '').toUpperCase();
-  const number = /^(?:PG)?\s*(\d+)$/.exec(plain)?.[1];
+  const query = text.trim().replaceAll(',', '').toUpperCase();
+  const number = /^(?:PG)?\s*(\d+)$/.exec(query)?.[1];
   if (number !== undefined) return Number(number) < fleet.size ? { group: Number(number) } : null;
-  const host = fleet.hosts.find(({ id }) => id === plain);
+  const host = fleet.hosts.find(({ id }) => id === query);
   return host ? { group: null, host } : null;
 }

@@ -13,12 +13,13 @@ export interface Target {
 
 export function useTarget(): Target {
   const [pointed, point] = useState<LossTarget | null>(null);
-  const [chosen, choose] = useState<LossTarget | null>(null);
+  const [selected, choose] = useState<LossTarget | null>(null);
   const id = useApp(({ hover, selection }) =>
     hover?.kind === 'node' ? hover.id : selection?.kind === 'node' ? selection.id : null,
   );
-  const localTarget = pointed ?? chosen;
-  const toggle = (target: LossTarget): void => choose(chosen?.name === target.name ? null : target);
+  const localTarget = pointed ?? selected;
+  const toggle = (target: LossTarget): void =>
+    choose(selected?.name === target.name ? null : target);
   return {
     shown: localTarget ?? (id === null ? null : hostTarget({ id })),
     point,

@@ -18,8 +18,8 @@ export function ChoiceField<T extends string | number>(props: ChoiceFieldProps<T
       <select
         value={value}
         onChange={({ target }) => {
-          const chosen = shown.find((each) => String(each) === target.value);
-          if (chosen !== undefined) onChoose(chosen);
+          const selected = shown.find((each) => String(each) === target.value);
+          if (selected !== undefined) onChoose(selected);
         }}
       >
         {shown.map((each) => (

@@ -37,10 +37,10 @@ export function LogView() {
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const [reading, setReading] = useState<string | null>(null);
 
-  const moveTo = (plan: LogPlan, wanted: Cursor): void => {
+  const moveTo = (plan: LogPlan, requested: Cursor): void => {
     const { columns, rulers, from, to } = plan;
-    const column = clamp(wanted.column, 0, columns.length - 1);
-    const row = clamp(wanted.row, 0, rulers.length - 1);
+    const column = clamp(requested.column, 0, columns.length - 1);
+    const row = clamp(requested.row, 0, rulers.length - 1);
     setCursor({ row, column });
     setReading(describeLogCursor(plan, row, column));
     if (column < from) setBack(Math.max(0, columns.length - column - (to - from)));

@@ -1,4 +1,4 @@
-import type { KnownBill } from '../../../../app/reading/known-bill.ts';
+import type { CostEstimate } from '../../../../app/reading/known-bill.ts';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
 import {
   BILL_LINES,
@@ -12,7 +12,7 @@ import styles from './bill.module.css';
 import { PriceFields } from './price-fields.tsx';
 
 /** Which configuration is cheaper for what the run does; opened, the whole bill and its prices. */
-export function BillBar({ known }: { readonly known: KnownBill }) {
+export function BillBar({ estimate }: { readonly estimate: CostEstimate }) {
   const { store } = usePage();
   const open = useApp((state) => state.bill);
   return (
@@ -21,10 +21,10 @@ export function BillBar({ known }: { readonly known: KnownBill }) {
       open={open}
       onToggle={({ currentTarget }) => store.getState().setBill(currentTarget.open)}
     >
-      <summary>{billFinding(known.bill.total)}</summary>
+      <summary>{billFinding(estimate.bill.total)}</summary>
       {open ? (
         <>
-          <BillTable {...known} />
+          <BillTable {...estimate} />
           <PriceFields />
         </>
       ) : null}
@@ -40,7 +40,7 @@ const amountText = (amount: number): string =>
     ? formatNumber(Math.round(amount))
     : `${formatNumber(Number((amount / MILLION).toPrecision(3)))}\u00a0million`;
 
-function BillTable({ usage, countedUs, bill }: KnownBill) {
+function BillTable({ usage, countedUs, bill }: CostEstimate) {
   const { writeIos, readIos, fromUs } = usage;
   const sofar: Partial<Record<string, number>> = { writes: writeIos, reads: readIos };
   const since = fromUs > 0 ? ` since ${clockText(fromUs)}` : '';

@@ -21,7 +21,7 @@ const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;
 export function MetricsTable() {
   const { metrics, range, present } = useMetrics('all');
   const { shown: seeds } = useSeeds();
-  const known = useBill();
+  const estimate = useBill();
   const { nowUs } = present;
   const shown = commitsIn(metrics.commits, { ...range, toUs: nowUs }).slice(-MAX_ROWS);
   const replicas = [...(metrics.frontier.at(-1)?.reads.keys() ?? [])].toSorted();
@@ -74,7 +74,7 @@ export function MetricsTable() {
         ]}
         rows={rows.toReversed()}
       />
-      <BillBar known={known} />
+      <BillBar estimate={estimate} />
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { MAX_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
-import type { KnownBill } from '../../../../app/reading/known-bill.ts';
+import type { CostEstimate } from '../../../../app/reading/known-bill.ts';
 import type { ViewAction } from '../../../../app/store/look.ts';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
 import { dollarsText } from '../../../../graphics/scene/metrics/bill-words.ts';
@@ -25,9 +25,9 @@ import { useSeeds } from './use-seeds.ts';
 
 interface MetricsPanelProps extends Charted {
   readonly caption: string;
-  readonly known: KnownBill;
+  readonly estimate: CostEstimate;
   /** Nothing from before is known any more; 0 while all is. */
-  readonly keptFromUs: number;
+  readonly retainedFromUs: number;
   readonly span: RangeLength;
   readonly open: MetricsDisplayOptions['open'];
   setSpan(span: RangeLength): void;
@@ -36,14 +36,14 @@ interface MetricsPanelProps extends Charted {
 
 /** What the large chart finds, and the figure of each chart, which opens it. */
 export function MetricsPanel(props: MetricsPanelProps) {
-  const { caption, plots, range, known, keptFromUs, open, setOpen } = props;
+  const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;
   const help = useHelp();
   const isHalted = useSummary(({ status }) => status.awaited !== null);
   const seeds = useSeedRunsAction(range);
   const isBillOpen = useApp((state) => state.bill);
   const setBill = useApp((state) => state.setBill);
   const found = (plots.find(({ id }) => id === open) ?? plots[0])?.seeds;
-  const { standard, optimized } = known.bill.total;
+  const { standard, optimized } = estimate.bill.total;
   return (
     <>
       <PublishCaption text={caption} action={isHalted ? help : seeds} />
@@ -77,7 +77,9 @@ export function MetricsPanel(props: MetricsPanelProps) {
         </Buttons>
         {found ? <Note>{found}</Note> : null}
         <SeedRunsStatus />
-        {keptFromUs > 0 ? <Note>Data before {clockText(keptFromUs)} was discarded.</Note> : null}
+        {retainedFromUs > 0 ? (
+          <Note>Data before {clockText(retainedFromUs)} was discarded.</Note>
+        ) : null}
       </ViewPanel>
     </>
   );

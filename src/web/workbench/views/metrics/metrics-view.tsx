@@ -35,17 +35,17 @@ export function MetricsView() {
     const meant = [hover, selection].find((entity) => entity?.kind === 'transaction');
     return meant ? Number(meant.id) : null;
   });
-  const { isEmpty, keptFromUs, ...charted } = useCharted(span);
-  const known = useBill();
+  const { isEmpty, retainedFromUs, ...charted } = useCharted(span);
+  const estimate = useBill();
   const { plots, nowUs } = charted;
   const plot = plots.find(({ id }) => id === open) ?? plots[0];
   const { reading, setReading, onKey, go } = useReading(plot, nowUs);
-  const bill = { finding: billFinding(known.bill.total), origin: `Prices: ${known.origin}` };
+  const bill = { finding: billFinding(estimate.bill.total), origin: `Prices: ${estimate.origin}` };
   if (isEmpty)
     return (
       <>
         <Nothing />
-        <BillBar known={known} />
+        <BillBar estimate={estimate} />
       </>
     );
   return (
@@ -67,9 +67,9 @@ export function MetricsView() {
         }
         print={(viewport) => renderChartGrid({ ...charted, bill }, viewport)}
       />
-      {isBillOpen ? <BillBar known={known} /> : null}
+      {isBillOpen ? <BillBar estimate={estimate} /> : null}
       <MetricsPanel
-        {...{ ...charted, known, keptFromUs, span, setSpan, open, setOpen }}
+        {...{ ...charted, estimate, retainedFromUs, span, setSpan, open, setOpen }}
         caption={`${plot?.finding}.`}
       />
     </>
@@ -88,14 +88,17 @@ function useCharted(span: RangeLength) {
   const { nowUs } = present;
   const { fromUs, toUs } = range;
   // biome-ignore lint/correctness/useExhaustiveDependencies: what was measured changes with these alone.
-  const own = useMemo(
+  const basePlots = useMemo(
     () => plotsOf(metrics, range, present),
     [metrics, fromUs, toUs, nowUs, count],
   );
   const { shown: seeds } = useSeeds();
-  const plots = useMemo(() => (seeds ? withSeeds(own, seeds) : own), [own, seeds]);
+  const plots = useMemo(
+    () => (seeds ? withSeeds(basePlots, seeds) : basePlots),
+    [basePlots, seeds],
+  );
   const isEmpty = metrics.commits.length === 0 && present.waiting.length === 0;
-  return { plots, range, nowUs, isEmpty, keptFromUs: metrics.fromUs };
+  return { plots, range, nowUs, isEmpty, retainedFromUs: metrics.fromUs };
 }
 
 const STEPS: Readonly<Record<string, number>> = {
@@ -114,9 +117,9 @@ const STEPS: Readonly<Record<string, number>> = {
 function useReading(plot: Plot | undefined, nowUs: number) {
   const { player, store } = usePage();
   const [reading, setReading] = useState<ChartReading | null>(null);
-  const go = ({ point: { at, txn, timeUs: ownUs }, timeUs }: ChartReading): void => {
+  const go = ({ point: { at, txn, timeUs: pointUs }, timeUs }: ChartReading): void => {
     player.pause();
-    player.seek(timeUs > ownUs ? afterAll(timeUs) : at);
+    player.seek(timeUs > pointUs ? afterAll(timeUs) : at);
     if (txn !== null) store.getState().select({ kind: 'transaction', id: String(txn) });
   };
   const onKey = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean => {

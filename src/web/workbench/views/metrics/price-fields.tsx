@@ -16,7 +16,7 @@ import styles from './bill.module.css';
 export function PriceFields() {
   const { store } = usePage();
   const typed = useApp((state) => state.settings.prices);
-  const isOwn = Object.keys(typed).length > 0;
+  const hasOverrides = Object.keys(typed).length > 0;
   return (
     <details>
       <summary>Prices: {priceSource(typed)}</summary>
@@ -24,7 +24,7 @@ export function PriceFields() {
         {PRICE_NAMES.map((name) => (
           <PriceField key={name} name={name} />
         ))}
-        {isOwn ? (
+        {hasOverrides ? (
           <Button onClick={() => store.getState().change({ prices: {} })}>
             Reset to published prices
           </Button>
@@ -41,10 +41,10 @@ function PriceField({ name }: { readonly name: PriceName }) {
   const { title, unit, value, page, ...range } = PUBLISHED_PRICES[name];
   const read = (text: string) => readNumber({ ...range, unit: '' }, text);
   const typing = useTyping(String(pricesWith(typed)[name]), (text) => {
-    const given = read(text);
-    if ('problem' in given) return;
+    const parsed = read(text);
+    if ('problem' in parsed) return;
     const { [name]: _, ...others } = typed;
-    const prices = given.value === value ? others : { ...others, [name]: given.value };
+    const prices = parsed.value === value ? others : { ...others, [name]: parsed.value };
     store.getState().change({ prices });
   });
   const shown = read(typing.value);

@@ -56,8 +56,8 @@ export function useSeeds(): UsedSeeds {
   return {
     state,
     shown,
-    begin: ({ fromUs, knownUs }) => {
-      const slices = slicesOf(Math.max(0, Math.floor(fromUs)), Math.max(1, Math.floor(knownUs)));
+    begin: ({ fromUs, dataEndUs }) => {
+      const slices = slicesOf(Math.max(0, Math.floor(fromUs)), Math.max(1, Math.floor(dataEndUs)));
       seeds.begin({ run: page.player.run(), slices });
     },
     stop: () => seeds.stop(),

@@ -52,8 +52,8 @@ export function useFind(onFound: (reading: Reading) => void): Find {
   };
   return async (motif, direction) => {
     const here = player.count();
-    const kept = nextMotif(player, motif, here, direction);
-    if (kept || direction === -1) return show(motif, kept, 'none earlier');
+    const recorded = nextMotif(player, motif, here, direction);
+    if (recorded || direction === -1) return show(motif, recorded, 'none earlier');
     const later = await ahead(player, motif);
     if (later) show(motif, later, 'none');
     else if (later === null)
@@ -68,8 +68,8 @@ async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraEvent | nul
     found = endOf(motif, event) && event;
     return found !== null;
   });
-  const gotThere = await player.settled();
-  return found && !gotThere ? undefined : found;
+  const didSettle = await player.settled();
+  return found && !didSettle ? undefined : found;
 }
 
 /** Who completes a pattern, and how its mark in the diagram is called. */

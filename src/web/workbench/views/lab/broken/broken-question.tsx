@@ -21,12 +21,12 @@ import { useBroken } from './use-broken.ts';
 /** A rule is broken, and the shortest run that suffers from it stands beside the same acts with the rule. */
 export function BrokenQuestion() {
   const { story, open } = useBroken();
-  const [chosen, choose] = useState<{
+  const [selection, choose] = useState<{
     readonly of: unknown;
     readonly hitTarget: StepHitTarget;
   } | null>(null);
   // In another picture it is nowhere.
-  const cursor = chosen && chosen.of === story ? chosen.hitTarget : null;
+  const cursor = selection && selection.of === story ? selection.hitTarget : null;
   const onKey = (key: string, { hitTargets }: BrokenPicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.run, cursor.line);
     const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);

@@ -6,8 +6,8 @@ import { useBroken } from './use-broken.ts';
 export function BreakableRules() {
   const { rule, begin } = useBroken();
   const choose = (id: string): void => {
-    const chosen = RULES_BY_HARM.flatMap(({ rules }) => rules).find((each) => each.id === id);
-    if (chosen) begin(chosen);
+    const selected = RULES_BY_HARM.flatMap(({ rules }) => rules).find((each) => each.id === id);
+    if (selected) begin(selected);
   };
   return (
     <Setting name="Rule">

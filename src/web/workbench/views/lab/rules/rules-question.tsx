@@ -41,12 +41,12 @@ export function RulesQuestion() {
   const { rows, open, state } = used;
   const { settings, change } = useExperimentSettings('rules');
   const hanging = HANGINGS.find((each) => each === settings.get('show')) ?? hangingIn(rows);
-  const [chosen, choose] = useState<{
+  const [selection, choose] = useState<{
     readonly of: unknown;
     readonly hitTarget: DurationBarHitTarget;
   } | null>(null);
   // Another question has other icicles.
-  const cursor = chosen && chosen.of === state.setup ? chosen.hitTarget : null;
+  const cursor = selection && selection.of === state.setup ? selection.hitTarget : null;
   const onKey = (key: string, { hitTargets }: RulesPicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.rule, cursor.example);
     const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);

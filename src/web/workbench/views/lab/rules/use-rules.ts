@@ -108,13 +108,13 @@ function rowsOf(setup: RulesSetup | null, result: RulesResult | null): readonly 
   if (setup === null || result === null) return [];
   const { untilUs } = conditionsOf(setup);
   return setup.asked.rules.flatMap((id): RuleRow[] => {
-    const known = result[id];
-    const figures = known && ruleFigures(known, untilUs);
-    if (!known || !figures) return [];
-    const { worst, standstills } = known;
+    const ruleResult = result[id];
+    const figures = ruleResult && ruleFigures(ruleResult, untilUs);
+    if (!ruleResult || !figures) return [];
+    const { worst, standstills } = ruleResult;
     const name = comparedRule(id)?.name ?? id;
     return [
-      { id, name, slots: slotsForRule(id), figures, dots: dotsOf(known), worst, standstills },
+      { id, name, slots: slotsForRule(id), figures, dots: dotsOf(ruleResult), worst, standstills },
     ];
   });
 }

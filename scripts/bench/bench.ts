@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { embedRows } from './embeds.ts';
 import { engineRows } from './engine.ts';
 import { withPage, workbenchRows } from './page.ts';
-import { simpleRows } from './simple.ts';
+import { benchmarkLanding } from './simple.ts';
 import { printTable, type Row } from './table.ts';
 import { viewRows } from './views.ts';
 
@@ -18,7 +18,7 @@ const { values } = parseArgs({
   options: { only: { type: 'string' }, minutes: { type: 'string', default: '30' } },
 });
 const inBrowser = {
-  simple: simpleRows,
+  simple: benchmarkLanding,
   workbench: workbenchRows,
   views: viewRows,
   embeds: embedRows,

@@ -8,7 +8,7 @@ const STEPS = 12;
 const STEP = /^(Step through a write|Next step|Read it back|Resume)$/;
 
 /** What somebody gets who comes for the first time: the simple stage. */
-export async function simpleRows(served: Served): Promise<readonly Row[]> {
+export async function benchmarkLanding(served: Served): Promise<readonly Row[]> {
   const visit = { ...served, settings: null };
   return [...(await loading(visit)), ...(await playing(visit)), ...(await stepping(visit))];
 }

@@ -98,8 +98,8 @@ class Voice {
 
 /** Whether stretches are left out in which nothing worth telling happens. */
 function isGuided(store: AppStore, player: RunPlayer): boolean {
-  const { settings, simple, story } = store.getState();
-  const isShortened = simple && !waitsForSomebody(player.view());
+  const { settings, isLanding, story } = store.getState();
+  const isShortened = isLanding && !waitsForSomebody(player.view());
   return settings.pace === 'guided' || story !== null || isShortened;
 }
 
@@ -199,7 +199,7 @@ function open(
   address: Address,
   { player, store, reducedMotion }: Pick<AppParts, 'player' | 'store' | 'reducedMotion'>,
 ): void {
-  if (address.fragment().length > 1 || store.getState().simple) return;
+  if (address.fragment().length > 1 || store.getState().isLanding) return;
   if (!reducedMotion()) player.play();
 }
 

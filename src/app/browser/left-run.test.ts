@@ -28,7 +28,7 @@ describe('a run that is left', () => {
 
   it('is followed by a place that has the next run with its own question', async () => {
     const { app, address, frames } = await testApp();
-    app.store.getState().setSimple(true);
+    app.store.getState().setLanding(true);
     await app.questions.open('zone', true);
     frames.pass(2_000);
     await app.questions.open('repair', true);

@@ -15,11 +15,11 @@ const TOOLS = Object.keys(AT_REST) as readonly (keyof typeof AT_REST)[];
 /** Whoever asks on the simple stage for something that it does not show gets the workbench, with that in it. */
 export function openToolsWhenNeeded(store: AppStore): void {
   store.subscribe((now, before) => {
-    if (!now.simple || !before.simple) return;
+    if (!now.isLanding || !before.isLanding) return;
     const needsWorkbench =
       TOOLS.some((name) => now[name] !== before[name] && now[name] !== AT_REST[name]) ||
       (now.focusGroup === 'all' && before.focusGroup !== 'all' && now.story === null) ||
       now.settings.panel !== before.settings.panel;
-    if (needsWorkbench) store.getState().setSimple(false);
+    if (needsWorkbench) store.getState().setLanding(false);
   });
 }

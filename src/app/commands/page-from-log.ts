@@ -88,8 +88,8 @@ export const pageFromLogCommand = ({ player, store }: CommandContext): Command =
   run: async () => {
     const row = lackedRow(player);
     if (!row) return;
-    const { setAsTable, setSimple, setTab } = store.getState();
-    setSimple(false);
+    const { setAsTable, setLanding, setTab } = store.getState();
+    setLanding(false);
     if (!drawsCluster(store.getState())) {
       setTab('cluster');
       setAsTable(false);

@@ -5,8 +5,8 @@ it('shows all tools or the simple stage, and the next visit opens with it', asyn
   const { app } = await testApp();
   const command = app.commands.find(({ id }) => id === 'simple')!;
   const now = () => {
-    const { settings, simple } = app.store.getState();
-    return { simple, kept: settings.simple, next: command.title() };
+    const { settings, isLanding } = app.store.getState();
+    return { simple: isLanding, kept: settings.simple, next: command.title() };
   };
   void command.run();
   expect(now()).toEqual({ simple: true, kept: true, next: 'Show all tools' });

@@ -5,13 +5,13 @@ import type { Command, CommandContext } from './command.ts';
 export const simpleCommand = ({ store }: CommandContext): Command => ({
   id: 'simple',
   group: 'Page',
-  title: () => (store.getState().simple ? 'Show all tools' : 'Show the simple view'),
+  title: () => (store.getState().isLanding ? 'Show all tools' : 'Show the simple view'),
   keys: [],
   enabled: always,
   run: () => {
-    const { change, setPresenting, setSimple } = store.getState();
-    const simple = !store.getState().simple;
-    setSimple(simple);
+    const { change, setPresenting, setLanding } = store.getState();
+    const simple = !store.getState().isLanding;
+    setLanding(simple);
     if (!simple) setPresenting(false);
     change({ simple });
   },

@@ -53,10 +53,10 @@ export function storyCommands({ store, story }: CommandContext): readonly Comman
       enabled: always,
       pressed: () => store.getState().presenting,
       run: () => {
-        const { presenting, story: step, setPresenting, setSimple } = store.getState();
+        const { presenting, story: step, setPresenting, setLanding } = store.getState();
         setPresenting(!presenting);
         // A step has notes, which the workbench shows.
-        if (!presenting && step === null) setSimple(true);
+        if (!presenting && step === null) setLanding(true);
       },
     },
   ];

@@ -11,7 +11,7 @@ import { EventNarrator, type Narrate, type NarrationWindow } from './telling.ts'
 /** React shows the run at most this often while it plays. */
 const PERIOD_MS = 100;
 /** The simple stage reads the run itself: there only what is said to screen readers waits for a summary. */
-const SIMPLE_PERIOD_MS = 1_000;
+const LANDING_PERIOD_MS = 1_000;
 
 export interface FeedParts {
   readonly player: RunPlayer;
@@ -47,7 +47,7 @@ export class SummaryFeed {
       const same =
         now.filter === before.filter &&
         now.selection === before.selection &&
-        now.simple === before.simple &&
+        now.isLanding === before.isLanding &&
         now.followedTxn === before.followedTxn;
       if (same) return;
       this.#passes = passing(now.filter, now);
@@ -87,10 +87,10 @@ export class SummaryFeed {
   /** Time passing can wait for its turn; what a person did is shown at once. */
   #moved(): void {
     const { player, frames, store } = this.#parts;
-    const { simple, story, summary } = store.getState();
+    const { isLanding, story, summary } = store.getState();
     const { state, interventions, rateUs } = summary;
     // What a step of the story waits for is seen as soon as on the workbench.
-    const periodMs = simple && story === null ? SIMPLE_PERIOD_MS : PERIOD_MS;
+    const periodMs = isLanding && story === null ? LANDING_PERIOD_MS : PERIOD_MS;
     const done =
       player.state() === 'paused' ||
       player.state() !== state ||

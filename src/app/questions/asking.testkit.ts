@@ -10,7 +10,7 @@ const MAX_PLAYBACK_MS = 60_000;
 export async function openTestQuestion(name: StopName, reduced = false, link = '') {
   const { app, frames } = await testApp({ reduced, hash: link });
   const { player, store, questions, links } = app;
-  store.getState().setSimple(true);
+  store.getState().setLanding(true);
   /** Lets time run until the page stands still; how long that takes on the screen. */
   const rest = (): number => {
     const beganMs = frames.nowMs;

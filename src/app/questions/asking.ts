@@ -97,9 +97,9 @@ export class QuestionController {
     const question = await this.#load(name);
     // What was asked for last counts, whatever comes last.
     if (question === undefined || turn !== this.#turns) return;
-    const { question: before, simple } = store.getState();
+    const { question: before, isLanding } = store.getState();
     // Whoever comes back to the same one has kept it before they went.
-    if (simple && before !== name) this.keep();
+    if (isLanding && before !== name) this.keep();
     const left = anew ? undefined : this.#left.get(name);
     const opening = name === 'copies' ? FIRST : question?.opening();
     this.question = null;
@@ -117,7 +117,7 @@ export class QuestionController {
     const opening = name === 'copies' ? FIRST : question?.opening();
     const isCurrent = store.getState().question === name;
     const isRunOpen = isCurrent && opening?.run.scenario.id === player.run().scenario.id;
-    store.getState().setSimple(true);
+    store.getState().setLanding(true);
     if (!isRunOpen) await this.open(name, isCurrent);
   }
 
@@ -227,12 +227,12 @@ export class QuestionController {
   /** The short address of a question in which nobody has done anything yet. */
   address(): string | undefined {
     const { player, store } = this.#parts;
-    const { question, simple, sliderSteps } = store.getState();
+    const { question, isLanding, sliderSteps } = store.getState();
     const begun = this.question?.opening()?.run;
     const isFresh =
       question === 'answers' ||
       (sliderSteps.length === 0 && begun !== undefined && deepEqual(player.run(), begun));
-    return simple && isFresh ? `#q=${question}` : undefined;
+    return isLanding && isFresh ? `#q=${question}` : undefined;
   }
 
   /** Moves a slider. */

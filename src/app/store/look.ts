@@ -70,7 +70,7 @@ export const DEFAULT_FLEET_VIEW_SETTINGS: FleetViewSettings = { scale: 'live', f
 /** What is looked at and how; never part of a run. */
 export interface UiSlice {
   /** The simple stage is shown in place of all tools. */
-  readonly simple: boolean;
+  readonly isLanding: boolean;
   /** Which question it asks. */
   readonly question: StopName;
   /** Where its sliders stand; -1, or nothing, as it began. */
@@ -109,7 +109,7 @@ export interface UiSlice {
   readonly linkProblem: LinkProblem | null;
   /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
   readonly described: Scenario | null;
-  setSimple(on: boolean): void;
+  setLanding(on: boolean): void;
   setQuestion(question: StopName, chosen?: readonly number[]): void;
   choose(slider: number, step: number): void;
   select(selection: EntityRef | null): void;
@@ -150,7 +150,7 @@ const sameSelection = (a: EntityRef | null, b: EntityRef | null): boolean =>
   a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
 
 export const uiSlice: Slice<UiSlice> = (set, get) => ({
-  simple: false,
+  isLanding: false,
   question: 'copies',
   sliderSteps: [],
   selection: null,
@@ -175,7 +175,7 @@ export const uiSlice: Slice<UiSlice> = (set, get) => ({
   menu: null,
   linkProblem: null,
   described: null,
-  setSimple: (simple) => set({ simple }),
+  setLanding: (isLanding) => set({ isLanding }),
   setQuestion: (question, sliderSteps = []) => set({ question, sliderSteps }),
   choose: (slider, step) =>
     set({ sliderSteps: Object.assign([...get().sliderSteps], { [slider]: step }) }),

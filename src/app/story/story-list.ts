@@ -5,8 +5,8 @@ import type { StoryShelf } from './story-shelf.ts';
 /** Opens one of the story's lists, which the workbench has, where somebody may be reading a step. */
 export function openStoryList(store: AppStore, story: StoryShelf, page: StoryPage): void {
   story.close();
-  const { showPanel, setSimple, setStoryPage } = store.getState();
-  setSimple(false);
+  const { showPanel, setLanding, setStoryPage } = store.getState();
+  setLanding(false);
   showPanel('story');
   setStoryPage(page);
 }

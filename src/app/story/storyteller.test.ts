@@ -35,14 +35,14 @@ it('goes on at the step of a link with the look, the speed and the playing that 
 
 it('leaves a step whose picture only the workbench has when the simple stage is chosen', async () => {
   const { app } = await testApp();
-  const { setSimple } = app.store.getState();
+  const { setLanding } = app.store.getState();
   for (const [name, stays] of [
     ['s09.two-each', false],
     ['s05.count', true],
   ] as const) {
-    setSimple(false);
+    setLanding(false);
     await app.story.open(readPlace(name));
-    setSimple(true);
+    setLanding(true);
     expect(app.store.getState().story !== null).toBe(stays);
   }
 });
@@ -54,9 +54,9 @@ it.each([
   ['s01.group', false],
 ])('reads %s on the first stage only if that has what the step names', async (name, isSimple) => {
   const { app } = await testApp();
-  app.store.getState().setSimple(true);
+  app.store.getState().setLanding(true);
   await app.story.open(readPlace(name));
-  expect(app.store.getState()).toMatchObject({ simple: isSimple, linkProblem: null });
+  expect(app.store.getState()).toMatchObject({ isLanding: isSimple, linkProblem: null });
 });
 
 it('does not pause a link that plays on after its step has come true', async () => {

@@ -60,9 +60,10 @@ export class Storyteller {
       this.#at.looked.add(`${selection.kind}:${selection.id}`);
       this.refresh();
     });
-    parts.store.subscribe(({ simple }, before) => {
+    parts.store.subscribe(({ isLanding }, before) => {
       // Words about what is not on the screen help nobody: whoever goes there goes back to their question.
-      if (simple && !before.simple && this.#at && !isOnFirstStage(this.#at.step)) this.close();
+      if (isLanding && !before.isLanding && this.#at && !isOnFirstStage(this.#at.step))
+        this.close();
     });
     parts.store.subscribe(({ watching }, before) => {
       if (watching !== before.watching) this.#turnPage();
@@ -251,10 +252,10 @@ export class Storyteller {
       // The run may have gone on since, perhaps past what this step waits for.
       if (comparePositions(player.position(), since) !== 0) player.seek(since);
     }
-    const { select, setFocusGroup, setKillMode, setSimple, setTab } = store.getState();
+    const { select, setFocusGroup, setKillMode, setLanding, setTab } = store.getState();
     select(null);
     setKillMode(false);
-    if (!isOnFirstStage(at.step)) setSimple(false);
+    if (!isOnFirstStage(at.step)) setLanding(false);
     setTab(at.step.view);
     setFocusGroup(groupOf(at.step));
     player.setRate(rateFor(at.span));

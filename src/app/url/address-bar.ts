@@ -84,9 +84,9 @@ export class AddressBar {
     frames.onVisibility(() => {
       if (!frames.visible() && player.state() !== 'seeking') this.#write();
     });
-    store.subscribe(({ simple }, before) => {
+    store.subscribe(({ isLanding }, before) => {
       // Whoever reloads right after a change of stage means the new one.
-      if (simple !== before.simple && player.state() !== 'seeking') this.#write();
+      if (isLanding !== before.isLanding && player.state() !== 'seeking') this.#write();
       else this.#changed();
     });
   }
@@ -150,7 +150,7 @@ export class AddressBar {
       acts,
       moment,
       player.rateUs(),
-      page.simple,
+      page.isLanding,
       ...Object.entries(linkUiFromState(page)),
     ].join('|');
   }

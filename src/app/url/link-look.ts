@@ -10,12 +10,12 @@ import { isViewTab, type ViewTab } from '../store/views.ts';
 
 /** How the run is looked at, as a link tells it: only what is not as usual. */
 export function linkUiFromState(state: AppState): LinkUi {
-  const { selection, focusGroup, focusPinned, tab, fleet, lab, story, simple } = state;
+  const { selection, focusGroup, focusPinned, tab, fleet, lab, story, isLanding } = state;
   const { question, sliderSteps } = state;
   return {
     ...(story ? { ch: printPlace(story) } : {}),
-    ...(simple && question !== 'copies' ? { q: question } : {}),
-    ...(simple && sliderSteps.length > 0 ? { set: sliderSteps.join() } : {}),
+    ...(isLanding && question !== 'copies' ? { q: question } : {}),
+    ...(isLanding && sliderSteps.length > 0 ? { set: sliderSteps.join() } : {}),
     ...(selection ? { sel: printSelection(selection) } : {}),
     ...(focusPinned ? { pg: focusGroup } : {}),
     ...(tab === 'cluster' ? {} : { view: tab }),
@@ -27,8 +27,8 @@ export function linkUiFromState(state: AppState): LinkUi {
 }
 
 /** The first panel is the usual one, and a step of the story brings its own. */
-function panelOf({ panel, simple, story }: AppState): LinkUi {
-  const isUsual = simple || story !== null || panel === undefined || panel === 'inspect';
+function panelOf({ panel, isLanding, story }: AppState): LinkUi {
+  const isUsual = isLanding || story !== null || panel === undefined || panel === 'inspect';
   return isUsual ? {} : { panel: panel ?? 'none' };
 }
 

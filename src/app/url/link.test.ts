@@ -337,7 +337,7 @@ describe('an address that names a question', () => {
     // The question has to be loaded first.
     const asks = () => expect(app.store.getState().question).toBe(question);
     await vi.waitFor(asks, { timeout: 30_000 });
-    expect(app.store.getState()).toMatchObject({ simple: true, linkProblem: null });
+    expect(app.store.getState()).toMatchObject({ isLanding: true, linkProblem: null });
   });
 
   it.each(['#q=nowhere', '#q=13', '#q=0', '#q=null'])(

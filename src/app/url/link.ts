@@ -87,7 +87,7 @@ export function notifyAdjustedSettings(store: AppStore, adjusted: readonly strin
 }
 
 /** Links tell by a parameter of their own which stage they were copied on: older pages pass it over. */
-const SIMPLE = '&simple=1';
+const LANDING_PARAM = '&simple=1';
 
 export const opensSimply = (fragment: string): boolean =>
   /simple(=|%)(3D)*1|^\W*(23)?q(=|%)/i.test(fragment);
@@ -159,7 +159,7 @@ export class LinkSync {
     const step = stepOfAddress(fragment);
     if (step) {
       state.setLinkProblem(null);
-      state.setSimple(false);
+      state.setLanding(false);
       void this.#openStep(step, text);
       return true;
     }
@@ -178,7 +178,7 @@ export class LinkSync {
     this.#applyUi(link.ui, run);
     describeOpened(store, run.scenario, link.at, link.ui);
     // Last: a look that only the workbench has would lead there.
-    state.setSimple(opensSimply(fragment));
+    state.setLanding(opensSimply(fragment));
     if (link.play) void this.#playAfterSeek();
     const notice = codec.engineNotice(madeWith);
     const fleet = codec.parseFleetLinkOptions(link.ui);
@@ -201,12 +201,12 @@ export class LinkSync {
   /** An address may name a question and nothing else: it is asked from its beginning. */
   #openQuestion(name: string, raw: string): boolean {
     const { store, questions, story } = this.#parts;
-    const { setLinkProblem, setPresenting, setSimple } = store.getState();
+    const { setLinkProblem, setPresenting, setLanding } = store.getState();
     const question = stopNamed(name);
     setLinkProblem(question ? null : { sentence: noSuchQuestion(name), raw, newer: false });
     if (!question) return false;
     story.close();
-    setSimple(true);
+    setLanding(true);
     if (/[&?]hall\b/i.test(raw)) setPresenting(true);
     void this.#bar.opens(() => questions.open(question, true));
     return true;
@@ -281,7 +281,7 @@ export class LinkSync {
     };
     if (!this.#codec) return '';
     const link = this.#codec.encodeLink({ run: player.run(), at, play, title, ui });
-    return this.#parts.store.getState().simple ? link + SIMPLE : link;
+    return this.#parts.store.getState().isLanding ? link + LANDING_PARAM : link;
   }
 
   #present(): string {

@@ -13,7 +13,7 @@ const ICONS = {
   done: 'M4 12.5l5.5 5.5L20 7',
 } as const;
 
-export type SimpleIcon = keyof typeof ICONS;
+export type DomIconName = keyof typeof ICONS;
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -29,7 +29,7 @@ export function svg(viewBox: string, ...paths: readonly string[]): SVGSVGElement
   return root;
 }
 
-export const iconSvg = (name: SimpleIcon): SVGSVGElement => svg('0 0 24 24', ICONS[name]);
+export const iconSvg = (name: DomIconName): SVGSVGElement => svg('0 0 24 24', ICONS[name]);
 
 type Content = Node | string;
 

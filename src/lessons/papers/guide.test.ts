@@ -62,12 +62,12 @@ describe('the guide to the papers', () => {
     const { store, player, questions } = (await openedApp({ hash })).app;
     if ('question' in target) {
       await vi.waitUntil(() => target.question === 'copies' || questions.question, 30_000);
-      expect(store.getState()).toMatchObject({ simple: true, question: target.question });
+      expect(store.getState()).toMatchObject({ isLanding: true, question: target.question });
     } else if ('step' in target) {
       const place = await vi.waitUntil(() => store.getState().story, 30_000);
       expect(printPlace(place)).toBe(target.step);
     } else if ('lab' in target) {
-      expect(store.getState()).toMatchObject({ simple: false, tab: 'lab', lab: target.lab });
+      expect(store.getState()).toMatchObject({ isLanding: false, tab: 'lab', lab: target.lab });
       expect(validateExperimentQuery(target.lab)).toEqual([]);
     } else {
       const { scenario, view = 'cluster', speedMs = 1 } = target;
@@ -75,7 +75,7 @@ describe('the guide to the papers', () => {
       expect(player.run()).toEqual(opening?.run);
       expect(player.rateUs()).toBe(millis(speedMs));
       expect(decodeLink(fragment)).toMatchObject({ value: { link: { at: opening?.at } } });
-      expect(store.getState()).toMatchObject({ simple: false, tab: view });
+      expect(store.getState()).toMatchObject({ isLanding: false, tab: view });
     }
     expect(store.getState().linkProblem).toBeNull();
     expect(store.getState().toasts.filter(({ tone }) => tone === 'problem')).toEqual([]);

@@ -3,8 +3,8 @@ import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../graphics/scene/drawing/pen.ts';
 import { described } from '../../graphics/scene/landing/described.ts';
 import { drawThirds } from '../../graphics/scene/landing/ground.ts';
-import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
-import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
+import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
+import type { LandingMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import {
   actorItems,
   buildLandingRoutes,
@@ -29,24 +29,24 @@ const TAILS_US = 700;
 const HIDDEN = 0.2;
 
 /** A moment as six plates show it. */
-export function toLandingMoment({ view, group, write }: Moment): SimpleMoment {
+export function toLandingMoment({ view, group, write }: Moment): LandingMoment {
   const { needed, waits } = groupQuorumStatus(view, group, write);
   return { view, group, write, page: null, needed, waits, selectedLsn: null };
 }
 
 /** What one question shows besides, and otherwise. */
 interface Besides {
-  shown?(moment: Moment): SimpleMoment;
-  draw?(pen: Pen, moment: SimpleMoment, layout: SimpleLayout): void;
-  places?(layout: SimpleLayout): Readonly<Record<string, Rect>>;
+  shown?(moment: Moment): LandingMoment;
+  draw?(pen: Pen, moment: LandingMoment, layout: LandingLayout): void;
+  places?(layout: LandingLayout): Readonly<Record<string, Rect>>;
   /** What the tags of messages in flight must not cover. */
-  obstacles?(layout: SimpleLayout): readonly Rect[];
+  obstacles?(layout: LandingLayout): readonly Rect[];
 }
 
 /** The six machines of the first stage around their quorum; a zone without power is dark. */
 export function createSixNodeRenderer(measure: Measure, besides: Besides = {}): DrawMoment {
   const { shown = toLandingMoment, draw, places, obstacles } = besides;
-  const placesOf = ({ view, group }: Moment, layout: SimpleLayout) => ({
+  const placesOf = ({ view, group }: Moment, layout: LandingLayout) => ({
     ...sixNodeBoxes(layout, hostsInSlots({ group }), (recoveringIn(view) ?? writerOf(view))?.id),
     ...places?.(layout),
   });

@@ -5,9 +5,9 @@ import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from '../../graphics/scene/drawing/look.ts';
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-words.ts';
-import { layoutSimple } from '../../graphics/scene/landing/layout.ts';
-import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
-import { createSimpleScene } from '../../graphics/scene/landing/simple-scene.ts';
+import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
+import type { LandingMoment } from '../../graphics/scene/landing/simple-moment.ts';
+import { createLandingScene } from '../../graphics/scene/landing/simple-scene.ts';
 import { leadOf } from '../../graphics/scene/landing/writer.ts';
 import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
@@ -61,22 +61,23 @@ function stageScene(view: ClusterView): Scene {
   return clusterScene(view, view.timeUs, layout, DEFAULT_DISPLAY_OPTIONS, measure);
 }
 
-export const SIMPLE = layoutSimple(1_280, 720);
+export const LANDING_LAYOUT = layoutLanding(1_280, 720);
 
-const simpleRead = (view: ClusterView, group = 0) =>
+const readLandingMoment = (view: ClusterView, group = 0) =>
   readMoment(view, { write: null, page: null }, group, { page: null, selectedLsn: null });
 
-export const simpleMoment = (view: ClusterView, group = 0): SimpleMoment =>
-  simpleRead(view, group).moment;
+export const landingMomentOf = (view: ClusterView, group = 0): LandingMoment =>
+  readLandingMoment(view, group).moment;
 
-function simpleScene(view: ClusterView, group = 0): Scene {
+function landingScene(view: ClusterView, group = 0): Scene {
   const options = {
     theme: 'dark',
     shownUs: view.timeUs,
     rateUs: 500,
     reducedMotion: true,
   } as const;
-  return createSimpleScene(measure).frame(simpleMoment(view, group), SIMPLE, options).scene;
+  return createLandingScene(measure).frame(landingMomentOf(view, group), LANDING_LAYOUT, options)
+    .scene;
 }
 
 /** The group that a node has no copy of: there it stands among the others. */
@@ -89,14 +90,14 @@ export const FACES: readonly Face[] = [
     of: ['node'],
     omits: 'trifles',
     usesLabel: true,
-    textFor: ({ id, view }) => badgeIn(simpleScene(view), id),
+    textFor: ({ id, view }) => badgeIn(landingScene(view), id),
   },
   {
     name: 'simple stage: small plate',
     of: ['node'],
     omits: 'the living',
     textFor: ({ id, view }) => {
-      const { actors } = simpleScene(view, groupWithout(view, id).id);
+      const { actors } = landingScene(view, groupWithout(view, id).id);
       return actors.some((item) => item.id === `${id}.down`) ? 'dead' : '';
     },
   },
@@ -106,8 +107,8 @@ export const FACES: readonly Face[] = [
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ id, view }) =>
-      leadOf(simpleMoment(view), SIMPLE, measure)?.id === id
-        ? textsOf(simpleScene(view), (item) => ['writer-name', 'writer-detail'].includes(item.id))
+      leadOf(landingMomentOf(view), LANDING_LAYOUT, measure)?.id === id
+        ? textsOf(landingScene(view), (item) => ['writer-name', 'writer-detail'].includes(item.id))
         : null,
   },
   {
@@ -115,7 +116,7 @@ export const FACES: readonly Face[] = [
     of: ['node', 'instance', 'zone', 'group'],
     omits: 'anything',
     textFor: ({ kind, id, view }) => {
-      const { headline } = sentenceOf({ ...simpleRead(view), done: [], lost: null });
+      const { headline } = sentenceOf({ ...readLandingMoment(view), done: [], lost: null });
       const isMeant = id === 'W' ? /writer|database/i : new RegExp(`\\b${id}\\b`);
       return kind === 'group' || isMeant.test(headline) ? headline : '';
     },

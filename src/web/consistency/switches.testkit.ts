@@ -6,7 +6,7 @@ import { powerToggleTargets } from '../landing/machines.ts';
 import { actionsFor } from '../workbench/actions/actions.ts';
 import { type Action, powerAction } from '../workbench/actions/power-action.ts';
 import { findPaletteActions } from '../workbench/dialogs/palette/palette-deeds.ts';
-import { groupWithout, SIMPLE, type Subject, simpleMoment } from './faces.testkit.ts';
+import { groupWithout, LANDING_LAYOUT, landingMomentOf, type Subject } from './faces.testkit.ts';
 
 /** What a press does, or why it does nothing. */
 export type Pressed = Pick<Deed, 'act' | 'reason'>;
@@ -22,22 +22,27 @@ export interface Switch {
   offers(subject: Subject): readonly Pressed[];
 }
 
-function simpleSwitch({ id, view }: Subject, group: GroupView): readonly Pressed[] {
+function landingClickOutcomes({ id, view }: Subject, group: GroupView): readonly Pressed[] {
   const targets = powerToggleTargets(
-    { ...simpleMoment(view), group },
+    { ...landingMomentOf(view), group },
     hostsInSlots({ group }),
-    SIMPLE,
+    LANDING_LAYOUT,
     measure,
   );
   return targets.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
 }
 
 export const SWITCHES: readonly Switch[] = [
-  { name: 'simple stage', offers: (subject) => simpleSwitch(subject, subject.view.groups[0]!) },
+  {
+    name: 'simple stage',
+    offers: (subject) => landingClickOutcomes(subject, subject.view.groups[0]!),
+  },
   {
     name: 'simple stage: small plate',
     offers: (subject) =>
-      subject.kind === 'node' ? simpleSwitch(subject, groupWithout(subject.view, subject.id)) : [],
+      subject.kind === 'node'
+        ? landingClickOutcomes(subject, groupWithout(subject.view, subject.id))
+        : [],
   },
   {
     name: 'power switch of the workbench',

@@ -11,7 +11,7 @@ import type { LinkContent } from '../../scenario/links/payload.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { SeekProgressBanner } from '../landing/long-way.ts';
-import { SimpleStage } from '../landing/simple-stage.ts';
+import { LandingPage } from '../landing/simple-stage.ts';
 import { explainTerms } from '../landing/terms/term-popover.ts';
 import { commandsFor } from './commands.ts';
 import styles from './embed.module.css';
@@ -80,7 +80,7 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
     emitEmbedEvent('select', { kind, id });
   };
   const header = embeddedHeader(problems, linkHere);
-  const stage = new SimpleStage(document.body, playing, {
+  const stage = new LandingPage(document.body, playing, {
     header,
     // What the page around it is mainly about is that page's business.
     stage:

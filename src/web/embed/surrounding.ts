@@ -1,5 +1,5 @@
 import { element, svg } from '../../graphics/host/dom.ts';
-import { layoutSimple, type SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import { type LandingLayout, layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import type { ExtraCaptionHeight } from '../landing/simple-stage.ts';
 import styles from './embed.module.css';
 import type { ShownParts } from './embedding.ts';
@@ -15,7 +15,8 @@ const BELOW_PX = {
 export const embedCaptionHeight =
   (show: ShownParts): ExtraCaptionHeight =>
   (widthPx, heightPx) => {
-    const laidOut = (captionPx: number): SimpleLayout => layoutSimple(widthPx, heightPx, captionPx);
+    const laidOut = (captionPx: number): LandingLayout =>
+      layoutLanding(widthPx, heightPx, captionPx);
     const { narrow, short } = laidOut(0);
     const targetY = heightPx - BELOW_PX[narrow ? 'narrow' : short ? 'short' : 'usual'][show];
     let captionPx = 0;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
 import { HandFrames } from '../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
-import { layoutSimple } from '../../graphics/scene/landing/layout.ts';
+import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
 import { shades } from '../../graphics/scene/theme/shades.ts';
 import { firstRun } from '../../scenario/first-run.ts';
@@ -10,20 +10,20 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { afterAll, millis } from '../../sim/engine/time.ts';
 import { spellNumber } from '../../text/format.ts';
-import { createSimplePicture } from './picture.ts';
+import { createLandingPicture } from './picture.ts';
 import { type Read, readMoment } from './read-moment.ts';
 import { type CaptionState, sentenceOf } from './sentence.ts';
 import { createStepping, type Stepping } from './stepping/stepping.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const SEEDS = Array.from({ length: 12 }, (_, k) => 114 + k);
-const LAYOUT = layoutSimple(1_440, 900);
+const LAYOUT = layoutLanding(1_440, 900);
 const INK = shades('light');
 
 /** What a viewer sees, read back from the display list alone. */
 function pictureOf({ moment, view }: Read, steps?: Stepping) {
   const look = { theme: 'light', shownUs: view.timeUs, rateUs: 500, reducedMotion: true } as const;
-  const { scene } = createSimplePicture(measure)(moment, LAYOUT, look, steps);
+  const { scene } = createLandingPicture(measure)(moment, LAYOUT, look, steps);
   const items = [...scene.actors, ...scene.front];
   const texts = items.filter((item) => item.kind === 'text');
   const text = (id: string): string => texts.find((item) => item.id === id)?.text ?? '';

@@ -1,6 +1,6 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { element } from '../../graphics/host/dom.ts';
-import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { afterAll } from '../../sim/engine/time.ts';
@@ -30,7 +30,7 @@ export class Dial {
   readonly root = element('select', styles['dial']);
   readonly #player: RunPlayer;
   #shown: unknown = null;
-  #layout: SimpleLayout | null = null;
+  #layout: LandingLayout | null = null;
 
   constructor(player: RunPlayer) {
     this.#player = player;
@@ -47,7 +47,7 @@ export class Dial {
   }
 
   /** Lies upon the number that it turns, and shows the rule of the run. */
-  show(layout: SimpleLayout): void {
+  show(layout: LandingLayout): void {
     const { config } = this.#player.run().scenario;
     if (config === this.#shown && layout === this.#layout) return;
     this.#shown = config;

@@ -7,7 +7,7 @@ import {
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { button, element } from '../../graphics/host/dom.ts';
 import styles from './long-way.module.css';
-import simple from './simple.module.css';
+import landingStyles from './simple.module.css';
 
 /** A long way through a run, over any stage but the workbench: how far it has come, and a way to end it where it is. */
 export class SeekProgressBanner {
@@ -25,7 +25,7 @@ export class SeekProgressBanner {
   constructor(player: RunPlayer) {
     this.#player = player;
     const stop = button(
-      `${simple['button']} ${simple['line']}`,
+      `${landingStyles['button']} ${landingStyles['line']}`,
       () => player.pause(),
       STOP_SEEK_LABEL,
     );

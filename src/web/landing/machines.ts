@@ -1,9 +1,9 @@
 import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { EntityKind, HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import { zoneLabelWidth } from '../../graphics/scene/landing/ground.ts';
-import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import { otherHosts } from '../../graphics/scene/landing/others.ts';
-import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
+import type { LandingMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import { leadOf } from '../../graphics/scene/landing/writer.ts';
 import { type Press, press } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -19,7 +19,7 @@ interface Place {
 /** Fingers need so much. */
 const MIN_TOUCH_TARGET_PX = 44;
 
-const nodes = (hosts: readonly string[], { cards }: SimpleLayout): readonly Place[] =>
+const nodes = (hosts: readonly string[], { cards }: LandingLayout): readonly Place[] =>
   hosts.flatMap((id, k) => {
     const rect = cards[k];
     return rect && id ? [{ id, kind: 'node', name: id, rect }] : [];
@@ -30,14 +30,14 @@ function tallEnough(box: Rect): Rect {
   return { ...box, y: box.y - (h - box.h) / 2, h };
 }
 
-const zones = ({ zones: names }: SimpleLayout, measure: Measure): readonly Place[] =>
+const zones = ({ zones: names }: LandingLayout, measure: Measure): readonly Place[] =>
   names.map((zone) => {
     const w = zoneLabelWidth(zone, measure) + 16;
     const rect = tallEnough({ ...zone.box, x: zone.x - w / 2, w });
     return { id: zone.az, kind: 'zone', name: `Availability Zone ${zone.az}`, rect };
   });
 
-function lead(moment: SimpleMoment, layout: SimpleLayout, measure: Measure): readonly Place[] {
+function lead(moment: LandingMoment, layout: LandingLayout, measure: Measure): readonly Place[] {
   const found = leadOf(moment, layout, measure);
   if (!found) return [];
   const { id, bounds } = found;
@@ -48,7 +48,7 @@ function lead(moment: SimpleMoment, layout: SimpleLayout, measure: Measure): rea
 const others = (
   view: ClusterView,
   hosts: readonly string[],
-  layout: SimpleLayout,
+  layout: LandingLayout,
 ): readonly Place[] =>
   otherHosts(view, hosts, layout).map(({ id, box }) => ({ id, kind: 'node', name: id, rect: box }));
 
@@ -59,9 +59,9 @@ function verbOf({ on, act }: Press): string {
 
 /** Everything that can be switched off and on. */
 export function powerToggleTargets(
-  moment: SimpleMoment,
+  moment: LandingMoment,
   hosts: readonly string[],
-  layout: SimpleLayout,
+  layout: LandingLayout,
   measure: Measure,
 ): readonly HitTarget[] {
   const { view } = moment;

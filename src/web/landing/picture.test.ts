@@ -6,12 +6,12 @@ import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { DisplayItem, Rect } from '../../graphics/scene/drawing/display.ts';
 import { bottom, right } from '../../graphics/scene/drawing/geometry.ts';
-import { layoutSimple } from '../../graphics/scene/landing/layout.ts';
+import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
 import { firstRun } from '../../scenario/first-run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
-import { createSimplePicture } from './picture.ts';
+import { createLandingPicture } from './picture.ts';
 import { readMoment } from './read-moment.ts';
 import { stepCaption } from './stepping/step-captions.ts';
 
@@ -42,9 +42,9 @@ function pictureOf(
     selectedLsn: null,
   });
   const look = { theme: 'light', shownUs: 0, rateUs: 500, reducedMotion: true } as const;
-  const { scene, hitTargets } = createSimplePicture(measure)(
+  const { scene, hitTargets } = createLandingPicture(measure)(
     read.moment,
-    layoutSimple(widthPx, heightPx),
+    layoutLanding(widthPx, heightPx),
     look,
   );
   const items = [...scene.ground, ...scene.actors];

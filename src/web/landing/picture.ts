@@ -1,12 +1,12 @@
 import type { Measure } from '../../graphics/scene/drawing/display.ts';
 import type { HitTarget, Picture } from '../../graphics/scene/drawing/picture.ts';
 import { described } from '../../graphics/scene/landing/described.ts';
-import type { SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import type {
   LandingDisplayOptions,
-  SimpleMoment,
+  LandingMoment,
 } from '../../graphics/scene/landing/simple-moment.ts';
-import { createSimpleScene, hostsInSlots } from '../../graphics/scene/landing/simple-scene.ts';
+import { createLandingScene, hostsInSlots } from '../../graphics/scene/landing/simple-scene.ts';
 import { powerToggleTargets } from './machines.ts';
 import type { Origin } from './stepping/origins.ts';
 import type { Stepping } from './stepping/stepping.ts';
@@ -14,12 +14,12 @@ import type { Stepping } from './stepping/stepping.ts';
 export type LandingHitTarget = HitTarget | Origin;
 
 /** Makes pictures of the simple stage. `steps`: what only those need who go step by step, while somebody does. */
-export function createSimplePicture(measure: Measure) {
-  const { frame } = createSimpleScene(measure);
+export function createLandingPicture(measure: Measure) {
+  const { frame } = createLandingScene(measure);
   let made: Pick<Picture<LandingHitTarget>, 'hitTargets' | 'description'> = { hitTargets: [] };
   return (
-    moment: SimpleMoment,
-    layout: SimpleLayout,
+    moment: LandingMoment,
+    layout: LandingLayout,
     displayOptions: LandingDisplayOptions,
     steps?: Pick<Stepping, 'origins' | 'drawPage'>,
   ): Picture<LandingHitTarget> => {

@@ -3,7 +3,7 @@ import {
   groupQuorumStatus,
 } from '../../analysis/history/group-standing.ts';
 import type { LatestLifecycles } from '../../app/reading/tales.ts';
-import type { SimpleMoment } from '../../graphics/scene/landing/simple-moment.ts';
+import type { LandingMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { newestGroup } from '../../status/components/groups.ts';
@@ -14,7 +14,7 @@ export interface Read {
   readonly group: GroupView;
   readonly lifecycles: LatestLifecycles;
   readonly quorumStatus: GroupQuorumStatus;
-  readonly moment: SimpleMoment;
+  readonly moment: LandingMoment;
 }
 
 /** The protection group to show is the one written to last where none is asked for. */
@@ -22,7 +22,7 @@ export function readMoment(
   view: ClusterView,
   lifecycles: LatestLifecycles,
   requestedGroup: GroupId | null,
-  details: Pick<SimpleMoment, 'page' | 'selectedLsn' | 'stepping'>,
+  details: Pick<LandingMoment, 'page' | 'selectedLsn' | 'stepping'>,
 ): Read {
   const group = view.groups[requestedGroup ?? newestGroup(view) ?? 0] ?? view.groups[0];
   if (!group) throw new Error('every volume has a group');

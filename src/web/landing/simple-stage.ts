@@ -5,7 +5,7 @@ import type { EntityRef } from '../../app/store/app-store.ts';
 import { element } from '../../graphics/host/dom.ts';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
-import { layoutSimple, type SimpleLayout } from '../../graphics/scene/landing/layout.ts';
+import { type LandingLayout, layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -13,7 +13,7 @@ import { afterAll } from '../../sim/engine/time.ts';
 import { Dial } from './dial.ts';
 import { AutoFastForward } from './hurry.ts';
 import { TrackMarks } from './marks.ts';
-import { createSimplePicture, type LandingHitTarget } from './picture.ts';
+import { createLandingPicture, type LandingHitTarget } from './picture.ts';
 import { type Read, readMoment } from './read-moment.ts';
 import { sentenceOf } from './sentence.ts';
 import { type CaptionLink, SentenceBox } from './sentence-box.ts';
@@ -54,7 +54,7 @@ const TOUCH = matchMedia('(hover: none)');
 export type ExtraCaptionHeight = (widthPx: number, heightPx: number) => number;
 
 /** The quorum is the stage: six copies, one sentence, one act. Knows no React. */
-export class SimpleStage {
+export class LandingPage {
   readonly root: HTMLElement;
   readonly #container: HTMLElement;
   readonly #playing: Playing;
@@ -80,7 +80,7 @@ export class SimpleStage {
   #hasSeenWritesStop = false;
   #isShown = false;
   #extraCaptionPx: ExtraCaptionHeight = () => 0;
-  #layout: SimpleLayout;
+  #layout: LandingLayout;
 
   /** There but empty: what it shows is painted when it is told to show itself. */
   constructor(
@@ -117,7 +117,7 @@ export class SimpleStage {
     });
     this.#host.drawing.after(this.#fade);
     stage.append(this.#dial.root, this.#story, this.#captionBox.root);
-    this.#picture = createSimplePicture(this.#host.viewport.measure);
+    this.#picture = createLandingPicture(this.#host.viewport.measure);
     this.#layout = this.#laidOut();
     player.subscribe(() => this.paint());
   }
@@ -155,9 +155,9 @@ export class SimpleStage {
     this.#arrange();
   }
 
-  #laidOut(): SimpleLayout {
+  #laidOut(): LandingLayout {
     const { widthPx, heightPx } = this.#host.viewport;
-    return layoutSimple(widthPx, heightPx, this.#extraCaptionPx(widthPx, heightPx));
+    return layoutLanding(widthPx, heightPx, this.#extraCaptionPx(widthPx, heightPx));
   }
 
   /** Puts what lies upon the picture to where the picture has its places. */

@@ -3,12 +3,12 @@ import { ALONE, beginPlaying, type Playing } from '../../app/player/begin-playin
 import { waitsForSomebody } from '../../app/reading/standstill.ts';
 import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../../scenario/first-run.ts';
 import { type RestOfPage, surroundingOf } from './header.ts';
-import { SimpleStage } from './simple-stage.ts';
+import { LandingPage } from './simple-stage.ts';
 
 /** What is there at once: a run that plays, and the stage that shows it. */
 export interface FirstStage {
   readonly playing: Playing;
-  readonly stage: SimpleStage;
+  readonly stage: LandingPage;
 }
 
 /** Opens the first run at the moment that is shown first; `describeAct`: the words for what is done in it. */
@@ -31,7 +31,7 @@ export function beginSimply(
   playing: Playing,
   around: RestOfPage,
 ): FirstStage {
-  const stage = new SimpleStage(container, playing, surroundingOf(around));
+  const stage = new LandingPage(container, playing, surroundingOf(around));
   requestAnimationFrame(() => {
     // First, so that the picture is painted once.
     if (!playing.reducedMotion()) playing.player.play();

@@ -17,7 +17,7 @@ import { createOpenInAppLink } from '../embed/surrounding.ts';
 import { brand } from '../landing/header.ts';
 import { SeekProgressBanner } from '../landing/long-way.ts';
 import styles from '../landing/simple.module.css';
-import { SimpleStage } from '../landing/simple-stage.ts';
+import { LandingPage } from '../landing/simple-stage.ts';
 import { playFirst } from '../landing/start.ts';
 import { explainTerms } from '../landing/terms/term-popover.ts';
 
@@ -51,7 +51,7 @@ function show(saved: OpenedFile | null): void {
     openQuestions: null,
     openMenu: () => {},
   };
-  const stage = new SimpleStage(document.body, playing, surrounding);
+  const stage = new LandingPage(document.body, playing, surrounding);
   stage.show(true);
   new SeekProgressBanner(player).show(true);
   explainTerms(player, { appUrl: isConfined() ? null : page, opensNewTab: true });

@@ -31,7 +31,7 @@ const Foresight = loadedLater(
 export function App() {
   const { api, store } = usePage();
   const broken = useApp((state) => state.linkProblem !== null);
-  const simple = useApp((state) => state.simple);
+  const simple = useApp((state) => state.isLanding);
   const description = useApp((state) => state.described) && <Description />;
   const reads = useApp((state) => state.story !== null);
   // A link that cannot be read has no stage to wait for.

@@ -13,7 +13,7 @@ import { explainTerms } from '../landing/terms/term-popover.ts';
 import { firstPicture } from './first-picture.ts';
 import { Showing } from './hooks/offer.ts';
 import { listenForKeys } from './keys.ts';
-import { keepSimpleStage } from './layout/keep-simple-stage.ts';
+import { syncLandingPage } from './layout/keep-simple-stage.ts';
 import { focused, focusRegion, focusWhenMounted } from './layout/regions.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { showLoadFailure } from './notices/incomplete.ts';
@@ -52,7 +52,7 @@ export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
       focusRegion,
       focused,
       focusFilter: () => {
-        app.store.getState().setSimple(false);
+        app.store.getState().setLanding(false);
         app.store.getState().openPanel('events');
         focusWhenMounted('events-filter');
       },
@@ -63,7 +63,7 @@ export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
   };
   const app = createApp(platform, first?.playing ?? beginPlaying(browserFrames, CALM_RUN, ALONE));
   const simple = first !== undefined || opensSimply(browserAddress.fragment());
-  app.store.getState().setSimple(simple);
+  app.store.getState().setLanding(simple);
   keepTheme(app);
   explainTerms(app.player, { appUrl: browserAddress.base(), opensNewTab: false });
   listenForKeys(app);
@@ -72,7 +72,7 @@ export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
   const started = app.start();
   const picture = simple ? NO_PICTURE : firstPicture(root, app);
   const showing = new Showing();
-  const tools = keepSimpleStage(app, showing, first, started);
+  const tools = syncLandingPage(app, showing, first, started);
   page.then(
     ({ mount }) => mount(root, app, picture, showing),
     () => showLoadFailure(root),

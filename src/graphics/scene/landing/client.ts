@@ -1,7 +1,7 @@
 import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { SimpleLayout } from './layout.ts';
-import type { SimpleMoment } from './simple-moment.ts';
+import type { LandingLayout } from './layout.ts';
+import type { LandingMoment } from './simple-moment.ts';
 import { drawLead, leadOf } from './writer.ts';
 
 const CHECK = 'M-3.6 0.2 -1 2.9 3.8 -2.3';
@@ -39,7 +39,7 @@ function drawNews(
 }
 
 /** The client, and below it the instance that it talks to. */
-export function drawClient(pen: Pen, moment: SimpleMoment, layout: SimpleLayout): void {
+export function drawClient(pen: Pen, moment: LandingMoment, layout: LandingLayout): void {
   const { colors } = pen;
   const { client, writer, narrow, short } = layout;
   const { x, y } = client;

@@ -1,9 +1,9 @@
 import { hostIn, nodeStatus } from '../../../status/components/machines.ts';
-import type { SimpleMoment } from './simple-moment.ts';
+import type { LandingMoment } from './simple-moment.ts';
 import { tallyOf } from './tally.ts';
 
 /** What the six plates show, for those who do not see them. */
-export function described(moment: SimpleMoment, hosts: readonly string[]): string {
+export function described(moment: LandingMoment, hosts: readonly string[]): string {
   const { view, page } = moment;
   const nodes = hosts.flatMap((id) => {
     const host = hostIn(view, id);

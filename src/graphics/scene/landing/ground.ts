@@ -3,7 +3,7 @@ import { polar } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { faces } from '../theme/fonts.ts';
-import { POWER_PX, type SimpleLayout, type ZoneName } from './layout.ts';
+import { type LandingLayout, POWER_PX, type ZoneName } from './layout.ts';
 
 /** Further than any screen reaches. */
 const FAR_PX = 4_000;
@@ -29,7 +29,7 @@ export const zoneLabelWidth = ({ az, prefix }: ZoneName, measure: Measure): numb
 /** Three Availability Zones: the gaps of the hexagon run on to the edges of the screen. */
 export function drawThirds(
   pen: Pen,
-  { centre, narrow, zones }: Pick<SimpleLayout, 'centre' | 'narrow' | 'zones' | 'short'>,
+  { centre, narrow, zones }: Pick<LandingLayout, 'centre' | 'narrow' | 'zones' | 'short'>,
 ): void {
   const { colors } = pen;
   for (const az of ['A', 'B', 'C'] as const) {

@@ -16,7 +16,7 @@ export interface ZoneName extends Point {
 }
 
 /** Where everything stands on the simple stage, in CSS pixels. */
-export interface SimpleLayout {
+export interface LandingLayout {
   readonly widthPx: number;
   readonly heightPx: number;
   /** Phones have all copies within a thumb's reach, and fewer words. */
@@ -130,7 +130,7 @@ function writerRect({ centreY, clientY, r }: Shape, x: number, narrow: boolean):
 }
 
 /** Gives everything its place in the room there is, less what words need beyond a sentence. */
-export function layoutSimple(widthPx: number, heightPx: number, extraTextPx = 0): SimpleLayout {
+export function layoutLanding(widthPx: number, heightPx: number, extraTextPx = 0): LandingLayout {
   const narrow = widthPx < NARROW_PX;
   const short = heightPx < SHORT_PX;
   const shape = narrow
@@ -142,8 +142,8 @@ export function layoutSimple(widthPx: number, heightPx: number, extraTextPx = 0)
 /** Gives everything its place in a picture of this shape. */
 export function placed(
   shape: Shape,
-  size: Pick<SimpleLayout, 'widthPx' | 'heightPx' | 'narrow' | 'short'>,
-): SimpleLayout {
+  size: Pick<LandingLayout, 'widthPx' | 'heightPx' | 'narrow' | 'short'>,
+): LandingLayout {
   const { widthPx, narrow } = size;
   const centre = { x: widthPx / 2, y: shape.centreY };
   const [w, h] = shape.cardSize;

@@ -2,7 +2,7 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isNodeReachable, isOff } from '../../../status/components/machines.ts';
 import type { Rect } from '../drawing/display.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { SimpleLayout, ZoneName } from './layout.ts';
+import type { LandingLayout, ZoneName } from './layout.ts';
 
 /** A storage node that has no copy of the group on the stage. */
 interface OtherHost {
@@ -30,7 +30,7 @@ function boxOf({ az, x, y, box }: ZoneName, k: number, count: number, narrow: bo
 export const otherHosts = (
   { hosts: all }: ClusterView,
   hosts: readonly string[],
-  { zones, narrow, short }: SimpleLayout,
+  { zones, narrow, short }: LandingLayout,
 ): readonly OtherHost[] =>
   short
     ? []
@@ -45,7 +45,11 @@ export const otherHosts = (
       });
 
 /** Small: they hold other parts of the volume. */
-export function drawOthers(pen: Pen, others: readonly OtherHost[], { narrow }: SimpleLayout): void {
+export function drawOthers(
+  pen: Pen,
+  others: readonly OtherHost[],
+  { narrow }: LandingLayout,
+): void {
   const { colors } = pen;
   for (const { id, away, off, box } of others) {
     pen.for(id, 1, () => {

@@ -3,7 +3,7 @@ import type { Point, Rect } from '../drawing/display.ts';
 import { bottom, clamp, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn, RebuildRow } from '../drawing/view-types.ts';
-import type { SimpleLayout } from './layout.ts';
+import type { LandingLayout } from './layout.ts';
 
 const FOLD_PX = 20;
 /** Above the sentence the picture fades away. */
@@ -17,7 +17,7 @@ interface PageMetrics {
   readonly pitch: number;
 }
 
-const pageMetrics = ({ narrow }: SimpleLayout): PageMetrics =>
+const pageMetrics = ({ narrow }: LandingLayout): PageMetrics =>
   narrow ? { w: 94, head: 26, pitch: 17 } : { w: 150, head: 30, pitch: 23 };
 
 /** The area that two rectangles share. */
@@ -26,14 +26,14 @@ const shared = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(bottom(a), bottom(b)) - Math.max(a.y, b.y));
 
 /** What a page should leave in sight. */
-function obstacles({ cards, centre, r, client, writer, zones }: SimpleLayout): readonly Rect[] {
+function obstacles({ cards, centre, r, client, writer, zones }: LandingLayout): readonly Rect[] {
   const beside = ({ x, y }: Point): Rect => ({ x: x - 60, y: y - 12, w: 120, h: 24 });
   const quorum = { x: centre.x - r, y: centre.y - r, w: 2 * r, h: 2 * r };
   return [...cards, quorum, writer, beside(client), ...zones.map(({ box }) => box)];
 }
 
 /** Beside the copy that builds it, where it hides least. */
-export function pageRect(layout: SimpleLayout, card: Rect, rows: number): Rect {
+export function pageRect(layout: LandingLayout, card: Rect, rows: number): Rect {
   const { w, head, pitch } = pageMetrics(layout);
   const h = head + Math.max(3, rows) * pitch + 8;
   const level = card.y + card.h / 2 - h / 2;
@@ -60,7 +60,7 @@ export function pageRect(layout: SimpleLayout, card: Rect, rows: number): Rect {
 }
 
 /** Where each row stands on its page. */
-export function rowRects(layout: SimpleLayout, { x, y, w }: Rect, rows: number): readonly Rect[] {
+export function rowRects(layout: LandingLayout, { x, y, w }: Rect, rows: number): readonly Rect[] {
   const { head, pitch } = pageMetrics(layout);
   return Array.from({ length: rows }, (_, k) => ({
     x: x + 7,
@@ -88,7 +88,7 @@ function drawPageFrame(pen: Pen, { page, passed }: PageReadLifecycle, { x, y, w,
 export function drawPage(
   pen: Pen,
   lifecycle: PageReadLifecycle,
-  layout: SimpleLayout,
+  layout: LandingLayout,
   card: Rect,
   selectedLsn: Lsn | null,
 ): void {

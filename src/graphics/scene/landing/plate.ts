@@ -6,7 +6,7 @@ import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import { faces, sized } from '../theme/fonts.ts';
-import type { SimpleLayout } from './layout.ts';
+import type { LandingLayout } from './layout.ts';
 
 /** One copy of the log, as it is drawn. */
 export interface NodeCard {
@@ -117,7 +117,7 @@ export function drawBody(pen: Pen, box: Rect, up: boolean, hatch: number, streng
 }
 
 /** Between the name and the log. A plate too low for a third line has its label outside, away from the hexagon. */
-function labelPlace(box: Rect, { narrow, centre, widthPx }: SimpleLayout) {
+function labelPlace(box: Rect, { narrow, centre, widthPx }: LandingLayout) {
   const [x, y] = [box.x + padOf(box), box.y + box.h / 2 + 4];
   const maxWidth = box.w - 2 * padOf(box) + 4;
   if (box.h >= 72) return { x, y, maxWidth, align: 'left' } as const;
@@ -127,7 +127,7 @@ function labelPlace(box: Rect, { narrow, centre, widthPx }: SimpleLayout) {
     : ({ x: right(box) + 6, y, maxWidth: widthPx - right(box) - 12, align: 'left' } as const);
 }
 
-function drawLabel(pen: Pen, { label, acked }: NodeCard, box: Rect, layout: SimpleLayout): void {
+function drawLabel(pen: Pen, { label, acked }: NodeCard, box: Rect, layout: LandingLayout): void {
   if (!label) return;
   const { colors } = pen;
   const size = box.w < 110 || box.h < 90 ? 12 : 14;
@@ -139,7 +139,7 @@ function drawLabel(pen: Pen, { label, acked }: NodeCard, box: Rect, layout: Simp
 }
 
 /** A storage node with its copy: its name, its power, its log. */
-export function drawNodeCard(pen: Pen, card: NodeCard, box: Rect, layout: SimpleLayout): void {
+export function drawNodeCard(pen: Pen, card: NodeCard, box: Rect, layout: LandingLayout): void {
   const { colors } = pen;
   const small = box.w < 110;
   const low = box.h < 60;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Pen } from '../drawing/pen.ts';
 import { measure } from '../measure.testkit.ts';
 import { shades } from '../theme/shades.ts';
-import { CARD_SLOTS, layoutSimple } from './layout.ts';
+import { CARD_SLOTS, layoutLanding } from './layout.ts';
 import { drawQuorum } from './quorum.ts';
 
 it('fills as many sectors as it counts answers, also for copies that answered and died', () => {
@@ -15,7 +15,7 @@ it('fills as many sectors as it counts answers, also for copies that answered an
     acked: k > 0 && k < 5,
   }));
   const count = { acked: 4, needed: 4, durable: true };
-  drawQuorum(pen, layoutSimple(1200, 800), seats, count);
+  drawQuorum(pen, layoutLanding(1200, 800), seats, count);
   const filled = pen.items.filter(
     (item) => item.kind === 'path' && item.role === 'sector' && item.fill === ink.ack,
   );

@@ -7,7 +7,7 @@ import type { Pen } from '../drawing/pen.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
 import type { FaceName } from '../theme/fonts.ts';
 import type { Shades } from '../theme/shades.ts';
-import type { SimpleLayout } from './layout.ts';
+import type { LandingLayout } from './layout.ts';
 import type { Tally } from './tally.ts';
 
 type SlotState = MeterView['slots'][number]['state'] | 'read';
@@ -55,7 +55,7 @@ const holeShare = (r: number): number => (r < 64 ? 0.66 : r < 120 ? 0.54 : 0.5);
 /** The quorum: a sector for each copy that faces it, and how many have answered in the middle. */
 export function drawQuorum(
   pen: Pen,
-  layout: SimpleLayout,
+  layout: LandingLayout,
   seats: readonly Seat[],
   { acked, needed, durable, countsNodes }: Omit<Tally, 'slots'>,
 ): void {
@@ -108,7 +108,7 @@ export function drawQuorum(
 
 function drawCount(
   pen: Pen,
-  { centre: { x, y }, r }: SimpleLayout,
+  { centre: { x, y }, r }: LandingLayout,
   count: number,
   unit: string,
   durable: boolean,

@@ -5,7 +5,7 @@ import type { Lsn, Micros } from '../drawing/view-types.ts';
 import type { Theme } from '../theme/palettes.ts';
 
 /** What the simple stage shows: one protection group, the newest write to it, and a page when one is asked for. */
-export interface SimpleMoment {
+export interface LandingMoment {
   readonly view: ClusterView;
   readonly group: GroupView;
   readonly write: WriteLifecycle | null;

@@ -13,10 +13,10 @@ import { contains, inset, overlaps } from '../drawing/geometry.ts';
 import { measure } from '../measure.testkit.ts';
 import type { Theme } from '../theme/palettes.ts';
 import { changes, unlike, written } from '../written.testkit.ts';
-import { layoutSimple } from './layout.ts';
+import { layoutLanding } from './layout.ts';
 import { drawPage } from './page.ts';
-import type { SimpleMoment } from './simple-moment.ts';
-import { createSimpleScene } from './simple-scene.ts';
+import type { LandingMoment } from './simple-moment.ts';
+import { createLandingScene } from './simple-scene.ts';
 
 const PHONE = [390, 844] as const;
 const SCREEN = [1280, 720] as const;
@@ -27,7 +27,7 @@ function momentAt(
   acts: readonly Act[] = [],
   run: Run = firstRun(),
   showsPage = false,
-): SimpleMoment {
+): LandingMoment {
   const interventions = acts.map((act, i) => ({ at: { timeUs: millis(3) + i, n: 0 }, act }));
   const { player } = beginPlaying(new HandFrames(), { ...run, interventions }, ALONE);
   player.seek({ timeUs: millis(ms), n: 0 });
@@ -39,12 +39,12 @@ function momentAt(
 }
 
 function sceneOf(
-  moment: SimpleMoment,
+  moment: LandingMoment,
   [widthPx, heightPx]: readonly [number, number],
   theme: Theme = 'dark',
 ): Scene {
   const look = { theme, shownUs: moment.view.timeUs, rateUs: 500, reducedMotion: false };
-  return createSimpleScene(measure).frame(moment, layoutSimple(widthPx, heightPx), look, drawPage)
+  return createLandingScene(measure).frame(moment, layoutLanding(widthPx, heightPx), look, drawPage)
     .scene;
 }
 
@@ -88,7 +88,7 @@ describe('the simple stage', () => {
   it.each([[PHONE], [SCREEN]])(
     'keeps each tag clear of the nodes and near its mark at %j',
     (size) => {
-      const { cards, writer } = layoutSimple(size[0], size[1]);
+      const { cards, writer } = layoutLanding(size[0], size[1]);
       const frames = Array.from(
         { length: 16 },
         (_, k) => sceneOf(momentAt(2.6 + k / 10), size).front,

@@ -7,12 +7,12 @@ import { shades } from '../theme/shades.ts';
 import { Tracer } from '../travel/route.ts';
 import { drawClient } from './client.ts';
 import { drawThirds } from './ground.ts';
-import { CARD_SLOTS, type SimpleLayout } from './layout.ts';
+import { CARD_SLOTS, type LandingLayout } from './layout.ts';
 import { drawOthers, otherHosts } from './others.ts';
 import type { drawPage } from './page.ts';
 import { drawNodeCard, type NodeCard, type NodeCardLabel } from './plate.ts';
 import { drawQuorum, type Seat } from './quorum.ts';
-import type { LandingDisplayOptions, SimpleMoment } from './simple-moment.ts';
+import type { LandingDisplayOptions, LandingMoment } from './simple-moment.ts';
 import { drawTags, lsnRange } from './tags.ts';
 import { type Tally, tallyOf } from './tally.ts';
 import { drawTravellers, drawWave, type LandingRoutes } from './travellers.ts';
@@ -22,17 +22,17 @@ import { wiresOf } from './wires.ts';
 const PLACES = 12;
 
 /** The member of each place, in slot order. */
-export const membersInSlots = ({ group }: Pick<SimpleMoment, 'group'>): readonly SegmentView[] =>
+export const membersInSlots = ({ group }: Pick<LandingMoment, 'group'>): readonly SegmentView[] =>
   CARD_SLOTS.flatMap((slot) => group.segments.find((segment) => segment.slot === slot) ?? []);
 
 /** Whose copy stands at each place, in slot order; '' where a rule does with fewer copies. */
-export const hostsInSlots = ({ group }: Pick<SimpleMoment, 'group'>): readonly string[] =>
+export const hostsInSlots = ({ group }: Pick<LandingMoment, 'group'>): readonly string[] =>
   CARD_SLOTS.map((slot) => group.segments.find((member) => member.slot === slot)?.host ?? '');
 
 /** The plate of a copy. */
 export function segmentCardRect(
-  moment: Pick<SimpleMoment, 'group'>,
-  { cards }: SimpleLayout,
+  moment: Pick<LandingMoment, 'group'>,
+  { cards }: LandingLayout,
   segment: string,
 ): Rect | undefined {
   const member = membersInSlots(moment).find(({ id }) => id === segment);
@@ -49,7 +49,7 @@ export function newest(segments: readonly SegmentView[]): readonly Lsn[] {
 }
 
 /** One node is labeled as the example of its kind. During a step, the node that stored the write first shows LSNs. */
-function labelsOf(moment: SimpleMoment): ReadonlyMap<string | undefined, NodeCardLabel> {
+function labelsOf(moment: LandingMoment): ReadonlyMap<string | undefined, NodeCardLabel> {
   const { write, stepping } = moment;
   const segments = membersInSlots(moment);
   const first = stepping ? segments.find(({ host }) => host === write?.storedBy) : undefined;
@@ -64,7 +64,7 @@ function labelsOf(moment: SimpleMoment): ReadonlyMap<string | undefined, NodeCar
   return labels;
 }
 
-function buildNodeCards(moment: SimpleMoment, { slots }: Tally): readonly NodeCard[] {
+function buildNodeCards(moment: LandingMoment, { slots }: Tally): readonly NodeCard[] {
   const { view, write, page, selectedLsn } = moment;
   const labels = labelsOf(moment);
   const segments = membersInSlots(moment);
@@ -81,7 +81,7 @@ function buildNodeCards(moment: SimpleMoment, { slots }: Tally): readonly NodeCa
   });
 }
 
-function seatState({ page }: SimpleMoment, { slots }: Tally, card: NodeCard): Seat['state'] {
+function seatState({ page }: LandingMoment, { slots }: Tally, card: NodeCard): Seat['state'] {
   if (page?.segment === card.segment.id) return 'read';
   if (card.away) return 'down';
   return slots.find(({ host }) => host === card.name)?.state ?? 'missing';
@@ -89,8 +89,8 @@ function seatState({ page }: SimpleMoment, { slots }: Tally, card: NodeCard): Se
 
 /** Machines, client and quorum: what an event may change. */
 export function actorItems(
-  moment: SimpleMoment,
-  layout: SimpleLayout,
+  moment: LandingMoment,
+  layout: LandingLayout,
   routes: LandingRoutes,
   pen: Pen,
 ): readonly DisplayItem[] {
@@ -122,7 +122,7 @@ export function actorItems(
 }
 
 /** The ways that messages take in a picture of this layout. */
-export function buildLandingRoutes(layout: SimpleLayout): LandingRoutes {
+export function buildLandingRoutes(layout: LandingLayout): LandingRoutes {
   const { client, writer } = layout;
   const clientRoute = new Tracer().to(client.x, client.y).to(client.x, writer.y).route();
   return { wires: wiresOf(layout), client: clientRoute };
@@ -132,19 +132,19 @@ export function buildLandingRoutes(layout: SimpleLayout): LandingRoutes {
  * The simple stage, frame by frame: the ground is made for a layout, plates and quorum for an event, and only
  * what moves for every frame.
  */
-export function createSimpleScene(measure: Measure) {
+export function createLandingScene(measure: Measure) {
   let grounded: {
-    layout: SimpleLayout;
+    layout: LandingLayout;
     theme: string;
     ground: readonly DisplayItem[];
     routes: LandingRoutes;
   } | null = null;
-  let acted: { moment: SimpleMoment; actors: readonly DisplayItem[] } | null = null;
+  let acted: { moment: LandingMoment; actors: readonly DisplayItem[] } | null = null;
   return {
     /** `withPage`: what draws a page, which is wanted long after the first picture. */
     frame(
-      moment: SimpleMoment,
-      layout: SimpleLayout,
+      moment: LandingMoment,
+      layout: LandingLayout,
       options: LandingDisplayOptions,
       withPage?: typeof drawPage,
     ) {

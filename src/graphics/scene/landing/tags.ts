@@ -4,8 +4,8 @@ import type { Point, Rect } from '../drawing/display.ts';
 import { bottom, clamp, overlaps, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sized } from '../theme/fonts.ts';
-import type { SimpleLayout } from './layout.ts';
-import type { LandingDisplayOptions, SimpleMoment } from './simple-moment.ts';
+import type { LandingLayout } from './layout.ts';
+import type { LandingDisplayOptions, LandingMoment } from './simple-moment.ts';
 import { flightsShown, type LandingRoutes, placeOn, routeForFlight } from './travellers.ts';
 
 /** From the center of a mark to the edge of its tag. */
@@ -16,7 +16,7 @@ const DIRECTIONS = 24;
 export const lsnRange = ({ records, commit }: WriteLifecycle): string =>
   [...new Set([records[0] ?? commit, commit])].join('–');
 
-function isFree(box: Rect, layout: SimpleLayout, taken: readonly Rect[]): boolean {
+function isFree(box: Rect, layout: LandingLayout, taken: readonly Rect[]): boolean {
   const { centre, r, widthPx } = layout;
   const dx = clamp(centre.x, box.x, right(box)) - centre.x;
   const dy = clamp(centre.y, box.y, bottom(box)) - centre.y;
@@ -25,11 +25,11 @@ function isFree(box: Rect, layout: SimpleLayout, taken: readonly Rect[]): boolea
 }
 
 /** Above a mark, in radians clockwise. The wires below the hexagon are steep, so there a tag would cover the trail. */
-const preferredAngle = ({ x, y }: Point, { centre, r }: SimpleLayout): number =>
+const preferredAngle = ({ x, y }: Point, { centre, r }: LandingLayout): number =>
   y > centre.y + r / 2 ? (Math.sign(x - centre.x) * Math.PI) / 2 : 0;
 
 /** Places around a mark, the preferred one first. Small steps let a tag slide around obstacles instead of jumping. */
-const placesAround = (mark: Point, layout: SimpleLayout, w: number, h: number): readonly Rect[] =>
+const placesAround = (mark: Point, layout: LandingLayout, w: number, h: number): readonly Rect[] =>
   Array.from({ length: DIRECTIONS }, (_, k) => {
     const turn = (Math.ceil(k / 2) * (k % 2 ? 2 : -2) * Math.PI) / DIRECTIONS;
     const angle = preferredAngle(mark, layout) + turn;
@@ -42,10 +42,10 @@ const placesAround = (mark: Point, layout: SimpleLayout, w: number, h: number): 
 /** Names one redo record and one ack in flight. A tag stays with the oldest mark that has room for it. */
 export function drawTags(
   pen: Pen,
-  moment: SimpleMoment,
+  moment: LandingMoment,
   hosts: readonly string[],
   routes: LandingRoutes,
-  layout: SimpleLayout,
+  layout: LandingLayout,
   { shownUs }: LandingDisplayOptions,
   obstacles: readonly Rect[] = [],
 ): void {

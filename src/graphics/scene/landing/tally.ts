@@ -1,6 +1,6 @@
 import type { MeterView } from '../../../sim/aurora/view/view.ts';
 import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
-import type { SimpleMoment } from './simple-moment.ts';
+import type { LandingMoment } from './simple-moment.ts';
 
 /** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
 export type Tally = Omit<MeterView, 'lsn'> & {
@@ -9,12 +9,12 @@ export type Tally = Omit<MeterView, 'lsn'> & {
 };
 
 /** The meter follows the last record sent, so it still shows the previous write until a new one leaves the writer. */
-const isStale = ({ lsn, durable }: MeterView, { write, stepping }: SimpleMoment): boolean =>
+const isStale = ({ lsn, durable }: MeterView, { write, stepping }: LandingMoment): boolean =>
   write?.passed.length === 1 &&
   lsn < (write.records[0] ?? Infinity) &&
   (durable || stepping === true);
 
-export function tallyOf(moment: SimpleMoment): Tally {
+export function tallyOf(moment: LandingMoment): Tally {
   const { view, group, page, needed } = moment;
   const { meter, healthy, writesOk } = group;
   if (!meter || page || isStale(meter, moment))

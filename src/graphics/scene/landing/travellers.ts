@@ -6,8 +6,8 @@ import type { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { travelled } from '../travel/progress.ts';
 import { pointOn, type Route } from '../travel/route.ts';
-import type { SimpleLayout } from './layout.ts';
-import type { LandingDisplayOptions, SimpleMoment } from './simple-moment.ts';
+import type { LandingLayout } from './layout.ts';
+import type { LandingDisplayOptions, LandingMoment } from './simple-moment.ts';
 import { routeBetweenNodes } from './wires.ts';
 
 /** What is shown between the quorum and a copy; the way back is the same way. */
@@ -42,7 +42,7 @@ export function routeForFlight(
   { kind, fromHost, toHost }: FlightView,
   hosts: readonly string[],
   routes: LandingRoutes,
-  layout: SimpleLayout,
+  layout: LandingLayout,
 ): DirectedRoute | null {
   const [from, to] = [hosts.indexOf(fromHost), hosts.indexOf(toHost)];
   const wire = (k: number, back: boolean): DirectedRoute | null => {
@@ -106,7 +106,12 @@ export function drawFlight(
 }
 
 /** A step shows only its own messages: no writes during a read, and no late acks for the previous write. */
-export function flightsShown({ view, page, write, stepping }: SimpleMoment): readonly FlightView[] {
+export function flightsShown({
+  view,
+  page,
+  write,
+  stepping,
+}: LandingMoment): readonly FlightView[] {
   if (page) return view.flights.filter(({ kind }) => kind === 'page-request' || kind === 'page');
   if (!stepping || !write) return view.flights;
   const first = write.records[0] ?? Infinity;
@@ -118,10 +123,10 @@ export function flightsShown({ view, page, write, stepping }: SimpleMoment): rea
 /** All messages that this picture shows. */
 export function drawTravellers(
   pen: Pen,
-  moment: SimpleMoment,
+  moment: LandingMoment,
   hosts: readonly string[],
   routes: LandingRoutes,
-  layout: SimpleLayout,
+  layout: LandingLayout,
   options: LandingDisplayOptions,
 ): void {
   const scale = layout.narrow ? 1.15 : 1.5;
@@ -132,7 +137,7 @@ export function drawTravellers(
 }
 
 /** When the newest write became durable; null while it has not. */
-function durableUs({ write, page, group, stepping }: SimpleMoment): Micros | null {
+function durableUs({ write, page, group, stepping }: LandingMoment): Micros | null {
   // A step pauses time, which would freeze the wave across the picture.
   return page || stepping || !group.writesOk ? null : (write?.passed[3]?.timeUs ?? null);
 }
@@ -140,8 +145,8 @@ function durableUs({ write, page, group, stepping }: SimpleMoment): Micros | nul
 /** The fourth answer is told to the last row of the room: an outline that grows and fades. */
 export function drawWave(
   pen: Pen,
-  moment: SimpleMoment,
-  { centre, r }: SimpleLayout,
+  moment: LandingMoment,
+  { centre, r }: LandingLayout,
   { shownUs, rateUs, reducedMotion }: LandingDisplayOptions,
 ): void {
   const sinceUs = durableUs(moment);

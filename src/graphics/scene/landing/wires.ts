@@ -1,7 +1,7 @@
 import type { Point, Rect } from '../drawing/display.ts';
 import { centre as middle, pointBetween, polar } from '../drawing/geometry.ts';
 import { type Route, Tracer } from '../travel/route.ts';
-import type { SimpleLayout } from './layout.ts';
+import type { LandingLayout } from './layout.ts';
 
 /** Where each sector of the hexagon looks, in slot order, in degrees clockwise from the top. */
 const FACING = [330, 270, 210, 150, 90, 30] as const;
@@ -29,7 +29,7 @@ function arc(from: Point, pull: Point, to: Point): Route {
 }
 
 /** The way from the quorum to each plate, in slot order. */
-export function wiresOf({ cards, centre, r }: SimpleLayout): readonly Route[] {
+export function wiresOf({ cards, centre, r }: LandingLayout): readonly Route[] {
   return cards.map((card, k) => {
     const facing = FACING[k] ?? 0;
     const from = polar(facing, r * APOTHEM + GAP_PX, centre);
@@ -44,7 +44,7 @@ export function wiresOf({ cards, centre, r }: SimpleLayout): readonly Route[] {
 
 /** Between two copies, around the quorum. */
 export function routeBetweenNodes(
-  { cards, centre, r }: SimpleLayout,
+  { cards, centre, r }: LandingLayout,
   from: number,
   to: number,
 ): Route {

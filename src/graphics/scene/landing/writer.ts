@@ -10,8 +10,8 @@ import { bottom } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type Face, faces, sized } from '../theme/fonts.ts';
-import type { SimpleLayout } from './layout.ts';
-import type { SimpleMoment } from './simple-moment.ts';
+import type { LandingLayout } from './layout.ts';
+import type { LandingMoment } from './simple-moment.ts';
 
 /** The instance between the client and storage: the writer, or the replica whose read is shown. */
 interface Lead {
@@ -34,8 +34,8 @@ const DETAIL = sized('ui', 12, 600);
 const nameFace = ({ h }: Rect): Face => (h >= 52 ? faces.plate : faces.countSmall);
 
 export function leadOf(
-  { view, page, write, stepping }: SimpleMoment,
-  { writer: box }: SimpleLayout,
+  { view, page, write, stepping }: LandingMoment,
+  { writer: box }: LandingLayout,
   measure: Measure,
 ): Lead | null {
   const lead = page ? instanceIn(view, page.instance) : (recoveringIn(view) ?? writerOf(view));
@@ -54,7 +54,7 @@ export function leadOf(
   return { id, name, detail, isWriter, away, bounds, contentPx };
 }
 
-export function drawLead(pen: Pen, lead: Lead, { centre, r }: SimpleLayout): void {
+export function drawLead(pen: Pen, lead: Lead, { centre, r }: LandingLayout): void {
   const { colors } = pen;
   const { id, name, detail, isWriter, away, bounds, contentPx } = lead;
   const solid = {

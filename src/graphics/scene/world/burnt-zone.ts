@@ -1,12 +1,12 @@
 import type { Pen } from '../drawing/pen.ts';
 import { crossings } from '../drawing/sector-hatch.ts';
 import { thirdOf } from '../landing/ground.ts';
-import type { SimpleLayout, ZoneName } from '../landing/layout.ts';
+import type { LandingLayout, ZoneName } from '../landing/layout.ts';
 
 const PITCH_PX = 17;
 
 /** A whole zone without power: its third is dark, and hatched below the line of the client. */
-export function drawBurnt(pen: Pen, layout: SimpleLayout, az: ZoneName['az']): void {
+export function drawBurnt(pen: Pen, layout: LandingLayout, az: ZoneName['az']): void {
   const { colors } = pen;
   const { centre, client, narrow, widthPx, heightPx } = layout;
   const third = thirdOf(az, narrow);

@@ -1,5 +1,5 @@
 import type { Rect } from '../drawing/display.ts';
-import { mirrored, placed, type SimpleLayout } from '../landing/layout.ts';
+import { type LandingLayout, mirrored, placed } from '../landing/layout.ts';
 import { hexagonRect } from './copies.ts';
 import type { QuestionViewport } from './question-room.ts';
 
@@ -19,7 +19,7 @@ const PHONE = [
 const APART = 1.3;
 
 /** The six machines of the first stage, moved up to make room for the words. */
-export function layoutSixNodes(viewport: QuestionViewport): SimpleLayout {
+export function layoutSixNodes(viewport: QuestionViewport): LandingLayout {
   const { narrow, k, at, widthPx, heightPx, captionY } = viewport;
   const across = narrow ? k : Math.min(widthPx / 1_440, APART * k);
   const plates = (narrow ? PHONE : WIDE).map(([x, y]) => [x * across, y * k] as const);
@@ -38,7 +38,7 @@ export function layoutSixNodes(viewport: QuestionViewport): SimpleLayout {
 
 /** Where its parts stand, for whoever moves between pictures; `hosts` in slot order. */
 export function sixNodeBoxes(
-  { cards, centre, r, writer: writerBox }: SimpleLayout,
+  { cards, centre, r, writer: writerBox }: LandingLayout,
   hosts: readonly string[],
   writer: string | undefined,
 ): Readonly<Record<string, Rect>> {

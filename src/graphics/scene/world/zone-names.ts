@@ -2,7 +2,7 @@ import type { ZoneView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { SimpleLayout } from '../landing/layout.ts';
+import type { LandingLayout } from '../landing/layout.ts';
 import { faces } from '../theme/fonts.ts';
 import { boxAround, type QuestionViewport } from './question-room.ts';
 
@@ -27,7 +27,7 @@ export const zoneNamePlaces = ({ narrow, at }: QuestionViewport): ZoneLabels =>
 
 /** Labels between the two storage nodes of each Availability Zone, if there is room for them there. */
 export const zoneLabelsBetween = (
-  { zones }: SimpleLayout,
+  { zones }: LandingLayout,
   viewport: QuestionViewport,
 ): ZoneLabels =>
   zones.length === 0

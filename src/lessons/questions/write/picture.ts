@@ -1,8 +1,8 @@
 import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import type { SimpleLayout } from '../../../graphics/scene/landing/layout.ts';
-import type { SimpleMoment } from '../../../graphics/scene/landing/simple-moment.ts';
+import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
+import type { LandingMoment } from '../../../graphics/scene/landing/simple-moment.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import { boxAround } from '../../../graphics/scene/world/question-room.ts';
 import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
@@ -11,7 +11,7 @@ import type { DrawMoment, Moment } from '../question.ts';
 import { latestUserWrite } from './own-write.ts';
 
 /** Until somebody writes, nothing is counted. */
-function shown(moment: Moment): SimpleMoment {
+function shown(moment: Moment): LandingMoment {
   const write = latestUserWrite(moment);
   const group = write ? moment.group : { ...moment.group, meter: null };
   return { ...toLandingMoment({ ...moment, write, group }), stepping: write !== null };
@@ -21,7 +21,7 @@ function shown(moment: Moment): SimpleMoment {
 const WIDEST_WRITER_PX = 172;
 
 /** The page stays beside the writer. On a phone there is room only below its right end. */
-function pageBoxOf({ writer, narrow }: SimpleLayout): Rect {
+function pageBoxOf({ writer, narrow }: LandingLayout): Rect {
   const h = narrow ? 30 : writer.h;
   const size = { w: h * 0.78, h };
   return narrow
@@ -34,7 +34,7 @@ function pageBoxOf({ writer, narrow }: SimpleLayout): Rect {
 }
 
 /** In colour the row that is changed. */
-function drawHome(pen: Pen, { write }: SimpleMoment, layout: SimpleLayout): void {
+function drawHome(pen: Pen, { write }: LandingMoment, layout: LandingLayout): void {
   const { colors } = pen;
   const box = pageBoxOf(layout);
   const { x, y, w, h } = box;
@@ -58,7 +58,7 @@ const PAGE_LABEL_PX = 52;
 const CLIENT_LINE = { w: 380, h: 24 };
 
 /** The page with its label, and the line of text around the client. */
-function obstacles(layout: SimpleLayout): readonly Rect[] {
+function obstacles(layout: LandingLayout): readonly Rect[] {
   const pageBox = pageBoxOf(layout);
   return [
     { ...pageBox, w: pageBox.w + (layout.narrow ? 0 : PAGE_LABEL_PX) },

@@ -9,7 +9,7 @@ import { type QuestionName, stopBeside } from '../../../lessons/questions/names.
 import { QUESTIONS } from '../../../lessons/questions/words.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
 import { qrCode } from '../qr-code.ts';
-import simple from '../simple.module.css';
+import landingStyles from '../simple.module.css';
 import type { PageDisplayOptions, Surrounding } from '../simple-stage.ts';
 import styles from './answers-card.module.css';
 import { listenForClicker } from './clicker.ts';
@@ -55,7 +55,7 @@ export class AnswersCard {
   ) {
     this.#container = container;
     const printing = button(
-      `${simple['button']} ${simple['line']}`,
+      `${landingStyles['button']} ${landingStyles['line']}`,
       () => void commands.find(({ id }) => id === 'print')?.run(),
       svg('0 0 24 24', PRINTER),
       element('span', undefined, 'Print'),
@@ -73,7 +73,7 @@ export class AnswersCard {
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = element(
       'div',
-      `${simple['simple']} ${questions['asking']} ${styles['answers']}`,
+      `${landingStyles['simple']} ${questions['asking']} ${styles['answers']}`,
       ...Object.values(regions),
     );
     new ResizeObserver(([seen]) => {

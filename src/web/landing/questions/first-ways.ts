@@ -6,14 +6,14 @@ import { openStoryList } from '../../../app/story/story-list.ts';
 import { entityIdAt } from '../../../graphics/scene/world/between.ts';
 import { landingDiagramFrame } from '../../../graphics/scene/world/first-sight.ts';
 import { isNodeReachable } from '../../../status/components/machines.ts';
-import { type SimpleStage, STORY_ID } from '../simple-stage.ts';
+import { type LandingPage, STORY_ID } from '../simple-stage.ts';
 import { listenForClicker } from './clicker.ts';
 import { QuestionList } from './question-list.ts';
 import { listenForZoom } from './zoom-input.ts';
 
 /** From the first stage, too, one can look closer, or from farther away. */
 export function letZoom(
-  first: Pick<SimpleStage, 'root' | 'displayList'>,
+  first: Pick<LandingPage, 'root' | 'displayList'>,
   asking: QuestionController,
 ): void {
   const stage = first.root.querySelector('main');
@@ -28,7 +28,7 @@ export function letZoom(
 
 /** Lists the questions over the first stage. `goOn` opens the second one, with a transition between the pictures. */
 export function openList(
-  first: Pick<SimpleStage, 'root' | 'stopStepping'>,
+  first: Pick<LandingPage, 'root' | 'stopStepping'>,
   { store, questions, story }: AppParts,
   goOn: () => void,
 ): void {
@@ -52,7 +52,7 @@ interface Hall {
 }
 
 /** On the first stage a lecturer's key kills one copy after another, until the question is answered. */
-export function lectureOn(first: SimpleStage, { player, store, goOn }: Hall): void {
+export function lectureOn(first: LandingPage, { player, store, goOn }: Hall): void {
   listenForClicker({
     isOn: () => {
       const { presenting, story } = store.getState();

@@ -4,7 +4,7 @@ import { numberOf, type StopName, stopBeside } from '../../../lessons/questions/
 import type { QuestionCaption } from '../../../lessons/questions/question.ts';
 import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
-import simple from '../simple.module.css';
+import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
 
 /** The track of a question is at least so many events long, and always a little longer than what has happened. */
@@ -20,7 +20,7 @@ export class QuestionBar {
   readonly #on: HTMLButtonElement;
   readonly #film = element('div', styles['film']);
   readonly #slider = element('input', undefined);
-  readonly #clock = element('output', simple['clock']);
+  readonly #clock = element('output', landingStyles['clock']);
   #name: StopName | null = null;
   /** In a cluster of one's own the way on is to what happens next. */
   #skips = false;
@@ -30,9 +30,9 @@ export class QuestionBar {
 
   constructor(player: RunPlayer, acts: { go(by: 1 | -1): void; skip(): void }) {
     this.#player = player;
-    const line = `${simple['button']} ${simple['line']}`;
+    const line = `${landingStyles['button']} ${landingStyles['line']}`;
     this.#back = button(
-      `${line} ${simple['round']} ${styles['back']}`,
+      `${line} ${landingStyles['round']} ${styles['back']}`,
       () => acts.go(-1),
       iconSvg('back'),
     );
@@ -63,7 +63,7 @@ export class QuestionBar {
     const filled = awaits === true || isAnswered;
     this.#on.dataset['answered'] = String(isAnswered);
     this.#on.ariaDisabled = String(awaits === false);
-    this.#on.className = `${simple['button']} ${simple[filled ? 'filled' : 'line']} ${styles['on']}`;
+    this.#on.className = `${landingStyles['button']} ${landingStyles[filled ? 'filled' : 'line']} ${styles['on']}`;
     this.#showTime();
   }
 
@@ -77,7 +77,7 @@ export class QuestionBar {
       const isTime = i === here && hasTime;
       const stretch = element(
         'span',
-        isTime ? simple['time'] : undefined,
+        isTime ? landingStyles['time'] : undefined,
         ...(isTime ? [this.#slider] : []),
       );
       stretch.dataset['is'] = isTime ? 'here' : i > here ? 'ahead' : 'over';

@@ -2,7 +2,7 @@ import { button, element, iconSvg, svg } from '../../../graphics/host/dom.ts';
 import { isMove, neighbour } from '../../../graphics/scene/drawing/neighbour.ts';
 import type { QuestionName, StopName } from '../../../lessons/questions/names.ts';
 import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
-import simple from '../simple.module.css';
+import landingStyles from '../simple.module.css';
 import { glyphOf } from './glyphs.ts';
 import styles from './question-list.module.css';
 import { referenceLinks } from './reference-links.ts';
@@ -31,7 +31,7 @@ export class QuestionList {
   /** Where the browser gives the focus back when it closes is where it was. */
   open(here: StopName, seen: readonly StopName[]): void {
     const close = button(
-      `${simple['button']} ${styles['close']}`,
+      `${landingStyles['button']} ${styles['close']}`,
       () => this.root.close(),
       svg('0 0 24 24', CROSS),
       element('span', undefined, 'Close'),

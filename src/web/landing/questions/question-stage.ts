@@ -25,8 +25,8 @@ import type {
   WorldPicture,
 } from '../../../lessons/questions/question.ts';
 import { readPlace } from '../../../lessons/steps/place.ts';
-import simple from '../simple.module.css';
-import type { PageDisplayOptions, SimpleStage, Surrounding } from '../simple-stage.ts';
+import landingStyles from '../simple.module.css';
+import type { LandingPage, PageDisplayOptions, Surrounding } from '../simple-stage.ts';
 import { fallbackCaption } from './anything-told.ts';
 import { Camera } from './camera.ts';
 import { listenForClicker } from './clicker.ts';
@@ -64,7 +64,7 @@ export class QuestionStage {
   readonly #sql: SqlLine;
   readonly #bar: QuestionBar;
   readonly #list: QuestionList;
-  readonly #fade = element('div', simple['fade']);
+  readonly #fade = element('div', landingStyles['fade']);
   #isShown = false;
   #isInHall = false;
   /** The question after which the next one was brought. */
@@ -112,7 +112,7 @@ export class QuestionStage {
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = element(
       'div',
-      `${simple['simple']} ${styles['asking']}`,
+      `${landingStyles['simple']} ${styles['asking']}`,
       ...Object.values(regions),
       this.#list.root,
     );
@@ -178,7 +178,7 @@ export class QuestionStage {
   }
 
   /** The first stage takes over: what both show goes to its place there. */
-  leadTo(first: Pick<SimpleStage, 'root' | 'displayList'>): void {
+  leadTo(first: Pick<LandingPage, 'root' | 'displayList'>): void {
     const from = this.#lastFrame;
     const drawing = first.root.querySelector<HTMLElement>('[role=img]');
     if (!from || !drawing || this.#parts.playing.reducedMotion()) return;

@@ -3,7 +3,7 @@ import { type SqlRunner, TAKEN_BACK } from '../../../app/answers/sql-runner.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore, SqlOutcome } from '../../../app/store/app-store.ts';
 import { element } from '../../../graphics/host/dom.ts';
-import simple from '../simple.module.css';
+import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
 
 interface SqlParts {
@@ -44,7 +44,7 @@ export class SqlLine {
     Object.assign(this.#input, { value: EXAMPLE, spellcheck: false, autocapitalize: 'none' });
     this.#input.ariaLabel = 'SQL';
     this.#result.ariaLive = 'polite';
-    this.#run = element('button', simple['link'], 'Run');
+    this.#run = element('button', landingStyles['link'], 'Run');
     this.root.append(this.#input, this.#result, this.#run);
     this.root.addEventListener('submit', (event) => {
       event.preventDefault();

@@ -4,7 +4,7 @@ import { numberOf, type StopName } from '../../../lessons/questions/names.ts';
 import type { QuestionAction, QuestionCaption } from '../../../lessons/questions/question.ts';
 import { chapterAbout, titleOf } from '../../../lessons/questions/words.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
-import simple from '../simple.module.css';
+import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
 import { type FieldOf, Sliders } from './sliders.ts';
 
@@ -22,7 +22,7 @@ const LINES = 'M4 6h16M4 12h16M4 18h10';
 
 /** What figures rest on, over the picture until somebody presses elsewhere. */
 function assumptions(text: string): HTMLElement {
-  const link = element('summary', simple['link'], 'Assumptions');
+  const link = element('summary', landingStyles['link'], 'Assumptions');
   const made = element('details', styles['assumes'], link, element('p', undefined, text));
   made.addEventListener('focusout', () => {
     made.open = false;
@@ -121,13 +121,13 @@ export class QuestionCaptionBox {
     const typed = fields?.find((field) => field.kind === 'text');
     this.#keepInput(typed);
     // One button at a time is filled: once the answer is there, the way on.
-    const className = `${simple['button']} ${simple[isAnswered ? 'line' : 'filled']} ${styles['deed']}`;
+    const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['deed']}`;
     const does = action && button(className, () => this.#press(), action.label);
     if (does) does.dataset['is'] = 'deed';
     this.#does.replaceChildren(
       ...(this.#input ? [this.#input] : []),
       ...(does ? [does] : []),
-      ...(canUndo ? [button(simple['link'], this.#acts.undo, 'Undo')] : []),
+      ...(canUndo ? [button(landingStyles['link'], this.#acts.undo, 'Undo')] : []),
       ...(assumes ? [assumptions(assumes)] : []),
       ...(more ? [moreAbout(() => this.#acts.readOn(more))] : []),
     );
@@ -150,7 +150,7 @@ export class QuestionCaptionBox {
 
 /** A phone has room for one word of it. */
 const moreAbout = (open: () => void): HTMLButtonElement =>
-  button(simple['link'], open, 'More', element('span', styles['about'], ' about this'));
+  button(landingStyles['link'], open, 'More', element('span', styles['about'], ' about this'));
 
 /** With an example, which goes with the first key. */
 function inputFor({ label, example }: FieldOf<'text'>): HTMLInputElement {

@@ -1,10 +1,10 @@
 import { findRecordSource, originOf } from '../../../analysis/history/record-origin.ts';
 import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
-import type { SimpleLayout } from '../../../graphics/scene/landing/layout.ts';
+import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
 import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
 import { logRect } from '../../../graphics/scene/landing/plate.ts';
-import type { SimpleMoment } from '../../../graphics/scene/landing/simple-moment.ts';
+import type { LandingMoment } from '../../../graphics/scene/landing/simple-moment.ts';
 import {
   membersInSlots,
   newest,
@@ -20,7 +20,7 @@ export interface Origin extends HitTarget {
   readonly holder: SegmentView | null;
 }
 
-function rows({ page, ...moment }: SimpleMoment, layout: SimpleLayout): readonly Origin[] {
+function rows({ page, ...moment }: LandingMoment, layout: LandingLayout): readonly Origin[] {
   const card = page && segmentCardRect(moment, layout, page.segment);
   if (!page || !card) return [];
   const places = rowRects(layout, pageRect(layout, card, page.rows.length), page.rows.length);
@@ -38,7 +38,7 @@ const newestOf = ({ scl, ahead }: SegmentView, records: readonly Lsn[]): Lsn | u
     (lsn) => lsn <= scl || ahead.some(({ first, last }) => lsn >= first && lsn <= last),
   );
 
-function logs(moment: SimpleMoment, layout: SimpleLayout): readonly Origin[] {
+function logs(moment: LandingMoment, layout: LandingLayout): readonly Origin[] {
   const segments = membersInSlots(moment);
   const recentLsns = newest(segments);
   return segments.flatMap((holder) => {
@@ -52,7 +52,7 @@ function logs(moment: SimpleMoment, layout: SimpleLayout): readonly Origin[] {
 }
 
 /** Rows and records that tell where they came from: while somebody goes step by step. */
-export const origins = (moment: SimpleMoment, layout: SimpleLayout): readonly Origin[] => [
+export const origins = (moment: LandingMoment, layout: LandingLayout): readonly Origin[] => [
   ...logs(moment, layout),
   ...rows(moment, layout),
 ];
@@ -68,7 +68,7 @@ export interface OriginQuestion {
 /** Says where it came from. */
 export function describeRecordOrigin(
   { lsn, holder }: Origin,
-  { group }: SimpleMoment,
+  { group }: LandingMoment,
   reader: LifecycleTracker,
 ): OriginQuestion {
   const statement =

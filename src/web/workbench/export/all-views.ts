@@ -40,13 +40,13 @@ export async function allViews(
   }: { ending: string; make: Make; onProgress(title: string, n: number): void },
 ): Promise<AllViews | null> {
   const { store, links } = page;
-  const { simple, tab, asTable, setSimple, setTab, setAsTable } = store.getState();
+  const { isLanding, tab, asTable, setLanding, setTab, setAsTable } = store.getState();
   const release = links.hold();
   const files: Record<string, Uint8Array<ArrayBuffer>> = {};
   const missing: string[] = [];
   let last = tab;
   try {
-    setSimple(false);
+    setLanding(false);
     setAsTable(false);
     for (const [i, { id, title }] of VIEWS.entries()) {
       if (store.getState().dialog !== 'share') return null;
@@ -63,7 +63,7 @@ export async function allViews(
     if (store.getState().tab === last) {
       setTab(tab);
       setAsTable(asTable);
-      setSimple(simple);
+      setLanding(isLanding);
     }
     release();
   }

@@ -22,7 +22,7 @@ export function currentExportCaption({
   showing,
 }: Pick<PageParts, 'player' | 'store' | 'showing'>): ExportCaption {
   const state = store.getState();
-  const tab = state.simple ? 'cluster' : state.tab;
+  const tab = state.isLanding ? 'cluster' : state.tab;
   const { title: view = '', description = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
   const { scenario, seed, interventions } = player.run();
   const moment = clockText(player.position().timeUs);

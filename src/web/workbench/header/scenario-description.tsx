@@ -11,7 +11,7 @@ import styles from './scenario-description.module.css';
 export function ScenarioDescription() {
   const { store, announce } = usePage();
   const scenario = useApp((state) => state.described);
-  const simple = useApp((state) => state.simple);
+  const simple = useApp((state) => state.isLanding);
   const strip = useRef<HTMLElement>(null);
   const height = useElementSize(strip)?.height ?? 0;
   // The simple view is positioned outside React's layout, so it needs the height.

@@ -33,7 +33,7 @@ export async function openUserFile(page: Around, file: File): Promise<void> {
   else player.goOnIn(() => player.open(run));
   describeOpened(store, run.scenario, at);
   // A question's words are true of its own run only.
-  if (store.getState().simple) void page.questions.adopt('copies');
+  if (store.getState().isLanding) void page.questions.adopt('copies');
   if (lab !== '') {
     store.getState().setLab(lab);
     store.getState().setTab('lab');

@@ -12,8 +12,8 @@ export function useDoneBelow(): Toast | null {
   const isPhone = useArrangement() === 'narrow';
   const isLow = useMedia('(max-height: 699px)');
   const isCovered = usePanel() !== null && isPhone && isLow;
-  return useApp(({ simple, linkProblem, toasts }) => {
-    if (simple || linkProblem || isCovered) return null;
+  return useApp(({ isLanding, linkProblem, toasts }) => {
+    if (isLanding || linkProblem || isCovered) return null;
     return toasts.findLast(({ action, details }) => action === 'undo' && !details.length) ?? null;
   });
 }

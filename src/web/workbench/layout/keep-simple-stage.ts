@@ -15,7 +15,7 @@ const MARKS = ['redo', 'ack', 'page'];
  * Shows the simple stage whenever the store says so, in place of the workbench. `loaded`: links can be opened
  * and made; who came by one sees nothing else before.
  */
-export function keepSimpleStage(
+export function syncLandingPage(
   app: AppParts,
   showing: Showing,
   first: FirstStage | undefined,

@@ -5,13 +5,13 @@ import type { DisplayItem } from '../../../graphics/scene/drawing/display.ts';
 import type { AnswersCard } from '../../landing/questions/answers-card.ts';
 import type { QuestionStage } from '../../landing/questions/question-stage.ts';
 import {
+  LandingPage,
   type PageDisplayOptions,
-  SimpleStage,
   type Surrounding,
 } from '../../landing/simple-stage.ts';
 
 /** What stands in place of the workbench. */
-export interface Stage extends Pick<SimpleStage, 'root' | 'says' | 'snapshot' | 'displayList'> {
+export interface Stage extends Pick<LandingPage, 'root' | 'says' | 'snapshot' | 'displayList'> {
   /** `from`: what another stage showed last. */
   show(on: boolean, from?: readonly DisplayItem[]): void;
 }
@@ -27,7 +27,8 @@ const stageDisplayOptions = ({
   group: focusPinned && focusGroup !== 'all' ? focusGroup : null,
 });
 
-const isSimple = ({ simple, linkProblem }: AppState): boolean => simple && linkProblem === null;
+const showsLandingPage = ({ isLanding, linkProblem }: AppState): boolean =>
+  isLanding && linkProblem === null;
 
 /** The first question has a stage of its own, which the story is read on, too; the others share one. */
 export class Stages {
@@ -35,7 +36,7 @@ export class Stages {
   /** Each has a header of its own. */
   readonly #surrounding: () => Surrounding;
   readonly #turned: (stage: Stage | null) => void;
-  #simple: SimpleStage | null;
+  #landing: LandingPage | null;
   #questions: QuestionStage | null = null;
   #answers: AnswersCard | null = null;
   /** A closer look at the first stage, and a lecturer's keys there, come a moment later. */
@@ -55,12 +56,12 @@ export class Stages {
 
   constructor(
     app: AppParts,
-    first: SimpleStage | null,
+    first: LandingPage | null,
     surrounding: () => Surrounding,
     turned: (stage: Stage | null) => void,
   ) {
     this.#app = app;
-    this.#simple = first;
+    this.#landing = first;
     this.#surrounding = surrounding;
     this.#turned = turned;
     app.questions.subscribe(() => void this.follow());
@@ -70,14 +71,14 @@ export class Stages {
   async goOn(): Promise<void> {
     // One that cannot be had is told when the question is asked.
     await import('../../landing/questions/question-stage.ts').catch(() => {});
-    this.#left = this.#simple?.displayList();
+    this.#left = this.#landing?.displayList();
     await this.#app.questions.open('write');
   }
 
   /** Lists the questions over the first stage, which is the first of them. */
   async openQuestions(): Promise<void> {
     const { openList } = await import('../../landing/questions/first-ways.ts');
-    if (this.#simple) openList(this.#simple, this.#app, () => void this.goOn());
+    if (this.#landing) openList(this.#landing, this.#app, () => void this.goOn());
   }
 
   /** Shows what the store says. */
@@ -88,29 +89,30 @@ export class Stages {
     const state = store.getState();
     // Whoever has read on in the story comes back to the run of the question.
     if (state.story !== null || state.puzzle !== null) this.#readsSince = questions.adopted;
-    else if (this.#readsSince === questions.adopted && isSimple(state)) {
+    else if (this.#readsSince === questions.adopted && showsLandingPage(state)) {
       this.#readsSince = null;
       void this.#app.questions.open(state.question);
       return;
     }
-    const next = isSimple(state) ? await this.#stageFor(state) : null;
+    const next = showsLandingPage(state) ? await this.#stageFor(state) : null;
     const now = store.getState();
     // Something else may have been asked for meanwhile.
-    if (now.question === state.question && isSimple(now) === isSimple(state)) this.#turn(next);
+    if (now.question === state.question && showsLandingPage(now) === showsLandingPage(state))
+      this.#turn(next);
     // Whoever sees that it is a lecture has its keys.
     if (now.presenting) await Promise.allSettled([this.#extrasLoaded]);
     const display = stageDisplayOptions(store.getState());
-    this.#simple?.wear(display);
+    this.#landing?.wear(display);
     this.#questions?.wear(display);
     this.#answers?.wear(display);
-    if (this.#simple?.goesOn()) now.keepSeen('copies');
+    if (this.#landing?.goesOn()) now.keepSeen('copies');
   }
 
   async #stageFor({ question, story }: AppState): Promise<Stage> {
     const { questions, playing } = this.#app;
     if ((question === 'copies' && questions.question === null) || story !== null) {
-      const first = this.#simple ?? new SimpleStage(document.body, playing, this.#surrounding());
-      this.#simple = first;
+      const first = this.#landing ?? new LandingPage(document.body, playing, this.#surrounding());
+      this.#landing = first;
       this.#extrasLoaded ??= this.#loadExtras(first);
       return first;
     }
@@ -125,7 +127,7 @@ export class Stages {
   }
 
   /** What the first stage can do without for its first picture: a closer look, and a lecturer's keys. */
-  async #loadExtras(first: SimpleStage): Promise<void> {
+  async #loadExtras(first: LandingPage): Promise<void> {
     const { questions, player, store } = this.#app;
     const { letZoom, lectureOn } = await import('../../landing/questions/first-ways.ts');
     letZoom(first, questions);
@@ -151,6 +153,6 @@ export class Stages {
     this.#left = undefined;
     // The button that was pressed is gone.
     if (hadKeys) next?.root.querySelector<HTMLElement>('#playback')?.focus();
-    if (next && next === this.#simple && before) this.#questions?.leadTo(next);
+    if (next && next === this.#landing && before) this.#questions?.leadTo(next);
   }
 }

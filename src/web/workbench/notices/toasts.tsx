@@ -13,7 +13,7 @@ export function Toasts() {
   const inlineToast = useDoneBelow();
   const newer = useApp((state) => state.newer);
   const olderEngine = useSummary((summary) => summary.checker.olderEngineNotice);
-  const simple = useApp((state) => state.simple);
+  const simple = useApp((state) => state.isLanding);
   return (
     <div
       className={styles['toasts']}

@@ -13,9 +13,9 @@ export function PrintSheet() {
   useEffect(() => {
     // The browser prints what is there when this event is over.
     const before = (): void => {
-      const { simple, question } = page.store.getState();
+      const { isLanding, question } = page.store.getState();
       // That card is made for paper itself.
-      if (simple && question === 'answers') return;
+      if (isLanding && question === 'answers') return;
       page.player.pause();
       const now = printedNow(page);
       flushSync(() => setPrinted(now));

@@ -109,7 +109,7 @@ async function runTables(page: Around, id: number, tables: Imported['taken']) {
 
 /** Makes tables of a file, in the database that it uses or one of its name, in a session of its own, and says what came of it. */
 export async function importTables(page: Around, fileName: string, text: string): Promise<void> {
-  const { toast, openSession, setDraft, setSimple, showPanel } = page.store.getState();
+  const { toast, openSession, setDraft, setLanding, showPanel } = page.store.getState();
   const { database, taken, leftOut } = await tablesIn(fileName, text);
   if (taken.length === 0) {
     const why = leftOut[0] ?? 'The file has no CREATE TABLE statement.';
@@ -119,7 +119,7 @@ export async function importTables(page: Around, fileName: string, text: string)
     });
     return;
   }
-  setSimple(false);
+  setLanding(false);
   showPanel('sql');
   page.player.pause();
   const id = openSession(CLUSTER);

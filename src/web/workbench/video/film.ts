@@ -13,7 +13,7 @@ import type { Size } from '../hooks/use-element-size.ts';
 import { Captions, type Cue } from './captions.ts';
 import { clusterShots, type WorkbenchDisplayOptions } from './cluster-shots.ts';
 import type { Shoot, Shot } from './shots.ts';
-import { simpleShots } from './simple-shots.ts';
+import { createLandingFrameBuilder } from './simple-shots.ts';
 
 export const FRAMES_A_SECOND = 60;
 /** Height of a line, in sizes of its letters. */
@@ -60,7 +60,7 @@ export class Film {
     const setting = { size: form, theme, rateUs, measure: surface.measure };
     const { focusGroup } = choice;
     this.#shoot = simple
-      ? simpleShots(player, focusGroup === 'all' ? null : focusGroup, setting)
+      ? createLandingFrameBuilder(player, focusGroup === 'all' ? null : focusGroup, setting)
       : clusterShots(player, choice, setting);
   }
 

@@ -1,7 +1,7 @@
 import { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { layoutSimple } from '../../../graphics/scene/landing/layout.ts';
-import { createSimpleScene } from '../../../graphics/scene/landing/simple-scene.ts';
+import { layoutLanding } from '../../../graphics/scene/landing/layout.ts';
+import { createLandingScene } from '../../../graphics/scene/landing/simple-scene.ts';
 import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { type Read, readMoment } from '../../landing/read-moment.ts';
@@ -9,11 +9,15 @@ import { sentenceOf } from '../../landing/sentence.ts';
 import type { Shoot, ShotSetting } from './shots.ts';
 
 /** The six copies and their sentence, as the simple stage has them. */
-export function simpleShots(player: RunPlayer, group: GroupId | null, setting: ShotSetting): Shoot {
+export function createLandingFrameBuilder(
+  player: RunPlayer,
+  group: GroupId | null,
+  setting: ShotSetting,
+): Shoot {
   const { size, theme, rateUs, measure } = setting;
-  const layout = layoutSimple(size.width, size.height);
+  const layout = layoutLanding(size.width, size.height);
   const reader = new LifecycleTracker(player);
-  const { frame } = createSimpleScene(measure);
+  const { frame } = createLandingScene(measure);
   let read: Read | null = null;
   return (shownUs) => {
     const view = player.view();

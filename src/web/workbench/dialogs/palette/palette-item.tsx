@@ -15,9 +15,9 @@ export function PaletteItem({ line }: { readonly line: PaletteLine }) {
       data-blocked={why ? true : undefined}
       aria-description={why ?? description}
       onSelect={() => {
-        const { openDialog, setSimple } = store.getState();
+        const { openDialog, setLanding } = store.getState();
         flushSync(() => openDialog(null));
-        if (inTools) setSimple(false);
+        if (inTools) setLanding(false);
         choose();
       }}
     >

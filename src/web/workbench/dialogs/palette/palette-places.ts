@@ -95,7 +95,7 @@ export const QUESTION_PLACES: readonly PalettePlace[] = QUESTIONS.map(({ name, q
   others: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
   open: ({ questions, story, store }) => {
     story.close();
-    store.getState().setSimple(true);
+    store.getState().setLanding(true);
     void questions.open(name, true);
   },
 }));

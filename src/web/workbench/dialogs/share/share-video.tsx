@@ -125,10 +125,10 @@ function Choices({ page, studio, first }: ChoicesProps) {
 
 /** What is on screen: the six copies, or the cluster with what is chosen in it. */
 function seenNow({ store }: PageParts): Pick<FilmPlan, 'simple' | 'choice'> {
-  const { simple, selection, followedTxn, focusPinned, focusGroup, settings } = store.getState();
+  const { isLanding, selection, followedTxn, focusPinned, focusGroup, settings } = store.getState();
   const { labels } = settings;
   return {
-    simple,
+    simple: isLanding,
     choice: { selection, followedTxn, labels, focusGroup: focusPinned ? focusGroup : null },
   };
 }

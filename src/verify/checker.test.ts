@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fault, request } from '../sim/aurora/integration/faults.testkit.ts';
-import { at, type Changes, config, Trial } from '../sim/aurora/integration/trial.testkit.ts';
+import { at, type Changes, config, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { Checker } from './checker.ts';
 import { INVARIANTS } from './invariants/catalogue.ts';
@@ -53,7 +53,7 @@ describe('whatever fails and comes back', () => {
     let events = 0;
     fc.assert(
       fc.property(faultyRun, ({ changes, seed, faults, requests }) => {
-        const trial = new Trial(config(changes), [...faults, ...requests], { seed });
+        const trial = new TestCluster(config(changes), [...faults, ...requests], { seed });
         const checker = new Checker(trial.kernel);
         trial.watch((event) => checker.see(event, trial.kernel));
         trial.to(lengthMs(changes));

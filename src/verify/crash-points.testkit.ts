@@ -1,5 +1,5 @@
 import { hostsAndInstances } from '../sim/aurora/integration/faults.testkit.ts';
-import { Trial } from '../sim/aurora/integration/trial.testkit.ts';
+import { TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
@@ -26,16 +26,16 @@ const WRITES_AFTER = 4;
 
 /** The moments right after each event, from the one that begins it to the one that ends it. */
 export function pointsIn({ config, acts, seed, begins, ends }: Course): readonly Position[] {
-  const trial = new Trial(config, acts, { seed });
+  const cluster = new TestCluster(config, acts, { seed });
   const points: Position[] = [];
   let hasBegun = false;
   let isOver = false;
-  trial.watch(({ notes, envelope }) => {
+  cluster.watch(({ notes, envelope }) => {
     hasBegun ||= notes.some(begins);
-    if (hasBegun && !isOver && !IDLE.includes(envelope.type)) points.push(trial.kernel.position);
+    if (hasBegun && !isOver && !IDLE.includes(envelope.type)) points.push(cluster.kernel.position);
     isOver ||= hasBegun && notes.some(ends);
   });
-  if (!trial.until(() => isOver, LONGEST_SECONDS)) throw new Error('It never ends by itself.');
+  if (!cluster.until(() => isOver, LONGEST_SECONDS)) throw new Error('It never ends by itself.');
   return points;
 }
 
@@ -69,13 +69,14 @@ export function interrupted(
   const all = [...acts, ...blows, ...healed].toSorted(
     (a, b) => a.at.timeUs - b.at.timeUs || a.at.n - b.at.n,
   );
-  const trial = new Trial(config, all, { seed });
-  const checker = new Checker(trial.kernel);
-  trial.watch((event) => checker.see(event, trial.kernel));
-  trial.to((at.timeUs + HEALED_AFTER) / 1_000);
+  const cluster = new TestCluster(config, all, { seed });
+  const checker = new Checker(cluster.kernel);
+  cluster.watch((event) => checker.see(event, cluster.kernel));
+  cluster.to((at.timeUs + HEALED_AFTER) / 1_000);
   const rests = (): boolean =>
-    checker.violations.length > 0 || (trial.kernel.count % 64 === 0 && checker.open().length === 0);
-  trial.until(rests, LONGEST_SECONDS);
+    checker.violations.length > 0 ||
+    (cluster.kernel.count % 64 === 0 && checker.open().length === 0);
+  cluster.until(rests, LONGEST_SECONDS);
   checker.finish();
   checker.demand();
   return checker.violations.map(({ invariant, says }) => `${invariant}: ${says}`);

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { begin, select } from '../sim/aurora/integration/faults.testkit.ts';
-import { at, config, sql, Trial } from '../sim/aurora/integration/trial.testkit.ts';
+import { at, config, sql, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
 import {
   BROKEN,
   cut,
@@ -13,12 +13,12 @@ import {
 import { waitsForReplicas } from './invariants/twin.ts';
 
 /** When an instance had the volume open in the epoch after the first; in milliseconds. */
-const openedMs = ({ trial }: Played): number =>
-  (trial.notesOf('volume-opened')[0]?.atUs ?? 0) / 1_000;
+const openedMs = ({ cluster }: Played): number =>
+  (cluster.notesOf('volume-opened')[0]?.atUs ?? 0) / 1_000;
 
 /** Nobody but the writer of the newest epoch commits what the recovery did not find. */
 function onlyNewest(played: Played): void {
-  const [points] = played.trial.notesOf('recovery-points');
+  const [points] = played.cluster.notesOf('recovery-points');
   const late = played.commits.filter(({ by, lsn }) => by === 'W' && lsn > (points?.vdl ?? 0));
   expect(points?.instance).toBe('R1');
   expect(late).toEqual([]);
@@ -28,7 +28,7 @@ function onlyNewest(played: Played): void {
 /** A long transaction on a replica, whose links are cut later: how far the floors of storage got. */
 function floorsWhile(reading: boolean): readonly number[] {
   const open = sql(101, [begin, select(1_000)], 'R1');
-  const trial = new Trial(
+  const cluster = new TestCluster(
     config({
       groups: 1,
       pagesPerGroup: 31,
@@ -42,8 +42,8 @@ function floorsWhile(reading: boolean): readonly number[] {
       at(3_000, cut(['W'], ['R1'])),
     ],
   );
-  const floor = (): number => trial.segment('0/a').floor;
-  return [trial.to(2_900) && floor(), trial.to(8_000) && floor()];
+  const floor = (): number => cluster.segment('0/a').floor;
+  return [cluster.to(2_900) && floor(), cluster.to(8_000) && floor()];
 }
 
 /** F9 to F12 and F15: what happens to instances and to the metadata service. */
@@ -62,12 +62,12 @@ export const INSTANCE_ROWS: readonly Row[] = [
     readers: ['R1'],
     untilMs: 250,
     claims: {
-      'replicas go on at the VDL that they had': ({ trial }) => {
-        const views = within(trial.notesOf('read-view'), BROKEN + 20, 250);
+      'replicas go on at the VDL that they had': ({ cluster }) => {
+        const views = within(cluster.notesOf('read-view'), BROKEN + 20, 250);
         expect(views).toEqual([]);
       },
-      'everything acknowledged is found by each recovery': ({ trial, commits }) => {
-        const found = trial.notesOf('recovery-points');
+      'everything acknowledged is found by each recovery': ({ cluster, commits }) => {
+        const found = cluster.notesOf('recovery-points');
         expect(found.length).toBeGreaterThan(0);
         for (const { atUs, vdl } of found)
           for (const commit of commits.filter((each) => each.atUs < atUs))
@@ -91,7 +91,7 @@ export const INSTANCE_ROWS: readonly Row[] = [
     untilMs: 300,
     claims: {
       'it is fenced when another takes over, and commits nothing more': (played) => {
-        expect(played.trial.notesOf('fenced').map(({ instance }) => instance)).toEqual(['W']);
+        expect(played.cluster.notesOf('fenced').map(({ instance }) => instance)).toEqual(['W']);
         onlyNewest(played);
       },
     },
@@ -117,11 +117,11 @@ export const INSTANCE_ROWS: readonly Row[] = [
     claims: {
       'only the newest epoch commits, and the other is shut out': (played) => {
         onlyNewest(played);
-        expect(played.trial.notesOf('fenced').map(({ instance }) => instance)).toEqual(['W']);
+        expect(played.cluster.notesOf('fenced').map(({ instance }) => instance)).toEqual(['W']);
       },
-      'one that hears nobody goes on issuing, in vain': ({ trial }, seed) => {
+      'one that hears nobody goes on issuing, in vain': ({ cluster }, seed) => {
         if (seed % 3 !== 0) return;
-        expect(trial.notesOf('refused').some(({ sender }) => sender === 'W')).toBe(true);
+        expect(cluster.notesOf('refused').some(({ sender }) => sender === 'W')).toBe(true);
       },
     },
   },
@@ -140,8 +140,8 @@ export const INSTANCE_ROWS: readonly Row[] = [
     reads: 'go on',
     readers: ['W'],
     claims: {
-      'no commit waits for them (I24)': ({ trial }, seed) =>
-        expect(waitsForReplicas(trial.config, seed, 60_000)).toBeNull(),
+      'no commit waits for them (I24)': ({ cluster }, seed) =>
+        expect(waitsForReplicas(cluster.config, seed, 60_000)).toBeNull(),
     },
   },
   {
@@ -171,9 +171,11 @@ export const INSTANCE_ROWS: readonly Row[] = [
     writes: 'go on',
     reads: 'go on',
     claims: {
-      'no membership changes and nothing grows meanwhile, and both do afterwards': ({ trial }) => {
-        expect(within(trial.notesOf('membership'), 0, FAULT_END_MS)).toEqual([]);
-        expect(within(trial.notesOf('group-founded'), 0, FAULT_END_MS)).toEqual([]);
+      'no membership changes and nothing grows meanwhile, and both do afterwards': ({
+        cluster,
+      }) => {
+        expect(within(cluster.notesOf('membership'), 0, FAULT_END_MS)).toEqual([]);
+        expect(within(cluster.notesOf('group-founded'), 0, FAULT_END_MS)).toEqual([]);
       },
     },
   },

@@ -34,8 +34,8 @@ const restarted = [
 ] as const;
 
 /** The last commit that was answered is on no copy that is left. */
-function expectLost({ trial, commits }: Played, left: string): void {
-  const scls = [...left].map((slot) => trial.segment(`0/${slot as Slot}`).scl);
+function expectLost({ cluster, commits }: Played, left: string): void {
+  const scls = [...left].map((slot) => cluster.segment(`0/${slot as Slot}`).scl);
   expect(commits.at(-1)?.lsn).toBeGreaterThan(Math.max(...scls));
 }
 
@@ -56,9 +56,9 @@ export const STORAGE_ROWS: readonly Row[] = [
     writes: 'go on',
     reads: 'go on',
     claims: {
-      'gossip fills the holes': ({ trial }) => {
-        expect(trial.notesOf('gap-found').length).toBeGreaterThan(5);
-        expect(trial.notesOf('gossip-filled').length).toBeGreaterThan(5);
+      'gossip fills the holes': ({ cluster }) => {
+        expect(cluster.notesOf('gap-found').length).toBeGreaterThan(5);
+        expect(cluster.notesOf('gossip-filled').length).toBeGreaterThan(5);
       },
     },
   },
@@ -72,11 +72,11 @@ export const STORAGE_ROWS: readonly Row[] = [
     writes: 'go on',
     reads: 'go on',
     claims: {
-      'what was acknowledged is on disk when they are back': ({ trial }, seed) => {
+      'what was acknowledged is on disk when they are back': ({ cluster }, seed) => {
         const [slot = 'a'] = ['a', 'b', 'd'][seed % 3] ?? 'a';
-        const acked = trial.notesOf('acked').filter(({ segment }) => segment === `0/${slot}`);
+        const acked = cluster.notesOf('acked').filter(({ segment }) => segment === `0/${slot}`);
         const promised = within(acked, 0, FAULT_END_MS).at(-1)?.scl ?? 0;
-        const first = trial
+        const first = cluster
           .notesOf('persisted')
           .find(({ segment, atUs }) => segment === `0/${slot}` && atUs > FAULT_END_MS * 1_000);
         expect(promised).toBeGreaterThan(1_000);
@@ -102,12 +102,12 @@ export const STORAGE_ROWS: readonly Row[] = [
     writes: 'go on',
     reads: 'go on',
     claims: {
-      'each is replaced by a filled one': ({ trial }, seed) => {
+      'each is replaced by a filled one': ({ cluster }, seed) => {
         const lost = [...(['c', 'cf', 'ab'][seed % 3] ?? 'c')].map((slot) => `0/${slot}`);
-        const taken = trial.notesOf('membership').filter(({ step }) => step === 'forward');
+        const taken = cluster.notesOf('membership').filter(({ step }) => step === 'forward');
         expect(taken.map(({ instead }) => instead).toSorted()).toEqual(lost);
-        expect(trial.notesOf('hydrated')).toHaveLength(lost.length);
-        const { members = [] } = trial.writer.groups.at(0) ?? {};
+        expect(cluster.notesOf('hydrated')).toHaveLength(lost.length);
+        const { members = [] } = cluster.writer.groups.at(0) ?? {};
         expect(members).toHaveLength(6);
         expect(members.filter((segment) => lost.includes(segment))).toEqual([]);
       },
@@ -124,7 +124,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     reads: 'go on',
     claims: {
       'each commit has the acknowledgement of all four that are left': (played) => {
-        const acked = played.trial.notesOf('acked');
+        const acked = played.cluster.notesOf('acked');
         for (const { lsn, atUs } of played.committed()) {
           const by = acked.filter((ack) => ack.scl >= lsn && ack.atUs <= atUs);
           expect([...new Set(by.map(({ segment }) => segment))].toSorted()).toEqual(
@@ -149,7 +149,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     quietMs: 2_200,
     claims: {
       'repair brings writes back before anything else does': (played) => {
-        const [filled] = played.trial.notesOf('hydrated');
+        const [filled] = played.cluster.notesOf('hydrated');
         expect(filled?.segment).toMatch(/^0\/[g-z]@A/);
         const filledMs = (filled?.atUs ?? 0) / 1_000;
         expect(played.committed(BROKEN + 20, filledMs)).toEqual([]);
@@ -173,9 +173,9 @@ export const STORAGE_ROWS: readonly Row[] = [
     isFinal: true,
     claims: {
       'commits that were answered are lost': (played) => expectLost(played, 'bdf'),
-      'nobody pretends to have them': ({ trial }) => {
-        expect(trial.stateOf('W')).toBe('recovering › polling');
-        expect(trial.notesOf('volume-opened')).toEqual([]);
+      'nobody pretends to have them': ({ cluster }) => {
+        expect(cluster.stateOf('W')).toBe('recovering › polling');
+        expect(cluster.notesOf('volume-opened')).toEqual([]);
       },
     },
   },
@@ -196,13 +196,13 @@ export const STORAGE_ROWS: readonly Row[] = [
     isFinal: true,
     claims: {
       'commits that were answered are lost': (played) => expectLost(played, 'ef'),
-      'nobody pretends to have them': ({ trial }) => {
-        expect(trial.stateOf('W')).toBe('recovering › polling');
-        expect(trial.notesOf('volume-opened')).toEqual([]);
+      'nobody pretends to have them': ({ cluster }) => {
+        expect(cluster.stateOf('W')).toBe('recovering › polling');
+        expect(cluster.notesOf('volume-opened')).toEqual([]);
       },
-      'the backup has the volume as of a moment before': ({ trial, commits, checker }) => {
-        trial.to(2_000);
-        const [restored] = trial.notesOf('volume-restored');
+      'the backup has the volume as of a moment before': ({ cluster, commits, checker }) => {
+        cluster.to(2_000);
+        const [restored] = cluster.notesOf('volume-restored');
         expect(restored?.lsn).toBeGreaterThan(1_020);
         expect(restored?.lsn).toBeLessThanOrEqual(commits.at(-1)?.lsn ?? 0);
         expect(checker.violations).toEqual([]);
@@ -224,8 +224,8 @@ export const STORAGE_ROWS: readonly Row[] = [
     reads: 'none',
     fromMs: 230,
     claims: {
-      'nobody can recover until they are back': ({ trial }) => {
-        const [opened] = trial.notesOf('volume-opened');
+      'nobody can recover until they are back': ({ cluster }) => {
+        const [opened] = cluster.notesOf('volume-opened');
         expect(opened?.atUs).toBeGreaterThan(FAULT_END_MS * 1_000);
       },
     },
@@ -252,12 +252,12 @@ export const STORAGE_ROWS: readonly Row[] = [
     writes: 'go on',
     reads: 'go on',
     claims: {
-      'each is found by its sum and made good from a peer': ({ trial }) => {
+      'each is found by its sum and made good from a peer': ({ cluster }) => {
         const name = ({ segment, page }: { segment: string; page: number }) => `${segment} ${page}`;
-        const damaged = trial.notesOf('block-damaged').map(name);
+        const damaged = cluster.notesOf('block-damaged').map(name);
         expect(damaged.length).toBeGreaterThan(10);
-        const found = new Set(trial.notesOf('block-bad').map(name));
-        const repaired = new Set(trial.notesOf('block-repaired').map(name));
+        const found = new Set(cluster.notesOf('block-bad').map(name));
+        const repaired = new Set(cluster.notesOf('block-repaired').map(name));
         expect([...found].filter((each) => !repaired.has(each))).toEqual([]);
         expect(found.size).toBeGreaterThan(damaged.length / 2);
       },

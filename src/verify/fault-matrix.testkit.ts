@@ -4,8 +4,8 @@ import {
   type Changes,
   config,
   sql,
+  TestCluster,
   type TimestampedNote,
-  Trial,
 } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { hostIds, hostOf, type Slot } from '../sim/aurora/volume/topology.ts';
@@ -108,7 +108,7 @@ interface Commit {
 
 /** A row of the matrix, played once with every invariant looking on. */
 export class Played {
-  readonly trial: Trial;
+  readonly cluster: TestCluster;
   readonly checker: Checker;
   readonly commits: Commit[] = [];
   readonly #row: Row;
@@ -120,22 +120,22 @@ export class Played {
     const after = row.isFinal ? [] : [at(quietMs, { op: 'workload', workload: quiet })];
     const acts = [...row.done(seed), ...readRequests, ...after];
     this.#row = row;
-    this.trial = new Trial(cluster(row.changes), acts, { seed });
-    this.checker = new Checker(this.trial.kernel);
-    this.trial.watch((event) => {
-      this.checker.see(event, this.trial.kernel);
+    this.cluster = new TestCluster(cluster(row.changes), acts, { seed });
+    this.checker = new Checker(this.cluster.kernel);
+    this.cluster.watch((event) => {
+      this.checker.see(event, this.cluster.kernel);
       for (const note of event.notes)
         if (note.type === 'commit-returned')
           this.commits.push({ by: event.envelope.to, atUs: event.timeUs, lsn: note.lsn });
     });
-    this.trial.to(quietMs);
-    if (!row.isFinal) this.trial.until(() => this.#rests(), 30);
+    this.cluster.to(quietMs);
+    if (!row.isFinal) this.cluster.until(() => this.#rests(), 30);
     this.checker.finish();
     if (!row.isFinal) this.checker.demand();
   }
 
   #rests(): boolean {
-    return this.trial.kernel.count % 64 === 0 && this.checker.open().length === 0;
+    return this.cluster.kernel.count % 64 === 0 && this.checker.open().length === 0;
   }
 
   /** Invariants that did not hold. */
@@ -157,7 +157,7 @@ export class Played {
 
   /** How many SELECTs were sent while it was broken, and how many of them had their rows before the end. */
   get readCounts(): { readonly sent: number; readonly succeeded: number } {
-    const replies = within(this.trial.notesOf('replied'), this.fromMs, this.untilMs);
+    const replies = within(this.cluster.notesOf('replied'), this.fromMs, this.untilMs);
     const sessions = new Set(replies.filter(({ rows }) => rows >= 2).map(({ session }) => session));
     const readRequests = reads(['W']).flatMap(({ at: { timeUs } }, n) => {
       const isIn = timeUs >= millis(this.fromMs) && timeUs < millis(this.untilMs - READ_EVERY);
@@ -171,7 +171,7 @@ export class Played {
 
   /** Pages that came from storage while it was broken. */
   get admitted(): readonly TimestampedNote<'page-admitted'>[] {
-    return within(this.trial.notesOf('page-admitted'), this.fromMs, this.untilMs);
+    return within(this.cluster.notesOf('page-admitted'), this.fromMs, this.untilMs);
   }
 }
 

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { at, type Changes, config, sql, Trial } from '../sim/aurora/integration/trial.testkit.ts';
+import {
+  at,
+  type Changes,
+  config,
+  sql,
+  TestCluster,
+} from '../sim/aurora/integration/trial.testkit.ts';
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import type { Reply } from '../sim/aurora/messages/messages.ts';
 import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
@@ -13,7 +19,7 @@ const ONE_GROUP = { groups: 1, pagesPerGroup: 31, hostsPerZone: 3, replicas: 1 }
 /** A checked run with a read view that is open from 10 ms on, and the rows that its session receives. */
 function longRead(endpoint: string, more: readonly Intervention[], changes: Changes = {}) {
   const opening = at(10, sql(SESSION, [begin, select()], endpoint));
-  const trial = new Trial(config({ ...ONE_GROUP, ...changes }), [opening, ...more]);
+  const trial = new TestCluster(config({ ...ONE_GROUP, ...changes }), [opening, ...more]);
   checked(trial);
   const results: Reply['result'][] = [];
   const undoWaitsUs: number[] = [];
@@ -26,7 +32,7 @@ function longRead(endpoint: string, more: readonly Intervention[], changes: Chan
   return { trial, results, undoWaitsUs };
 }
 
-const commitsAfter = (trial: Trial, ms: number): number =>
+const commitsAfter = (trial: TestCluster, ms: number): number =>
   trial.notesOf('commit-returned').filter(({ atUs }) => atUs > millis(ms)).length;
 
 describe.each(['W', 'R1'])('a long read on %s', (endpoint) => {

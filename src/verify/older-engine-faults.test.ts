@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { begin, commit, insert, select } from '../sim/aurora/integration/faults.testkit.ts';
-import { at, type Changes, quiet, sql, Trial } from '../sim/aurora/integration/trial.testkit.ts';
+import {
+  at,
+  type Changes,
+  quiet,
+  sql,
+  TestCluster,
+} from '../sim/aurora/integration/trial.testkit.ts';
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import { HARDINESS } from '../sim/aurora/settings/config.ts';
 import type { EngineVersion } from '../sim/aurora/settings/engine-version.ts';
@@ -12,7 +18,10 @@ function faultIn(
   acts: readonly Intervention[],
   changes: Changes = {},
 ) {
-  const trial = new Trial(quiet({ engine, detection: HARDINESS.detection, ...changes }), acts);
+  const trial = new TestCluster(
+    quiet({ engine, detection: HARDINESS.detection, ...changes }),
+    acts,
+  );
   const faults = new OlderEngineFaults();
   trial.watch((event) => faults.see(event, trial.kernel)).to(untilMs);
   return faults.found;

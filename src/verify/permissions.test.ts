@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { put, select } from '../sim/aurora/integration/faults.testkit.ts';
-import { at, config, quiet, sql, Trial } from '../sim/aurora/integration/trial.testkit.ts';
+import { at, config, quiet, sql, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
 import { Checker } from './checker.ts';
 import { waitsForReplicas } from './invariants/twin.ts';
@@ -19,7 +19,7 @@ describe('what replicas may do to the writer (I24)', () => {
 describe('what a replica may fail to show (I25)', () => {
   it('is a write that was just acknowledged: nobody complains', () => {
     const lagging = { op: 'partition', from: ['W'], to: ['R1'], on: true } as const;
-    const trial = new Trial(quiet({ replicas: 1 }), [
+    const trial = new TestCluster(quiet({ replicas: 1 }), [
       at(1, lagging),
       at(2, sql(101, [put(7, 'anvil')])),
       at(20, sql(105, [select(7)], 'R1')),

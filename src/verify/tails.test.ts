@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { at, config, Trial } from '../sim/aurora/integration/trial.testkit.ts';
+import { at, config, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
 import type { MutationName } from '../sim/aurora/settings/mutations.ts';
 import { Checker } from './checker.ts';
 
@@ -18,13 +18,13 @@ function played(mutations: readonly MutationName[], acts: ReturnType<typeof at>[
     mutations,
     workload: { perSecond: 40, readPermille: 0 },
   });
-  const trial = new Trial(cluster, acts);
+  const trial = new TestCluster(cluster, acts);
   const checker = new Checker(trial.kernel);
   trial.watch((event) => checker.see(event, trial.kernel));
   return { trial, checker };
 }
 
-const floorOf = (trial: Trial, segments: readonly string[]): number =>
+const floorOf = (trial: TestCluster, segments: readonly string[]): number =>
   Math.max(...segments.map((id) => trial.segment(id as '0/a').floor));
 
 describe('a tail', () => {

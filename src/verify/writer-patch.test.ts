@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { alreadySo } from '../scenario/acts/already.ts';
 import { FAST } from '../sim/aurora/integration/charts-instances.testkit.ts';
 import { begin, commit, insert, select } from '../sim/aurora/integration/faults.testkit.ts';
-import { at, config, quiet, sql, Trial } from '../sim/aurora/integration/trial.testkit.ts';
+import { at, config, quiet, sql, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import type { Reply } from '../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
@@ -15,7 +15,7 @@ const PATCH: Act = { op: 'patch', target: 'W' };
 const CALM = quiet({ detection: FAST });
 
 function played(cluster: ClusterConfig, ...acts: readonly Intervention[]) {
-  const trial = new Trial(cluster, acts);
+  const trial = new TestCluster(cluster, acts);
   const replies: Reply[] = [];
   checked(trial);
   trial.watch(({ envelope }) => envelope.type === 'REPLY' && replies.push(envelope.message));

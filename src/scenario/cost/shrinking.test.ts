@@ -6,19 +6,19 @@ import { Usage, volumeBytesOf } from './usage.ts';
 it.each(['DROP TABLE orders', 'TRUNCATE orders'])(
   'after %s the pages given back are not billed, until they are taken again',
   async (removal) => {
-    const { trial } = await typedInto([
+    const { cluster } = await typedInto([
       [100, removal],
       [2_000, 'CREATE TABLE t (id INT PRIMARY KEY)'],
     ]);
     const usage = new Usage();
-    trial.watch((event) => usage.read(event));
+    cluster.watch((event) => usage.read(event));
     const { groups, segmentBytes, pagesPerGroup } = config();
     const pagesAt = (ms: number): number => {
-      trial.to(ms);
+      cluster.to(ms);
       return (volumeBytesOf(usage, groups, config()) / segmentBytes) * pagesPerGroup;
     };
     const [before, after] = [pagesAt(99), pagesAt(1_999)];
-    const freed = trial.notesOf('pages-freed').flatMap(({ pages }) => pages).length;
+    const freed = cluster.notesOf('pages-freed').flatMap(({ pages }) => pages).length;
     expect(freed).toBeGreaterThan(15);
     expect([before, after, pagesAt(3_000)]).toEqual(
       [0, freed, freed - 1].map((less) => groups * pagesPerGroup - less),

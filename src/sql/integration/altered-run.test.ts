@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { at, config, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import { at, config, sql, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import { narrate } from '../../sim/aurora/narration/narrate.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { select } from '../../sim/database/world.testkit.ts';
@@ -28,16 +28,19 @@ it.each([
     // From engine 7 on, the ALTER would end a transaction that has already read the table.
     const opening: Statement[] =
       engine === 6 ? [{ kind: 'begin' }, FIRST] : [FIRST, { kind: 'begin', snapshot: true }];
-    const trial = new Trial(config({ engine, segmentBytes: 1_000_000, backupEveryUs: 50_000 }), [
-      at(30, sql(102, opening, 'R1')),
-      at(50, sql(101, [ALTER])),
-      at(70, sql(102, [FIRST, { kind: 'commit' }, FIRST], 'R1')),
-      at(200, { op: 'restore-volume', toUs: millis(toMs) }),
-      at(230, sql(103, [FIRST], 'restored')),
-      at(240, { op: 'crash', target: 'W' }),
-      at(241, { op: 'restore', target: 'W' }),
-      at(300, sql(104, [FIRST], 'cluster')),
-    ]);
+    const trial = new TestCluster(
+      config({ engine, segmentBytes: 1_000_000, backupEveryUs: 50_000 }),
+      [
+        at(30, sql(102, opening, 'R1')),
+        at(50, sql(101, [ALTER])),
+        at(70, sql(102, [FIRST, { kind: 'commit' }, FIRST], 'R1')),
+        at(200, { op: 'restore-volume', toUs: millis(toMs) }),
+        at(230, sql(103, [FIRST], 'restored')),
+        at(240, { op: 'crash', target: 'W' }),
+        at(241, { op: 'restore', target: 'W' }),
+        at(300, sql(104, [FIRST], 'cluster')),
+      ],
+    );
     checked(trial);
     const answers: unknown[] = [];
     trial.watch(({ envelope: { message, to } }) => {
@@ -57,7 +60,7 @@ it.each([
 it('the ALTER is told, and each page that the workload brings forward', () => {
   const lookups = { hostOf: () => 'A1', groupOf: () => 0, writer: 'W' } as const;
   const told: string[] = [];
-  new Trial(config(), [at(5, sql(101, [ALTER]))])
+  new TestCluster(config(), [at(5, sql(101, [ALTER]))])
     .watch((event) => {
       for (const { source, sentence } of narrate(event, lookups))
         if (source.endsWith('§7.3')) told.push(sentence);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { config, type Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import { config, type TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { pagesOf } from '../../sim/database/pages/page-cache.ts';
 import { fuzzed } from '../../verify/fuzz/batch.ts';
@@ -10,7 +10,7 @@ const CHANGE = "UPDATE orders SET item = 'rum' WHERE id = 7";
 const READ = 'SELECT item FROM orders WHERE id = 7';
 const CRASH = 'ALTER SYSTEM CRASH INSTANCE';
 
-const pagesFetched = (trial: Trial, id: string, sinceMs: number): number =>
+const pagesFetched = (trial: TestCluster, id: string, sinceMs: number): number =>
   trial
     .notesOf('page-admitted')
     .filter(({ instance, atUs }) => instance === id && atUs >= sinceMs * 1_000).length;
@@ -23,13 +23,13 @@ const crashAndRestart = (target: string): Step[] => [
 describe.each(['W', 'R1'])('the buffer cache of %s', (id) => {
   /** Reads a row before and after the fault, and counts the pages that the second read fetches. */
   async function fetchedAfter(fault: readonly Step[], engine: 6 | 7 = 7): Promise<number> {
-    const { trial, replies } = await typedInto(
+    const { cluster, replies } = await typedInto(
       [[1, ADD], [50, READ, 102, id], ...fault, [3_000, READ, 103, id]],
       { engine },
     );
-    trial.to(3_100);
+    cluster.to(3_100);
     expect(replies.at(-1)).toEqual([['tea']]);
-    return pagesFetched(trial, id, 3_000);
+    return pagesFetched(cluster, id, 3_000);
   }
 
   it('survives CRASH INSTANCE', async () => {
@@ -52,20 +52,20 @@ describe.each(['W', 'R1'])('the buffer cache of %s', (id) => {
 it.each<string | Act>(['ALTER SYSTEM CRASH DISPATCHER', { op: 'patch', target: 'W' }])(
   'the writer keeps its cache across %j',
   async (restart) => {
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       [1, ADD],
       [100, restart],
       [1_000, READ],
     ]);
-    trial.to(1_100);
-    expect(trial.notesOf('volume-opened')).toHaveLength(1);
+    cluster.to(1_100);
+    expect(cluster.notesOf('volume-opened')).toHaveLength(1);
     expect(replies.at(-1)).toEqual([['tea']]);
-    expect(pagesFetched(trial, 'W', 1_000)).toBe(0);
+    expect(pagesFetched(cluster, 'W', 1_000)).toBe(0);
   },
 );
 
 it('a change that recovery truncates does not survive in the cache', async () => {
-  const { trial, replies } = await typedInto([
+  const { cluster, replies } = await typedInto([
     [1, ADD],
     [50, { op: 'loss', ppm: 1_000_000 }],
     [60, CHANGE],
@@ -73,37 +73,37 @@ it('a change that recovery truncates does not survive in the cache', async () =>
     [110, { op: 'loss', ppm: 0 }],
     [2_000, READ, 103],
   ]);
-  const before = pagesOf(trial.to(90).writer.db.cache);
-  const durable = before.filter(({ lsn }) => lsn <= trial.writer.volume.vdl);
+  const before = pagesOf(cluster.to(90).writer.db.cache);
+  const durable = before.filter(({ lsn }) => lsn <= cluster.writer.volume.vdl);
   expect(durable.length).toBeLessThan(before.length);
-  expect(pagesOf(trial.to(105).writer.db.cache)).toEqual(durable);
-  expect(trial.notesOf('instance')[0]).toMatchObject({
+  expect(pagesOf(cluster.to(105).writer.db.cache)).toEqual(durable);
+  expect(cluster.notesOf('instance')[0]).toMatchObject({
     state: 'down',
     cachedPages: durable.length,
   });
-  trial.to(2_100);
+  cluster.to(2_100);
   expect(replies.at(-1)).toEqual([['tea']]);
 });
 
 it('a replica applies to its surviving cache what was committed while it restarted', async () => {
-  const { trial, replies } = await typedInto([
+  const { cluster, replies } = await typedInto([
     [1, ADD],
     [50, READ, 102, 'R1'],
     [100, CRASH, 102, 'R1'],
     [150, CHANGE],
     [500, READ, 102, 'R1'],
   ]);
-  trial.to(600);
+  cluster.to(600);
   expect(replies.at(-1)).toEqual([['rum']]);
-  expect(pagesFetched(trial, 'R1', 100)).toBe(0);
-  expect(trial.notesOf('instance').at(-1)).toMatchObject({
+  expect(pagesFetched(cluster, 'R1', 100)).toBe(0);
+  expect(cluster.notesOf('instance').at(-1)).toMatchObject({
     state: 'up',
-    cachedPages: trial.replica('R1').cache.size,
+    cachedPages: cluster.replica('R1').cache.size,
   });
 });
 
 it('a replica that restarts for lagging keeps only pages that are still current', async () => {
-  const { trial, replies } = await typedInto(
+  const { cluster, replies } = await typedInto(
     [
       [1, ADD],
       [50, `SELECT * FROM orders`, 102, 'R1'],
@@ -114,12 +114,12 @@ it('a replica that restarts for lagging keeps only pages that are still current'
     ],
     { replicaBehindUs: 2_000_000 },
   );
-  const before = trial.to(4_000).replica('R1').cache.size;
-  const after = trial.to(8_000).replica('R1').cache.size;
-  expect(trial.notesOf('fallen-behind')).toHaveLength(1);
+  const before = cluster.to(4_000).replica('R1').cache.size;
+  const after = cluster.to(8_000).replica('R1').cache.size;
+  expect(cluster.notesOf('fallen-behind')).toHaveLength(1);
   expect(after).toBeGreaterThan(0);
   expect(after).toBeLessThan(before);
-  trial.to(9_100);
+  cluster.to(9_100);
   expect(replies.at(-1)).toEqual([['rum']]);
 });
 
@@ -127,12 +127,15 @@ it.each<[string, Step[]]>([
   ['is demoted', []],
   ['is replaced while its engine restarts', [[99, CRASH]]],
 ])('a writer that %s loses its cache', async (_, steps) => {
-  const { trial } = await typedInto([[1, ADD], ...steps, [100, { op: 'promote', target: 'R1' }]], {
-    detection: { ...config().detection, on: true },
-  });
-  trial.to(10_000);
-  expect(trial.stateOf('W')).toBe('following');
-  expect(trial.replica('W').cache.size).toBe(0);
+  const { cluster } = await typedInto(
+    [[1, ADD], ...steps, [100, { op: 'promote', target: 'R1' }]],
+    {
+      detection: { ...config().detection, on: true },
+    },
+  );
+  cluster.to(10_000);
+  expect(cluster.stateOf('W')).toBe('following');
+  expect(cluster.replica('W').cache.size).toBe(0);
 });
 
 it('every invariant holds while engines restart under load', () => {

@@ -1,4 +1,10 @@
-import { at, type Changes, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import {
+  at,
+  type Changes,
+  quiet,
+  sql,
+  TestCluster,
+} from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { checked } from '../../verify/checked.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
@@ -13,16 +19,16 @@ export async function typedInto(steps: readonly Step[], changes: Changes = {}) {
     if (!parsed.ok) throw new Error(parsed.problem);
     return at(ms, sql(session, parsed.value, endpoint));
   });
-  const trial = new Trial(quiet(changes), await Promise.all(acts));
-  checked(trial);
+  const cluster = new TestCluster(quiet(changes), await Promise.all(acts));
+  checked(cluster);
   const replies: unknown[] = [];
   const replyTimesMs: number[] = [];
-  trial.watch(({ envelope: { type, message, to }, timeUs }) => {
+  cluster.watch(({ envelope: { type, message, to }, timeUs }) => {
     if (type !== 'REPLY' || !to.startsWith('you')) return;
     const { result, problem, refused } = message;
     if (refused !== null && refused !== 'read-only') return;
     replies.push(result?.kind === 'rows' ? result.rows : (result?.says ?? problem));
     replyTimesMs.push(timeUs / 1_000);
   });
-  return { trial, replies, replyTimesMs };
+  return { cluster, replies, replyTimesMs };
 }

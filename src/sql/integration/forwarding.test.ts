@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { messagesOf, tracesOf } from '../../scenario/sequence/ownership.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { at, type Changes, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import {
+  at,
+  type Changes,
+  quiet,
+  sql,
+  TestCluster,
+} from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { lazyReplicaForwarding } from '../../sim/aurora/replica/replica-forwarding.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
@@ -36,7 +42,7 @@ async function played(
     if (!parsed.ok) throw new Error(parsed.problem);
     return at(ms, sql(session, parsed.value, endpoint));
   });
-  const trial = new Trial(quiet(changes), await Promise.all(acts));
+  const trial = new TestCluster(quiet(changes), await Promise.all(acts));
   const checker = checked(trial);
   const said: unknown[] = [];
   trial.watch(({ envelope: { type, message } }) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { config, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import { config, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import { afterAll, millis, START } from '../../sim/engine/time.ts';
 import { timelineOf } from '../../sim/mysql/baseline.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
@@ -12,22 +12,22 @@ const set = (item: string, id = 1_000) => `UPDATE orders SET item = '${item}' WH
 describe('UPDATE Statement: “If you set a column to the value it currently has, MySQL notices this and does not update it.”', () => {
   it('writes no log, and says so', async () => {
     const upsert = "INSERT INTO orders VALUES (1000, 'x') ON DUPLICATE KEY UPDATE item = 'a'";
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       [1, set('a')],
       [100, `${set('a')}; ${upsert}`],
     ]);
-    const { nextLsn } = trial.to(99).writer;
-    expect(trial.to(200).writer.nextLsn).toBe(nextLsn);
+    const { nextLsn } = cluster.to(99).writer;
+    expect(cluster.to(200).writer.nextLsn).toBe(nextLsn);
     const same = '0 rows updated. 1 row already had these values and needed no redo records.';
     expect(replies).toEqual(['1 row updated.', same, same]);
   });
 
   it('locks the row nevertheless', async () => {
-    const { trial } = await typedInto([
+    const { cluster } = await typedInto([
       [1, `${set('a')}; BEGIN; ${set('a')}`],
       [100, set('b'), 102],
     ]);
-    expect(trial.to(200).notesOf('lock-wait')).toHaveLength(1);
+    expect(cluster.to(200).notesOf('lock-wait')).toHaveLength(1);
   });
 });
 
@@ -35,10 +35,10 @@ it('an upsert says what it did, and a key of text how it is compared', async () 
   const upsert = (rows: string) =>
     `INSERT INTO orders VALUES ${rows} ON DUPLICATE KEY UPDATE item = VALUES(item)`;
   const script = ["(1, 'a')", "(1, 'b')", "(1, 'c'), (2, 'c'), (2, 'c')"].map(upsert);
-  const { trial, replies } = await typedInto([
+  const { cluster, replies } = await typedInto([
     [1, `${script.join(';')}; CREATE TABLE t (name CHAR(3) PRIMARY KEY)`],
   ]);
-  trial.to(100);
+  cluster.to(100);
   expect(replies).toEqual([
     '1 row inserted.',
     '1 row updated.',
@@ -52,45 +52,45 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
   const TIMED_OUT = expect.stringMatching(/^Lock wait timeout exceeded: row 1010 of orders/);
 
   it('“the current statement is rolled back (not the entire transaction)”', async () => {
-    const { trial, replies, replyTimesMs } = await typedInto([
+    const { cluster, replies, replyTimesMs } = await typedInto([
       [1, HOLD],
       [100, `BEGIN; ${set('kept', 1_020)}; UPDATE orders SET item = 'lost' WHERE id <= 1010`, 102],
       [60_000, "COMMIT; SELECT id FROM orders WHERE item IN ('kept', 'lost')", 102],
     ]);
-    trial.to(61_000);
+    cluster.to(61_000);
     expect(replies.slice(4)).toEqual([TIMED_OUT, 'Transaction committed.', [[1_020]]]);
     expect(Math.floor((replyTimesMs[4] ?? 0) / 100)).toBe(501);
   });
 
   it('can be set, also for locking reads, and counts anew for each wait', async () => {
     const lock = 'SELECT id FROM orders WHERE id = 1010 FOR UPDATE';
-    const { trial, replies, replyTimesMs } = await typedInto([
+    const { cluster, replies, replyTimesMs } = await typedInto([
       [1, HOLD],
       [100, `SET innodb_lock_wait_timeout = 2; ${lock}`, 102],
       [1_100, 'COMMIT'],
       [1_200, HOLD],
       [1_300, lock, 102],
     ]);
-    trial.to(5_000);
+    cluster.to(5_000);
     expect(replies).toContainEqual([[1_010]]);
     expect([replies.at(-1), Math.floor((replyTimesMs.at(-1) ?? 0) / 100)]).toEqual([TIMED_OUT, 33]);
   });
 
   it('holds for the application that waits for a person', async () => {
-    const { trial } = await typedInto([
+    const { cluster } = await typedInto([
       [1, 'BEGIN; SELECT * FROM orders FOR UPDATE'],
       [100, { op: 'write', count: 4 }],
     ]);
-    expect(trial.to(49_000).notesOf('statement-failed')).toEqual([]);
-    expect(trial.to(51_000).notesOf('statement-failed').length).toBeGreaterThan(0);
+    expect(cluster.to(49_000).notesOf('statement-failed')).toEqual([]);
+    expect(cluster.to(51_000).notesOf('statement-failed').length).toBeGreaterThan(0);
   });
 
   it('does not hold for DROP, which waits for a lock of another kind', async () => {
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       [1, HOLD],
       [100, 'DROP TABLE orders', 102],
     ]);
-    trial.to(60_000);
+    cluster.to(60_000);
     expect(replies).toHaveLength(2);
   });
 
@@ -114,7 +114,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
 it('a run in which nobody types is that of engine 5', () => {
   const workload = { perSecond: 5_000, skewPermille: 900, statementsPerTransaction: 4 };
   const [before, now] = ([5, 6] as const).map((engine) =>
-    new Trial(config({ engine, workload }), []).to(100),
+    new TestCluster(config({ engine, workload }), []).to(100),
   );
   expect(now?.notesOf('lock-wait').length).toBeGreaterThan(0);
   expect(now?.kernel.hash()).toBe(before?.kernel.hash());

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
-import { at, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import { at, quiet, sql, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Reply } from '../../sim/aurora/messages/messages.ts';
 import type { Value } from '../../sim/database/ids.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
@@ -41,7 +41,7 @@ async function answersHere(): Promise<readonly string[]> {
     }
   }
   const acts = read.flatMap((parsed, i) => (parsed.ok ? [at(50 * i, sql(101, parsed.value))] : []));
-  const trial = new Trial(quiet({ groups: 8 }), acts);
+  const trial = new TestCluster(quiet({ groups: 8 }), acts);
   checked(trial);
   const replies: Reply[] = [];
   trial.watch(({ envelope: { message } }) => message.type === 'REPLY' && replies.push(message));

@@ -16,11 +16,11 @@ const NO_CAUSE =
 async function outcomeOf(text: string): Promise<string> {
   const parsed = await parseSql(text);
   if (!parsed.ok) return `refused: ${parsed.problem}`;
-  const { trial, replies } = await typedInto([
+  const { cluster, replies } = await typedInto([
     [1, ACCOUNTS],
     [50, text],
   ]);
-  const [failure] = trial.to(100).notesOf('statement-failed');
+  const [failure] = cluster.to(100).notesOf('statement-failed');
   return failure ? `refused: ${failure.problem}` : `answered: ${JSON.stringify(replies.slice(2))}`;
 }
 

@@ -17,7 +17,7 @@ describe('DDL on the writer', () => {
     ['DROP TABLE orders', 'DROP TABLE'],
     ['DROP DATABASE shop', 'DROP TABLE'],
   ])('%s ends a replica transaction that has read the table', async (ddl, name) => {
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       [1, ADD],
       onR1(50, `BEGIN; ${READ}`),
       [100, ddl],
@@ -25,14 +25,14 @@ describe('DDL on the writer', () => {
       onR1(600, 'SELECT 1'),
     ]);
     const lost: boolean[] = [];
-    trial.to(499);
-    expect(lowestReadPoint(trial.writer)).toBe(trial.writer.volume.vdl);
-    trial
+    cluster.to(499);
+    expect(lowestReadPoint(cluster.writer)).toBe(cluster.writer.volume.vdl);
+    cluster
       .watch(({ envelope }) => envelope.type === 'REPLY' && lost.push(envelope.message.lost))
       .to(700);
     expect(replies.slice(-2)).toEqual([lostTo(name), [[1]]]);
     expect(lost).toEqual([true, false]);
-    expect(trial.notesOf('ddl-disconnect')).toMatchObject([{ replica: 'R1', session: 102 }]);
+    expect(cluster.notesOf('ddl-disconnect')).toMatchObject([{ replica: 'R1', session: 102 }]);
   });
 
   it.each<[string, string, 6 | 7]>([
@@ -41,7 +41,7 @@ describe('DDL on the writer', () => {
     ['read the table in an earlier transaction', `BEGIN; ${READ}; COMMIT; BEGIN`, 7],
     ['runs in engine 6', `BEGIN; ${READ}`, 6],
   ])('spares a transaction that %s', async (_, before, engine) => {
-    const { trial, replies } = await typedInto(
+    const { cluster, replies } = await typedInto(
       [
         [1, `${ADD}; CREATE TABLE other (id INT PRIMARY KEY)`],
         onR1(50, before),
@@ -50,56 +50,56 @@ describe('DDL on the writer', () => {
       ],
       { engine },
     );
-    trial.to(300);
+    cluster.to(300);
     expect(replies.slice(-2)).toEqual([[['tea']], 'Transaction committed.']);
   });
 
   it('interrupts a running SELECT at once, also outside a transaction', async () => {
     const congest =
       'ALTER SYSTEM SIMULATE 100 PERCENT DISK CONGESTION BETWEEN 30 AND 31 MILLISECONDS FOR INTERVAL 1 SECOND';
-    const { trial, replies } = await typedInto(
+    const { cluster, replies } = await typedInto(
       [[1, congest], onR1(10, 'SELECT * FROM orders'), [100, ALTER], onR1(2_000, READ)],
       { cachePages: 16 },
     );
-    trial.to(2_100);
+    cluster.to(2_100);
     expect(replies.slice(1)).toEqual(expect.arrayContaining([lostTo('ALTER TABLE')]));
     expect(replies).toHaveLength(4);
     expect(replies.at(-1)).toEqual([]);
   });
 
   it('is reported for a system query too', async () => {
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       onR1(50, `BEGIN; ${READ}`),
       [100, ALTER],
       onR1(200, 'SELECT @@version'),
     ]);
-    trial.to(300);
+    cluster.to(300);
     expect(replies.at(-1)).toEqual(lostTo('ALTER TABLE'));
   });
 
   it('rolls back what the transaction forwarded to the writer', async () => {
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
       [100, ALTER],
       [200, "INSERT INTO orders VALUES (7, 'rum')"],
       onR1(300, 'COMMIT'),
       [400, READ],
     ]);
-    trial.to(500);
+    cluster.to(500);
     expect(replies.slice(-2)).toEqual([lostTo('ALTER TABLE'), [['rum']]]);
   });
 
   it('ends a transaction whose forwarded statement is waiting for a lock', async () => {
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       [1, `BEGIN; ${ADD}`, 103],
       onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
       [100, ALTER],
       [200, `ROLLBACK`, 103],
       [300, READ],
     ]);
-    trial.to(150);
+    cluster.to(150);
     expect(replies.slice(-2)).toContainEqual(lostTo('ALTER TABLE'));
-    trial.to(400);
+    cluster.to(400);
     expect(replies.at(-1)).toEqual([]);
   });
 });

@@ -12,7 +12,7 @@ const READ = 'SELECT item FROM orders WHERE id = 7';
 
 /** Runs `setup` on R1, then reads a row twice in one transaction while the writer changes it. */
 async function afterSetup(setup: string, engine: 6 | 7 = 7) {
-  const { trial, replies } = await typedInto(
+  const { cluster, replies } = await typedInto(
     [
       [1, "INSERT INTO orders VALUES (7, 'tea')"],
       [50, setup, 102, 'R1'],
@@ -22,7 +22,7 @@ async function afterSetup(setup: string, engine: 6 | 7 = 7) {
     ],
     { engine },
   );
-  trial.to(200);
+  cluster.to(200);
   return { said: replies, secondRead: String(replies.at(-2)), level: String(replies.at(-1)) };
 }
 
@@ -58,12 +58,12 @@ describe('the isolation level on a replica', () => {
 describe(VARIABLE, () => {
   it('belongs to one session on one replica', async () => {
     const show = `SHOW VARIABLES LIKE '${VARIABLE}'`;
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       [1, `${ON}; SELECT @@${VARIABLE}, @@GLOBAL.${VARIABLE}; ${show}`, 102, 'R1'],
       [20, show, 103, 'R1'],
       [40, `${ON}; ${show}`],
     ]);
-    trial.to(100);
+    cluster.to(100);
     expect(replies.slice(1)).toEqual([
       [[1, 0]],
       [[VARIABLE, 'ON']],

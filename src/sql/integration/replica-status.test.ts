@@ -17,8 +17,8 @@ const cut = (from: string, to: string, on = true): Act => ({
 /** R1's lag and timestamp, in whole seconds, as `endpoint` reports them at each of `atSeconds`. */
 async function statusAt(endpoint: string, steps: readonly Step[], atSeconds: readonly number[]) {
   const queries = atSeconds.map((s): Step => [s * 1_000, STATUS, 120, endpoint]);
-  const { trial, replies } = await typedInto([...steps, ...queries]);
-  trial.to(Math.max(...atSeconds) * 1_000 + 500);
+  const { cluster, replies } = await typedInto([...steps, ...queries]);
+  cluster.to(Math.max(...atSeconds) * 1_000 + 500);
   return (replies.filter(Array.isArray) as string[][][])
     .flat()
     .map(([lagMs, timestamp]) => [
@@ -88,16 +88,16 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
   });
 
   it('does not leave the client waiting if the instance crashes during the query', async () => {
-    const { trial } = await typedInto([
+    const { cluster } = await typedInto([
       [1, ISOLATE],
       [100, STATUS, 120, endpoint],
       [120, { op: 'crash', target: endpoint }],
     ]);
     const problems: unknown[] = [];
-    trial.watch(
+    cluster.watch(
       ({ envelope }) => envelope.type === 'REPLY' && problems.push(envelope.message.problem),
     );
-    trial.to(1_000);
+    cluster.to(1_000);
     expect(problems).toEqual([expect.stringContaining('was lost')]);
   });
 });
@@ -110,12 +110,12 @@ it('stops the timestamp of a dead replica in an idle cluster', async () => {
 });
 
 it('a patch waits for a status query', async () => {
-  const { trial, replies } = await typedInto([
+  const { cluster, replies } = await typedInto([
     [1, CRASH],
     [100, STATUS],
     [120, { op: 'patch', target: 'W' }],
   ]);
-  trial.to(1_000);
+  cluster.to(1_000);
   expect(replies).toEqual([[expect.any(Array)]]);
-  expect(trial.notesOf('writer-patch').at(-1)?.state).toBe('done');
+  expect(cluster.notesOf('writer-patch').at(-1)?.state).toBe('done');
 });

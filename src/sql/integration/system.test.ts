@@ -8,7 +8,7 @@ import {
 import { waitsForSomebody } from '../../app/reading/standstill.ts';
 import { counterpartOf } from '../../scenario/comparison/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
-import type { Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import type { TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import { config } from '../../sim/aurora/integration/trial.testkit.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
@@ -22,7 +22,7 @@ const READ = 'SELECT item FROM orders WHERE id = 7';
 const LAG = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
 const simulate = (what: string, seconds = 1): string =>
   `ALTER SYSTEM SIMULATE ${what} FOR INTERVAL ${seconds} SECOND`;
-const viewAt = (trial: Trial, ms: number) => {
+const viewAt = (trial: TestCluster, ms: number) => {
   trial.to(ms).kernel.settle(afterAll(millis(ms)).timeUs);
   return viewOf(trial.kernel);
 };
@@ -61,12 +61,12 @@ it.each([
 it('each instance and session tells of itself', async () => {
   const ask =
     'SELECT @@aurora_server_id, @@innodb_read_only, @@aurora_replica_read_consistency, @@tx_isolation';
-  const { trial, replies } = await typedInto([
+  const { cluster, replies } = await typedInto([
     [1, `BEGIN; ${ask}; ${ADD}; ROLLBACK; ${READ}`],
     [50, `SET aurora_replica_read_consistency = session; ${ask}`, 102, 'R1'],
     [60, "SHOW VARIABLES LIKE 'max_conn%'"],
   ]);
-  trial.to(100);
+  cluster.to(100);
   expect([replies[1], replies[4], replies[6], replies[7]]).toEqual([
     [['W', 0, '', 'REPEATABLE-READ']],
     [],
@@ -78,14 +78,15 @@ it('each instance and session tells of itself', async () => {
 it('replica_host_status has the lag that each replica measured', async () => {
   const ask =
     'SELECT server_id, replica_lag_in_milliseconds FROM information_schema.replica_host_status';
-  const { trial, replies } = await typedInto([
+  const { cluster, replies } = await typedInto([
     [1, ADD],
     [500, ask],
     [510, `${ask} WHERE session_id != 'MASTER_SESSION_ID'`, 102, 'R2'],
   ]);
-  trial.to(600);
+  cluster.to(600);
   const [first, second] = ['R1', 'R2'].map((id) => {
-    const lagUs = trial.notesOf('read-view').findLast(({ replica }) => replica === id)?.lagUs ?? 0;
+    const lagUs =
+      cluster.notesOf('read-view').findLast(({ replica }) => replica === id)?.lagUs ?? 0;
     expect(lagUs).toBeGreaterThan(0);
     return [id, (lagUs / 1_000).toFixed(3)];
   });
@@ -93,28 +94,28 @@ it('replica_host_status has the lag that each replica measured', async () => {
 });
 
 it('the lag grows while a replica says nothing, and is gone when it has caught up', async () => {
-  const { trial, replies } = await typedInto([
+  const { cluster, replies } = await typedInto([
     [1, `${simulate('100 PERCENT READ REPLICA FAILURE TO R1', 10)}; ${ADD}`],
     [9_000, LAG],
     [60_000, LAG],
   ]);
-  trial.to(60_100);
+  cluster.to(60_100);
   expect(replies.slice(2).map((rows) => Math.round(Number(rows) / 1_000))).toEqual([9, 0]);
 });
 
 it('the lag is there before a replica has told it by itself', async () => {
-  const { trial, replies, replyTimesMs } = await typedInto([
+  const { cluster, replies, replyTimesMs } = await typedInto([
     [1, ADD],
     [20, LAG],
   ]);
-  const { lagUs } = trial.to(50).replica('R1');
+  const { lagUs } = cluster.to(50).replica('R1');
   expect(lagUs).toBeGreaterThan(0);
   expect(replies[1]).toEqual([[(lagUs / 1_000).toFixed(3)]]);
   expect(replyTimesMs[1]).toBeLessThan(25);
 });
 
 it('a replica with an old read view that has missed the end of the stream lags, and catches up', async () => {
-  const { trial, replies } = await typedInto([
+  const { cluster, replies } = await typedInto([
     [1, `BEGIN; ${READ}`, 102, 'R1'],
     [20, ADD],
     [
@@ -123,20 +124,20 @@ it('a replica with an old read view that has missed the end of the stream lags, 
     ],
     [1_500, LAG],
   ]);
-  trial.to(10_000);
-  expect(trial.replica('R1').vdl).toBe(trial.writer.volume.vdl);
+  cluster.to(10_000);
+  expect(cluster.replica('R1').vdl).toBe(cluster.writer.volume.vdl);
   expect(Number(replies.at(-1))).toBeGreaterThan(1_000);
 });
 
 it('a restored volume says where to ask for variables', async () => {
-  const { trial, replies } = await typedInto(
+  const { cluster, replies } = await typedInto(
     [
       [200, { op: 'restore-volume', toUs: millis(100) }],
       [300, 'SELECT @@version', 101, 'restored'],
     ],
     { segmentBytes: 1_000_000, backupEveryUs: 50_000 },
   );
-  trial.to(400);
+  cluster.to(400);
   expect(replies).toEqual(['This statement runs only on the writer or a read replica.']);
 });
 
@@ -144,30 +145,30 @@ describe('ALTER SYSTEM CRASH', () => {
   const detection = { ...config().detection, on: true };
 
   it('ends connections and open transactions, and the writer is back without a failover', async () => {
-    const { trial, replies } = await typedInto(
+    const { cluster, replies } = await typedInto(
       [
         [1, `${ADD}; BEGIN; DELETE FROM orders WHERE id = 7; ALTER SYSTEM CRASH INSTANCE; COMMIT`],
         [1_000, `SELECT @@aurora_server_id; ${READ}`],
       ],
       { detection },
     );
-    trial.to(20_000);
+    cluster.to(20_000);
     expect(replies.slice(3)).toEqual([
       expect.stringContaining('W crashed as requested'),
       [['W']],
       [['tea']],
     ]);
-    expect(trial.notesOf('volume-opened')).toMatchObject([{ instance: 'W' }]);
-    expect(trial.notesOf('failover')).toEqual([]);
+    expect(cluster.notesOf('volume-opened')).toMatchObject([{ instance: 'W' }]);
+    expect(cluster.notesOf('failover')).toEqual([]);
   });
 
   it('meets the replica that is asked, which has no dispatcher', async () => {
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       [1, 'ALTER SYSTEM CRASH DISPATCHER', 101, 'R1'],
       [10, 'ALTER SYSTEM CRASH NODE', 101, 'R1'],
     ]);
     expect(
-      trial
+      cluster
         .to(500)
         .notesOf('instance')
         .map(({ instance, state }) => `${instance} ${state}`),
@@ -178,11 +179,11 @@ describe('ALTER SYSTEM CRASH', () => {
 
 describe('ALTER SYSTEM SIMULATE', () => {
   it('a third of the disks fail, and writes go on', async () => {
-    const { trial, replies, replyTimesMs } = await typedInto(
+    const { cluster, replies, replyTimesMs } = await typedInto(
       [[1, `${simulate('33 PERCENT DISK FAILURE IN DISK 0')}; ${ADD}`]],
       { groups: 1, pagesPerGroup: 31 },
     );
-    const view = viewAt(trial, 500);
+    const view = viewAt(cluster, 500);
     const failing = view.groups[0]?.segments.filter(({ simulated }) => simulated) ?? [];
     expect(replies[0]).toContain(
       `2 of 6 segments (${failing.map(({ id, host }) => `${id} on ${host}`).join(' and ')})`,
@@ -193,38 +194,38 @@ describe('ALTER SYSTEM SIMULATE', () => {
       headline: 'Writes continue. A query injected a disk failure.',
       why: '4 of 6 segments are available. The fault ends within 1 s.',
     });
-    const after = viewAt(trial, 4_000);
+    const after = viewAt(cluster, 4_000);
     expect(describeClusterStatus(after, config().detection)).toBeNull();
     expect(new Set(after.groups[0]?.segments.map(({ scl }) => scl)).size).toBe(1);
   });
 
   it('all of them fail, and a write waits until that is over, also when its instance was asked twice', async () => {
     const all = '100 PERCENT DISK FAILURE';
-    const { trial, replyTimesMs } = await typedInto([
+    const { cluster, replyTimesMs } = await typedInto([
       [1, `${simulate(all, 2)}; ${simulate(all)}; ${ADD}`],
     ]);
     let standing = initialVolumeStatus(config());
-    trial.watch((event) => {
+    cluster.watch((event) => {
       standing = volumeStatusAfterEvent(standing, event, config());
     });
-    expect(describeClusterStatus(viewAt(trial, 1_500), config().detection)?.headline).toMatch(
+    expect(describeClusterStatus(viewAt(cluster, 1_500), config().detection)?.headline).toMatch(
       /^Writes are blocked/,
     );
-    expect(waitsForSomebody(viewAt(trial, 1_500))).toBe(false);
+    expect(waitsForSomebody(viewAt(cluster, 1_500))).toBe(false);
     expect(availabilityOf(standing, config()).worst?.healthy).toBe(0);
-    trial.to(5_000);
+    cluster.to(5_000);
     expect(replyTimesMs[2]).toBeGreaterThan(2_000);
     expect(availabilityOf(standing, config())).toMatchObject({ writes: 'yes', worst: null });
   });
 
   it('congestion delays a commit by what was asked for', async () => {
     const congestion = simulate('100 PERCENT DISK CONGESTION BETWEEN 30 AND 40 MILLISECONDS');
-    const { trial, replyTimesMs } = await typedInto([
+    const { cluster, replyTimesMs } = await typedInto([
       [1, `${READ}; ${congestion}`],
       [500, ADD],
       [1_500, 'DELETE FROM orders WHERE id = 7'],
     ]);
-    trial.to(2_000);
+    cluster.to(2_000);
     const [slow, usual] = [(replyTimesMs[2] ?? 0) - 500, (replyTimesMs[3] ?? 0) - 1_500];
     expect(slow).toBeGreaterThan(30);
     expect(slow).toBeLessThan(40 + 10);
@@ -232,23 +233,23 @@ describe('ALTER SYSTEM SIMULATE', () => {
   });
 
   it('a replica that fails sees nothing new, and catches up afterwards', async () => {
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       [1, `${simulate("100 PERCENT READ REPLICA FAILURE TO 'r1'")}; ${ADD}`],
       [500, READ, 102, 'R1'],
       [510, READ, 103, 'R2'],
       [3_000, READ, 102, 'R1'],
     ]);
-    trial.to(3_100);
+    cluster.to(3_100);
     expect(replies.slice(2)).toEqual([[], [['tea']], [['tea']]]);
   });
 
   it('a failing replica that becomes the writer is heard by the others', async () => {
-    const { trial, replies } = await typedInto([
+    const { cluster, replies } = await typedInto([
       [1, simulate('100 PERCENT READ REPLICA FAILURE TO R1', 20)],
       [100, { op: 'promote', target: 'R1' }],
       [8_000, READ, 102, 'R2'],
     ]);
-    expect(viewAt(trial, 8_100).instances.filter(({ simulated }) => simulated)).toEqual([]);
+    expect(viewAt(cluster, 8_100).instances.filter(({ simulated }) => simulated)).toEqual([]);
     expect(replies.slice(1)).toEqual([[]]);
   });
 
@@ -260,22 +261,22 @@ describe('ALTER SYSTEM SIMULATE', () => {
     async (fault) => {
       const small = { engine: 6, groups: 1, pagesPerGroup: 31 } as const;
       const workload = { ...config().workload, on: true };
-      const { trial } = await typedInto(
+      const { cluster } = await typedInto(
         [
           [1, { op: 'workload', workload }],
           [100, fault],
         ],
         small,
       );
-      const commitsAt = (ms: number) => viewAt(trial, ms).counters.commits;
+      const commitsAt = (ms: number) => viewAt(cluster, ms).counters.commits;
       expect(commitsAt(1_000)).toBe(commitsAt(1_500));
-      expect(describeClusterStatus(viewAt(trial, 1_500), config().detection)).toMatchObject({
+      expect(describeClusterStatus(viewAt(cluster, 1_500), config().detection)).toMatchObject({
         headline: 'Writes are waiting for undo space.',
         why: expect.stringContaining('R1 is not responding'),
         isHalted: true,
       });
       expect(commitsAt(3_500)).toBeLessThan(commitsAt(4_000));
-      expect(describeClusterStatus(viewAt(trial, 4_000), config().detection)?.isHalted).not.toBe(
+      expect(describeClusterStatus(viewAt(cluster, 4_000), config().detection)?.isHalted).not.toBe(
         true,
       );
     },
@@ -287,8 +288,8 @@ describe('ALTER SYSTEM SIMULATE', () => {
     ['50 PERCENT READ REPLICA FAILURE TO "reader"', 'Available replicas: R1, R2'],
     ['0 PERCENT DISK FAILURE', 'No fault was injected'],
   ])('%s begins nothing, and says why', async (what, part) => {
-    const { trial, replies } = await typedInto([[1, simulate(what)]]);
-    expect(trial.to(100).notesOf('simulated-fault')).toEqual([]);
+    const { cluster, replies } = await typedInto([[1, simulate(what)]]);
+    expect(cluster.to(100).notesOf('simulated-fault')).toEqual([]);
     expect(replies).toEqual([expect.stringContaining(part)]);
   });
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import { quiet, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import { describeClusterStatus } from './situation.ts';
 
 function situationWith(entries: number, isAtLimit: boolean) {
-  const { kernel, config } = new Trial(quiet()).to(10);
+  const { kernel, config } = new TestCluster(quiet()).to(10);
   const view = viewOf(kernel);
   const undoOverflow = { entries, limit: 1_000, isAtLimit };
   const instances = view.instances.map((each) =>

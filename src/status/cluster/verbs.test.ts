@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { actDone, flagText, OFFERS } from '../../scenario/acts/acts.ts';
-import { at, quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import { at, quiet, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -36,7 +36,7 @@ function verbOf(act: Act): readonly [command: string, past: string] | null {
 const CONFIG = quiet();
 const viewAfter = (...acts: readonly Act[]): ClusterView =>
   viewOf(
-    new Trial(
+    new TestCluster(
       CONFIG,
       acts.map((act) => at(1, act)),
     ).to(2).kernel,

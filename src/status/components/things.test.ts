@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { newsOf } from '../../graphics/scene/layout/service-news.ts';
-import { at, quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import { at, quiet, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { HostView, InstanceView } from '../../sim/aurora/view/view.ts';
@@ -53,7 +53,7 @@ it('labels use the standard terms', () => {
 
 it('a new instance is starting, and one that was killed is restarting', () => {
   const labelsAt = (ms: number, acts: readonly Intervention[]) =>
-    viewOf(new Trial(quiet({ replicas: 0 }), acts).to(ms).kernel).instances.map(
+    viewOf(new TestCluster(quiet({ replicas: 0 }), acts).to(ms).kernel).instances.map(
       (each) => `${each.id} ${nodeStatus(each).label}`,
     );
   const add = at(1, { op: 'add-instance', az: 'B' });
@@ -68,7 +68,7 @@ it('a new instance is starting, and one that was killed is restarting', () => {
 
 it('a protection group does not say that writes continue while there is no writer', () => {
   const statusAfter = (...acts: readonly Intervention[]) => {
-    const view = viewOf(new Trial(quiet(), acts).to(2).kernel);
+    const view = viewOf(new TestCluster(quiet(), acts).to(2).kernel);
     return groupStatus(view, view.groups[0]!);
   };
   expect(statusAfter()).toBe('writes continue');
@@ -77,7 +77,7 @@ it('a protection group does not say that writes continue while there is no write
 
 it('a blocked failover is not labeled as choosing a writer', () => {
   const acts = [at(1, { op: 'crash-zone', az: 'A' }), at(2, { op: 'promote', target: null })];
-  const view = viewOf(new Trial(quiet({ replicas: 0 }), acts).to(10).kernel);
+  const view = viewOf(new TestCluster(quiet({ replicas: 0 }), acts).to(10).kernel);
   expect(newsOf(view, 'control')?.variants).toContain('failover blocked');
 });
 

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import '../../scenario/load-all-modules.ts';
-import { at, type Changes, quiet, sql, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import {
+  at,
+  type Changes,
+  quiet,
+  sql,
+  TestCluster,
+} from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { type Step, typedInto } from '../../sql/integration/cluster.testkit.ts';
 import { parseSql } from '../../sql/parse-sql.ts';
@@ -16,7 +22,7 @@ async function violationsOf(steps: readonly Step[], untilMs: number, changes: Ch
     if (!parsed.ok) throw new Error(`${what}: ${parsed.problem}`);
     return at(ms, sql(session, parsed.value, endpoint));
   });
-  const trial = new Trial(quiet(changes), await Promise.all(acts));
+  const trial = new TestCluster(quiet(changes), await Promise.all(acts));
   const checker = new Checker(trial.kernel);
   trial.watch((event) => checker.see(event, trial.kernel)).to(untilMs);
   return checker.violations;
@@ -66,10 +72,10 @@ describe('the late reply to a statement that the client gave up', () => {
 
   it('is dropped, and the session can use the instance again afterward', async () => {
     const look: Step = [220, 'SELECT * FROM orders WHERE id = 2', 101, 'W'];
-    const { trial, replies } = await typedInto([...steps, look, [230, look[1], 101, 'W']], {
+    const { cluster, replies } = await typedInto([...steps, look, [230, look[1], 101, 'W']], {
       detection,
     });
-    trial.to(300);
+    cluster.to(300);
     expect(replies).toContainEqual(expect.stringContaining('has not answered'));
     expect(replies.at(-1)).toEqual([]);
   });

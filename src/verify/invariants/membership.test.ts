@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { MEMBERSHIP_SCRIPTS } from '../../sim/aurora/integration/charts-membership.testkit.ts';
-import { at, type Changes, config, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import {
+  at,
+  type Changes,
+  config,
+  TestCluster,
+} from '../../sim/aurora/integration/trial.testkit.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { Checker } from '../checker.ts';
@@ -15,7 +20,7 @@ const quick = (changes: Changes = {}) =>
 const replaced = [at(50, { op: 'replace', target: '0/f', reason: 'hot' })];
 
 /** A run with the checker looking on. */
-function checked(trial: Trial): Checker {
+function checked(trial: TestCluster): Checker {
   const checker = new Checker(trial.kernel);
   trial.watch((event) => checker.see(event, trial.kernel));
   return checker;
@@ -23,7 +28,7 @@ function checked(trial: Trial): Checker {
 
 /** The invariants broken while a member is replaced under a rule that is broken on purpose. */
 function brokenBy(mutation: MutationName): readonly string[] {
-  const trial = new Trial(quick({ mutations: [mutation] }), replaced);
+  const trial = new TestCluster(quick({ mutations: [mutation] }), replaced);
   const checker = checked(trial);
   trial.to(2_000);
   expect(trial.notesOf('membership').length).toBeGreaterThan(1);
@@ -52,7 +57,7 @@ describe('members that come and go', () => {
   });
 
   it('have all of it once a change that nothing disturbs is over', () => {
-    const trial = new Trial(quick(), replaced);
+    const trial = new TestCluster(quick(), replaced);
     const checker = checked(trial);
     trial.to(2_000);
     expect(trial.notesOf('membership').map(({ step }) => step)).toEqual(['added', 'forward']);
@@ -66,7 +71,7 @@ describe('members that come and go', () => {
 describe('the map of the volume (I32)', () => {
   const [geometry] = MEMBERSHIP_INVARIANTS.filter(({ id }) => id === 'I32');
   const { checks } = geometry!;
-  const books = (): Ledger => new Ledger(new Trial(config()).kernel);
+  const books = (): Ledger => new Ledger(new TestCluster(config()).kernel);
   const judged = (note: AuroraNote & { type: 'group-founded' | 'geometry' }): Breach | null =>
     note.type === 'geometry'
       ? checks.notes!.geometry!(note, books())
@@ -88,7 +93,7 @@ describe('the map of the volume (I32)', () => {
   });
 
   it('is followed by segments, writers and every page', () => {
-    const trial = new Trial(config()).to(30);
+    const trial = new TestCluster(config()).to(30);
     const known = new Ledger(trial.kernel);
     const segment = trial.segment('1/a');
     const { epochs } = segment;
@@ -117,7 +122,7 @@ describe('the map of the volume (I32)', () => {
   });
 
   it('grows in a run as it says', () => {
-    const trial = new Trial(config(), [at(10, { op: 'grow' })]);
+    const trial = new TestCluster(config(), [at(10, { op: 'grow' })]);
     const checker = checked(trial);
     trial.to(200);
     expect(trial.notesOf('group-founded')).toHaveLength(1);
@@ -127,7 +132,7 @@ describe('the map of the volume (I32)', () => {
 
 describe('a change of members (L4)', () => {
   it('is open until it has gone forwards or back', () => {
-    const trial = new Trial(quick(), [
+    const trial = new TestCluster(quick(), [
       ...replaced,
       at(120, { op: 'control', on: false }),
       at(2_000, { op: 'control', on: true }),
@@ -142,7 +147,7 @@ describe('a change of members (L4)', () => {
   });
 
   it('ends in a group that is added while a zone is given up, too', () => {
-    const trial = new Trial(quick({ groups: 3 }), [
+    const trial = new TestCluster(quick({ groups: 3 }), [
       at(10, { op: 'grow' }),
       at(10, { op: 'extended-loss', az: 'C', on: true }),
     ]);

@@ -1,5 +1,10 @@
 import type { EntityKind } from '../../app/store/app-store.ts';
-import { at, type Changes, quiet, Trial } from '../../sim/aurora/integration/trial.testkit.ts';
+import {
+  at,
+  type Changes,
+  quiet,
+  TestCluster,
+} from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView, GroupView, HostView, InstanceView } from '../../sim/aurora/view/view.ts';
@@ -233,13 +238,13 @@ const RESTORED: readonly StatusSetup[] = [
 const POLL_INTERVAL_MS = 0.5;
 
 function reached({ is, done, when = () => true, changes }: StatusSetup): ClusterView {
-  const trial = new Trial(
+  const cluster = new TestCluster(
     quiet(changes),
     done.map(([ms, act]) => at(ms, act)),
   );
   const fromMs = Math.max(5, ...done.map(([ms]) => ms));
   for (let ms = fromMs; ms < fromMs + 10_000; ms += POLL_INTERVAL_MS) {
-    const view = viewOf(trial.to(ms).kernel);
+    const view = viewOf(cluster.to(ms).kernel);
     if (when(view)) return view;
   }
   throw new Error(`A run never comes to what is ${is}.`);

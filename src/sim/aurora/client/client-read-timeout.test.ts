@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { select } from '../../database/world.testkit.ts';
 import { millis } from '../../engine/time.ts';
-import { at, config, quiet, sql, Trial } from '../integration/trial.testkit.ts';
+import { at, config, quiet, sql, TestCluster } from '../integration/trial.testkit.ts';
 
 /** Hardly any page is cached, so reads at an isolated replica soon need storage. */
 const COLD = { replicas: 1, cachePages: 16 } as const;
@@ -11,7 +11,7 @@ const isolate = (ms: number, on: boolean) => at(ms, { op: 'isolate', target: 'R1
 describe('a read at a replica that cannot reach storage', () => {
   it('times out for the workload, which reads at the writer until the replica is back', () => {
     const workload = { readPermille: 700, skewPermille: 0 };
-    const trial = new Trial(config({ ...COLD, workload }), [
+    const trial = new TestCluster(config({ ...COLD, workload }), [
       isolate(10, true),
       isolate(400, false),
     ]);
@@ -29,7 +29,7 @@ describe('a read at a replica that cannot reach storage', () => {
 
   it('keeps a console session waiting, with its statements for the writer', () => {
     const acts = [isolate(10, true), at(20, sql(101, [select()], 'R1'))];
-    const trial = new Trial(quiet(COLD), [...acts, at(30, sql(101, [select()], 'cluster'))]);
+    const trial = new TestCluster(quiet(COLD), [...acts, at(30, sql(101, [select()], 'cluster'))]);
     expect(trial.to(500).notesOf('statement')).toMatchObject([{ instance: 'R1' }]);
     expect(trial.notesOf('replied')).toEqual([]);
   });

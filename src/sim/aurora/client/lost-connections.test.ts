@@ -3,7 +3,7 @@ import { checked } from '../../../verify/checked.testkit.ts';
 import { sessionOf } from '../../database/database.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { begin, commit, insert, rollback, select, update } from '../integration/faults.testkit.ts';
-import { at, quiet, sql, Trial } from '../integration/trial.testkit.ts';
+import { at, quiet, sql, TestCluster } from '../integration/trial.testkit.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import type { Reply } from '../messages/messages.ts';
 import { HARDINESS } from '../settings/config.ts';
@@ -23,7 +23,7 @@ const typed = (ms: number, statements: readonly Statement[], endpoint = CLUSTER,
 
 /** Plays the interventions and returns the last reply that session 101 received before each of the given times. */
 function repliesAt(times: readonly number[], interventions: readonly Intervention[]) {
-  const trial = new Trial(quiet({ detection: FAST_DETECTION }), interventions);
+  const trial = new TestCluster(quiet({ detection: FAST_DETECTION }), interventions);
   checked(trial);
   let last: (Reply & { from: string }) | undefined;
   trial.watch(({ envelope }) => {
@@ -185,7 +185,7 @@ describe('a transaction stays on the instance where it began', () => {
 });
 
 it('a new connection does not inherit the transaction of one that the client abandoned', () => {
-  const trial = new Trial(quiet({ detection: FAST_DETECTION }), [
+  const trial = new TestCluster(quiet({ detection: FAST_DETECTION }), [
     typed(1, [begin, insert([7, 'tea'])]),
   ]).to(50);
   const query = { type: 'QUERY', session: 101, begins: true, statement: commit, text: '' } as const;

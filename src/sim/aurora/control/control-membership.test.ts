@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { at, config, quiet, type TimestampedNote, Trial } from '../integration/trial.testkit.ts';
+import {
+  at,
+  config,
+  quiet,
+  TestCluster,
+  type TimestampedNote,
+} from '../integration/trial.testkit.ts';
 import type { GossipFill } from '../messages/messages.ts';
 import { receiveFillToCatchUp } from '../storage/segment-gossip.ts';
 import { controlIn } from '../view/view-actors.ts';
@@ -11,7 +17,7 @@ const isCatchingUp = ({ state }: TimestampedNote<'segment-state'>): boolean =>
 
 describe('a word that a new member has begun, which comes a second time', () => {
   const order = at(20, { op: 'replace', target: '0/f', reason: 'hot' });
-  const trial = new Trial(config({ copyMbps: 800_000 }), [order]).to(2_000);
+  const trial = new TestCluster(config({ copyMbps: 800_000 }), [order]).to(2_000);
   const control = controlIn(trial.kernel).context;
   const again = (segment: SegmentId) =>
     joined(control, {
@@ -44,7 +50,7 @@ describe('a writer that was started in the place of another', () => {
       segmentUs: 1_000_000,
       endpointUs: 10_000,
     };
-    const trial = new Trial(quiet({ replicas: 0, copyMbps: 1_600_000, detection }), [
+    const trial = new TestCluster(quiet({ replicas: 0, copyMbps: 1_600_000, detection }), [
       at(10, { op: 'crash', target: 'W' }),
       at(600, { op: 'replace', target: '0/f', reason: 'hot' }),
     ]).to(2_000);
@@ -57,7 +63,7 @@ describe('a writer that was started in the place of another', () => {
 
 describe('two new members that ask each other what they missed', () => {
   it('do not take the other, who has nothing either, for somebody who knows', () => {
-    const trial = new Trial(quiet({ segmentBytes: 1_000_000 }), [
+    const trial = new TestCluster(quiet({ segmentBytes: 1_000_000 }), [
       at(20, { op: 'replace', target: '0/f', reason: 'hot' }),
       at(20, { op: 'replace', target: '0/d', reason: 'hot' }),
     ]);

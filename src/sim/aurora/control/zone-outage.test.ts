@@ -1,22 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
 import { seconds } from '../../engine/time.ts';
-import { at, type Changes, quiet, Trial } from '../integration/trial.testkit.ts';
+import { at, type Changes, quiet, TestCluster } from '../integration/trial.testkit.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import { HARDINESS } from '../settings/config.ts';
 import { instanceIds } from '../view/view-actors.ts';
 
 /** An idle cluster that detects failures at the default speed. */
-function idle(interventions: readonly Intervention[], changes: Changes = {}): Trial {
+function idle(interventions: readonly Intervention[], changes: Changes = {}): TestCluster {
   const cluster = quiet({ detection: HARDINESS.detection, ...changes });
-  const trial = new Trial(cluster, interventions);
+  const trial = new TestCluster(cluster, interventions);
   checked(trial);
   return trial;
 }
 
 const CRASH_A: Act = { op: 'crash-zone', az: 'A' };
 const RESTORE_A: Act = { op: 'restore-zone', az: 'A' };
-const openers = (trial: Trial) => trial.notesOf('volume-opened').map(({ instance }) => instance);
+const openers = (trial: TestCluster) =>
+  trial.notesOf('volume-opened').map(({ instance }) => instance);
 
 describe('AZ+1, where the AZ is that of the writer', () => {
   it.each(['lose', 'crash'] as const)('heals in about ten seconds after "%s B1"', (op) => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { at, config, quiet, records, Trial } from '../integration/trial.testkit.ts';
+import { at, config, quiet, records, TestCluster } from '../integration/trial.testkit.ts';
 
 describe('the one sender of an instance', () => {
   it('delays no commit while it is free', () => {
     const waits = (engine: 4 | 5) =>
-      new Trial(records({ engine }))
+      new TestCluster(records({ engine }))
         .to(200)
         .notesOf('commit-returned')
         .map(({ waitedUs }) => waitedUs);
@@ -14,7 +14,7 @@ describe('the one sender of an instance', () => {
 
   it('takes 0.95 I/Os a transaction at the rate of SIGMOD’17 Table 1, and six at a low one', () => {
     const ios = (perSecond: number) => {
-      const trial = new Trial(records({ workload: { perSecond } })).to(200);
+      const trial = new TestCluster(records({ workload: { perSecond } })).to(200);
       return (6 * trial.notesOf('batch-sent').length) / trial.notesOf('mtr-closed').length;
     };
     expect(ios(200)).toBeCloseTo(6, 0);
@@ -24,7 +24,7 @@ describe('the one sender of an instance', () => {
   it('is shared by all groups', () => {
     const workload = { perSecond: 8_000, readPermille: 0, skewPermille: 0 };
     const batches = (engine: 4 | 5) =>
-      new Trial(config({ engine, connections: 64, cachePages: 64, replicas: 0, workload }))
+      new TestCluster(config({ engine, connections: 64, cachePages: 64, replicas: 0, workload }))
         .to(100)
         .notesOf('batch-sent');
     const sent = batches(5);
@@ -39,7 +39,7 @@ describe.each(['W', 'R1'])('the vCPUs of %s', (target) => {
   const reads = Array.from({ length: 640 }, () => at(1, { op: 'read', target }));
   const tookUs = (vcpus: number, engine: 4 | 5 = 5) => {
     const cluster = quiet({ engine, vcpus, connections: 64, cachePages: 64 });
-    const replies = new Trial(cluster, reads).to(100).notesOf('replied');
+    const replies = new TestCluster(cluster, reads).to(100).notesOf('replied');
     expect(replies).toHaveLength(640);
     return (replies.at(-1)?.atUs ?? 0) - (replies[0]?.atUs ?? 0);
   };

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
 import { SLOTS } from '../volume/topology.ts';
-import { at, config, records, Trial } from './trial.testkit.ts';
+import { at, config, records, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -9,7 +9,7 @@ const off = { op: 'workload', workload: { ...config().workload, on: false } } as
 
 describe('gossip', () => {
   it('fills what was lost on the way, without the writer sending it again', () => {
-    const trial = new Trial(records({ lossPpm: 50_000, workload: { perSecond: 200 } }), [
+    const trial = new TestCluster(records({ lossPpm: 50_000, workload: { perSecond: 200 } }), [
       at(300, { op: 'loss', ppm: 0 }),
       at(300, off),
     ]);
@@ -30,7 +30,7 @@ describe('gossip', () => {
 
   it('falls silent when all six have everything', () => {
     const lossy = records({ lossPpm: 50_000, workload: { perSecond: 100 } });
-    const trial = new Trial(lossy, [at(200, off)]).to(2_000);
+    const trial = new TestCluster(lossy, [at(200, off)]).to(2_000);
     const asked = trial.notesOf('gossip-asked').length;
     expect(asked).toBeGreaterThan(0);
     trial.to(10_000);
@@ -40,7 +40,7 @@ describe('gossip', () => {
 
 describe('a storage node that comes back', () => {
   it('is restarting, then up; its segments catch up and are complete', () => {
-    const trial = new Trial(records({ workload: { perSecond: 200 } }), [
+    const trial = new TestCluster(records({ workload: { perSecond: 200 } }), [
       at(100, { op: 'crash', target: 'C1' }),
       at(300, { op: 'restore', target: 'C1' }),
     ]);
@@ -64,7 +64,7 @@ describe('a storage node that comes back', () => {
   it('after more than a minute is given base pages, because the log is gone', () => {
     // Nobody watches, so it is not replaced meanwhile.
     const detection = { ...config().detection, on: false };
-    const trial = new Trial(records({ detection, workload: { perSecond: 8 } }), [
+    const trial = new TestCluster(records({ detection, workload: { perSecond: 8 } }), [
       at(1_000, { op: 'crash', target: 'C1' }),
       at(70_000, { op: 'restore', target: 'C1' }),
       at(71_000, off),

@@ -6,7 +6,7 @@ import type { Client } from '../client/client-connection.ts';
 import { clientIn } from '../view/view-actors.ts';
 import { FIRST_EPOCHS } from '../volume/epochs.ts';
 import { begin, select, update } from './faults.testkit.ts';
-import { at, config, quiet, sql, Trial } from './trial.testkit.ts';
+import { at, config, quiet, sql, TestCluster } from './trial.testkit.ts';
 
 const RUNNING = 'HEARTBEAT_DUE CRASH→down';
 
@@ -52,7 +52,7 @@ export const FAST = {
   endpointUs: 500_000,
 } as const;
 
-type Script = readonly [ms: number, script: () => Trial];
+type Script = readonly [ms: number, script: () => TestCluster];
 
 const small = { groups: 1, pagesPerGroup: 31, replicas: 0, connections: 1 } as const;
 const cluster = sql(101, [select(1_000)], 'cluster');
@@ -64,7 +64,7 @@ export const LIVES: readonly Script[] = [
   [
     1_000,
     () =>
-      new Trial(quiet({ ...small, detection: FAST }), [
+      new TestCluster(quiet({ ...small, detection: FAST }), [
         at(1, { op: 'crash-zone', az: 'A' }),
         at(2, { op: 'add-instance', az: 'B' }),
         at(500, { op: 'control', on: false }),
@@ -75,7 +75,7 @@ export const LIVES: readonly Script[] = [
   [
     200,
     () =>
-      new Trial(quiet(small), [
+      new TestCluster(quiet(small), [
         at(1, sql(101, [begin])),
         at(5, { op: 'patch', target: 'W' }),
         at(10, sql(101, [{ kind: 'commit' }])),
@@ -86,7 +86,7 @@ export const LIVES: readonly Script[] = [
   [
     6_000,
     () =>
-      new Trial(
+      new TestCluster(
         config({ groups: 2, pagesPerGroup: 31, connections: 2, workload: { perSecond: 30 } }),
         [
           at(200, { op: 'crash', target: 'W' }),
@@ -111,7 +111,7 @@ export const LIVES: readonly Script[] = [
   [
     9_000,
     () =>
-      new Trial(
+      new TestCluster(
         config({
           detection: FAST,
           groups: 2,
@@ -140,7 +140,7 @@ export const LIVES: readonly Script[] = [
   [
     20_000,
     () =>
-      new Trial(quiet({ ...small, detection: FAST }), [
+      new TestCluster(quiet({ ...small, detection: FAST }), [
         at(100, { op: 'crash', target: 'W' }),
         at(110, cluster),
         at(15_000, cluster),
@@ -150,7 +150,7 @@ export const LIVES: readonly Script[] = [
   [
     64_000,
     () =>
-      new Trial(quiet(small), [
+      new TestCluster(quiet(small), [
         at(100, { op: 'crash', target: 'W' }),
         at(110, cluster),
         at(120, cluster),
@@ -164,7 +164,7 @@ interface Hand {
   readonly to: string;
   readonly message: Message;
   /** A run that has brought the actor there; by default it is put there as it is born. */
-  readonly trial?: Trial;
+  readonly testCluster?: TestCluster;
 }
 
 const NEW = { ...FIRST_EPOCHS, volume: 9 };
@@ -205,14 +205,14 @@ const AT_SEGMENTS: readonly Hand[] = [
 ].map((each) => ({ row: `segment: catchingUp ${each.type}`, to: '0/a', message: each }));
 
 /** A recovery of the writer, stopped in a phase. */
-function recoveringIn(phase: string): Trial {
-  const trial = new Trial(config({ replicas: 0, groups: 2, pagesPerGroup: 31 }), [
+function recoveringIn(phase: string): TestCluster {
+  const testCluster = new TestCluster(config({ replicas: 0, groups: 2, pagesPerGroup: 31 }), [
     at(100, { op: 'crash', target: 'W' }),
     at(110, { op: 'restore', target: 'W' }),
   ]);
-  if (!trial.until(() => trial.stateOf('W') === `recovering › ${phase}`, 2))
+  if (!testCluster.until(() => testCluster.stateOf('W') === `recovering › ${phase}`, 2))
     throw new Error(`the writer never was ${phase}`);
-  return trial;
+  return testCluster;
 }
 
 function inRecovery(): readonly Hand[] {
@@ -240,42 +240,42 @@ function inRecovery(): readonly Hand[] {
     row: `instance: recovering${outer === '' ? `.${phase} ${each.type}` : outer}`,
     to: 'W',
     message: each,
-    trial: recoveringIn(phase),
+    testCluster: recoveringIn(phase),
   }));
 }
 
 /** A connection whose read at a replica has timed out, and whose replica answers at last. */
 function afterReadTimeout(): readonly Hand[] {
   const workload = { readPermille: 700, skewPermille: 0 };
-  const stopped = (holds: (client: Client, state: string) => boolean): Trial => {
-    const trial = new Trial(config({ connections: 1, cachePages: 16, workload }), [
+  const stopped = (holds: (client: Client, state: string) => boolean): TestCluster => {
+    const testCluster = new TestCluster(config({ connections: 1, cachePages: 16, workload }), [
       at(1, { op: 'isolate', target: 'R2', on: true }),
       at(300, { op: 'crash', target: 'W' }),
     ]);
     const isReached = (): boolean =>
-      holds(clientIn(trial.kernel, 'app1').context, trial.stateOf('app1'));
-    if (!trial.until(isReached, 2)) throw new Error('the read never timed out');
-    return trial;
+      holds(clientIn(testCluster.kernel, 'app1').context, testCluster.stateOf('app1'));
+    if (!testCluster.until(isReached, 2)) throw new Error('the read never timed out');
+    return testCluster;
   };
   const late = ['idle', 'reconnecting'].map((state) => ({
     row: `client: ${state} REPLY`,
     to: 'app1',
     message: message('REPLY'),
-    trial: stopped(({ unresponsive }, now) => unresponsive.includes('R2') && now === state),
+    testCluster: stopped(({ unresponsive }, now) => unresponsive.includes('R2') && now === state),
   }));
-  const trial = stopped(({ hasReadTimer }) => hasReadTimer);
+  const testCluster = stopped(({ hasReadTimer }) => hasReadTimer);
   const row = 'client: waiting READ_TIMEOUT';
-  return [...late, { row, to: 'app1', message: message('READ_TIMEOUT'), trial }];
+  return [...late, { row, to: 'app1', message: message('READ_TIMEOUT'), testCluster }];
 }
 
 /** An actor as a run has it, or as it is born, in the state that a row names. */
-function placed({ row, to, trial }: Hand): readonly [AnyStateMachine, AnyMachineSnapshot] {
-  const actor = trial?.kernel.actor(to);
+function placed({ row, to, testCluster }: Hand): readonly [AnyStateMachine, AnyMachineSnapshot] {
+  const actor = testCluster?.kernel.actor(to);
   if (actor !== undefined) {
     const { machine, snapshot, context } = actor;
     return [machine, { ...snapshot, context } as AnyMachineSnapshot];
   }
-  const { machine, input } = birthOf(new Trial(quiet()).kernel.network.cluster, to);
+  const { machine, input } = birthOf(new TestCluster(quiet()).kernel.network.cluster, to);
   const value = row.split(' ')[1] ?? '';
   const { context } = born(machine, input);
   return [machine, machine.resolveState({ value, context })];

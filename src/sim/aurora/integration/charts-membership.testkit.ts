@@ -3,7 +3,7 @@ import { begin as born, compiled } from '../../engine/charts/driver.ts';
 import { birthOf } from '../aurora.ts';
 import { firstMembership } from '../volume/membership.ts';
 import { added, forwards } from '../volume/membership-steps.ts';
-import { at, config, Trial } from './trial.testkit.ts';
+import { at, config, TestCluster } from './trial.testkit.ts';
 
 const off = (ms: number) =>
   at(ms, { op: 'workload', workload: { ...config().workload, on: false } });
@@ -16,12 +16,12 @@ const quick = () =>
   });
 
 /** Runs in which members are replaced, for good and not, hosts are patched, and a zone is given up. */
-export const MEMBERSHIP_SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = [
+export const MEMBERSHIP_SCRIPTS: readonly (readonly [ms: number, script: () => TestCluster])[] = [
   // A host that is lost, one that comes back, one that is replaced because it is hot.
   [
     3_000,
     () =>
-      new Trial(quick(), [
+      new TestCluster(quick(), [
         at(100, { op: 'lose', target: 'C1' }),
         at(100, { op: 'crash', target: 'B2' }),
         at(300, { op: 'crash', target: 'B3' }),
@@ -39,7 +39,7 @@ export const MEMBERSHIP_SCRIPTS: readonly (readonly [ms: number, script: () => T
   [
     3_200,
     () =>
-      new Trial(config({ copyMbps: 160_000, workload: { perSecond: 60 } }), [
+      new TestCluster(config({ copyMbps: 160_000, workload: { perSecond: 60 } }), [
         at(20, { op: 'replace', target: '0/f', reason: 'suspected' }),
         at(120, { op: 'crash', target: 'C3' }),
         at(122, { op: 'crash', target: 'C4' }),
@@ -61,7 +61,7 @@ export const MEMBERSHIP_SCRIPTS: readonly (readonly [ms: number, script: () => T
   [
     2_700,
     () =>
-      new Trial(config({ workload: { perSecond: 60 } }), [
+      new TestCluster(config({ workload: { perSecond: 60 } }), [
         at(50, { op: 'patch', target: 'A' }),
         at(60, { op: 'crash', target: 'R1' }),
         at(70, { op: 'restore', target: 'R1' }),
@@ -157,7 +157,7 @@ const topOf = (value: unknown): unknown =>
 
 /** Hands each over, and says which transitions that took. */
 export function handedOver(): readonly string[] {
-  const { cluster } = new Trial(config()).kernel.network;
+  const { cluster } = new TestCluster(config()).kernel.network;
   return HANDED.map(([id, name, value, message, leads, knows]) => {
     const { machine, input } = birthOf(cluster, id);
     const context = { ...(born(machine, input).context as object), ...knows };

@@ -1,6 +1,6 @@
 import type { Intervention } from '../intervention.ts';
 import { begin, commit, put, select, update } from './faults.testkit.ts';
-import { at, config, quiet, records, sql, Trial } from './trial.testkit.ts';
+import { at, config, quiet, records, sql, TestCluster } from './trial.testkit.ts';
 
 const off = at(700, { op: 'workload', workload: { ...config().workload, on: false } });
 const reading = (from: number, count: number, stepMs: number): readonly Intervention[] =>
@@ -9,12 +9,12 @@ const reading = (from: number, count: number, stepMs: number): readonly Interven
   );
 
 /** Runs in which, between them, everything happens to hosts, replicas, sessions, the backup and growth. */
-export const SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = [
+export const SCRIPTS: readonly (readonly [ms: number, script: () => TestCluster])[] = [
   // A slow host that restarts, read from while it catches up: since engine 3 such a host is soon asked no more.
   [
     450,
     () =>
-      new Trial(
+      new TestCluster(
         config({
           engine: 2,
           cachePages: 16,
@@ -47,7 +47,7 @@ export const SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = 
   [
     1650,
     () =>
-      new Trial(
+      new TestCluster(
         config({ groups: 1, pagesPerGroup: 31, hostsPerZone: 2, workload: { perSecond: 100 } }),
         [
           at(20, { op: 'slow', target: 'C1', on: true }),
@@ -72,7 +72,7 @@ export const SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = 
   [
     2600,
     () =>
-      new Trial(config({ cachePages: 16, workload: { perSecond: 150, readPermille: 400 } }), [
+      new TestCluster(config({ cachePages: 16, workload: { perSecond: 150, readPermille: 400 } }), [
         ...['A1', 'A2', 'A3', 'A4'].flatMap((target) => [
           at(300, { op: 'slow', target, on: true }),
           at(500, { op: 'slow', target, on: false }),
@@ -105,7 +105,7 @@ export const SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = 
         at(ms, { op: 'partition', from: ['W'], to: ['R1'], on }),
         at(ms, { op: 'partition', from: ['R1'], to: ['W'], on }),
       ];
-      return new Trial(
+      return new TestCluster(
         config({
           replicas: 1,
           cachePages: 16,
@@ -127,7 +127,7 @@ export const SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = 
   [
     10,
     () =>
-      new Trial(
+      new TestCluster(
         config({ vcpus: 1, connections: 16 }),
         Array.from({ length: 16 }, () => at(1, { op: 'read', target: 'R1' })),
       ),
@@ -136,7 +136,7 @@ export const SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = 
   [
     250,
     () =>
-      new Trial(config({ workload: { perSecond: 200 } }), [
+      new TestCluster(config({ workload: { perSecond: 200 } }), [
         at(20, sql(101, [begin, update(1_000, 'anvil'), commit])),
         at(20.1, sql(101, [select(1_000)])),
         at(200, { op: 'crash', target: 'W' }),
@@ -147,7 +147,7 @@ export const SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = 
   [
     1200,
     () =>
-      new Trial(
+      new TestCluster(
         config({
           groups: 1,
           pagesPerGroup: 31,
@@ -194,7 +194,7 @@ export const SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = 
   [
     5_500,
     () =>
-      new Trial(quiet({ groups: 3, maxGroups: 12, cachePages: 60 }), [
+      new TestCluster(quiet({ groups: 3, maxGroups: 12, cachePages: 60 }), [
         at(5, { op: 'control', on: false }),
         at(5, { op: 'crash', target: 'B3' }),
         at(
@@ -209,5 +209,5 @@ export const SCRIPTS: readonly (readonly [ms: number, script: () => Trial])[] = 
       ]),
   ],
   // A log without a database.
-  [50, () => new Trial(records())],
+  [50, () => new TestCluster(records())],
 ];

@@ -14,7 +14,7 @@ import { storageNodeMachine } from '../storage/storage-node-chart.ts';
 import { CLIENT, CONTROL_ROWS, handed, INSTANCE, LIVES } from './charts-instances.testkit.ts';
 import { handedOver, MEMBERSHIP_SCRIPTS } from './charts-membership.testkit.ts';
 import { SCRIPTS } from './charts-scripts.testkit.ts';
-import { config, Trial } from './trial.testkit.ts';
+import { config, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -121,14 +121,14 @@ function active(value: StateValue | undefined, path = ''): readonly string[] {
 /** Collects the transitions that a run takes. */
 class Coverage {
   readonly taken = new Set<string>();
-  readonly #values = new WeakMap<Trial, Map<string, StateValue>>();
+  readonly #values = new WeakMap<TestCluster, Map<string, StateValue>>();
   readonly #steps = new Set<string>();
 
-  follow(trial: Trial): Trial {
+  follow(trial: TestCluster): TestCluster {
     return trial.watch((event) => this.#see(event, trial));
   }
 
-  #see({ envelope, accepted }: AuroraEvent, trial: Trial): void {
+  #see({ envelope, accepted }: AuroraEvent, trial: TestCluster): void {
     const { to, type, lost } = envelope;
     const { kernel } = trial;
     const actor = kernel.actor(to);
@@ -147,7 +147,7 @@ class Coverage {
   }
 }
 
-const firstValue = (trial: Trial, id: string): StateValue => {
+const firstValue = (trial: TestCluster, id: string): StateValue => {
   const { machine, input } = birthOf(trial.kernel.network.cluster, id);
   return born(machine, input).snapshot.value as StateValue;
 };
@@ -174,7 +174,7 @@ function matching(
  * refusal can only be a late one. So it is handed to the writer here.
  */
 function refused(): readonly string[] {
-  const trial = new Trial(config({ cachePages: 16 }));
+  const trial = new TestCluster(config({ cachePages: 16 }));
   expect(trial.until(() => trial.writer.reads.length > 0)).toBe(true);
   const { machine, snapshot, context } = trial.kernel.actor('W')!;
   const { request, attempts } = trial.writer.reads[0]!;
@@ -241,7 +241,7 @@ describe('the charts', () => {
     const allowed = new Set(
       mine.filter((row) => active(value).includes(row.split(' ')[0]!)).map(eventOf),
     );
-    const { input } = birthOf(new Trial(config()).kernel.network.cluster, ACTORS[id]!);
+    const { input } = birthOf(new TestCluster(config()).kernel.network.cluster, ACTORS[id]!);
     const context = born(machine, input).context;
     const snapshot = machine.resolveState({ value, context });
     for (const type of new Set(mine.map(eventOf))) {

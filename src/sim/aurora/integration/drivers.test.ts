@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { compiled, interpreted } from '../../engine/charts/driver.ts';
 import type { Intervention } from '../intervention.ts';
 import { begin, commit, put, select, update } from './faults.testkit.ts';
-import { at, type Changes, config, sql, Trial } from './trial.testkit.ts';
+import { at, type Changes, config, sql, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -35,7 +35,7 @@ function freeze(value: unknown): void {
 }
 
 /** Counts each thing reachable only once, whatever holds it. */
-const contextsOf = (trial: Trial): unknown =>
+const contextsOf = (trial: TestCluster): unknown =>
   Object.fromEntries(
     trial.kernel.actorIds().map((id) => {
       const actor = trial.kernel.actor(id);
@@ -46,16 +46,16 @@ const contextsOf = (trial: Trial): unknown =>
 describe('a run of the whole cluster', () => {
   it.each([1, 2])('with seed %i is the same whichever driver interprets its charts', (seed) => {
     const changes = config(troubled(10_000));
-    const fast = new Trial(changes, acts, { seed, driver: compiled() }).to(160);
-    const exact = new Trial(changes, acts, { seed, driver: interpreted() }).to(160);
+    const fast = new TestCluster(changes, acts, { seed, driver: compiled() }).to(160);
+    const exact = new TestCluster(changes, acts, { seed, driver: interpreted() }).to(160);
     expect(fast.kernel.hash()).toBe(exact.kernel.hash());
     expect(fast.kernel.count).toBe(exact.kernel.count);
     expect(JSON.stringify(contextsOf(fast))).toBe(JSON.stringify(contextsOf(exact)));
   });
 
   it('never changes a context, a message or a note once it has been handed out', () => {
-    const plain = new Trial(config(troubled(10_000)), acts).to(160);
-    const frozen = new Trial(config(troubled(10_000)), acts);
+    const plain = new TestCluster(config(troubled(10_000)), acts).to(160);
+    const frozen = new TestCluster(config(troubled(10_000)), acts);
     frozen.watch(({ envelope, notes, sent }) => {
       freeze(frozen.kernel.actor(envelope.to)?.context);
       for (const part of [...notes, ...sent]) freeze(part);

@@ -8,7 +8,7 @@ import { controlIn } from '../view/view-actors.ts';
 import { membersOf } from '../volume/membership.ts';
 import { partsOf, zoneOfHost } from '../volume/topology.ts';
 import { refresh } from '../writer/writer-membership.ts';
-import { at, type Changes, quiet, sql, Trial } from './trial.testkit.ts';
+import { at, type Changes, quiet, sql, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -44,7 +44,7 @@ function filling(statements: number, changes: Changes = {}, more: readonly objec
     const all = Array.from({ length: statements }, (_, n) => insert(name, n * 6));
     return at(10, sql(101 + i, all));
   });
-  const trial = new Trial(
+  const trial = new TestCluster(
     quiet({ groups: 1, maxGroups: 12, volume: THREE, cachePages: 60, ...changes }),
     [...acts, ...(more as typeof acts)],
   );
@@ -177,7 +177,7 @@ describe('growth', () => {
 
   it('takes another host when one that had answered is lost before the others have', () => {
     const detection = { ...quiet().detection, on: true, segmentUs: 50_000 };
-    const trial = new Trial(quiet({ groups: 1, pagesPerGroup: 31, detection }), [
+    const trial = new TestCluster(quiet({ groups: 1, pagesPerGroup: 31, detection }), [
       at(10, { op: 'isolate', target: 'C3', on: true }),
       at(20, { op: 'grow' }),
       at(30, { op: 'lose', target: 'B3' }),
@@ -191,12 +191,12 @@ describe('growth', () => {
   });
 
   it('can be asked for by hand, and the new hosts carry the new segments through a crash', () => {
-    const trial = new Trial(quiet({ maxGroups: 6 }), [at(10, { op: 'grow' })]).to(500);
+    const trial = new TestCluster(quiet({ maxGroups: 6 }), [at(10, { op: 'grow' })]).to(500);
     expect(trial.notesOf('growth-asked')).toMatchObject([{ group: 4, by: null }]);
     const [member] = trial.writer.groups.at(4)?.members ?? [];
     expect(trial.stateOf(member!)).toBe('complete');
     const host = partsOf(member!).host!;
-    const crashed = new Trial(quiet({ maxGroups: 6 }), [
+    const crashed = new TestCluster(quiet({ maxGroups: 6 }), [
       at(10, { op: 'grow' }),
       at(600, { op: 'crash', target: host }),
     ]).to(700);
@@ -222,7 +222,7 @@ describe('a group that is founded while another claims the volume', () => {
   const steps = Array.from({ length: 14 }, (_, i) => i / 20);
 
   it.each(steps)('refuses the writer of before, asked for after %d ms', (ms) => {
-    const trial = new Trial(quiet({ groups: 1, pagesPerGroup: 31, replicas: 1 }), [
+    const trial = new TestCluster(quiet({ groups: 1, pagesPerGroup: 31, replicas: 1 }), [
       at(10, { op: 'promote', target: 'R1' }),
       at(10 + ms, { op: 'grow' }),
     ]);
@@ -237,7 +237,7 @@ describe('a group that is founded while another claims the volume', () => {
 
 describe('a writer that is refused for an old map', () => {
   it('asks the control plane for the new one, and only then', () => {
-    const { writer } = new Trial(quiet()).to(50);
+    const { writer } = new TestCluster(quiet()).to(50);
     const refused = (geometry: number) => ({
       type: 'REFUSED',
       segment: '0/a',

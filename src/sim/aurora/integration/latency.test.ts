@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Kernel } from '../../engine/kernel/kernel.ts';
 import { type Micros, millis, seconds } from '../../engine/time.ts';
 import { auroraModel } from '../aurora.ts';
-import { at, type Changes, config, records, Trial } from './trial.testkit.ts';
+import { at, type Changes, config, records, TestCluster } from './trial.testkit.ts';
 
 const RUNS = 4;
 const COMMITS = 5_000;
@@ -52,7 +52,7 @@ it.each(['W', 'R1'])('%s soon reads no more from a node that has become slow', (
     cachePages: 16,
     workload: { perSecond: 1_000, readPermille: 700, skewPermille: 0 },
   });
-  const trial = new Trial(cluster, [at(200, { op: 'slow', target: near, on: true })]);
+  const trial = new TestCluster(cluster, [at(200, { op: 'slow', target: near, on: true })]);
   const askedFirst = (fromMs: number, toMs: number): number =>
     trial.notesOf('page-requested').filter(({ atUs, instance, hedged, segment }) => {
       const isThere = trial.segment(segment).host === near;

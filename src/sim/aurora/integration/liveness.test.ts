@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
 import type { Intervention } from '../intervention.ts';
 import { fault, replicasOf, request } from './faults.testkit.ts';
-import { at, type Changes, config, healing, Trial } from './trial.testkit.ts';
+import { at, type Changes, config, healing, TestCluster } from './trial.testkit.ts';
 
 /** What is still open in a cluster that was left alone after everything came back. */
-function open(trial: Trial): readonly string[] {
+function open(trial: TestCluster): readonly string[] {
   const { writer } = trial;
   const wrong: string[] = [];
   const say = (wrongly: boolean, what: string): void => {
@@ -64,7 +64,9 @@ describe('once everything is back and the load has stopped', () => {
     fc.assert(
       fc.property(troubled, ({ changes, seed, faults, requests }) => {
         const whole = config(changes);
-        const trial = new Trial(whole, [...faults, ...requests, ...healing(160, whole)], { seed });
+        const trial = new TestCluster(whole, [...faults, ...requests, ...healing(160, whole)], {
+          seed,
+        });
         checked(trial);
         trial.to(160);
         trial.until(() => open(trial).length === 0, 20);

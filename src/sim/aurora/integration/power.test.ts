@@ -3,7 +3,7 @@ import { transmit } from '../cluster/network.ts';
 import { HARDINESS } from '../settings/config.ts';
 import { viewOf } from '../view/cluster-view.ts';
 import { hostView } from '../view/view-storage.ts';
-import { at, quiet, Trial } from './trial.testkit.ts';
+import { at, quiet, TestCluster } from './trial.testkit.ts';
 
 const slowAndCutOff = [
   at(1, { op: 'slow', target: 'B2', on: true }),
@@ -11,7 +11,7 @@ const slowAndCutOff = [
 ] as const;
 
 it('a host that is slow and cut off says so in its chart as in its flags', () => {
-  const trial = new Trial(quiet(), slowAndCutOff).to(3);
+  const trial = new TestCluster(quiet(), slowAndCutOff).to(3);
   expect(trial.stateOf('B2')).toBe('up › slow · isolated');
   expect(hostView(trial.kernel, 'B2')).toMatchObject({ slow: true, isolated: true });
 });
@@ -20,7 +20,7 @@ it.each([
   ['by itself', at(4, { op: 'crash', target: 'B2' }), at(5, { op: 'restore', target: 'B2' })],
   ['with its zone', at(4, { op: 'crash-zone', az: 'B' }), at(5, { op: 'restore-zone', az: 'B' })],
 ])('a host brought back %s comes back whole', (_, crash, restore) => {
-  const trial = new Trial(quiet(), [...slowAndCutOff, crash, restore]).to(4);
+  const trial = new TestCluster(quiet(), [...slowAndCutOff, crash, restore]).to(4);
   expect(hostView(trial.kernel, 'B2')).toMatchObject({ state: 'down' });
   trial.to(100);
   expect(trial.stateOf('B2')).toBe('up › normal · connected');
@@ -29,13 +29,13 @@ it.each([
 
 it('a host that never went down is made whole by restoring it, in its chart as in its flags', () => {
   const restore = at(4, { op: 'restore-zone', az: 'B' });
-  const trial = new Trial(quiet(), [...slowAndCutOff, restore]).to(5);
+  const trial = new TestCluster(quiet(), [...slowAndCutOff, restore]).to(5);
   expect(trial.stateOf('B2')).toBe('up › normal · connected');
   expect(hostView(trial.kernel, 'B2')).toMatchObject({ slow: false, isolated: false });
 });
 
 it('what is done to a host that is starting holds once it is up, in its chart as in its flags', () => {
-  const trial = new Trial(quiet(), [
+  const trial = new TestCluster(quiet(), [
     at(1, { op: 'crash', target: 'B2' }),
     at(2, { op: 'restore', target: 'B2' }),
     at(3, { op: 'slow', target: 'B2', on: true }),
@@ -55,7 +55,7 @@ it.each([
   ],
   ['by restoring it', [at(5, { op: 'restore', target: 'B2' })]],
 ])('what is undone while a host is starting, %s, is undone once it is up', (_, undone) => {
-  const trial = new Trial(quiet(), [
+  const trial = new TestCluster(quiet(), [
     at(1, { op: 'crash', target: 'B2' }),
     at(2, { op: 'restore', target: 'B2' }),
     at(3, { op: 'slow', target: 'B2', on: true }),
@@ -70,7 +70,7 @@ it.each([
 const QUICK = { ...HARDINESS.detection, heartbeatUs: 100_000, instanceUs: 500_000 };
 
 it('an instance made in the writer’s place goes down with its zone, and comes back with it', () => {
-  const trial = new Trial(quiet({ replicas: 0, detection: QUICK }), [
+  const trial = new TestCluster(quiet({ replicas: 0, detection: QUICK }), [
     at(100, { op: 'crash', target: 'W' }),
     at(20_000, { op: 'crash-zone', az: 'A' }),
     at(20_500, { op: 'restore-zone', az: 'A' }),
@@ -86,9 +86,9 @@ it('an instance made in the writer’s place goes down with its zone, and comes 
 describe('a zone that is cut off', () => {
   const there = ['C1', 'C2', 'C3', 'C4'];
   const cut = (ms: number, on: boolean) => at(ms, { op: 'isolate-zone', az: 'C', on });
-  const isolated = (trial: Trial) =>
+  const isolated = (trial: TestCluster) =>
     viewOf(trial.kernel).hosts.flatMap((host) => (host.isolated ? [host.id] : []));
-  const lost = (trial: Trial, from: string, to: string) =>
+  const lost = (trial: TestCluster, from: string, to: string) =>
     transmit(
       trial.kernel.network,
       { from, to, message: { type: 'X' }, delayRandom: 0, lossRandom: 0 },
@@ -96,7 +96,7 @@ describe('a zone that is cut off', () => {
     ).lost;
 
   it('lives on as an island, and comes back as a whole', () => {
-    const trial = new Trial(quiet(), [cut(1, true), cut(100, false)]).to(50);
+    const trial = new TestCluster(quiet(), [cut(1, true), cut(100, false)]).to(50);
     expect(isolated(trial)).toEqual(there);
     expect(viewOf(trial.kernel).groups[0]).toMatchObject({ healthy: 4, writesOk: true });
     expect([lost(trial, 'C1', 'C2'), lost(trial, 'W', 'C1'), lost(trial, 'C1', 'control')]).toEqual(
@@ -109,7 +109,7 @@ describe('a zone that is cut off', () => {
 
   it('is no island any more once one of its machines is reconnected', () => {
     const back = at(2, { op: 'isolate', target: 'C1', on: false });
-    const trial = new Trial(quiet(), [cut(1, true), back]).to(3);
+    const trial = new TestCluster(quiet(), [cut(1, true), back]).to(3);
     expect(isolated(trial)).toEqual(there.slice(1));
     expect([lost(trial, 'W', 'C1'), lost(trial, 'C1', 'C2')]).toEqual([null, 'C2 is partitioned']);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Act } from '../intervention.ts';
-import { at, config, quiet, type TimestampedNote, Trial } from './trial.testkit.ts';
+import { at, config, quiet, TestCluster, type TimestampedNote } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -21,7 +21,7 @@ const groupsOf = (told: readonly TimestampedNote[]): readonly number[] =>
   told.map((note) => ('group' in note ? (note.group as number) : -1));
 
 describe('a volume that loses a zone and one host more', () => {
-  const trial = new Trial(cluster, [
+  const trial = new TestCluster(cluster, [
     ...all('crash', 300, [...ZONE_C, 'B1']),
     ...all('restore', 2_000, [...ZONE_C, 'B1']),
   ]);
@@ -49,7 +49,7 @@ describe('a volume that loses a zone and one host more', () => {
 
 describe('a volume with two copies of each group left', () => {
   it('has no read quorum either until more are back', () => {
-    const trial = new Trial(cluster, [
+    const trial = new TestCluster(cluster, [
       ...all('crash', 300, FOUR_HOSTS),
       ...all('restore', 1_500, ['B1', 'B2', 'B3', 'B4']),
       ...all('restore', 3_000, ZONE_C),
@@ -69,9 +69,11 @@ describe('a volume with two copies of each group left', () => {
 
 describe('a healthy volume', () => {
   it('says nothing of quorums, not even on a network that loses messages', () => {
-    const trial = new Trial(config({ lossPpm: 50_000, workload: { perSecond: 400 } })).to(2_000);
+    const trial = new TestCluster(config({ lossPpm: 50_000, workload: { perSecond: 400 } })).to(
+      2_000,
+    );
     expect(trial.notesOf('write-quorum-lost')).toEqual([]);
-    const idle = new Trial(quiet(), all('crash', 10, FOUR_HOSTS)).to(2_000);
+    const idle = new TestCluster(quiet(), all('crash', 10, FOUR_HOSTS)).to(2_000);
     expect(idle.notesOf('write-quorum-lost')).toEqual([]);
   });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { FAST } from './charts-instances.testkit.ts';
-import { at, config, Trial } from './trial.testkit.ts';
+import { at, config, TestCluster } from './trial.testkit.ts';
 
 describe('a writer that crashes and is restored', () => {
   it('opens the volume in the next epoch, above what it annulled, phase by phase', () => {
-    const trial = new Trial(config(), [
+    const trial = new TestCluster(config(), [
       at(200, { op: 'crash', target: 'W' }),
       at(300, { op: 'restore', target: 'W' }),
     ]).to(1_000);
@@ -30,7 +30,7 @@ describe('a writer that crashes and is restored', () => {
 
 describe('a writer that the control plane misses', () => {
   it('is replaced by the first replica, and is a reader when it comes back', () => {
-    const trial = new Trial(config({ detection: FAST }), [
+    const trial = new TestCluster(config({ detection: FAST }), [
       at(200, { op: 'crash', target: 'W' }),
       at(2_300, { op: 'restore', target: 'W' }),
     ]).to(3_000);

@@ -6,7 +6,7 @@ import type { Intervention } from '../intervention.ts';
 import { lowestReadPoint } from '../writer/read-floor.ts';
 import { begin, select } from './faults.testkit.ts';
 import { Snapshots } from './snapshots.testkit.ts';
-import { at, type Changes, config, sql, Trial } from './trial.testkit.ts';
+import { at, type Changes, config, sql, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -18,20 +18,21 @@ function cutOff(
   toMs: number,
   more: readonly Intervention[] = [],
   changes: Changes = {},
-): Trial {
+): TestCluster {
   const cut = (on: boolean) => [
     at(on ? fromMs : toMs, { op: 'partition', from: ['W'], to: ['R1'], on }),
     at(on ? fromMs : toMs, { op: 'partition', from: ['R1'], to: ['W'], on }),
   ];
-  return new Trial(config({ replicas: 1, workload: LOAD, ...changes }), [
+  return new TestCluster(config({ replicas: 1, workload: LOAD, ...changes }), [
     ...cut(true),
     ...cut(false),
     ...more,
   ]);
 }
 
-const cachedIn = (trial: Trial): number => pagesOf(trial.replica('R1').cache).length;
-const isCurrent = (trial: Trial): boolean => trial.writer.volume.vdl - trial.replica('R1').vdl < 20;
+const cachedIn = (trial: TestCluster): number => pagesOf(trial.replica('R1').cache).length;
+const isCurrent = (trial: TestCluster): boolean =>
+  trial.writer.volume.vdl - trial.replica('R1').vdl < 20;
 
 describe('a replica that missed part of the stream', () => {
   it.each([20, 1_000, 10_000])('for %i ms is given it, and keeps its cache', (ms) => {
@@ -74,7 +75,7 @@ describe('a replica that missed part of the stream', () => {
   });
 
   it('keeps nothing back when all replicas have everything', () => {
-    const trial = new Trial(config({ replicas: 2, workload: LOAD }));
+    const trial = new TestCluster(config({ replicas: 2, workload: LOAD }));
     trial.to(5_000);
     expect(trial.writer.parts.length).toBeLessThan(60);
   });
@@ -86,7 +87,7 @@ describe('a transaction on a replica that was cut off', () => {
     at(8_000, sql(101, [select(1_000, 1_200)], 'R1')),
   ];
 
-  function answers(trial: Trial): readonly (string | null)[] {
+  function answers(trial: TestCluster): readonly (string | null)[] {
     const problems: (string | null)[] = [];
     trial.watch(({ envelope }) => {
       if (envelope.type === 'REPLY' && envelope.to === 'you1')
@@ -133,7 +134,7 @@ it('a replica that storage refuses an old page asks the writer where to go on', 
 
 it('fifteen replicas attach, and come back after a crash, without a page being copied', () => {
   const names = Array.from({ length: 15 }, (_, i) => `R${i + 1}`);
-  const trial = new Trial(config({ replicas: 15, workload: LOAD }), [
+  const trial = new TestCluster(config({ replicas: 15, workload: LOAD }), [
     ...names.map((target) => at(300, { op: 'crash', target })),
     ...names.map((target) => at(600, { op: 'restore', target })),
   ]);
@@ -157,7 +158,7 @@ it('fifteen replicas attach, and come back after a crash, without a page being c
 });
 
 it('replicas keep their caches when the writer restarts, as the recovered volume has them', () => {
-  const trial = new Trial(config(), [
+  const trial = new TestCluster(config(), [
     at(100, { op: 'crash', target: 'W' }),
     at(200, { op: 'restore', target: 'W' }),
   ]);

@@ -12,7 +12,7 @@ import { attached, receiveStream } from '../replica/replica-stream.ts';
 import { firstMembership } from '../volume/membership.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { lowestReadPoint } from '../writer/read-floor.ts';
-import { at, config, settings, Trial } from './trial.testkit.ts';
+import { at, config, settings, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -139,7 +139,7 @@ describe('the stream at a replica', () => {
 
 describe('a replica that was cut off', () => {
   it.each([50, 900, 4_000])('for %i ms attaches again and follows on', (ms) => {
-    const trial = new Trial(config({ replicas: 1, workload: { perSecond: 40 } }), [
+    const trial = new TestCluster(config({ replicas: 1, workload: { perSecond: 40 } }), [
       at(100, { op: 'isolate', target: 'R1', on: true }),
       at(100 + ms, { op: 'isolate', target: 'R1', on: false }),
     ]);
@@ -152,7 +152,7 @@ describe('a replica that was cut off', () => {
   });
 
   it('finds out what it missed although the writer has nothing more to say', () => {
-    const trial = new Trial(config({ replicas: 1, workload: { perSecond: 40 } }), [
+    const trial = new TestCluster(config({ replicas: 1, workload: { perSecond: 40 } }), [
       at(100, { op: 'isolate', target: 'R1', on: true }),
       at(200, { op: 'workload', workload: { ...config().workload, on: false } }),
       at(5_000, { op: 'isolate', target: 'R1', on: false }),
@@ -162,7 +162,7 @@ describe('a replica that was cut off', () => {
   });
 
   it('holds back collection for two seconds and no longer', () => {
-    const trial = new Trial(config({ replicas: 2, workload: { perSecond: 40 } }), [
+    const trial = new TestCluster(config({ replicas: 2, workload: { perSecond: 40 } }), [
       at(100, { op: 'isolate', target: 'R1', on: true }),
     ]);
     checked(trial);

@@ -4,7 +4,7 @@ import type { Value } from '../../database/ids.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import type { Intervention } from '../intervention.ts';
 import { begin, commit, insert, put, remove, rollback, select, update } from './faults.testkit.ts';
-import { at, type Changes, quiet, sql, Trial } from './trial.testkit.ts';
+import { at, type Changes, quiet, sql, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -17,14 +17,14 @@ type Asked = readonly [
 
 /** What each session was told, in order: rows, what was done, or the sentence that says why not. */
 class Told {
-  readonly trial: Trial;
+  readonly trial: TestCluster;
   readonly #answers = new Map<number, (readonly (readonly Value[])[] | string)[]>();
 
   constructor(asked: readonly Asked[], acts: readonly Intervention[] = [], changes: Changes = {}) {
     const requests = asked.map(([ms, session, statements, endpoint]) =>
       at(ms, sql(session, statements, endpoint)),
     );
-    this.trial = new Trial(quiet(changes), [...requests, ...acts]);
+    this.trial = new TestCluster(quiet(changes), [...requests, ...acts]);
     checked(this.trial);
     this.trial.watch(({ envelope, accepted }) => {
       if (envelope.type !== 'REPLY' || !accepted) return;

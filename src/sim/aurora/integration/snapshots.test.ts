@@ -6,7 +6,7 @@ import { segmentId } from '../volume/topology.ts';
 import { lowestReadPoint } from '../writer/read-floor.ts';
 import { begin, commit, fault, request, select } from './faults.testkit.ts';
 import { Snapshots } from './snapshots.testkit.ts';
-import { at, config, quiet, sql, Trial } from './trial.testkit.ts';
+import { at, config, quiet, sql, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -33,7 +33,7 @@ describe('a SELECT', () => {
     let checked = 0;
     fc.assert(
       fc.property(run, ({ seed, faults, requests }) => {
-        const trial = new Trial(config(changes), [...faults, ...requests], { seed });
+        const trial = new TestCluster(config(changes), [...faults, ...requests], { seed });
         const snapshots = new Snapshots(trial);
         trial.to(LENGTH_MS + 50);
         checked += snapshots.checked;
@@ -50,7 +50,7 @@ describe('a long statement on a replica', () => {
     const hosts = ['A', 'B', 'C'].flatMap((zone) => [1, 2, 3, 4].map((n) => `${zone}${n}`));
     const slow = (ms: number, on: boolean) =>
       hosts.map((target) => at(ms, { op: 'slow', target, on }));
-    const trial = new Trial(
+    const trial = new TestCluster(
       config({ replicas: 1, cachePages: 16, workload: { perSecond: 300, skewPermille: 900 } }),
       [...slow(100, true), at(110, sql(101, [select(1, 3_000)], 'R1')), ...slow(400, false)],
     );
@@ -76,14 +76,14 @@ describe('a long statement on a replica', () => {
 });
 
 /** Every group is written to while a read view is open, and never again. */
-const readWhileWritten = (reader: ActorId): Trial =>
-  new Trial(quiet(), [
+const readWhileWritten = (reader: ActorId): TestCluster =>
+  new TestCluster(quiet(), [
     at(10, sql(101, [begin, select(1, 1)], reader)),
     at(50, { op: 'write', count: 40 }),
     at(3_000, sql(101, [commit], reader)),
   ]);
 
-const logsOf = (trial: Trial): readonly number[] =>
+const logsOf = (trial: TestCluster): readonly number[] =>
   [...trial.writer.groups].flatMap(({ id, members }) =>
     members.map((_, i) => trial.segment(segmentId(id, 'abcdef'[i] as 'a')).log.length),
   );

@@ -6,7 +6,7 @@ import type { AuroraEvent } from '../aurora-happening.ts';
 import type { Query, Reply } from '../messages/messages.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { WRITER } from '../volume/topology.ts';
-import type { Trial } from './trial.testkit.ts';
+import type { TestCluster } from './trial.testkit.ts';
 
 type Values = readonly Value[];
 type Select = Extract<Statement, { readonly kind: 'select' }>;
@@ -23,7 +23,7 @@ interface PendingSelect {
  * at or below it. Kept from what transactions wrote, without pages, undo or read views.
  */
 export class Snapshots {
-  readonly trial: Trial;
+  readonly testCluster: TestCluster;
   checked = 0;
   /** Of these, answers to SELECTs inside a transaction that had a read view before. */
   held = 0;
@@ -34,13 +34,13 @@ export class Snapshots {
   /** The read view of each session's last SELECT. */
   readonly #views = new Map<number, Lsn>();
 
-  constructor(trial: Trial) {
-    this.trial = trial;
-    for (const values of trial.config.volume.databases[0]?.tables[0]?.rows ?? []) {
+  constructor(testCluster: TestCluster) {
+    this.testCluster = testCluster;
+    for (const values of testCluster.config.volume.databases[0]?.tables[0]?.rows ?? []) {
       const [key] = values;
       if (key !== null && key !== undefined) this.#rows.set(key, [{ lsn: 0, values }]);
     }
-    trial.watch((event) => this.#see(event));
+    testCluster.watch((event) => this.#see(event));
   }
 
   #see({ envelope, accepted, notes, sent }: AuroraEvent): void {
@@ -81,14 +81,14 @@ export class Snapshots {
 
   /** A transaction that has written sees its own changes, too: those are not looked at. */
   #viewAtWriter(id: number): Lsn | null {
-    const { db, volume } = this.trial.writer;
+    const { db, volume } = this.testCluster.writer;
     const session = get(db.sessions, id);
     if (session === undefined || session.txn?.id) return null;
     return session.txn?.view ?? volume.vdl;
   }
 
   #viewAtReplica(instance: string, id: number): Lsn | null {
-    return this.trial.replica(instance).sessions.find((each) => each.id === id)?.view ?? null;
+    return this.testCluster.replica(instance).sessions.find((each) => each.id === id)?.view ?? null;
   }
 
   #onReply({ session, result }: Reply): void {

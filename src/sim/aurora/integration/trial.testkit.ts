@@ -112,10 +112,10 @@ export function healing(ms: number, cluster: ClusterConfig): readonly Interventi
 /** A note with the moment it was told. */
 export type TimestampedNote<T extends NoteType = NoteType> = NoteOf<T> & { readonly atUs: Micros };
 
-type See = (event: AuroraEvent, trial: Trial) => void;
+type See = (event: AuroraEvent, testCluster: TestCluster) => void;
 
 /** A run of a cluster that remembers what was told, and may be watched. */
-export class Trial {
+export class TestCluster {
   readonly kernel: Kernel<Aurora>;
   readonly config: ClusterConfig;
   readonly #notes = new Map<NoteType, (AuroraNote & { atUs: Micros })[]>();

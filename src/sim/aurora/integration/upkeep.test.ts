@@ -12,7 +12,7 @@ import { storeView } from '../view/view-backup.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { partsOf } from '../volume/topology.ts';
 import { select, update } from './faults.testkit.ts';
-import { at, config, quiet, records, sql, Trial } from './trial.testkit.ts';
+import { at, config, quiet, records, sql, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -21,9 +21,9 @@ class Book {
   readonly issued: LogRecord[] = [];
   readonly answers: ReadPageResponse[] = [];
   readonly replies: Reply[] = [];
-  readonly trial: Trial;
+  readonly trial: TestCluster;
 
-  constructor(trial: Trial) {
+  constructor(trial: TestCluster) {
     this.trial = trial.watch((event) => this.#see(event));
   }
 
@@ -66,13 +66,13 @@ function apply(rows: Map<Key, readonly Value[]>, { key, values, deleted }: Row):
   else rows.set(key, values);
 }
 
-const restoredIn = (trial: Trial): RestoredVolume =>
+const restoredIn = (trial: TestCluster): RestoredVolume =>
   trial.kernel.actor('restored')?.context as RestoredVolume;
 
 describe('a restore', () => {
   const small = { segmentBytes: 1_000_000, backupEveryUs: 50_000 };
   const restored = (toMs: number, atMs: number) => {
-    const trial = new Trial(config({ ...small, workload: { perSecond: 500 } }), [
+    const trial = new TestCluster(config({ ...small, workload: { perSecond: 500 } }), [
       at(atMs, { op: 'restore-volume', toUs: millis(toMs) }),
       at(atMs + 20, sql(101, [select(0, 99_999)], 'restored')),
     ]);
@@ -110,7 +110,7 @@ describe('a restore', () => {
   });
 
   it('reaches the last commit once the volume has been quiet for a while', () => {
-    const trial = new Trial(quiet(small), [
+    const trial = new TestCluster(quiet(small), [
       at(10, { op: 'write', count: 3 }),
       at(600, { op: 'restore-volume', toUs: millis(600) }),
     ]).to(700);
@@ -120,7 +120,7 @@ describe('a restore', () => {
   });
 
   it('takes the time that 10 GB take', () => {
-    const trial = new Trial(quiet(), [
+    const trial = new TestCluster(quiet(), [
       at(10, { op: 'write', count: 1 }),
       at(3_000, { op: 'restore-volume', toUs: millis(3_000) }),
     ]);
@@ -131,7 +131,7 @@ describe('a restore', () => {
   });
 
   it('refuses to change anything', () => {
-    const trial = new Trial(quiet(small), [
+    const trial = new TestCluster(quiet(small), [
       at(10, { op: 'restore-volume', toUs: 0 }),
       at(30, sql(102, [update(1_000, 'anvil')], 'restored')),
     ]);
@@ -143,7 +143,7 @@ describe('a restore', () => {
   });
 
   it('before there is one, and while it is put together, answers nothing', () => {
-    const trial = new Trial(quiet({ ...small, segmentBytes: 100_000_000 }), [
+    const trial = new TestCluster(quiet({ ...small, segmentBytes: 100_000_000 }), [
       at(10, sql(101, [select(1_000)], 'restored')),
       at(20, { op: 'restore-volume', toUs: 0 }),
       at(40, sql(101, [select(1_000)], 'restored')),
@@ -159,7 +159,7 @@ describe('a restore', () => {
 
 describe('the object store', () => {
   it('keeps the newest log, and snapshots that lie the further apart the older they are', () => {
-    const trial = new Trial(records({ workload: { perSecond: 200 } })).to(60_000);
+    const trial = new TestCluster(records({ workload: { perSecond: 200 } })).to(60_000);
     const { context: store } = storeIn(trial.kernel);
     expect(store.records).toBeLessThan(512 + 256 + 300);
     const times = store.older.map(({ mark }) => mark.atUs);
@@ -175,9 +175,10 @@ describe('the object store', () => {
   });
 
   it('restores older moments from the snapshots, page by page as they were', () => {
-    const trial = new Trial(config({ segmentBytes: 1_000_000, workload: { perSecond: 600 } }), [
-      at(6_000, { op: 'restore-volume', toUs: millis(4_000) }),
-    ]);
+    const trial = new TestCluster(
+      config({ segmentBytes: 1_000_000, workload: { perSecond: 600 } }),
+      [at(6_000, { op: 'restore-volume', toUs: millis(4_000) })],
+    );
     const book = new Book(trial);
     trial.to(6_050);
     const volume = restoredIn(trial);
@@ -191,7 +192,7 @@ describe('the object store', () => {
   it('that nobody can reach keeps log from being collected, and nothing else', () => {
     const hosts = ['A', 'B', 'C'].flatMap((zone) => [1, 2].map((n) => `${zone}${n}`));
     const cut = (on: boolean) => ({ op: 'partition', from: hosts, to: ['S3'], on }) as const;
-    const trial = new Trial(
+    const trial = new TestCluster(
       records({ hostsPerZone: 2, backupEveryUs: 100_000, workload: { perSecond: 200 } }),
       [at(5, cut(true)), at(6_000, cut(false))],
     );
@@ -206,7 +207,7 @@ describe('the object store', () => {
   });
 
   it('has every record that a segment drops', () => {
-    const trial = new Trial(config({ backupEveryUs: 100_000, workload: { perSecond: 800 } }));
+    const trial = new TestCluster(config({ backupEveryUs: 100_000, workload: { perSecond: 800 } }));
     let looked = 0;
     trial.watch(({ notes }) => {
       for (const note of notes) {
@@ -224,7 +225,7 @@ describe('the object store', () => {
 describe('a block that goes bad', () => {
   it('is never returned, is noticed by the read, and comes back from a peer', () => {
     const page = 24;
-    const trial = new Trial(
+    const trial = new TestCluster(
       quiet({ groups: 4, cachePages: 16, builtPages: 1, replicas: 0, scrubEveryUs: 0 }),
       [
         ...['a', 'b', 'c', 'd', 'e'].map((slot) =>
@@ -252,7 +253,7 @@ describe('a block that goes bad', () => {
   });
 
   it('is found by scrubbing although nobody reads it', () => {
-    const trial = new Trial(quiet({ replicas: 0, scrubEveryUs: 500_000 }), [
+    const trial = new TestCluster(quiet({ replicas: 0, scrubEveryUs: 500_000 }), [
       at(10, { op: 'corrupt', target: '2/d', page: 35 }),
     ]).to(2_000);
     expect(trial.notesOf('block-bad')).toMatchObject([
@@ -265,7 +266,7 @@ describe('a block that goes bad', () => {
   it('waits for a peer when all of them are away', () => {
     const others = ['A', 'B', 'C'].flatMap((zone) => [1, 2, 3, 4].map((n) => `${zone}${n}`));
     const hosts = others.filter((host) => host !== 'A1');
-    const trial = new Trial(quiet({ replicas: 0, scrubEveryUs: 100_000 }), [
+    const trial = new TestCluster(quiet({ replicas: 0, scrubEveryUs: 100_000 }), [
       ...hosts.map((target) => at(5, { op: 'crash', target } as const)),
       at(10, { op: 'corrupt', target: '0/a', page: 4 }),
       ...hosts.map((target) => at(1_000, { op: 'restore', target } as const)),
@@ -291,7 +292,7 @@ describe('background work', () => {
 
   it('is put off by a busy disk, and slows reads and writes down when it has waited too long', () => {
     const slow = (ms: number, on: boolean) => at(ms, { op: 'slow', target: 'B1', on });
-    const trial = new Trial(config(busy), [slow(50, true), slow(1_500, false)]);
+    const trial = new TestCluster(config(busy), [slow(50, true), slow(1_500, false)]);
     trial.to(1_500);
     expect(trial.notesOf('background-deferred').some(({ host }) => host === 'B1')).toBe(true);
     const [first] = trial.notesOf('throttled');
@@ -302,7 +303,7 @@ describe('background work', () => {
   });
 
   it('takes its turn on every host that keeps up, and every step is counted', () => {
-    const trial = new Trial(config({ ...busy, scrubEveryUs: 200_000 })).to(2_500);
+    const trial = new TestCluster(config({ ...busy, scrubEveryUs: 200_000 })).to(2_500);
     expect(trial.notesOf('throttled')).toEqual([]);
     for (const slot of ['a', 'b', 'c', 'd', 'e', 'f'] as const)
       for (const step of [0, 1, 2, 4, 5, 6, 7])
@@ -310,13 +311,13 @@ describe('background work', () => {
   });
 
   it('of one host that cannot keep up is not noticed by commits', () => {
-    const wait = (trial: Trial): number => {
+    const wait = (trial: TestCluster): number => {
       const waits = trial.notesOf('commit-returned').map(({ waitedUs }) => waitedUs);
       return waits.toSorted((a, b) => a - b)[Math.floor(waits.length / 2)] ?? 0;
     };
-    const healthy = wait(new Trial(config(busy)).to(1_500));
+    const healthy = wait(new TestCluster(config(busy)).to(1_500));
     const slow = at(100, { op: 'slow', target: 'B1', on: true });
-    const throttled = wait(new Trial(config(busy), [slow]).to(1_500));
+    const throttled = wait(new TestCluster(config(busy), [slow]).to(1_500));
     expect(throttled).toBeLessThan(healthy * 1.3);
   });
 });

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { begin, commit, select } from '../integration/faults.testkit.ts';
-import { at, config, sql, Trial } from '../integration/trial.testkit.ts';
+import { at, config, sql, TestCluster } from '../integration/trial.testkit.ts';
 import { type ReplicaStatus, statusOf } from './replica-status.ts';
 
-const statusIn = (trial: Trial, id = 'R1'): ReplicaStatus =>
+const statusIn = (trial: TestCluster, id = 'R1'): ReplicaStatus =>
   statusOf(trial.replica(id), trial.kernel.position.timeUs);
 
 it('a replica tells how far it is, how late, and how fast its stream comes', () => {
-  const trial = new Trial(config({ workload: { perSecond: 500, readPermille: 0 } }));
+  const trial = new TestCluster(config({ workload: { perSecond: 500, readPermille: 0 } }));
   trial.to(3_000);
   const status = statusIn(trial);
   expect(status.currentReadLsn).toBe(trial.replica('R1').vdl);
@@ -24,7 +24,7 @@ it('a replica tells how far it is, how late, and how fast its stream comes', () 
 });
 
 it('a stream that has fallen silent has no speed', () => {
-  const trial = new Trial(config({ workload: { perSecond: 500 } }), [
+  const trial = new TestCluster(config({ workload: { perSecond: 500 } }), [
     at(2_000, { op: 'workload', workload: { ...config().workload, on: false } }),
   ]);
   trial.to(1_900);
@@ -34,7 +34,7 @@ it('a stream that has fallen silent has no speed', () => {
 });
 
 it('a transaction counts as active until it ends, and its view as the oldest', () => {
-  const trial = new Trial(config(), [
+  const trial = new TestCluster(config(), [
     at(100, sql(101, [begin, select(1_000)], 'R1')),
     at(500, sql(101, [commit], 'R1')),
   ]);
@@ -47,7 +47,7 @@ it('a transaction counts as active until it ends, and its view as the oldest', (
 });
 
 it('each commit is noticed once, and before a read view includes it', () => {
-  const trial = new Trial(config({ replicas: 1, workload: { readPermille: 0 } }));
+  const trial = new TestCluster(config({ replicas: 1, workload: { readPermille: 0 } }));
   const noticed = new Set<number>();
   let behind = 0;
   trial.watch(({ notes }) => {

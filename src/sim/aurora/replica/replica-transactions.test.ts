@@ -12,7 +12,7 @@ import {
   update,
 } from '../integration/faults.testkit.ts';
 import { Snapshots } from '../integration/snapshots.testkit.ts';
-import { at, config, quiet, sql, Trial } from '../integration/trial.testkit.ts';
+import { at, config, quiet, sql, TestCluster } from '../integration/trial.testkit.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import { lowestReadPoint } from '../writer/read-floor.ts';
 
@@ -22,7 +22,7 @@ const allowReadCommitted: Statement = { kind: 'set-read-committed', on: true };
 const level = (of: IsolationLevel): Statement => ({ kind: 'set-isolation', level: of });
 
 /** What a console session was answered, in order: an item, a number of rows, or a sentence. */
-function answersTo(trial: Trial, client: string): readonly unknown[] {
+function answersTo(trial: TestCluster, client: string): readonly unknown[] {
   const answers: unknown[] = [];
   trial.watch(({ envelope }) => {
     if (envelope.type !== 'REPLY' || envelope.to !== client) return;
@@ -48,7 +48,7 @@ function reading(first: readonly Statement[]): readonly Intervention[] {
 
 describe('a transaction on a replica', () => {
   it('sees one moment at REPEATABLE READ, the default, until it ends', () => {
-    const trial = new Trial(quiet(), reading([begin]));
+    const trial = new TestCluster(quiet(), reading([begin]));
     const answers = answersTo(trial, 'you1');
     trial.to(400);
     expect(answers).toEqual([
@@ -62,14 +62,17 @@ describe('a transaction on a replica', () => {
   });
 
   it('sees each statement’s own moment at READ COMMITTED', () => {
-    const trial = new Trial(quiet(), reading([allowReadCommitted, level('read-committed'), begin]));
+    const trial = new TestCluster(
+      quiet(),
+      reading([allowReadCommitted, level('read-committed'), begin]),
+    );
     const answers = answersTo(trial, 'you1');
     trial.to(400);
     expect(answers.slice(3)).toEqual(['one', 'two', 'three', 'Transaction committed.', 'three']);
   });
 
   it('is refused writes with a sentence, and goes on', () => {
-    const trial = new Trial(quiet(), [
+    const trial = new TestCluster(quiet(), [
       at(0, sql(102, [put(5, 'one')])),
       at(50, sql(101, [begin, select(5)], 'R1')),
       at(70, sql(101, [update(5, 'two')], 'R1')),
@@ -88,7 +91,7 @@ describe('a transaction on a replica', () => {
   });
 
   it('that a crash cut off says so once, and the session starts anew', () => {
-    const trial = new Trial(quiet(), [
+    const trial = new TestCluster(quiet(), [
       at(0, sql(102, [put(5, 'one')])),
       at(50, sql(101, [begin, select(5)], 'R1')),
       at(100, { op: 'crash', target: 'R1' }),
@@ -108,7 +111,7 @@ describe('a transaction on a replica', () => {
 describe('an idle transaction on a replica', () => {
   it('holds back PGMRPL, collection and purge of the whole volume until it ends', () => {
     const busy = { perSecond: 200, readPermille: 0, skewPermille: 900 };
-    const trial = new Trial(config({ replicas: 1, workload: busy }), [
+    const trial = new TestCluster(config({ replicas: 1, workload: busy }), [
       at(100, sql(101, [begin, select(1_000)], 'R1')),
       at(2_000, sql(101, [select(1_000), commit], 'R1')),
     ]);
@@ -135,10 +138,13 @@ describe('an idle transaction on a replica', () => {
   it.each(['R1', 'W'])(
     'that filled all undo in engine 6 lets writers go on when it ends: on %s',
     (endpoint) => {
-      const trial = new Trial(config({ engine: 6, replicas: 1, workload: { perSecond: 400 } }), [
-        at(100, sql(101, [begin, select(1_000)], endpoint)),
-        at(3_000, sql(101, [commit], endpoint)),
-      ]);
+      const trial = new TestCluster(
+        config({ engine: 6, replicas: 1, workload: { perSecond: 400 } }),
+        [
+          at(100, sql(101, [begin, select(1_000)], endpoint)),
+          at(3_000, sql(101, [commit], endpoint)),
+        ],
+      );
       trial.to(2_990);
       const stalledAt = trial.writer.volume.vdl;
       expect(trial.writer.db.waiting.length).toBeGreaterThan(0);
@@ -148,7 +154,7 @@ describe('an idle transaction on a replica', () => {
   );
 
   it('is given up with its replica, so that a dead one does not stop the writer for ever', () => {
-    const trial = new Trial(config({ replicas: 1, workload: { perSecond: 400 } }), [
+    const trial = new TestCluster(config({ replicas: 1, workload: { perSecond: 400 } }), [
       at(100, sql(101, [begin, select(1_000)], 'R1')),
       at(3_000, { op: 'crash', target: 'R1' }),
     ]);
@@ -159,7 +165,7 @@ describe('an idle transaction on a replica', () => {
   });
 
   it('holds nothing at READ COMMITTED', () => {
-    const trial = new Trial(config({ replicas: 1, workload: { perSecond: 200 } }), [
+    const trial = new TestCluster(config({ replicas: 1, workload: { perSecond: 200 } }), [
       at(100, sql(101, [allowReadCommitted, level('read-committed'), begin, select(1_000)], 'R1')),
     ]);
     trial.to(1_000);
@@ -217,7 +223,7 @@ describe('a SELECT in a transaction, at the writer or a replica', () => {
                 at(cut, { op: 'isolate', target: 'R1', on: true }),
                 at(cut + 20, { op: 'isolate', target: 'R1', on: false }),
               ];
-        const trial = new Trial(config(changes), [...some, ...writing, ...faults], { seed });
+        const trial = new TestCluster(config(changes), [...some, ...writing, ...faults], { seed });
         const snapshots = new Snapshots(trial);
         trial.to(LENGTH_MS + 50);
         held += snapshots.held;

@@ -1,6 +1,13 @@
 import { describe, expect, it, vi } from 'vitest';
 import { select } from '../integration/faults.testkit.ts';
-import { at, type Changes, config, records, sql, Trial } from '../integration/trial.testkit.ts';
+import {
+  at,
+  type Changes,
+  config,
+  records,
+  sql,
+  TestCluster,
+} from '../integration/trial.testkit.ts';
 import type { Intervention } from '../intervention.ts';
 import { SEND_US } from '../writer/writer-sender.ts';
 import { SLOTS } from './topology.ts';
@@ -25,7 +32,7 @@ const back = (ms: number): readonly Intervention[] =>
 
 describe('four of six', () => {
   it('commits go on without a whole Availability Zone', () => {
-    const trial = new Trial(writes(), [at(100, { op: 'crash-zone', az: 'C' })]).to(400);
+    const trial = new TestCluster(writes(), [at(100, { op: 'crash-zone', az: 'C' })]).to(400);
     const queued = trial.notesOf('commit-queued').filter(({ atUs }) => atUs < 390_000);
     const returned = new Set(trial.notesOf('commit-returned').map(({ txn }) => txn));
     expect(queued.length).toBeGreaterThan(50);
@@ -36,7 +43,7 @@ describe('four of six', () => {
     const reads = Array.from({ length: 8 }, (_, i) =>
       at(160 + 20 * i, sql(110 + i, [select(1_000 + 150 * i)], i % 2 === 0 ? 'W' : 'R1')),
     );
-    const trial = new Trial(
+    const trial = new TestCluster(
       writes({
         allocationLimit: 20,
         cachePages: 16,
@@ -62,7 +69,7 @@ describe('four of six', () => {
   });
 
   it('answers every waiting commit once the fourth member is back', () => {
-    const trial = new Trial(writes({ allocationLimit: 20, connections: 12 }), [
+    const trial = new TestCluster(writes({ allocationLimit: 20, connections: 12 }), [
       ...down,
       ...back(400),
     ]).to(399);
@@ -78,7 +85,7 @@ describe('four of six', () => {
   it('hides a node that is ten times slower', () => {
     const waits = (acts: readonly Intervention[]): number =>
       median(
-        new Trial(writes({ workload: { perSecond: 400 } }), acts)
+        new TestCluster(writes({ workload: { perSecond: 400 } }), acts)
           .to(500)
           .notesOf('commit-returned')
           .map(({ waitedUs }) => waitedUs),
@@ -90,7 +97,7 @@ describe('four of six', () => {
 
 describe('a write batch', () => {
   it('goes to the six segments of its group and to nobody else', () => {
-    const trial = new Trial(config());
+    const trial = new TestCluster(config());
     let batches = 0;
     trial.watch(({ envelope, sent }) => {
       const written = sent.filter(({ type }) => type === 'WRITE');
@@ -108,7 +115,7 @@ describe('a write batch', () => {
   });
 
   it('takes along what is issued while it waits for the network, and nothing waits for company', () => {
-    const trial = new Trial(writes({ workload: { perSecond: 4_000 } }));
+    const trial = new TestCluster(writes({ workload: { perSecond: 4_000 } }));
     const waits: number[] = [];
     trial.watch(({ timeUs, envelope }) => {
       if (envelope.type === 'FLUSH') waits.push(timeUs - envelope.sentUs);
@@ -129,7 +136,7 @@ describe('a write batch', () => {
   });
 
   it('is sent again when no member can have it, until it is durable', () => {
-    const trial = new Trial(records({ workload: { perSecond: 50 } }), [
+    const trial = new TestCluster(records({ workload: { perSecond: 50 } }), [
       at(100, { op: 'isolate', target: 'W', on: true }),
       at(1_000, { op: 'isolate', target: 'W', on: false }),
       at(1_000, { op: 'workload', workload: { ...config().workload, on: false } }),
@@ -149,7 +156,7 @@ describe('replicas and commits', () => {
   it('no commit waits for a replica: without all of them each returns in the same microsecond', () => {
     const isolation = ['R1', 'R2'].map((target) => at(20, { op: 'isolate', target, on: true }));
     const returned = (acts: readonly Intervention[]) =>
-      new Trial(writes(), acts).to(300).notesOf('commit-returned');
+      new TestCluster(writes(), acts).to(300).notesOf('commit-returned');
     const alone = returned(isolation);
     expect(alone.length).toBeGreaterThan(40);
     expect(alone).toEqual(returned([]));
@@ -161,7 +168,10 @@ describe('the same run with one change', () => {
   function fates(acts: readonly Intervention[]): ReadonlyMap<string, string> {
     const ordinals = new Map<string, number>();
     const seen = new Map<string, string>();
-    const trial = new Trial(config({ lossPpm: 20_000, tailPpm: 10_000, tailUs: 20_000 }), acts);
+    const trial = new TestCluster(
+      config({ lossPpm: 20_000, tailPpm: 10_000, tailUs: 20_000 }),
+      acts,
+    );
     trial.watch(({ sent }) => {
       for (const { from, to, type, atUs, sentUs, lost } of sent) {
         const link = `${from} ${to} ${type}`;

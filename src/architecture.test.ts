@@ -296,7 +296,7 @@ function crowded(paths: readonly string[]): readonly string[] {
 }
 
 /** An import as one between neighbours: the file or folder on either side where the two ways part. */
-function neighbours(path: string, from: string): readonly [importer: string, imported: string] {
+function neighbors(path: string, from: string): readonly [importer: string, imported: string] {
   const importer = path.split('/');
   const imported = posix.join(posix.dirname(path), from).split('/');
   const depth = importer.findIndex((name, i) => name !== imported[i]) + 1;
@@ -309,7 +309,7 @@ function circles(sources: Readonly<Record<string, string>>): readonly string[] {
     importsOf(path, source)
       // What is loaded later may lead back to what asked for it.
       .filter(({ from, lazy }) => from.startsWith('.') && !lazy)
-      .map(({ from }) => ({ ends: neighbours(path, from), says: `${path} imports ${from}` })),
+      .map(({ from }) => ({ ends: neighbors(path, from), says: `${path} imports ${from}` })),
   );
   for (let before = 0; before !== left.length; ) {
     before = left.length;

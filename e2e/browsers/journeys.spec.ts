@@ -25,7 +25,7 @@ const linkTo = (view: ViewTab): string =>
   });
 
 /** How many colours the largest canvas has: one where nothing is drawn. */
-const colours = (visitor: Visitor): Promise<number> =>
+const colors = (visitor: Visitor): Promise<number> =>
   visitor.evaluate(() => {
     const pen = new OffscreenCanvas(320, 200).getContext('2d')!;
     for (const layer of document.querySelectorAll('main canvas'))
@@ -40,7 +40,7 @@ test('the first minute: five write on, three wait, and one that comes back is en
 }) => {
   await visitor.open(site.address);
   await visitor.reads('#says', ALL_LIVE);
-  expect(await colours(visitor)).toBeGreaterThan(50);
+  expect(await colors(visitor)).toBeGreaterThan(50);
   for (const [action, says] of [
     ['Kill A1', FIVE_LEFT],
     ['Kill B1', 'Four nodes left: just enough for a write quorum.'],
@@ -111,7 +111,7 @@ test('the workbench draws every view, and answers SQL', async ({ visitor, site }
     await visitor.click(title);
     await visitor.reads('[aria-label=Views] [aria-selected=true]', title);
     await soon(() => visitor.count('main [aria-busy=true]')).toBe(0);
-    await soon(() => colours(visitor)).toBeGreaterThan(50);
+    await soon(() => colors(visitor)).toBeGreaterThan(50);
   }
   await visitor.click('Play');
   await visitor.click('SQL');

@@ -1,8 +1,8 @@
 import { newestPage } from '../../lessons/questions/newest-page.ts';
 import { writerIn } from '../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
-import { CATALOGUE } from '../../sim/database/pages/layout.ts';
-import { catalogueOf, type Page } from '../../sim/database/pages/page.ts';
+import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
+import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
 import { cached } from '../../sim/database/pages/page-cache.ts';
 import type { Survey, VisitedPage } from '../../sim/database/reads/explain.ts';
 import { lazyQueries } from '../../sim/database/reads/read.ts';
@@ -24,11 +24,11 @@ export function listPagesVisited(
     const { cache, sessions } = writerIn(world).context.db;
     const getPage = (no: number): Page | undefined =>
       cached(cache, no) ?? newestPage({ view: player.view() }, world, no);
-    const catalogue = getPage(CATALOGUE);
-    if (!catalogue) return [];
+    const catalog = getPage(CATALOG_PAGE);
+    if (!catalog) return [];
     const begun = lazyQueries.module.startSurvey(
       { kind: 'explain', of: statement },
-      catalogueOf(catalogue),
+      catalogBodyOf(catalog),
       get(sessions, session)?.database ?? null,
     );
     return begun.ok ? surveyed(begun.value, getPage) : [];

@@ -2,8 +2,8 @@ import { newestPage } from '../../lessons/questions/newest-page.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { type World, writerIn } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
-import { CATALOGUE } from '../../sim/database/pages/layout.ts';
-import { catalogueOf, type LeafBody } from '../../sim/database/pages/page.ts';
+import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
+import { catalogBodyOf, type LeafBody } from '../../sim/database/pages/page.ts';
 import { cached } from '../../sim/database/pages/page-cache.ts';
 import type { GetPage } from '../../sim/database/reads/read-view.ts';
 import { versionOf } from '../../sim/database/statements/schema.ts';
@@ -22,9 +22,9 @@ export interface LeafSchema {
 export function leafSchemas(view: ClusterView, world: World): readonly LeafSchema[] {
   const { cache } = writerIn(world).context.db;
   const getPage: GetPage = (no) => cached(cache, no) ?? newestPage({ view }, world, no);
-  const catalogue = getPage(CATALOGUE);
-  if (catalogue === undefined) return [];
-  const tables = catalogueOf(catalogue).databases.flatMap((database) => database.tables);
+  const catalog = getPage(CATALOG_PAGE);
+  if (catalog === undefined) return [];
+  const tables = catalogBodyOf(catalog).databases.flatMap((database) => database.tables);
   return tables.flatMap((table) => (table.schema ? leavesOf(table, getPage) : []));
 }
 

@@ -1,4 +1,4 @@
-import { isMove, neighbour } from '../scene/drawing/neighbour.ts';
+import { findNearestInDirection, isMove } from '../scene/drawing/neighbour.ts';
 import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
 import { button, element } from './dom.ts';
 import styles from './picture.module.css';
@@ -58,7 +58,7 @@ export class HitTargetButtons<S extends HitTarget> {
     const from = this.#targetOf(target);
     if (!from || !isMove(key) || altKey || ctrlKey || metaKey || shiftKey) return;
     event.preventDefault();
-    const next = neighbour(this.#targets, from, key, (hitTarget) => hitTarget);
+    const next = findNearestInDirection(this.#targets, from, key, (hitTarget) => hitTarget);
     if (next) this.#buttons.get(next.id)?.focus();
   }
 

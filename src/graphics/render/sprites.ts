@@ -1,11 +1,11 @@
 /** Soft lights, drawn once each: a radial gradient per frame and glyph would cost far more. */
 export interface Sprites {
-  glow(colour: string): CanvasImageSource;
+  glow(color: string): CanvasImageSource;
 }
 
 const SIZE = 64;
 
-function drawGlow(colour: string): HTMLCanvasElement {
+function drawGlow(color: string): HTMLCanvasElement {
   const canvas = document.createElement('canvas');
   canvas.width = SIZE;
   canvas.height = SIZE;
@@ -21,7 +21,7 @@ function drawGlow(colour: string): HTMLCanvasElement {
     [0.7, 0.05],
     [1, 0],
   ] as const) {
-    light.addColorStop(at, translucent(colour, strength));
+    light.addColorStop(at, translucent(color, strength));
   }
   context.fillStyle = light;
   context.fillRect(0, 0, SIZE, SIZE);
@@ -29,8 +29,8 @@ function drawGlow(colour: string): HTMLCanvasElement {
 }
 
 /** Colours of the palette are `#rrggbb`; the last two digits of eight are the opacity. */
-const translucent = (colour: string, opacity: number): string =>
-  `${colour}${Math.round(opacity * 255)
+const translucent = (color: string, opacity: number): string =>
+  `${color}${Math.round(opacity * 255)
     .toString(16)
     .padStart(2, '0')}`;
 
@@ -38,11 +38,11 @@ const translucent = (colour: string, opacity: number): string =>
 export function createSprites(): Sprites {
   const made = new Map<string, HTMLCanvasElement>();
   return {
-    glow(colour) {
-      const cached = made.get(colour);
+    glow(color) {
+      const cached = made.get(color);
       if (cached) return cached;
-      const fresh = drawGlow(colour);
-      made.set(colour, fresh);
+      const fresh = drawGlow(color);
+      made.set(color, fresh);
       return fresh;
     },
   };

@@ -166,26 +166,26 @@ export class Definitions {
 
   /** The name of a fill that turns from one colour into another. */
   fade(from: string, to: string): string {
-    const stops = [from, to].map((colour, offset) =>
-      element('stop', { offset, 'stop-color': colour }),
+    const stops = [from, to].map((color, offset) =>
+      element('stop', { offset, 'stop-color': color }),
     );
     return named(this.#fades, stops.join(''), `${this.#prefix}f`);
   }
 
-  glow(colour: string): string {
-    return named(this.#glows, colour, `${this.#prefix}g`);
+  glow(color: string): string {
+    return named(this.#glows, color, `${this.#prefix}g`);
   }
 
   toString(): string {
     const stops = [0.85, 0.5, 0.2, 0.05, 0];
     const places = [0, 0.18, 0.4, 0.7, 1];
-    const gradients = [...this.#glows].map(([colour, id]) =>
+    const gradients = [...this.#glows].map(([color, id]) =>
       element(
         'radialGradient',
         { id },
         places
           .map((offset, k) =>
-            element('stop', { offset, 'stop-color': colour, 'stop-opacity': stops[k] }),
+            element('stop', { offset, 'stop-color': color, 'stop-opacity': stops[k] }),
           )
           .join(''),
       ),

@@ -17,8 +17,8 @@ const themeOf = ({ background }: Scene): Theme =>
 
 /** Colours by the names that they have in a theme: `fill/stroke`. */
 function formatColors(item: DisplayItem, colors: Shades): string {
-  const named = (colour: string): string =>
-    Object.entries(colors).find(([, value]) => value === colour)?.[0] ?? colour;
+  const named = (color: string): string =>
+    Object.entries(colors).find(([, value]) => value === color)?.[0] ?? color;
   const fill = 'fill' in item && item.fill !== undefined ? named(item.fill) : '';
   const stroke = 'stroke' in item && item.stroke !== undefined ? `/${named(item.stroke)}` : '';
   const dashed = 'dash' in item && item.dash && item.dash.length > 0 ? '--' : '';

@@ -18,7 +18,7 @@ import { lazyBlockRepair } from '../../sim/aurora/storage/segment-scrub.ts';
 import { lazyWriterGrowth } from '../../sim/aurora/writer/writer-geometry.ts';
 import * as writerRules from '../../sim/aurora/writer/writer-growth.ts';
 import { lazyCatalogEffects } from '../../sim/database/install.ts';
-import * as catalogue from '../../sim/database/pages/catalogue-delta.ts';
+import * as catalog from '../../sim/database/pages/catalogue-delta.ts';
 import { lazyCatalogDeltas } from '../../sim/database/pages/delta.ts';
 import { afterRemoval } from '../../sim/database/writes/after-removal.ts';
 import { lazyPageSplit } from '../../sim/database/writes/insert.ts';
@@ -26,7 +26,7 @@ import { regained } from '../../sim/database/writes/space.ts';
 import { splitForInsert } from '../../sim/database/writes/split.ts';
 
 lazyPageSplit.load({ splitForInsert });
-lazyCatalogDeltas.load(catalogue);
+lazyCatalogDeltas.load(catalog);
 lazyCatalogEffects.load({ afterRemoval, regained });
 lazyHostPatching.load(patch);
 lazyChecksums.load(crc);

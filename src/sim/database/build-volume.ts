@@ -11,8 +11,8 @@ import {
 import type { Lsn, SessionId, TxnId } from './ids.ts';
 import { admit, install } from './install.ts';
 import type { Draft } from './pages/delta.ts';
-import { CATALOGUE, type Layout } from './pages/layout.ts';
-import { catalogueOf, emptyUndo, freePage, type Page } from './pages/page.ts';
+import { CATALOG_PAGE, type Layout } from './pages/layout.ts';
+import { catalogBodyOf, emptyUndo, freePage, type Page } from './pages/page.ts';
 import { pagesOf } from './pages/page-cache.ts';
 import { purgeStep } from './purge.ts';
 import type { Statement } from './statements/statement.ts';
@@ -21,9 +21,9 @@ const BUILDER: SessionId = 1;
 
 /** The catalogue before there is anything, of a volume that converts values. */
 const CONVERTING: Page = {
-  no: CATALOGUE,
+  no: CATALOG_PAGE,
   lsn: 0,
-  body: { ...catalogueOf(freePage(CATALOGUE)), collated: true },
+  body: { ...catalogBodyOf(freePage(CATALOG_PAGE)), collated: true },
 };
 
 /**
@@ -55,7 +55,7 @@ function runAlone(start: Database, statement: Statement): Database {
       : purgeStep(db, db.vdl, db.vdl);
     switch (step.kind) {
       case 'miss':
-        db = admit(step.db, step.page === CATALOGUE ? CONVERTING : freePage(step.page), db.vdl);
+        db = admit(step.db, step.page === CATALOG_PAGE ? CONVERTING : freePage(step.page), db.vdl);
         break;
       case 'mtr':
         db = installAtOnce(step.db, step.drafts);

@@ -4,7 +4,7 @@ import type { Mutable } from '../engine/mutable.ts';
 import { cloneDatabase, type Database, databaseWith, sessionOf, withSession } from './database.ts';
 import type { Lsn, SessionId } from './ids.ts';
 import { applyDelta, type Stamped } from './pages/delta.ts';
-import { CATALOGUE, groupOf } from './pages/layout.ts';
+import { CATALOG_PAGE, groupOf } from './pages/layout.ts';
 import { type Page, undoOf } from './pages/page.ts';
 import { cached, evictToFit, held } from './pages/page-cache.ts';
 import { overflowEntries } from './pages/undo-chain.ts';
@@ -44,7 +44,7 @@ function installOne(db: Database, record: Stamped, issuing: SessionId | null): D
   if (delta.kind === 'append-undo') trackAppend(installed, page, delta.newPage === true);
   else if (delta.kind === 'reset-undo') next = emptied(next, before ?? page, page);
   else if (delta.kind === 'free-pages') next = lazyCatalogEffects.module.regained(next, page);
-  else if (no === CATALOGUE) next = lazyCatalogEffects.module.afterRemoval(next, delta);
+  else if (no === CATALOG_PAGE) next = lazyCatalogEffects.module.afterRemoval(next, delta);
   if (kind === 'commit' && issuing !== null) next = committed(next, issuing, { txn, lsn });
   if (delta.kind === 'end' && issuing !== null) next = released(next, issuing);
   return next;

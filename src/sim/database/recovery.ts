@@ -8,7 +8,7 @@ import {
 } from './database.ts';
 import type { PageNo, SessionId, TxnId } from './ids.ts';
 import { type Layout, UNDO_PAGES, undoPageOf } from './pages/layout.ts';
-import { catalogueOf, type Page, type UndoEntry, undoOf } from './pages/page.ts';
+import { catalogBodyOf, type Page, type UndoEntry, undoOf } from './pages/page.ts';
 import { chainPages, overflowEntries } from './pages/undo-chain.ts';
 import { type CommitHistory, emptyHistory, withActive } from './reads/commit-history.ts';
 import { type Phase, sessionWith, type Transaction, type Work } from './session.ts';
@@ -17,8 +17,8 @@ import { locked } from './transactions/locks.ts';
 import { purgeWork } from './transactions/undo-space.ts';
 
 /** Every undo page that may hold something, given the catalogue page: the undo segments to read. */
-export function undoPagesIn(layout: Layout, catalogue: Page): readonly PageNo[] {
-  const groups = catalogueOf(catalogue).openGroups;
+export function undoPagesIn(layout: Layout, catalog: Page): readonly PageNo[] {
+  const groups = catalogBodyOf(catalog).openGroups;
   const pages: PageNo[] = [];
   for (let group = 0; group < groups; group++) {
     for (let i = 0; i < UNDO_PAGES; i++) pages.push(undoPageOf(layout, group, i));
@@ -34,16 +34,16 @@ export function undoPagesIn(layout: Layout, catalogue: Page): readonly PageNo[] 
  */
 export function recovered(
   start: Database,
-  catalogue: Page,
+  catalog: Page,
   undoPages: readonly Page[],
 ): { readonly db: Database; readonly sessions: readonly SessionId[] } {
   const full = undoPages.flatMap((page) => purgeWork(start, page));
   let db = databaseWith(start, {
     fullUndo: [...start.fullUndo, ...full],
     undoOverflow: undoPages.reduce((sum, page) => sum + overflowEntries(undoOf(page)), 0),
-    dropped: catalogueOf(catalogue).dropped ?? [],
+    dropped: catalogBodyOf(catalog).dropped ?? [],
   });
-  const tables = catalogueOf(catalogue).databases.flatMap((database) => database.tables);
+  const tables = catalogBodyOf(catalog).databases.flatMap((database) => database.tables);
   const sessions: SessionId[] = [];
   for (const [txn, entries] of cutOff(undoPages)) {
     const id = -(sessions.length + 1);

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { submit } from './database.ts';
 import type { PageNo } from './ids.ts';
-import { CATALOGUE, pagesIn } from './pages/layout.ts';
-import { catalogueOf, freePage, type Page } from './pages/page.ts';
+import { CATALOG_PAGE, pagesIn } from './pages/layout.ts';
+import { catalogBodyOf, freePage, type Page } from './pages/page.ts';
 import type { Statement } from './statements/statement.ts';
 import { begin, commit, insert, rollback, saying, select, update, World } from './world.testkit.ts';
 
@@ -46,16 +46,16 @@ function taken(world: World): readonly PageNo[] {
     .flatMap(({ no, body }) =>
       body.kind === 'space' ? pagesIn(body.used).map((index) => no + index) : [],
     )
-    .filter((no) => no % 16 > 3 && no !== CATALOGUE)
+    .filter((no) => no % 16 > 3 && no !== CATALOG_PAGE)
     .sort((a, b) => a - b);
 }
 
 /** Pages of every tree that the catalogue leads to, dropped ones included, as often as it does. */
 function inTrees(world: World): readonly PageNo[] {
   const pages = world.allRebuilt();
-  const catalogue = catalogueOf(pages.get(CATALOGUE) ?? freePage(CATALOGUE));
-  const tables = catalogue.databases.flatMap((database) => database.tables);
-  return [...tables, ...(catalogue.dropped ?? [])]
+  const catalog = catalogBodyOf(pages.get(CATALOG_PAGE) ?? freePage(CATALOG_PAGE));
+  const tables = catalog.databases.flatMap((database) => database.tables);
+  return [...tables, ...(catalog.dropped ?? [])]
     .flatMap(({ root }) => under(pages, root))
     .sort((a, b) => a - b);
 }
@@ -77,7 +77,7 @@ describe('a table that is dropped', () => {
       world.purgeAll();
       expect(taken(world)).toEqual(before);
     }
-    expect(catalogueOf(world.rebuilt(CATALOGUE)).dropped).toEqual([]);
+    expect(catalogBodyOf(world.rebuilt(CATALOG_PAGE)).dropped).toEqual([]);
   });
 
   it('waits for who has changed its rows, and leaves those alone who come too late', () => {
@@ -123,7 +123,7 @@ describe('a table that is dropped', () => {
     const progress = world.run(1);
     expect(progress.kind === 'done' && progress.result).toMatchObject({ rows: { length: 120 } });
     world.purgeAll();
-    expect(catalogueOf(world.rebuilt(CATALOGUE)).dropped).toEqual([]);
+    expect(catalogBodyOf(world.rebuilt(CATALOG_PAGE)).dropped).toEqual([]);
   });
 
   it.each<[string, readonly Statement[]]>([
@@ -179,7 +179,7 @@ it('every page is free or of one tree, whatever is created, dropped and cut off'
         expect(world.ok(1, countOf(table))).toMatchObject({ rows: [[keys.size]] });
       world.purgeAll();
       expect(inTrees(world)).toEqual(taken(world));
-      expect(catalogueOf(world.rebuilt(CATALOGUE)).dropped ?? []).toEqual([]);
+      expect(catalogBodyOf(world.rebuilt(CATALOG_PAGE)).dropped ?? []).toEqual([]);
     }),
     { numRuns: 60 },
   );

@@ -3,8 +3,8 @@ import { err, ok, type Result } from '../engine/result.ts';
 import { type Database, inPhase, withSession, withTransaction } from './database.ts';
 import { SYSTEM_TXN } from './ids.ts';
 import { goesByManual } from './manual.ts';
-import { CATALOGUE } from './pages/layout.ts';
-import { catalogueOf } from './pages/page.ts';
+import { CATALOG_PAGE } from './pages/layout.ts';
+import { catalogBodyOf } from './pages/page.ts';
 import type { Circumstances } from './reads/given.ts';
 import { findTable } from './reads/plan.ts';
 import { planInsert } from './reads/plan-insert.ts';
@@ -152,19 +152,19 @@ function define(
   atUs: number,
 ): Step {
   if (session.txn?.explicit) return commitFirst(db, session);
-  const page = getPage(CATALOGUE);
-  if (page === undefined) return missed(db, miss(CATALOGUE));
-  const catalogue = catalogueOf(page);
+  const page = getPage(CATALOG_PAGE);
+  if (page === undefined) return missed(db, miss(CATALOG_PAGE));
+  const catalog = catalogBodyOf(page);
   const { createDatabase, createTable, alterTable, removeTables } = lazyWriteStatements.module;
   switch (statement.kind) {
     case 'create-database':
-      return createDatabase(db, session, catalogue, statement);
+      return createDatabase(db, session, catalog, statement);
     case 'create-table':
-      return createTable(db, session, catalogue, statement, getPage);
+      return createTable(db, session, catalog, statement, getPage);
     case 'alter-table':
-      return alterTable(db, session, catalogue, statement, atUs);
+      return alterTable(db, session, catalog, statement, atUs);
     default:
-      return removeTables(db, session, catalogue, statement, getPage);
+      return removeTables(db, session, catalog, statement, getPage);
   }
 }
 
@@ -176,10 +176,10 @@ function write(
   when: Circumstances,
 ): Step {
   if (session.txn?.readOnly) return failed(db, session, READ_ONLY);
-  const page = getPage(CATALOGUE);
-  if (page === undefined) return missed(db, miss(CATALOGUE));
-  const catalogue = catalogueOf(page);
-  const table = findTable(catalogue, statement.table, session.database);
+  const page = getPage(CATALOG_PAGE);
+  if (page === undefined) return missed(db, miss(CATALOG_PAGE));
+  const catalog = catalogBodyOf(page);
+  const table = findTable(catalog, statement.table, session.database);
   if (!table.ok) return failed(db, session, table.problem);
   if (statement.kind === 'insert') return insert(db, session, table.value, statement, when);
   const phase = planChange(table.value, statement, when);
@@ -220,7 +220,7 @@ function insert(
   if (next === undefined || next === table.next) return on(inserting);
   const delta = { kind: 'count-to', root: table.root, next } as const;
   return miniTransaction(db, inserting, session, [
-    { page: CATALOGUE, kind: 'data', txn: SYSTEM_TXN, delta },
+    { page: CATALOG_PAGE, kind: 'data', txn: SYSTEM_TXN, delta },
   ]);
 }
 

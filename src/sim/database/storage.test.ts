@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { advance } from './advance.ts';
 import { submit } from './database.ts';
 import { admit } from './install.ts';
-import { CATALOGUE } from './pages/layout.ts';
+import { CATALOG_PAGE } from './pages/layout.ts';
 import { freePage, LEAF_ROWS } from './pages/page.ts';
 import {
   cached,
@@ -126,7 +126,7 @@ const into = (table: string, id: number): Statement => ({
 });
 
 function tableOf(world: World, table: string) {
-  const { body } = world.rebuilt(CATALOGUE);
+  const { body } = world.rebuilt(CATALOG_PAGE);
   const databases = body.kind === 'catalogue' ? body.databases : [];
   return databases.flatMap(({ tables }) => tables).find(({ name }) => name === table);
 }
@@ -340,7 +340,7 @@ describe('a replica', () => {
       have.set(read.page, world.rebuilt(read.page));
       read = advanceSelect(read.work, (no) => have.get(no), view);
     }
-    expect(asked[0]).toBe(CATALOGUE);
+    expect(asked[0]).toBe(CATALOG_PAGE);
     expect(asked).toHaveLength(4);
     expect(read.kind).toBe('done');
   });

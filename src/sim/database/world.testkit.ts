@@ -10,7 +10,7 @@ import {
 import type { Lsn, PageNo, SessionId } from './ids.ts';
 import { admit, install } from './install.ts';
 import { applyDelta, type Draft, type Stamped } from './pages/delta.ts';
-import { CATALOGUE } from './pages/layout.ts';
+import { CATALOG_PAGE } from './pages/layout.ts';
 import { freePage, type Page } from './pages/page.ts';
 import { oldestReadPoint, purgeStep } from './purge.ts';
 import { recovered, undoPagesIn } from './recovery.ts';
@@ -240,9 +240,9 @@ export class World {
     this.lsn = this.vdl = this.lsn + 1000;
     const { groups } = this.db.layout;
     const fresh = openDatabase({ ...this.#options, groups }, { nextTxn: this.lsn, vdl: this.vdl });
-    const catalogue = this.rebuilt(CATALOGUE);
-    const undo = undoPagesIn(this.#options, catalogue).map((no) => this.rebuilt(no));
-    const { db, sessions } = recovered(fresh, catalogue, undo);
+    const catalog = this.rebuilt(CATALOG_PAGE);
+    const undo = undoPagesIn(this.#options, catalog).map((no) => this.rebuilt(no));
+    const { db, sessions } = recovered(fresh, catalog, undo);
     this.set(db);
     return sessions;
   }
@@ -259,7 +259,7 @@ export class World {
 
   #leaves(matches: (database: string, table: string) => boolean): readonly Page[] {
     const pages = this.allRebuilt();
-    const body = pages.get(CATALOGUE)?.body;
+    const body = pages.get(CATALOG_PAGE)?.body;
     const databases = body?.kind === 'catalogue' ? body.databases : [];
     const roots = databases.flatMap(({ name, tables }) =>
       tables.filter((table) => matches(name, table.name)).map(({ root }) => root),

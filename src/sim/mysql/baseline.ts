@@ -1,6 +1,6 @@
 import { openDatabase } from '../database/database.ts';
 import type { PageNo } from '../database/ids.ts';
-import { CATALOGUE, undoPageOf } from '../database/pages/layout.ts';
+import { CATALOG_PAGE, undoPageOf } from '../database/pages/layout.ts';
 import { freePage, type Page } from '../database/pages/page.ts';
 import { clientOf, sessionOfClient } from '../database/statements/connections.ts';
 import { type Bootstrap, bootstrapVolume } from '../database/volume.ts';
@@ -127,7 +127,7 @@ function instanceInput(config: BaselineConfig, boot: Bootstrap, zone: Zone): Mys
 /** What the cache holds at the start: the catalogue, undo and inner pages, then leaves, as on the other side. */
 function warmPages(config: BaselineConfig, written: readonly Page[]): readonly Page[] {
   const pagesByNo = new Map(written.map((page) => [page.no, page]));
-  const fixed: PageNo[] = [CATALOGUE];
+  const fixed: PageNo[] = [CATALOG_PAGE];
   for (let group = 0; group < Math.min(config.groups, config.cachePages); group++)
     fixed.push(undoPageOf(config, group, 0));
   const ofKind = (kind: Page['body']['kind']) => written.filter(({ body }) => body.kind === kind);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { submit } from '../../sim/database/database.ts';
 import type { Value } from '../../sim/database/ids.ts';
-import { CATALOGUE } from '../../sim/database/pages/layout.ts';
+import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { versionOf } from '../../sim/database/statements/schema.ts';
 import { put, World } from '../../sim/database/world.testkit.ts';
 import { last, runSqlTexts } from './typed.testkit.ts';
@@ -80,7 +80,7 @@ describe('ALTER TABLE', () => {
     const { world, one } = sessions();
     await one(ADD);
     expect(world.misses).toBe(1);
-    expect(world.log).toMatchObject([{ page: CATALOGUE, kind: 'commit' }]);
+    expect(world.log).toMatchObject([{ page: CATALOG_PAGE, kind: 'commit' }]);
   });
 
   it('shows in DESCRIBE and SHOW CREATE TABLE', async () => {

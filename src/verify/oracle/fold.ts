@@ -1,6 +1,6 @@
 import type { Key, Lsn, PageNo, Row, Value } from '../../sim/database/ids.ts';
 import type { Delta } from '../../sim/database/pages/delta.ts';
-import type { CatalogueBody, Child, Page, PageBody } from '../../sim/database/pages/page.ts';
+import type { CatalogBody, Child, Page, PageBody } from '../../sim/database/pages/page.ts';
 import type { Schema } from '../../sim/database/statements/schema.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 import { undoPage } from './undo.ts';
@@ -43,7 +43,7 @@ function bodyOf(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
     case 'reset-undo':
       return undoPage(body, lsn, delta);
     default:
-      return cataloguePage(body, delta);
+      return applyCatalogDelta(body, delta);
   }
 }
 
@@ -106,13 +106,13 @@ function rank(a: Child, b: Child): number {
 /** Changes of one table that is there. */
 type TableDelta = Of<'add-columns' | 'count-to' | 'drop-table' | 'truncate-table'>;
 
-function cataloguePage(
+function applyCatalogDelta(
   body: PageBody,
   delta:
     | Of<'open-group' | 'add-database' | 'add-table' | 'drop-database' | 'forget-tree'>
     | TableDelta,
-): CatalogueBody {
-  const old: CatalogueBody =
+): CatalogBody {
+  const old: CatalogBody =
     body.kind === 'catalogue' ? body : { kind: 'catalogue', databases: [], openGroups: 0 };
   if (delta.kind === 'forget-tree')
     return { ...old, dropped: (old.dropped ?? []).filter(({ root }) => root !== delta.root) };
@@ -137,7 +137,7 @@ function cataloguePage(
   };
 }
 
-function withTable(old: CatalogueBody, delta: TableDelta): CatalogueBody {
+function withTable(old: CatalogBody, delta: TableDelta): CatalogBody {
   const databases = old.databases.map(({ name, tables }) => ({
     name,
     tables: tables.flatMap((table) => (table.root === delta.root ? changed(table, delta) : table)),

@@ -1,5 +1,5 @@
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
-import type { CatalogueBody } from '../../sim/database/pages/page.ts';
+import type { CatalogBody } from '../../sim/database/pages/page.ts';
 import type { QueryResult, Statement } from '../../sim/database/statements/statement.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 import { selectResult } from './answered.ts';
@@ -40,19 +40,19 @@ function tableOf(
   { table: tableName }: Select,
   { lsn, database }: ReadSnapshot,
 ): Table | null {
-  const catalogue = catalogueAt(line, lsn);
+  const catalog = catalogAt(line, lsn);
   const name = tableName.database ?? database;
-  if (catalogue === null || name === null) return null;
-  const found = catalogue.databases.find((each) => same(each.name, name));
+  if (catalog === null || name === null) return null;
+  const found = catalog.databases.find((each) => same(each.name, name));
   const table = found?.tables.find((each) => same(each.name, tableName.table));
-  const { collated, exactTimes } = catalogue;
+  const { collated, exactTimes } = catalog;
   return table
     ? { ...table, ...(collated && { collated }), ...(exactTimes && { exactTimes }) }
     : null;
 }
 
 /** The page that says what databases there are: the only one of its kind. */
-function catalogueAt(line: VolumeLine, lsn: Lsn): CatalogueBody | null {
+function catalogAt(line: VolumeLine, lsn: Lsn): CatalogBody | null {
   for (const [no, { body }] of line.start.pages)
     if (body.kind === 'catalogue') {
       const now = line.page(no, lsn).body;

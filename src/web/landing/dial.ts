@@ -52,10 +52,10 @@ export class Dial {
     if (config === this.#shown && layout === this.#layout) return;
     this.#shown = config;
     this.#layout = layout;
-    const { centre, r } = layout;
+    const { center, r } = layout;
     this.root.value = String(RULES.findIndex(([, rule]) => isRule(config, rule)));
     const size = Math.max(44, r * 0.8);
-    const [left, top] = [centre.x - size / 2, centre.y - size / 2];
+    const [left, top] = [center.x - size / 2, center.y - size / 2];
     this.root.style.cssText = `left:${left}px;top:${top}px;width:${size}px;height:${size}px`;
   }
 }

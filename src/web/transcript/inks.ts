@@ -3,7 +3,7 @@ import type { DisplayItem, PaintStyle, Scene } from '../../graphics/scene/drawin
 /** What colours have in common that a picture may be told in: one for each brightness. */
 type Pair = readonly [light: string, dark: string];
 
-const COLOURS = ['fill', 'stroke', 'fade'] as const;
+const COLOR_KEYS = ['fill', 'stroke', 'fade'] as const;
 
 /**
  * Colours and fonts of all pictures in a document, each under a short name of its own: so a picture is as
@@ -68,18 +68,18 @@ export class ThemeVariables {
     if (light.kind === 'weave' && dark.kind === 'weave') {
       const parts = light.parts.map((part, k) => ({
         ...part,
-        ...this.#colours(part, dark.parts[k] ?? part),
+        ...this.#mergeColors(part, dark.parts[k] ?? part),
       }));
       return { ...light, parts };
     }
     const font = light.kind === 'text' ? { font: this.#named(light.font) } : {};
-    return { ...light, ...this.#colours(light, dark), ...font };
+    return { ...light, ...this.#mergeColors(light, dark), ...font };
   }
 
-  #colours(light: object, dark: object): Readonly<Record<string, string>> {
+  #mergeColors(light: object, dark: object): Readonly<Record<string, string>> {
     const [lights, darks] = [new Map(Object.entries(light)), new Map(Object.entries(dark))];
     const named: Record<string, string> = {};
-    for (const part of COLOURS) {
+    for (const part of COLOR_KEYS) {
       const [lightValue, other] = [lights.get(part), darks.get(part)];
       if (typeof lightValue === 'string')
         named[part] = this.#name([lightValue, String(other ?? lightValue)]);
@@ -101,11 +101,11 @@ export class ThemeVariables {
 const idsOf = (items: readonly DisplayItem[]): ReadonlySet<string> =>
   new Set(items.map(({ id }) => id));
 
-const isColour = (key: string): boolean => COLOURS.some((colour) => colour === key);
+const isColorKey = (key: string): boolean => COLOR_KEYS.some((color) => color === key);
 
 /** All of an item but which colours it has. */
 const formOf = (item: DisplayItem): string =>
-  JSON.stringify(item, (key, value) => (isColour(key) && value !== undefined ? '' : value));
+  JSON.stringify(item, (key, value) => (isColorKey(key) && value !== undefined ? '' : value));
 
 function unseen(item: DisplayItem): DisplayItem {
   if (item.kind !== 'weave') return withTransparentPaint(item);

@@ -1,7 +1,7 @@
 import { otherPalettes } from '../../graphics/scene/theme/palettes.ts';
 import {
   borders,
-  colours,
+  colorTokens,
   families,
   hatch,
   icon,
@@ -38,7 +38,7 @@ export function tokensCss(): string {
   const stripe = `color-mix(in srgb, var(--fail) ${hatch.opacity * 100}%, transparent)`;
   const declarations: readonly Declaration[] = [
     ['color-scheme', 'light dark'],
-    ...group('', colours, themed),
+    ...group('', colorTokens, themed),
     ...group('font-', families, (family) => family.replaceAll("'", '"')),
     ...group(
       'type-',

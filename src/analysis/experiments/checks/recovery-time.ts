@@ -8,12 +8,12 @@ export function auroraRecoveryUs(groups: number, hostsPerZone: number): number {
   const epochAndRangeUs = 2 * farTrip.meanUs;
   const pollUs = slowestUs(4 * groups, overBy(farTrip));
   const truncateUs = slowestUs(groups, quorumBy(farTrip));
-  const catalogueUs = nearTrip.meanUs + pageRead.meanUs;
+  const catalogUs = nearTrip.meanUs + pageRead.meanUs;
   // Of a group's two copies in the writer's zone the first is asked, and a disk reads one page at a time.
   const disks = Math.min(groups, hostsPerZone / 2);
   const queue = repeated((UNDO_PAGES_A_GROUP * groups) / disks, pageRead);
   const undoUs = slowestUs(disks, overBy(inSeries(nearTrip, queue)));
-  return epochAndRangeUs + pollUs + truncateUs + catalogueUs + undoUs;
+  return epochAndRangeUs + pollUs + truncateUs + catalogUs + undoUs;
 }
 
 /** Of a volume that does 30,000 a second. */
@@ -37,9 +37,9 @@ export function mysqlRecoveryUs(groups: number, transactions: number): number {
   let pagesUs = 0;
   for (let unread = changed; unread > 0.5; unread *= missed)
     pagesUs += readUs(unread * (1 - missed));
-  const logAndCatalogueUs = 2 * blockVolume.meanUs;
+  const logAndCatalogUs = 2 * blockVolume.meanUs;
   const undoUs = readUs(UNDO_PAGES_A_GROUP * groups - (changed - LEAVES));
   // The double-write, each page in its place, the checkpoint.
   const writeUs = 2 * mirrored.meanUs + changed * IO_US + slowestUs(changed, overBy(mirrored));
-  return logAndCatalogueUs + pagesUs + records * applyRecord.meanUs + undoUs + writeUs;
+  return logAndCatalogUs + pagesUs + records * applyRecord.meanUs + undoUs + writeUs;
 }

@@ -7,8 +7,8 @@ import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { applyDelta } from '../../../sim/database/pages/delta.ts';
-import { CATALOGUE, initiallyUsed, spaceMapOf } from '../../../sim/database/pages/layout.ts';
-import { catalogueOf, type Page } from '../../../sim/database/pages/page.ts';
+import { CATALOG_PAGE, initiallyUsed, spaceMapOf } from '../../../sim/database/pages/layout.ts';
+import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import { bootstrapVolume } from '../../../sim/database/volume.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
@@ -83,7 +83,7 @@ function walked(events: readonly AuroraEvent[]) {
     const body = pages.get(no)?.body;
     if (body?.kind === 'branch') for (const { page } of body.children) walk(page, owner);
   };
-  for (const { name, tables } of catalogueOf(pages.get(CATALOGUE)!).databases)
+  for (const { name, tables } of catalogBodyOf(pages.get(CATALOG_PAGE)!).databases)
     for (const { name: table, root } of tables) walk(root, `${name}.${table}`);
   const taken = Array.from({ length: GROUPS }, (_, group) => {
     const body = pages.get(spaceMapOf(QUIET, group))?.body;
@@ -112,11 +112,11 @@ function expectAgreement(events: readonly AuroraEvent[]): PageOwners {
 describe('whose pages are', () => {
   it('knows every page of the volume that a run begins with', () => {
     const owners = expectAgreement([]);
-    expect(owners.ownerOf(CATALOGUE)).toEqual({ kind: 'catalogue' });
+    expect(owners.ownerOf(CATALOG_PAGE)).toEqual({ kind: 'catalogue' });
     for (let group = 0; group < QUIET.groups; group++) {
-      const { first, size, databases, undo, catalogue, map, free } = owners.group(group);
+      const { first, size, databases, undo, catalogue: catalog, map, free } = owners.group(group);
       const data = databases.flatMap(({ tables }) => tables.flatMap(({ pages }) => pages));
-      const all = [...data, ...undo, ...catalogue, ...map, ...free].toSorted((a, b) => a - b);
+      const all = [...data, ...undo, ...catalog, ...map, ...free].toSorted((a, b) => a - b);
       expect(all).toEqual(Array.from({ length: size }, (_, i) => first + i));
       expect(databases.map(({ database }) => database)).toEqual(['shop']);
     }

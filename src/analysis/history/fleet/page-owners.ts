@@ -1,8 +1,8 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
-import { CATALOGUE, pagesIn, UNDO_PAGES } from '../../../sim/database/pages/layout.ts';
-import { catalogueOf, type Page } from '../../../sim/database/pages/page.ts';
+import { CATALOG_PAGE, pagesIn, UNDO_PAGES } from '../../../sim/database/pages/layout.ts';
+import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import type { Bootstrap } from '../../../sim/database/volume.ts';
 import { isPlacing, type PlacingDelta } from './placements.ts';
 
@@ -70,7 +70,7 @@ export class PageOwners {
     const nth = page % this.#pagesPerGroup;
     if (nth === 0) return { kind: 'map' };
     if (nth <= UNDO_PAGES) return { kind: 'undo' };
-    if (page === CATALOGUE) return { kind: 'catalogue' };
+    if (page === CATALOG_PAGE) return { kind: 'catalogue' };
     return this.#owners.get(page) ?? null;
   }
 
@@ -113,12 +113,12 @@ function ownersAfter({ pages }: Bootstrap, events: readonly AuroraEvent[]): Owne
   const notes = events.flatMap((event) => event.notes);
   // Whoever opens a volume goes on above what it cancels: a record in such a range never came to be.
   const ranges = notes.filter((note) => note.type === 'range-recorded');
-  const isCancelled = ({ lsn }: LogRecord): boolean =>
+  const isAnnulled = ({ lsn }: LogRecord): boolean =>
     ranges.some(({ above, upTo }) => lsn > above && lsn <= upTo);
   for (const note of notes)
     if (note.type === 'mtr-closed')
       for (const record of note.records)
-        if (isPlacing(record.delta) && !isCancelled(record))
+        if (isPlacing(record.delta) && !isAnnulled(record))
           place(owners, record.page, record.delta);
   return owners;
 }
@@ -126,9 +126,9 @@ function ownersAfter({ pages }: Bootstrap, events: readonly AuroraEvent[]): Owne
 /** The trees that the catalogue leads to. */
 function ownersAtStart(pages: readonly Page[]): Owners {
   const images = new Map(pages.map((page) => [page.no, page]));
-  const catalogue = images.get(CATALOGUE);
+  const catalog = images.get(CATALOG_PAGE);
   const owners: Owners = new Map();
-  for (const { name: database, tables } of catalogue ? catalogueOf(catalogue).databases : [])
+  for (const { name: database, tables } of catalog ? catalogBodyOf(catalog).databases : [])
     for (const { name: table, root } of tables) {
       const owner: TableOwner = { kind: 'table', database, table };
       const ahead = [root];

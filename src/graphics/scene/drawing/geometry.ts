@@ -15,7 +15,7 @@ export const inset = ({ x, y, w, h }: Rect, dx: number, dy = dx): Rect => ({
 
 export const right = ({ x, w }: Rect): number => x + w;
 export const bottom = ({ y, h }: Rect): number => y + h;
-export const centre = ({ x, y, w, h }: Rect): Point => ({ x: x + w / 2, y: y + h / 2 });
+export const center = ({ x, y, w, h }: Rect): Point => ({ x: x + w / 2, y: y + h / 2 });
 
 /** Whether two rectangles share any area; touching edges do not count. */
 export const overlaps = (a: Rect, b: Rect): boolean =>

@@ -21,29 +21,29 @@ export interface GlyphShape {
     | 'dot';
   readonly filled: boolean;
   readonly line: 'solid' | 'thin' | 'dotted';
-  readonly colour: 'redo' | 'ack' | 'page' | 'gossip' | 'fail' | 'plain';
+  readonly color: 'redo' | 'ack' | 'page' | 'gossip' | 'fail' | 'plain';
   /** Half its size in pixels. */
   readonly half: number;
 }
 
 export const glyphs: Readonly<Record<FlightKind, GlyphShape>> = {
-  redo: { shape: 'square', filled: true, line: 'solid', colour: 'redo', half: 4.5 },
-  ack: { shape: 'ring', filled: false, line: 'thin', colour: 'ack', half: 4.5 },
-  stream: { shape: 'square', filled: false, line: 'dotted', colour: 'redo', half: 4 },
-  feedback: { shape: 'chevron', filled: false, line: 'dotted', colour: 'plain', half: 3.5 },
-  'page-request': { shape: 'triangle', filled: true, line: 'solid', colour: 'page', half: 5 },
-  page: { shape: 'page', filled: true, line: 'solid', colour: 'page', half: 6 },
-  refusal: { shape: 'bar', filled: false, line: 'thin', colour: 'fail', half: 5 },
-  gossip: { shape: 'diamond', filled: false, line: 'dotted', colour: 'gossip', half: 4.5 },
-  'gossip-fill': { shape: 'diamond', filled: true, line: 'dotted', colour: 'gossip', half: 5 },
-  recovery: { shape: 'hexagon', filled: false, line: 'thin', colour: 'plain', half: 5 },
-  'recovery-answer': { shape: 'hexagon', filled: true, line: 'thin', colour: 'ack', half: 4.5 },
-  hydration: { shape: 'sheets', filled: true, line: 'solid', colour: 'page', half: 6 },
-  backup: { shape: 'sheets', filled: false, line: 'dotted', colour: 'plain', half: 5 },
-  heartbeat: { shape: 'dot', filled: true, line: 'thin', colour: 'plain', half: 1.75 },
-  order: { shape: 'chevron', filled: true, line: 'thin', colour: 'plain', half: 4.5 },
-  query: { shape: 'pill', filled: true, line: 'thin', colour: 'plain', half: 5 },
-  reply: { shape: 'check', filled: true, line: 'thin', colour: 'ack', half: 5.5 },
+  redo: { shape: 'square', filled: true, line: 'solid', color: 'redo', half: 4.5 },
+  ack: { shape: 'ring', filled: false, line: 'thin', color: 'ack', half: 4.5 },
+  stream: { shape: 'square', filled: false, line: 'dotted', color: 'redo', half: 4 },
+  feedback: { shape: 'chevron', filled: false, line: 'dotted', color: 'plain', half: 3.5 },
+  'page-request': { shape: 'triangle', filled: true, line: 'solid', color: 'page', half: 5 },
+  page: { shape: 'page', filled: true, line: 'solid', color: 'page', half: 6 },
+  refusal: { shape: 'bar', filled: false, line: 'thin', color: 'fail', half: 5 },
+  gossip: { shape: 'diamond', filled: false, line: 'dotted', color: 'gossip', half: 4.5 },
+  'gossip-fill': { shape: 'diamond', filled: true, line: 'dotted', color: 'gossip', half: 5 },
+  recovery: { shape: 'hexagon', filled: false, line: 'thin', color: 'plain', half: 5 },
+  'recovery-answer': { shape: 'hexagon', filled: true, line: 'thin', color: 'ack', half: 4.5 },
+  hydration: { shape: 'sheets', filled: true, line: 'solid', color: 'page', half: 6 },
+  backup: { shape: 'sheets', filled: false, line: 'dotted', color: 'plain', half: 5 },
+  heartbeat: { shape: 'dot', filled: true, line: 'thin', color: 'plain', half: 1.75 },
+  order: { shape: 'chevron', filled: true, line: 'thin', color: 'plain', half: 4.5 },
+  query: { shape: 'pill', filled: true, line: 'thin', color: 'plain', half: 5 },
+  reply: { shape: 'check', filled: true, line: 'thin', color: 'ack', half: 5.5 },
 };
 
 interface Tint {
@@ -54,8 +54,8 @@ interface Tint {
 }
 
 /** Fill, outline and text of a family of messages. */
-export function tint(colors: Shades, colour: GlyphShape['colour']): Tint {
-  switch (colour) {
+export function tint(colors: Shades, color: GlyphShape['color']): Tint {
+  switch (color) {
     case 'redo':
       return {
         fill: colors.redo,
@@ -96,8 +96,8 @@ const TRIANGLE = 'M-4.2 -3.6H4.2L0 5Z';
 const CHECK = 'M-2.6 0.2 -0.8 2.2 2.8 -2';
 
 /** Redo that takes a change back: the square has become a tag that points back where it came from. */
-function drawBack(pen: Pen, { filled, colour }: GlyphShape, x: number, y: number, r: number): void {
-  const { fill, stroke } = tint(pen.colors, colour);
+function drawBack(pen: Pen, { filled, color }: GlyphShape, x: number, y: number, r: number): void {
+  const { fill, stroke } = tint(pen.colors, color);
   const tag = [x - r - 3, y, x - 1, y - r, x + r + 1, y - r, x + r + 1, y + r, x - 1, y + r];
   const style = { fill: filled ? fill : pen.colors.stage, stroke, width: 1.5 };
   pen.poly('glyph', 'flight', tag, style, true);
@@ -120,7 +120,7 @@ export function drawGlyph(
 ): void {
   const { colors } = pen;
   const glyph = glyphs[kind];
-  const { fill, stroke, on } = tint(colors, glyph.colour);
+  const { fill, stroke, on } = tint(colors, glyph.color);
   const r = glyph.half * scale;
   const fine = { stroke, width: 1.5 };
   switch (glyph.shape) {

@@ -93,7 +93,7 @@ export function sideOf(slot: string, r: number): readonly [Point, Point] {
 }
 
 /** The middle of a sector. */
-export function sectorCentre(slot: string, { r, hole }: HexagonShape): Point {
+export function sectorCenter(slot: string, { r, hole }: HexagonShape): Point {
   const facing = FACING[Math.max(0, ORDER.indexOf(slot))] ?? 0;
   return polar(
     facing,

@@ -32,7 +32,7 @@ function directionalDistance(from: Rect, to: Rect, key: string): number {
 }
 
 /** The nearest thing in the direction of an arrow key. */
-export function neighbour<T>(
+export function findNearestInDirection<T>(
   all: readonly T[],
   from: Rect,
   key: string,

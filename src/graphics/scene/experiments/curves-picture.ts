@@ -82,10 +82,10 @@ function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number)
     pen.lines(`grid ${tick}`, 'ruler', [left, py, right, py], line);
     pen.text(`y ${tick}`, formatNumber(tick), left - 8, py + 4, { ...faint, align: 'right' });
   }
-  const centred = { ...faint, align: 'center' } as const;
+  const centered = { ...faint, align: 'center' } as const;
   for (const step of steps)
-    pen.text(`x ${step}`, formatNumber(step), x(step), bottom + 18, centred);
-  pen.text('x unit', report.xLabel, (left + right) / 2, bottom + 38, centred);
+    pen.text(`x ${step}`, formatNumber(step), x(step), bottom + 18, centered);
+  pen.text('x unit', report.xLabel, (left + right) / 2, bottom + 38, centered);
   const yLabel = report.scale === 'log' ? `${report.yLabel} (log scale)` : report.yLabel;
   pen.text('y unit', yLabel, MARGIN_PX, HEAD_PX - 26, faint);
   return { pen, report, x, y };

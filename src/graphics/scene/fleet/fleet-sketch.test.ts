@@ -17,7 +17,7 @@ import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { DisplayItem, Rect, TextItem } from '../drawing/display.ts';
 import { overlaps } from '../drawing/geometry.ts';
-import { sectorCentre } from '../drawing/hexagon.ts';
+import { sectorCenter } from '../drawing/hexagon.ts';
 import { measure } from '../measure.testkit.ts';
 import { cellOf, cellsIn, cellUnder } from './comb.ts';
 import { fleetSketch } from './fleet-sketch.ts';
@@ -102,7 +102,7 @@ describe('the honeycomb', () => {
 
   it('knows which sector a direction leads to', () => {
     [...'abcdef'].forEach((slot, k) => {
-      const { x, y } = sectorCentre(slot, NAMED);
+      const { x, y } = sectorCenter(slot, NAMED);
       expect(sectorTowards(x, y)).toBe(k);
     });
   });
@@ -168,7 +168,7 @@ describe('what a hexagon tells', () => {
   it('tells of a copy, its host and its state, and what it stands for', () => {
     const sketch = fleetSketch(lost, lookAt(), room, measure);
     const { x, y } = cellOf(sketch.plan.grid, 0);
-    const at = sectorCentre('a', { ...NAMED, r: sketch.plan.grid.r });
+    const at = sectorCenter('a', { ...NAMED, r: sketch.plan.grid.r });
     const spot = sketch.at?.(x + at.x, y + at.y);
     expect(spot?.name).toMatch(
       /^PG 0, segment a on A1: down\. 3 of 6 segments are available, so writes are blocked\./,

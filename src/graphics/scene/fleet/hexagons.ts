@@ -1,7 +1,7 @@
 import type { FleetSegment, SlotStatus } from '../../../analysis/history/fleet/fleet.ts';
 import { isAway } from '../../../status/components/copies.ts';
 import type { PaintStyle } from '../drawing/display.ts';
-import { type HexagonShape, sectorCentre, sectorPath } from '../drawing/hexagon.ts';
+import { type HexagonShape, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
 import { mixed } from '../theme/colour.ts';
@@ -154,7 +154,7 @@ function drawLabelBackdrop(pen: Pen, slot: string, x: number, y: number, badge: 
 }
 
 const middleOf = (slot: string, shape: HexagonShape, scale: number) => {
-  const { x, y } = sectorCentre(slot, shape);
+  const { x, y } = sectorCenter(slot, shape);
   return { x: x * scale, y: y * scale };
 };
 
@@ -245,7 +245,7 @@ function drawMiddle(pen: Pen, plan: FleetPlan, cell: Cell): void {
   // Without figures below, number and count stand in the very middle.
   const y = cell.y + (figures && group === null ? 12 : 0);
   const fill = tones.text[fleet.health[at] ?? 0] ?? '';
-  const centred = { align: 'center' } as const;
+  const centered = { align: 'center' } as const;
   if (pages && stripes) {
     const row = { x, y: y + middle.stripesY, r: grid.r };
     drawStripes(pen, pages, row, stripes);
@@ -253,16 +253,16 @@ function drawMiddle(pen: Pen, plan: FleetPlan, cell: Cell): void {
   pen.text('number', `PG ${at}`, x, y + numberY, {
     face: numberFace,
     fill: pen.colors.text,
-    ...centred,
+    ...centered,
     maxWidth: 0.8 * grid.r,
   });
   pen.text('count', String(fleet.held[at] ?? 0), x, y + countY, {
     face: countFace,
     fill,
-    ...centred,
+    ...centered,
   });
   if (!figures || group === null) return;
-  const quiet = { face: 'microMono', fill: pen.colors.muted, ...centred } as const;
+  const quiet = { face: 'microMono', fill: pen.colors.muted, ...centered } as const;
   pen.text('pgcl', `PGCL ${group.pgcl}`, x, y + 20, { ...quiet, maxWidth: 0.85 * grid.r });
   pen.text('epoch', `epoch ${group.membershipEpoch}`, x, y + 33, {
     ...quiet,

@@ -12,8 +12,8 @@ const sharedStripeNote = (number: number): string =>
     ? ''
     : ` (database ${number + 1}, same stripes as database ${(number % SHAPE_COUNT) + 1})`;
 
-const systemOf = ({ undo, catalogue, map }: GroupPages): number =>
-  undo.length + catalogue.length + map.length;
+const systemOf = ({ undo, catalogue: catalog, map }: GroupPages): number =>
+  undo.length + catalog.length + map.length;
 
 /** How many pages of a group belong to whom: "5 shop, 2 crm, 5 system, 4 free". */
 export const formatPageCounts = (pages: GroupPages): string =>

@@ -1,6 +1,6 @@
 import { min } from 'd3-array';
 import type { Fleet } from '../../../analysis/history/fleet/fleet.ts';
-import { sectorCentre, sectorPath } from '../drawing/hexagon.ts';
+import { sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
 import { sized } from '../theme/fonts.ts';
@@ -52,7 +52,7 @@ export function drawSum(pen: Pen, { fleet, grid, options }: FleetPlan): void {
       pen.path(`${slot} heals`, 'sector', d, at, { fill: colors.page }, 0.3 + (0.7 * heal) / all);
     const dashed = { stroke: colors.failStroke, width: 2.5, dash: [4, 3] };
     if (reachable < all) pen.path(`${slot} harmed`, 'state', d, at, dashed);
-    const middle = sectorCentre(slot, NAMED);
+    const middle = sectorCenter(slot, NAMED);
     const how = {
       face: 'name',
       fill: reachable > 0 ? colors.stage : colors.failText,
@@ -70,13 +70,13 @@ export function drawSum(pen: Pen, { fleet, grid, options }: FleetPlan): void {
   const minHealthy = min(fleet.held) ?? 0;
   const isAlike = fleet.held.every((held) => held === minHealthy);
   const size = Math.round(r * 0.42);
-  const centred = { fill: colors.text, align: 'center' } as const;
+  const centered = { fill: colors.text, align: 'center' } as const;
   pen.text('least', String(minHealthy), x, y + size * (r > 60 ? 0.1 : 0.36), {
     face: sized('ui', size, 700),
-    ...centred,
+    ...centered,
   });
   const small = {
-    ...centred,
+    ...centered,
     face: sized('ui', Math.max(13, Math.round(r * 0.1)), 600),
     fill: colors.muted,
   };

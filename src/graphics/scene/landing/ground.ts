@@ -29,11 +29,11 @@ export const zoneLabelWidth = ({ az, prefix }: ZoneName, measure: Measure): numb
 /** Three Availability Zones: the gaps of the hexagon run on to the edges of the screen. */
 export function drawThirds(
   pen: Pen,
-  { centre, narrow, zones }: Pick<LandingLayout, 'centre' | 'narrow' | 'zones' | 'short'>,
+  { center, narrow, zones }: Pick<LandingLayout, 'center' | 'narrow' | 'zones' | 'short'>,
 ): void {
   const { colors } = pen;
   for (const az of ['A', 'B', 'C'] as const) {
-    const outline = thirdOf(az, narrow).flatMap(({ x, y }) => [centre.x + x, centre.y + y]);
+    const outline = thirdOf(az, narrow).flatMap(({ x, y }) => [center.x + x, center.y + y]);
     pen.for(`zone:${az}`, 1, () => pen.poly('area', 'band', outline, { fill: colors.band }, true));
   }
   for (const zone of zones) {

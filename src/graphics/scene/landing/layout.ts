@@ -24,7 +24,7 @@ export interface LandingLayout {
   /** Little height: everything keeps to one line. */
   readonly short: boolean;
   /** Middle and radius of the quorum's hexagon. */
-  readonly centre: Point;
+  readonly center: Point;
   readonly r: number;
   /** One plate for each copy, in slot order. */
   readonly cards: readonly Rect[];
@@ -47,7 +47,7 @@ export interface Shape {
   readonly cards: readonly (readonly [x: number, y: number])[];
   readonly cardSize: readonly [w: number, h: number];
   readonly r: number;
-  readonly centreY: number;
+  readonly centerY: number;
   readonly clientY: number;
   readonly sentenceY: number;
 }
@@ -75,7 +75,7 @@ function upright(widthPx: number, heightPx: number, extraTextPx: number): Shape 
     cards: mirrored(left),
     cardSize: [96 * Math.min(across, 1), clamp(76 * down, 44, 76)],
     r: 81 * Math.min(across, down * 1.15, 1.2),
-    centreY: clientY + 230 * down,
+    centerY: clientY + 230 * down,
     clientY,
     sentenceY,
   };
@@ -97,14 +97,14 @@ function broad(widthPx: number, heightPx: number, extraTextPx: number): Shape {
     cards: mirrored(left),
     cardSize: [clamp(176 * Math.min(across, down * 1.1), 124, 210), clamp(96 * down, 44, 120)],
     r: 141 * Math.min(down, across * 1.2),
-    centreY: clientY + 288 * down,
+    centerY: clientY + 288 * down,
     clientY,
     sentenceY,
   };
 }
 
 /** Each label sits between the two nodes of its Availability Zone; there are none if they would not fit. */
-function zoneNames(cards: readonly Rect[], centre: Point): readonly ZoneName[] {
+function zoneNames(cards: readonly Rect[], center: Point): readonly ZoneName[] {
   const [a1, a2, b1, b2] = cards;
   if (!a1 || !a2 || !b1 || !b2 || a2.y - a1.y - a1.h < LABEL_HEIGHT_PX) return [];
   const isLong = b2.x - b1.x - b1.w >= LONG_LABEL_PX;
@@ -117,13 +117,13 @@ function zoneNames(cards: readonly Rect[], centre: Point): readonly ZoneName[] {
   const between = (a1.y + a1.h + a2.y) / 2;
   return [
     label('A', left, between),
-    label('B', centre.x, b1.y + b1.h * (isLong ? 0.8 : 0.5)),
-    label('C', 2 * centre.x - left, between),
+    label('B', center.x, b1.y + b1.h * (isLong ? 0.8 : 0.5)),
+    label('C', 2 * center.x - left, between),
   ];
 }
 
-function writerRect({ centreY, clientY, r }: Shape, x: number, narrow: boolean): Rect {
-  const gap = centreY - r - clientY;
+function writerRect({ centerY, clientY, r }: Shape, x: number, narrow: boolean): Rect {
+  const gap = centerY - r - clientY;
   const h = Math.round(clamp(gap * 0.4, 24, narrow ? 44 : 56));
   const w = 2 * Math.round(narrow ? 59 : clamp(r * 0.625, 52, 88));
   return { x: x - w / 2, y: Math.round(clientY + gap * (narrow ? 0.5 : 0.55) - h / 2), w, h };
@@ -145,22 +145,22 @@ export function placed(
   size: Pick<LandingLayout, 'widthPx' | 'heightPx' | 'narrow' | 'short'>,
 ): LandingLayout {
   const { widthPx, narrow } = size;
-  const centre = { x: widthPx / 2, y: shape.centreY };
+  const center = { x: widthPx / 2, y: shape.centerY };
   const [w, h] = shape.cardSize;
   const cards = shape.cards.map(([x, y]) => ({
-    x: Math.round(centre.x + x - w / 2),
-    y: Math.round(centre.y + y - h / 2),
+    x: Math.round(center.x + x - w / 2),
+    y: Math.round(center.y + y - h / 2),
     w: Math.round(w),
     h: Math.round(h),
   }));
   return {
     ...size,
-    centre,
+    center,
     r: shape.r,
     cards,
-    client: { x: centre.x, y: shape.clientY },
-    writer: writerRect(shape, centre.x, narrow),
-    zones: zoneNames(cards, centre),
+    client: { x: center.x, y: shape.clientY },
+    writer: writerRect(shape, center.x, narrow),
+    zones: zoneNames(cards, center),
     sentenceY: shape.sentenceY,
   };
 }

@@ -26,9 +26,9 @@ const shared = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(bottom(a), bottom(b)) - Math.max(a.y, b.y));
 
 /** What a page should leave in sight. */
-function obstacles({ cards, centre, r, client, writer, zones }: LandingLayout): readonly Rect[] {
+function obstacles({ cards, center, r, client, writer, zones }: LandingLayout): readonly Rect[] {
   const beside = ({ x, y }: Point): Rect => ({ x: x - 60, y: y - 12, w: 120, h: 24 });
-  const quorum = { x: centre.x - r, y: centre.y - r, w: 2 * r, h: 2 * r };
+  const quorum = { x: center.x - r, y: center.y - r, w: 2 * r, h: 2 * r };
   return [...cards, quorum, writer, beside(client), ...zones.map(({ box }) => box)];
 }
 
@@ -43,7 +43,7 @@ export function pageRect(layout: LandingLayout, card: Rect, rows: number): Rect 
     right(card) + GAP_PX,
     card.x,
     right(card) - w,
-    layout.centre.x - w / 2,
+    layout.center.x - w / 2,
   ];
   const down = [level, card.y, bottom(card) - h, card.y - h - GAP_PX, bottom(card) + GAP_PX];
   const places = across.flatMap((x) =>

@@ -117,12 +117,12 @@ export function drawBody(pen: Pen, box: Rect, up: boolean, hatch: number, streng
 }
 
 /** Between the name and the log. A plate too low for a third line has its label outside, away from the hexagon. */
-function labelPlace(box: Rect, { narrow, centre, widthPx }: LandingLayout) {
+function labelPlace(box: Rect, { narrow, center, widthPx }: LandingLayout) {
   const [x, y] = [box.x + padOf(box), box.y + box.h / 2 + 4];
   const maxWidth = box.w - 2 * padOf(box) + 4;
   if (box.h >= 72) return { x, y, maxWidth, align: 'left' } as const;
   if (narrow) return { x, y: box.y - 5, maxWidth, align: 'left' } as const;
-  return box.x < centre.x
+  return box.x < center.x
     ? ({ x: box.x - 6, y, maxWidth: box.x - 12, align: 'right' } as const)
     : ({ x: right(box) + 6, y, maxWidth: widthPx - right(box) - 12, align: 'left' } as const);
 }

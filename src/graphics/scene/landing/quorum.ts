@@ -2,7 +2,7 @@ import type { MeterView } from '../../../sim/aurora/view/view.ts';
 import { plural } from '../../../text/format.ts';
 import type { PaintStyle } from '../drawing/display.ts';
 import { clamp } from '../drawing/geometry.ts';
-import { outlinePath, sectorCentre, sectorPath } from '../drawing/hexagon.ts';
+import { outlinePath, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
 import type { FaceName } from '../theme/fonts.ts';
@@ -60,8 +60,8 @@ export function drawQuorum(
   { acked, needed, durable, countsNodes }: Omit<Tally, 'slots'>,
 ): void {
   const { colors } = pen;
-  const { centre, r } = layout;
-  const { x, y } = centre;
+  const { center, r } = layout;
+  const { x, y } = center;
   const small = r < 90;
   const shape = {
     r: r - (small ? 6 : 8),
@@ -91,7 +91,7 @@ export function drawQuorum(
         );
       }
       if (small) return;
-      const at = sectorCentre(slot, shape);
+      const at = sectorCenter(slot, shape);
       const fill = slotLabelColor(state, colors);
       pen.text('name', name, x + at.x, y + at.y + 5, { face: 'name', fill, align: 'center' });
     });
@@ -108,7 +108,7 @@ export function drawQuorum(
 
 function drawCount(
   pen: Pen,
-  { centre: { x, y }, r }: LandingLayout,
+  { center: { x, y }, r }: LandingLayout,
   count: number,
   unit: string,
   durable: boolean,

@@ -17,16 +17,16 @@ export const lsnRange = ({ records, commit }: WriteLifecycle): string =>
   [...new Set([records[0] ?? commit, commit])].join('–');
 
 function isFree(box: Rect, layout: LandingLayout, taken: readonly Rect[]): boolean {
-  const { centre, r, widthPx } = layout;
-  const dx = clamp(centre.x, box.x, right(box)) - centre.x;
-  const dy = clamp(centre.y, box.y, bottom(box)) - centre.y;
+  const { center, r, widthPx } = layout;
+  const dx = clamp(center.x, box.x, right(box)) - center.x;
+  const dy = clamp(center.y, box.y, bottom(box)) - center.y;
   const isOnScreen = box.x >= 0 && right(box) <= widthPx;
   return isOnScreen && Math.hypot(dx, dy) > r && !taken.some((each) => overlaps(each, box));
 }
 
 /** Above a mark, in radians clockwise. The wires below the hexagon are steep, so there a tag would cover the trail. */
-const preferredAngle = ({ x, y }: Point, { centre, r }: LandingLayout): number =>
-  y > centre.y + r / 2 ? (Math.sign(x - centre.x) * Math.PI) / 2 : 0;
+const preferredAngle = ({ x, y }: Point, { center, r }: LandingLayout): number =>
+  y > center.y + r / 2 ? (Math.sign(x - center.x) * Math.PI) / 2 : 0;
 
 /** Places around a mark, the preferred one first. Small steps let a tag slide around obstacles instead of jumping. */
 const placesAround = (mark: Point, layout: LandingLayout, w: number, h: number): readonly Rect[] =>

@@ -71,7 +71,7 @@ function drawTail(
     points.push(x, y);
     if (thenUs <= flight.sentUs) break;
   }
-  const { stroke } = tint(pen.colors, glyphs[flight.kind].colour);
+  const { stroke } = tint(pen.colors, glyphs[flight.kind].color);
   pen.items.push({
     kind: 'tail',
     id: `${flight.id}.tail`,
@@ -146,7 +146,7 @@ function durableUs({ write, page, group, stepping }: LandingMoment): Micros | nu
 export function drawWave(
   pen: Pen,
   moment: LandingMoment,
-  { centre, r }: LandingLayout,
+  { center, r }: LandingLayout,
   { shownUs, rateUs, reducedMotion }: LandingDisplayOptions,
 ): void {
   const sinceUs = durableUs(moment);
@@ -154,7 +154,7 @@ export function drawWave(
   const share = (shownUs - sinceUs) / (rateUs * WAVE);
   if (share < 0 || share >= 1) return;
   pen.for('wave', waveAlpha(share), () =>
-    pen.path('outline', 'light', outlinePath(r), [centre.x, centre.y, waveScale(share)], {
+    pen.path('outline', 'light', outlinePath(r), [center.x, center.y, waveScale(share)], {
       stroke: pen.colors.ackStroke,
       width: waveWidth(share),
     }),

@@ -1,5 +1,5 @@
 import type { Point, Rect } from '../drawing/display.ts';
-import { centre as middle, pointBetween, polar } from '../drawing/geometry.ts';
+import { center as middle, pointBetween, polar } from '../drawing/geometry.ts';
 import { type Route, Tracer } from '../travel/route.ts';
 import type { LandingLayout } from './layout.ts';
 
@@ -29,10 +29,10 @@ function arc(from: Point, pull: Point, to: Point): Route {
 }
 
 /** The way from the quorum to each plate, in slot order. */
-export function wiresOf({ cards, centre, r }: LandingLayout): readonly Route[] {
+export function wiresOf({ cards, center, r }: LandingLayout): readonly Route[] {
   return cards.map((card, k) => {
     const facing = FACING[k] ?? 0;
-    const from = polar(facing, r * APOTHEM + GAP_PX, centre);
+    const from = polar(facing, r * APOTHEM + GAP_PX, center);
     const to = middle(card);
     const distanceTo = ({ x, y }: Point): number => Math.hypot(x - from.x, y - from.y);
     // On a phone the plate is so close that the bend would otherwise lie inside it.
@@ -44,17 +44,17 @@ export function wiresOf({ cards, centre, r }: LandingLayout): readonly Route[] {
 
 /** Between two copies, around the quorum. */
 export function routeBetweenNodes(
-  { cards, centre, r }: LandingLayout,
+  { cards, center, r }: LandingLayout,
   from: number,
   to: number,
 ): Route {
-  const [a, b] = [cards[from], cards[to]].map((card) => (card ? middle(card) : centre));
-  if (!a || !b) return new Tracer().to(centre.x, centre.y).route();
-  const [mx, my] = [(a.x + b.x) / 2 - centre.x, (a.y + b.y) / 2 - centre.y];
+  const [a, b] = [cards[from], cards[to]].map((card) => (card ? middle(card) : center));
+  if (!a || !b) return new Tracer().to(center.x, center.y).route();
+  const [mx, my] = [(a.x + b.x) / 2 - center.x, (a.y + b.y) / 2 - center.y];
   const off = Math.hypot(mx, my);
   // Opposite each other: below the quorum.
   const direction = off < 1 ? { x: 0, y: 1 } : { x: mx / off, y: my / off };
   const out = Math.max(off, r * 1.7);
-  const control = { x: centre.x + direction.x * out, y: centre.y + direction.y * out };
+  const control = { x: center.x + direction.x * out, y: center.y + direction.y * out };
   return arc(a, control, b);
 }

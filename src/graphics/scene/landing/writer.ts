@@ -54,7 +54,7 @@ export function leadOf(
   return { id, name, detail, isWriter, away, bounds, contentPx };
 }
 
-export function drawLead(pen: Pen, lead: Lead, { centre, r }: LandingLayout): void {
+export function drawLead(pen: Pen, lead: Lead, { center, r }: LandingLayout): void {
   const { colors } = pen;
   const { id, name, detail, isWriter, away, bounds, contentPx } = lead;
   const solid = {
@@ -62,7 +62,7 @@ export function drawLead(pen: Pen, lead: Lead, { centre, r }: LandingLayout): vo
     width: isWriter ? 2.25 : 1.25,
   };
   const edge = away ? { stroke: colors.failStroke, width: 2, dash: [6, 4] } : solid;
-  pen.lines('stem', 'edge', [centre.x, bottom(bounds), centre.x, centre.y - r], edge);
+  pen.lines('stem', 'edge', [center.x, bottom(bounds), center.x, center.y - r], edge);
   pen.for(id, 1, () =>
     pen.rect('plate', 'frame', bounds, bounds.h / 2, { fill: colors.surface, ...edge }),
   );

@@ -1,5 +1,5 @@
 import type { Rect } from '../drawing/display.ts';
-import { centre, rect, right } from '../drawing/geometry.ts';
+import { center, rect, right } from '../drawing/geometry.ts';
 import type { EntityKind } from '../drawing/picture.ts';
 import { takesTurns } from './layout-groups.ts';
 import { FINGER_PX, type LayoutMetrics, MOUSE_PX } from './layout-metrics.ts';
@@ -13,7 +13,7 @@ export const minTargetSizePx = (m: LayoutMetrics, { coarse }: LayoutOptions): nu
 
 /** The same box, or a larger one around its middle. */
 export function expandToMinSize(box: Rect, minSizePx: number): Rect {
-  const { x, y } = centre(box);
+  const { x, y } = center(box);
   const [w, h] = [Math.max(box.w, minSizePx), Math.max(box.h, minSizePx)];
   return rect(Math.round(x - w / 2), Math.round(y - h / 2), Math.round(w), Math.round(h));
 }

@@ -26,7 +26,7 @@ export const MAX_COLUMN_PX = 40;
 /** Below this, capsules and figures take less room. */
 const LOW_PX = 340;
 /** LSNs that nobody was given take the room of so many records. */
-const CANCELLED_COLUMNS = 3;
+const ANNULLED_RANGE_COLUMNS = 3;
 const ZONES_APART_PX = 8;
 
 /** Where everything of the log stands. */
@@ -71,7 +71,7 @@ export function logPlan(
   const [left, right] = narrow ? [44, widthPx - 10] : [92, widthPx - 36];
   const columnPx = options.columnPx ?? (narrow ? 16 : 24);
   const widthOf = (at: number): number =>
-    columnPx * (columns[at]?.kind === 'cancelled' ? CANCELLED_COLUMNS : 1);
+    columnPx * (columns[at]?.kind === 'cancelled' ? ANNULLED_RANGE_COLUMNS : 1);
   // The newest record leaves room for a sign of power.
   const { from, to, xs } = fitted(columns.length, options.back, widthOf, right - left - 44);
   const top = heightPx < LOW_PX ? 34 : clamp(heightPx * 0.15, 56, 100);

@@ -3,7 +3,7 @@ import type { RecoveryPhase } from '../../../sim/aurora/volume/view-change.ts';
 import { isOff, isUp, nodeStatus } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
 import { durationText } from '../drawing/amount-words.ts';
-import { centre, clamp, rect, right } from '../drawing/geometry.ts';
+import { center, clamp, rect, right } from '../drawing/geometry.ts';
 import { drawIcon, type IconName } from '../drawing/icons.ts';
 import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -135,7 +135,7 @@ export function drawCapsule(
       letterPx,
       strung: false,
     });
-    const sign = { x: right(box) - box.h / 2, y: centre(box).y };
+    const sign = { x: right(box) - box.h / 2, y: center(box).y };
     if (power && options.awaited === place.id) drawAwaited(pen, sign, 17);
     const line = lineOf(instance, layout.narrow);
     if (line) drawLine(pen, line, place, layout);
@@ -154,7 +154,7 @@ export function drawStack(pen: Pen, { az, rect: box, hidden }: StackPlace): void
         width: 1.25,
       });
     }
-    pen.text('count', `+${hidden.length}`, box.x + (box.w - 5) / 2, centre(box).y + 5, {
+    pen.text('count', `+${hidden.length}`, box.x + (box.w - 5) / 2, center(box).y + 5, {
       face: 'client',
       fill: colors.muted,
       align: 'center',

@@ -12,7 +12,7 @@ import {
   nodeStatus,
   writerOf,
 } from '../../../status/components/machines.ts';
-import { bottom, centre, right } from '../drawing/geometry.ts';
+import { bottom, center, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -163,8 +163,8 @@ export function drawNode(pen: Pen, place: HostPlace, host: HostView, scene: Node
     drawName(pen, place, displayState);
     if (!power) return;
     const sizePx = place.rect.w < SMALL_PX ? 16 : 18;
-    drawPower(pen, centre(power), sizePx, off);
-    if (scene.options.awaited === host.id) drawAwaited(pen, centre(power), sizePx);
+    drawPower(pen, center(power), sizePx, off);
+    if (scene.options.awaited === host.id) drawAwaited(pen, center(power), sizePx);
   });
   for (const segment of visibleSegments) drawSegment(pen, segment, padOf(place), scene, off);
 }

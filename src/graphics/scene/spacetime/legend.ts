@@ -6,7 +6,7 @@ import { drawSeal } from '../drawing/seal.ts';
 const message =
   (kind: FlightKind, dash: readonly number[] = []): LegendEntry['draw'] =>
   (pen, { x, y }) => {
-    const { stroke } = tint(pen.colors, glyphs[kind].colour);
+    const { stroke } = tint(pen.colors, glyphs[kind].color);
     pen.lines('line', 'flight', [x - 16, y - 5, x + 10, y + 4], { stroke, width: 1.5, dash });
     drawGlyph(pen, kind, x + 10, y + 4, { scale: 0.8 });
   };

@@ -69,7 +69,7 @@ const faintOf = ({ message, from, to }: SeenMessage): 'plain' | 'aside' =>
 function drawMessage(pen: Pen, plan: SpacetimePlan, seen: SeenMessage): void {
   const { message } = seen;
   const { x0, y0, x1, y1, state } = lineOf(plan, seen);
-  const { stroke } = tint(pen.colors, glyphs[message.kind].colour);
+  const { stroke } = tint(pen.colors, glyphs[message.kind].color);
   const style = { stroke, width: 1.5, ...dashOf(message, plan.history.isSlow(message)) };
   pen.lines('line', 'flight', [x0, y0, x1, y1], style);
   if (state === 'lost') drawLoss(pen, x1, y1, 1);

@@ -1,6 +1,6 @@
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import type { DisplayItem, Point, Scene } from '../drawing/display.ts';
-import { centre, rect } from '../drawing/geometry.ts';
+import { center, rect } from '../drawing/geometry.ts';
 import type { EntityRef, HitTarget } from '../drawing/picture.ts';
 
 /** How far from its middle a message can still be pointed at. */
@@ -11,7 +11,7 @@ function placeOf(item: DisplayItem): Point | null {
   if (item.role !== 'flight') return null;
   switch (item.kind) {
     case 'rect':
-      return centre(item);
+      return center(item);
     case 'circle':
     case 'path':
       return item;

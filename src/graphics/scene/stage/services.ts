@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { centre, rect, right } from '../drawing/geometry.ts';
+import { center, rect, right } from '../drawing/geometry.ts';
 import { type CustomIcon, drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ServicePlace } from '../layout/layout-types.ts';
@@ -42,14 +42,14 @@ function drawMark(pen: Pen, view: ClusterView, { id, rect: box }: ServicePlace):
   const variants = news?.variants ?? [name];
   const availablePx = end - box.x - ICON_PX - 6;
   const fits = variants.find((each) => pen.measure(each, faces.dense.font) <= availablePx);
-  const y = centre(box).y;
+  const y = center(box).y;
   const how = { face: 'dense', fill, align: 'right' } as const;
   const w = (fits ? pen.measure(fits, faces.dense.font) + 6 : 0) + ICON_PX + 12;
   // The hatching of a zone that is gone runs around it.
-  const background = rect(fits ? end + 6 - w : centre(box).x - w / 2, y - 15, w, 30);
+  const background = rect(fits ? end + 6 - w : center(box).x - w / 2, y - 15, w, 30);
   pen.rect('ground', 'band', background, 0, { fill: colors.band });
   const took = fits ? pen.text('state', fits, end, y + 5, how) + 6 : 0;
-  const x = fits ? end - took - ICON_PX / 2 : centre(box).x;
+  const x = fits ? end - took - ICON_PX / 2 : center(box).x;
   drawIcon(pen, icon, x, y, ICON_PX, fill);
   if (isDown)
     pen.lines('off', 'state', [x - 8, y + 8, x + 8, y - 8], { stroke: colors.failText, width: 2 });

@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isZoneDown, type ZoneStatus, zoneStatus } from '../../../status/components/zones.ts';
-import { bottom, centre, rect, right } from '../drawing/geometry.ts';
+import { bottom, center, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -37,7 +37,7 @@ function drawName(
     ? (['dense', 'name'] as const)
     : (['client', 'clientName'] as const);
   const x = band.x + (narrow ? 8 : 16);
-  const y = centre(header).y + 5;
+  const y = center(header).y + 5;
   const faint = isDown ? colors.failText : colors.muted;
   const took = pen.text('word', 'AZ', x, y, { face: prefixFont, fill: faint }) + 4;
   const fill = isDown ? colors.failText : colors.text;

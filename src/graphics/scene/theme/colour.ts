@@ -2,8 +2,7 @@ import { interpolateRound } from 'd3-interpolate';
 
 const CHANNELS = [1, 3, 5] as const;
 
-const channel = (colour: string, at: number): number =>
-  Number.parseInt(colour.slice(at, at + 2), 16);
+const channel = (color: string, at: number): number => Number.parseInt(color.slice(at, at + 2), 16);
 
 const hex = (value: number): string => value.toString(16).padStart(2, '0');
 

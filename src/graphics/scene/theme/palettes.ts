@@ -1,4 +1,10 @@
-import { type Brightness, type ColourName, type Colours, colours, type Themed } from './tokens.ts';
+import {
+  type Brightness,
+  type ColorName,
+  colorTokens,
+  type ThemeColors,
+  type Themed,
+} from './tokens.ts';
 
 /** The palettes there are, the usual one first. */
 export const PALETTES = ['aurora', 'okabe-ito', 'tol', 'monochrome'] as const;
@@ -28,7 +34,7 @@ const PAPER = '#FFFFFF';
  * those colours darkened or lightened until they can be seen and read on every ground.
  */
 export const otherPalettes: Readonly<
-  Record<OtherName, Readonly<Partial<Record<ColourName, Themed>>>>
+  Record<OtherName, Readonly<Partial<Record<ColorName, Themed>>>>
 > = {
   // Okabe and Ito 2008.
   'okabe-ito': {
@@ -107,9 +113,9 @@ const partsOf = (theme: Theme) => theme.split(' ') as [Brightness, OtherName | u
 export const isDark = (theme: Theme): boolean => partsOf(theme)[0] === 'dark';
 
 /** The colours of one theme, for painters that cannot resolve `light-dark()`. */
-export function palette(theme: Theme): Colours {
+export function palette(theme: Theme): ThemeColors {
   const [brightness, name] = partsOf(theme);
-  const all = name === undefined ? colours : { ...colours, ...otherPalettes[name] };
-  const entries = Object.entries(all).map(([colour, value]) => [colour, value[brightness]]);
-  return Object.fromEntries(entries) as Colours;
+  const all = name === undefined ? colorTokens : { ...colorTokens, ...otherPalettes[name] };
+  const entries = Object.entries(all).map(([color, value]) => [color, value[brightness]]);
+  return Object.fromEntries(entries) as ThemeColors;
 }

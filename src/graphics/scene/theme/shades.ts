@@ -1,9 +1,9 @@
 import { mixed as mix } from './colour.ts';
 import { isDark, palette, type Theme } from './palettes.ts';
-import type { Colours } from './tokens.ts';
+import type { ThemeColors } from './tokens.ts';
 
 /** The palette and the in-between tones that only the stage needs. */
-export interface Shades extends Colours {
+export interface Shades extends ThemeColors {
   readonly dark: boolean;
   /** A zone: a breath away from the stage. */
   readonly band: string;

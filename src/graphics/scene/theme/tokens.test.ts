@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { contrast, difference, visionNames } from './colour.testkit.ts';
 import { PALETTES, palette, type Theme, themeOf } from './palettes.ts';
-import { type ColourName, flows, type as typeScale } from './tokens.ts';
+import { type ColorName, flows, type as typeScale } from './tokens.ts';
 
 const themes: readonly Theme[] = PALETTES.flatMap((name) => [
   themeOf('light', name),
@@ -10,7 +10,7 @@ const themes: readonly Theme[] = PALETTES.flatMap((name) => [
 const grounds = ['bg', 'stage', 'surface', 'raised'] as const;
 const words = ['text', 'muted', 'faint', 'warnText'] as const;
 const controls = ['lineStrong', 'selected', 'focus', 'primary', 'destructive'] as const;
-const inks: readonly (readonly [ink: ColourName, on: ColourName])[] = [
+const inks: readonly (readonly [ink: ColorName, on: ColorName])[] = [
   ['onPrimary', 'primary'],
   ['onDestructive', 'destructive'],
   ['onRedo', 'redo'],
@@ -34,9 +34,9 @@ describe('the arithmetic of these tests', () => {
 });
 
 describe.each(themes)('colours of the %s theme', (theme) => {
-  const colour = palette(theme);
-  const weakest = (name: ColourName): number =>
-    Math.min(...grounds.map((ground) => contrast(colour[name], colour[ground])));
+  const color = palette(theme);
+  const weakest = (name: ColorName): number =>
+    Math.min(...grounds.map((ground) => contrast(color[name], color[ground])));
 
   it.each([...words, ...flows.map((flow) => `${flow}Text` as const)])(
     '%s can be read on every ground',
@@ -51,20 +51,20 @@ describe.each(themes)('colours of the %s theme', (theme) => {
     expect(weakest(`${flow}Stroke`)).toBeGreaterThanOrEqual(3);
   });
   it.each(inks)('%s can be read on %s', (ink, on) => {
-    expect(contrast(colour[ink], colour[on])).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(color[ink], color[on])).toBeGreaterThanOrEqual(4.5);
   });
   describe.each(visionNames)('seen with %s vision', (vision) => {
     it.each(pairs)('%s and %s marks cannot be confused', (a, b) => {
-      expect(difference(colour[a], colour[b], vision)).toBeGreaterThanOrEqual(12);
+      expect(difference(color[a], color[b], vision)).toBeGreaterThanOrEqual(12);
     });
   });
 });
 
 it('the closest two marks are as far apart as they were chosen to be', () => {
   const closest = themes.map((theme) => {
-    const colour = palette(theme);
+    const color = palette(theme);
     return visionNames.map((vision) =>
-      Math.min(...pairs.map(([a, b]) => difference(colour[a], colour[b], vision))).toFixed(1),
+      Math.min(...pairs.map(([a, b]) => difference(color[a], color[b], vision))).toFixed(1),
     );
   });
   expect(closest).toEqual([
@@ -80,10 +80,10 @@ it('the closest two marks are as far apart as they were chosen to be', () => {
 });
 
 it('monochrome has no hue in anything that carries meaning', () => {
-  const colour = palette('dark monochrome');
+  const color = palette('dark monochrome');
   const names = [...flows.flatMap((flow) => [flow, `${flow}Stroke`, `${flow}Text`] as const)];
   for (const name of [...names, 'selected', 'focus', 'destructive', 'warnText'] as const)
-    expect(colour[name]).toMatch(/^#(..)\1\1$/);
+    expect(color[name]).toMatch(/^#(..)\1\1$/);
 });
 
 it('no text is smaller than 13 px', () => {

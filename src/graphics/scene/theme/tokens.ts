@@ -10,7 +10,7 @@ export type Brightness = keyof Themed;
 const both = (value: string): Themed => ({ light: value, dark: value });
 
 /** `x` is a mark's fill, `xStroke` its outline, `xText` the same hue for words, `onX` ink upon it. */
-export const colours = {
+export const colorTokens = {
   bg: { light: '#F6F7FA', dark: '#0E1320' },
   stage: { light: '#FBFCFE', dark: '#0B101B' },
   surface: { light: '#FFFFFF', dark: '#161D2E' },
@@ -54,8 +54,8 @@ export const colours = {
   shadow: { light: 'rgb(0 0 0 / 0.16)', dark: 'rgb(0 0 0 / 0.32)' },
 } as const satisfies Record<string, Themed>;
 
-export type ColourName = keyof typeof colours;
-export type Colours = Readonly<Record<ColourName, string>>;
+export type ColorName = keyof typeof colorTokens;
+export type ThemeColors = Readonly<Record<ColorName, string>>;
 
 /** The five kinds of thing that travel across the stage; no two may be confused. */
 export const flows = ['redo', 'ack', 'page', 'gossip', 'fail'] as const;

@@ -84,7 +84,7 @@ function wishOf(
   return {
     id: bundleKey(flight),
     text: lead.count > 1 ? `${text} ×${lead.count}` : text,
-    fill: lost ? colors.failText : tint(colors, glyphs[flight.kind].colour).text,
+    fill: lost ? colors.failText : tint(colors, glyphs[flight.kind].color).text,
     anchors: lost ? [lost.at] : anchors,
     clear: 12,
     priority: priorityOf(flight, display),

@@ -52,11 +52,11 @@ function hasWire({ kind, group, lost }: FlightView, focus: DisplayOptions['focus
 
 function drawRoute(pen: Pen, { flight, route }: Bundle, focus: DisplayOptions['focusGroup']): void {
   if (hasWire(flight, focus)) return;
-  const { line, colour } = glyphs[flight.kind];
+  const { line, color } = glyphs[flight.kind];
   if (line === 'dotted') {
-    const { stroke } = tint(pen.colors, colour);
+    const { stroke } = tint(pen.colors, color);
     pen.poly('way', 'edge', route.samples, { stroke, width: 1.25, dash: [0.5, 4.5] });
-  } else if (colour !== 'plain' && flight.kind !== 'reply')
+  } else if (color !== 'plain' && flight.kind !== 'reply')
     pen.poly('way', 'edge', route.samples, { stroke: pen.colors.wire, width: 1 });
 }
 
@@ -66,14 +66,14 @@ const TAIL_PX = 6;
 
 function drawTail(pen: Pen, bundle: Bundle, shownUs: Micros, scale: number): void {
   const { kind } = bundle.flight;
-  const { line, colour } = glyphs[kind];
+  const { line, color } = glyphs[kind];
   if (line === 'dotted' && kind !== 'stream') return;
   pen.items.push({
     kind: 'tail',
     id: `${bundle.flight.id}.tail`,
     role: 'tail',
     points: trail(bundle, shownUs),
-    stroke: tint(pen.colors, colour).fill,
+    stroke: tint(pen.colors, color).fill,
     width: TAIL_PX * scale,
     alpha: pen.alpha * (1 - bundle.doom),
   });

@@ -42,7 +42,7 @@ export function drawHydration(
   layout: ClusterLayout,
   display: DisplayOptions,
 ): void {
-  const { stroke } = tint(pen.colors, glyphs.hydration.colour);
+  const { stroke } = tint(pen.colors, glyphs.hydration.color);
   for (const { group, replacement, fromHost } of fillings(view)) {
     if (!layout.hosts.has(fromHost) || !layout.hosts.has(replacement.host)) continue;
     const strength = display.focusGroup === 'all' || display.focusGroup === group.id ? 1 : 0.5;

@@ -1,7 +1,7 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { RebuildView } from '../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../drawing/display.ts';
-import { bottom, centre, inset, rect, right } from '../drawing/geometry.ts';
+import { bottom, center, inset, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Micros, RebuildRow } from '../drawing/view-types.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
@@ -233,7 +233,7 @@ export function drawRebuild(
 /** The one bright thing while a read is followed. */
 function drawHalo(pen: Pen, page: Rect, followed: boolean): void {
   if (!followed) return;
-  const { x, y } = centre(page);
+  const { x, y } = center(page);
   const strength = pen.colors.dark ? 0.42 : 0.22;
   pen.glow('halo', x, y, Math.min(page.w, page.h * 1.2), pen.colors.page, strength);
 }

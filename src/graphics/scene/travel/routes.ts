@@ -1,7 +1,7 @@
 import type { FlightView } from '../../../sim/aurora/view/view.ts';
 import type { HostId, SegmentId, Slot } from '../../../sim/aurora/volume/topology.ts';
 import type { Point } from '../drawing/display.ts';
-import { bottom, centre, right } from '../drawing/geometry.ts';
+import { bottom, center, right } from '../drawing/geometry.ts';
 import { type ClusterLayout, type HostPlace, leadIn } from '../layout/layout-types.ts';
 import { type Route, reverseRoute, Tracer } from './route.ts';
 import { APOTHEM, type Stand, strandOf } from './strands.ts';
@@ -88,9 +88,9 @@ const isService = ({ services }: ClusterLayout, id: string): boolean =>
 /** Between the control plane and an instance. */
 function toService(layout: ClusterLayout, instance: string, service: string): Route {
   const [a, b] = [boxOf(layout, instance), boxOf(layout, service)];
-  const start = a ? { x: centre(a).x, y: a.y } : layout.client;
+  const start = a ? { x: center(a).x, y: a.y } : layout.client;
   // Below its words: what arrives crosses no letters.
-  const end = b ? { x: centre(b).x, y: bottom(b) } : start;
+  const end = b ? { x: center(b).x, y: bottom(b) } : start;
   return new Tracer().to(start.x, start.y).to(end.x, end.y).route();
 }
 
@@ -104,10 +104,10 @@ function alongRow(layout: ClusterLayout, from: string, to: string): Route {
     const middle = x + w / 2;
     return (middle - start) * side > 0 && (end - middle) * side > 0;
   });
-  const y = centre(a).y;
+  const y = center(a).y;
   if (!between && a.y === b.y) return new Tracer().to(start, y).to(end, y).route();
   const { r } = layout.hexagon;
-  const [out, into] = [centre(a).x + side * r * 0.34, centre(b).x - side * Math.min(36, b.w / 4)];
+  const [out, into] = [center(a).x + side * r * 0.34, center(b).x - side * Math.min(36, b.w / 4)];
   const rise = layout.narrow ? 19 : 37;
   const pull = Math.abs(into - out) * 0.2;
   return new Tracer()
@@ -128,7 +128,7 @@ function fromClient(layout: ClusterLayout, instance: string): Route {
   const tracer = new Tracer().to(client.x, client.y);
   if (!box || instance === leadIn(layout)?.id)
     return tracer.to(client.x, box?.y ?? client.y + 1).route();
-  const { x } = centre(box);
+  const { x } = center(box);
   return tracer.curve({ x: (client.x + x) / 2, y: client.y }, { x, y: client.y }, x, box.y).route();
 }
 

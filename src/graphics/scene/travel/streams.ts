@@ -31,7 +31,7 @@ export function edgesOf(flights: readonly FlightView[]): readonly Edge[] {
 /** A ribbon per edge, as wide as what flows along it; its dashes run with the wall clock. */
 function drawRibbon(pen: Pen, edge: Edge, layout: ClusterLayout, display: DisplayOptions): void {
   const glyph = glyphs[edge.flight.kind];
-  const { stroke } = tint(pen.colors, glyph.colour);
+  const { stroke } = tint(pen.colors, glyph.color);
   const route = routeOf(layout, edge.flight);
   const width = Math.min(7, 1.25 + Math.log2(1 + edge.records));
   pen.items.push({
@@ -52,7 +52,7 @@ function drawRibbon(pen: Pen, edge: Edge, layout: ClusterLayout, display: Displa
 function drawLamp(pen: Pen, edge: Edge, layout: ClusterLayout): void {
   const { flight, messages } = edge;
   const glyph = glyphs[flight.kind];
-  const { stroke, text } = tint(pen.colors, glyph.colour);
+  const { stroke, text } = tint(pen.colors, glyph.color);
   const route = routeOf(layout, flight);
   const end = pointOn(route, 0.97);
   const before = pointOn(route, 0.92);

@@ -1,6 +1,6 @@
 import { easeSinInOut } from 'd3-ease';
 import type { DisplayItem, Point, Rect } from '../drawing/display.ts';
-import { centre, clamp, contains, pointBetween } from '../drawing/geometry.ts';
+import { center, clamp, contains, pointBetween } from '../drawing/geometry.ts';
 
 /** What can be seen, and where things are in it that may be seen elsewhere, too. */
 export interface DiagramFrame {
@@ -28,8 +28,8 @@ function placed(
 ): Omit<Passage, 'items' | 'strength'> {
   const size = sizeOf(from) * (sizeOf(to) / sizeOf(from)) ** share;
   const k = size / sizeOf(source);
-  const { x, y } = pointBetween(centre(from), centre(to), share);
-  const middle = centre(source);
+  const { x, y } = pointBetween(center(from), center(to), share);
+  const middle = center(source);
   return { k, x: x - middle.x * k, y: y - middle.y * k };
 }
 
@@ -95,7 +95,7 @@ export function hasMoved(before: DiagramFrame['places'], now: DiagramFrame['plac
   return (
     shared.length === 0 ||
     shared.some(([name, place]) => {
-      const [a, b] = [centre(before[name] ?? place), centre(place)];
+      const [a, b] = [center(before[name] ?? place), center(place)];
       const grown = Math.abs(sizeOf(before[name] ?? place) - sizeOf(place));
       return Math.hypot(a.x - b.x, a.y - b.y) + grown > MIN_MOVE_PX;
     })

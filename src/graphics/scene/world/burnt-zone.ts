@@ -8,10 +8,10 @@ const PITCH_PX = 17;
 /** A whole zone without power: its third is dark, and hatched below the line of the client. */
 export function drawBurnt(pen: Pen, layout: LandingLayout, az: ZoneName['az']): void {
   const { colors } = pen;
-  const { centre, client, narrow, widthPx, heightPx } = layout;
+  const { center, client, narrow, widthPx, heightPx } = layout;
   const third = thirdOf(az, narrow);
-  const outline = third.flatMap(({ x, y }) => [centre.x + x, centre.y + y]);
-  const top = client.y + 22 - centre.y;
+  const outline = third.flatMap(({ x, y }) => [center.x + x, center.y + y]);
+  const top = client.y + 22 - center.y;
   const strokes: number[] = [];
   const reach = widthPx + heightPx;
   for (let at = -reach; at <= reach; at += PITCH_PX) {
@@ -19,7 +19,7 @@ export function drawBurnt(pen: Pen, layout: LandingLayout, az: ZoneName['az']): 
     if (!ends || ends.every(({ y }) => y <= top)) continue;
     for (const { x, y } of ends) {
       const low = Math.max(y, top);
-      strokes.push(centre.x + (low === y ? x : at - top), centre.y + low);
+      strokes.push(center.x + (low === y ? x : at - top), center.y + low);
     }
   }
   pen.for(`zone:${az}`, 1, () => {

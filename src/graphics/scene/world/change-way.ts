@@ -1,5 +1,5 @@
 import type { Point, Rect } from '../drawing/display.ts';
-import { bottom, centre, right } from '../drawing/geometry.ts';
+import { bottom, center, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { Tracer } from '../travel/route.ts';
 import { bandAlong } from './ribbon.ts';
@@ -30,7 +30,7 @@ export function layoutRedoConnectors(
   pageBox: Rect,
 ): readonly RedoConnector[] {
   const sideOf = ({ from: { x }, rowY }: ChangeEnds): -1 | 1 => {
-    const nearer = x < centre(pageBox).x ? -1 : 1;
+    const nearer = x < center(pageBox).x ? -1 : 1;
     if (x < pageBox.x || x > right(pageBox)) return nearer;
     const lower = ends.filter((other) => other.rowY > rowY).map(({ from }) => from.x);
     const crossed = lower.filter((each) => each < pageBox.x).length;

@@ -5,7 +5,7 @@ import type { PaintStyle, Point, Rect } from '../drawing/display.ts';
 import {
   type HexagonShape,
   outlinePath,
-  sectorCentre,
+  sectorCenter,
   sectorCorners,
   sectorPath,
 } from '../drawing/hexagon.ts';
@@ -146,7 +146,7 @@ export function drawSegmentSector(
     pen.path('hatch', 'state', strokes, [x, y, 1], { stroke: colors.failStroke, width: 1 }, 0.4);
   }
   if (r < NAMED_R) return;
-  const at = sectorCentre(slot, shape);
+  const at = sectorCenter(slot, shape);
   const size = Math.max(13, Math.round(r * 0.1));
   const fill = labelColor(appearance, colors);
   const up = power ? size * 0.7 : 0;

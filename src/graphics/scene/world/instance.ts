@@ -1,5 +1,5 @@
 import type { PaintStyle, Rect } from '../drawing/display.ts';
-import { bottom, centre } from '../drawing/geometry.ts';
+import { bottom, center } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sized } from '../theme/fonts.ts';
@@ -55,7 +55,7 @@ export function drawInstance(pen: Pen, box: Rect, appearance: InstanceAppearance
   const { colors } = pen;
   const { name, dead, power = false, strung = true } = appearance;
   const r = box.h / 2;
-  const { x, y } = centre(box);
+  const { x, y } = center(box);
   if (dead && strung) drawCut(pen, box, box.h / 52);
   if (appearance.opens && !dead) {
     const open = { fill: colors.surface, stroke: colors.lineStrong, width: 1.25 };

@@ -29,7 +29,7 @@ export function layoutSixNodes(viewport: QuestionViewport): LandingLayout {
       ? ([96 * k, 66 * k] as const)
       : ([164 * across, Math.max(62, 86 * k)] as const),
     r: (narrow ? 78 : 124) * k,
-    centreY: at(0, narrow ? 276 : 350).y,
+    centerY: at(0, narrow ? 276 : 350).y,
     clientY: at(0, narrow ? 86 : 92).y,
     sentenceY: captionY,
   };
@@ -38,7 +38,7 @@ export function layoutSixNodes(viewport: QuestionViewport): LandingLayout {
 
 /** Where its parts stand, for whoever moves between pictures; `hosts` in slot order. */
 export function sixNodeBoxes(
-  { cards, centre, r, writer: writerBox }: LandingLayout,
+  { cards, center, r, writer: writerBox }: LandingLayout,
   hosts: readonly string[],
   writer: string | undefined,
 ): Readonly<Record<string, Rect>> {
@@ -48,7 +48,7 @@ export function sixNodeBoxes(
   });
   return {
     ...(writer ? { [writer]: writerBox } : {}),
-    group: hexagonRect({ ...centre, r }),
+    group: hexagonRect({ ...center, r }),
     ...Object.fromEntries(named),
   };
 }

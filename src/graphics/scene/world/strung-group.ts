@@ -97,7 +97,7 @@ export function drawZoneBackground(
   { hexagon }: StrungGroup,
   { narrow }: QuestionViewport,
 ): void {
-  drawThirds(pen, { centre: hexagon, narrow, zones: [], short: true });
+  drawThirds(pen, { center: hexagon, narrow, zones: [], short: true });
 }
 
 function drawClients(

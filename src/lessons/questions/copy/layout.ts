@@ -1,4 +1,4 @@
-import { centre, right } from '../../../graphics/scene/drawing/geometry.ts';
+import { center, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { drawChange, layoutRedoConnectors } from '../../../graphics/scene/world/change-way.ts';
 import {
@@ -108,7 +108,7 @@ export function drawRedoConnectors(
   const seen = page.changes.flatMap((change) => {
     const row = places[change.line ?? -1];
     const from = { x: recordX(ruler, contents.placeOf(change.lsn)), y: ruler.y - h };
-    return row ? [{ change, from, rowY: centre(row).y }] : [];
+    return row ? [{ change, from, rowY: center(row).y }] : [];
   });
   const size = { halfFrom: w / 2, halfRow: places[0] ? halfOf(places[0]) : 0 };
   layoutRedoConnectors(seen, pageBox).forEach((connector, i) => {

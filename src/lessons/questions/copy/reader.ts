@@ -1,4 +1,4 @@
-import { bottom, centre, right } from '../../../graphics/scene/drawing/geometry.ts';
+import { bottom, center, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import type { LandingDisplayOptions } from '../../../graphics/scene/landing/simple-moment.ts';
 import { drawFlight } from '../../../graphics/scene/landing/travellers.ts';
@@ -11,7 +11,7 @@ import { drawRedoConnectors, type SegmentPictureLayout } from './layout.ts';
 
 /** From whoever asks to the page. */
 function requestRoute({ pageBox, reader, frame }: SegmentPictureLayout): Route {
-  const x = reader ? centre(reader).x : right(pageBox) + pageBox.w * 0.1;
+  const x = reader ? center(reader).x : right(pageBox) + pageBox.w * 0.1;
   const end = { x: right(pageBox) - pageBox.w * 0.06, y: pageBox.y + pageBox.h * 0.09 };
   const corner = { x, y: end.y };
   return new Tracer()

@@ -131,10 +131,10 @@ function drawLosses(pen: Pen, { fates: [three, six], x, k }: Years): void {
 }
 
 function drawFate(pen: Pen, { hexagon, at, sectors }: Fate): void {
-  const colour = sectors.length === 6 ? pen.colors.ack : pen.colors.fail;
+  const color = sectors.length === 6 ? pen.colors.ack : pen.colors.fail;
   const stem = [hexagon.x, hexagon.y + hexagon.r, at.x, at.y];
-  pen.lines('stem', 'edge', stem, { stroke: colour, width: 2.5 });
-  pen.path('end', 'mark', outlinePath(7), [at.x, at.y, 1], { fill: colour });
+  pen.lines('stem', 'edge', stem, { stroke: color, width: 2.5 });
+  pen.path('end', 'mark', outlinePath(7), [at.x, at.y, 1], { fill: color });
   drawGroupHexagon(pen, hexagon, sectors, { big: String(sectors.length) });
 }
 

@@ -131,7 +131,7 @@ export const repairPicture = (measure: Measure): DrawMoment =>
     layout: setsOf,
     ground: (pen, { now, next }, { narrow, widthPx: w, heightPx: h }) => {
       if (next) pen.rect('area', 'band', { x: 0, y: 0, w, h }, 0, { fill: pen.colors.band });
-      else drawThirds(pen, { centre: now, narrow, zones: [], short: true });
+      else drawThirds(pen, { center: now, narrow, zones: [], short: true });
     },
     actors: (pen, sets, moment, viewport) => {
       const { ribbon, k } = sets;

@@ -1,7 +1,7 @@
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { writerIn } from '../../../sim/aurora/view/view-actors.ts';
-import { CATALOGUE } from '../../../sim/database/pages/layout.ts';
-import { catalogueOf, type Page } from '../../../sim/database/pages/page.ts';
+import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
+import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import { cached } from '../../../sim/database/pages/page-cache.ts';
 import { descend, type LeafPage, rowIn } from '../../../sim/database/reads/tree.ts';
 import { hostIn, isOff } from '../../../status/components/machines.ts';
@@ -36,8 +36,8 @@ export function foundRow(moment: Moment): FoundRow | null {
     const { cache } = writerIn(world).context.db;
     const getPage = (no: number): Page | undefined =>
       cached(cache, no) ?? newestPage(moment, world, no);
-    const catalogue = getPage(CATALOGUE);
-    const root = catalogue && catalogueOf(catalogue).databases[0]?.tables[0]?.root;
+    const catalog = getPage(CATALOG_PAGE);
+    const root = catalog && catalogBodyOf(catalog).databases[0]?.tables[0]?.root;
     const path = root === undefined ? null : descend(getPage, root, key);
     if (path?.kind !== 'path' || !rowIn(path.leaf, key)) return null;
     const { leaf } = path;

@@ -24,9 +24,9 @@ export function drawClientReply(
   reply: ClientReplyKind,
   { side, sizePx }: { readonly side: 1 | -1; readonly sizePx: number },
 ): void {
-  const [colour, sign, label] = REPLY_STYLES[reply];
-  const { fill, stroke, text, on } = tint(pen.colors, colour);
-  const isSuccess = colour === 'ack';
+  const [color, sign, label] = REPLY_STYLES[reply];
+  const { fill, stroke, text, on } = tint(pen.colors, color);
+  const isSuccess = color === 'ack';
   const inside = isSuccess ? fill : pen.colors.surface;
   pen.circle('client', 'port', x, y, DOT_PX, { fill: inside, stroke, width: 2.5 });
   if (sign) pen.path('sign', 'mark', sign, [x, y, 1], { stroke: isSuccess ? on : text, width: 2 });

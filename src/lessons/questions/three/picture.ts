@@ -149,8 +149,8 @@ export const threePicture = (measure: Measure): DrawMoment =>
   layered(measure, {
     layout: stageOf,
     ground: (pen, { intact }, { narrow, at }) => {
-      const centre = intact?.hexagon ?? at(narrow ? 195 : 720, narrow ? 322 : 424);
-      drawThirds(pen, { centre, narrow, zones: [], short: true });
+      const center = intact?.hexagon ?? at(narrow ? 195 : 720, narrow ? 322 : 424);
+      drawThirds(pen, { center, narrow, zones: [], short: true });
     },
     actors: drawActors,
     front: (pen, { intact, halves }, { view, group }, display) => {

@@ -1,5 +1,5 @@
 import type { Measure } from '../../../graphics/scene/drawing/display.ts';
-import { bottom, centre } from '../../../graphics/scene/drawing/geometry.ts';
+import { bottom, center } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { sized } from '../../../graphics/scene/theme/fonts.ts';
 import {
@@ -58,14 +58,14 @@ function drawRoles(pen: Pen, { seats }: StrungGroup, { narrow }: QuestionViewpor
   if (lead) {
     const { instance, box } = lead;
     pen.for(instance.id, 1, () =>
-      pen.text('epoch', epochOf(instance), box.x - 8, centre(box).y + 5, {
+      pen.text('epoch', epochOf(instance), box.x - 8, center(box).y + 5, {
         ...how,
         align: 'right',
       }),
     );
   }
   for (const { instance, box } of others) {
-    const { x } = centre(box);
+    const { x } = center(box);
     const role = narrow ? 'replica' : 'read replica';
     pen.for(instance.id, 1, () => {
       if (!isOff(instance)) pen.text('role', role, x, bottom(box) + 17, centered);

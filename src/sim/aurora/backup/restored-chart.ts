@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
 import { applyDelta } from '../../database/pages/delta.ts';
-import { CATALOGUE } from '../../database/pages/layout.ts';
+import { CATALOG_PAGE } from '../../database/pages/layout.ts';
 import { freePage, type Page } from '../../database/pages/page.ts';
 import { emptyHistory } from '../../database/reads/commit-history.ts';
 import { advanceSelect, startSelect } from '../../database/reads/read.ts';
@@ -89,7 +89,7 @@ function built({ firstPages }: RestoredVolume, group: RestoredGroup): readonly P
 /** Transactions that had not ended at the point are found in the undo pages, and hidden (§5.8). */
 function opened(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
   const layout = { groups: 0, pagesPerGroup: volume.pagesPerGroup };
-  const undo = undoPagesIn(layout, pageIn(volume, CATALOGUE)).map((no) => pageIn(volume, no));
+  const undo = undoPagesIn(layout, pageIn(volume, CATALOG_PAGE)).map((no) => pageIn(volume, no));
   volume.history = historyOf(undo);
   const { id, records, mark, targetUs } = volume;
   const atUs = mark?.atUs ?? 0;

@@ -1,5 +1,5 @@
 import type { Lsn, PageNo } from '../../database/ids.ts';
-import { CATALOGUE, undoPageOf } from '../../database/pages/layout.ts';
+import { CATALOG_PAGE, undoPageOf } from '../../database/pages/layout.ts';
 import { freePage, type Page } from '../../database/pages/page.ts';
 import { type Bootstrap, bootstrapVolume } from '../../database/volume.ts';
 import type { ActorId } from '../../engine/effect.ts';
@@ -87,7 +87,7 @@ function warmPages(
 ): readonly Page[] {
   const inner = pages.filter(({ body }) => body.kind === 'branch');
   const leaves = pages.filter(({ body }) => body.kind === 'leaf');
-  const fixed = [CATALOGUE];
+  const fixed = [CATALOG_PAGE];
   for (let group = 0; group < Math.min(config.groups, config.cachePages); group++)
     fixed.push(undoPageOf(config, group, 0));
   return [...fixed.map(pageAtStart), ...inner, ...leaves].slice(0, config.cachePages);

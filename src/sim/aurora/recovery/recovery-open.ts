@@ -1,7 +1,7 @@
 import { databaseWith, openDatabase } from '../../database/database.ts';
 import type { PageNo } from '../../database/ids.ts';
 import { admit } from '../../database/install.ts';
-import { CATALOGUE, groupOf } from '../../database/pages/layout.ts';
+import { CATALOG_PAGE, groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { cached } from '../../database/pages/page-cache.ts';
 import { recovered, undoPagesIn } from '../../database/recovery.ts';
@@ -59,7 +59,7 @@ export function readUndo(writer: Writer, { atUs }: Delivery<Signal<'COMPLETED'>>
     disarm('recovery'),
     note({ type: 'recovery', instance: id, phase: 'opening', epoch }),
   ];
-  want(next, [CATALOGUE], atUs, effects);
+  want(next, [CATALOG_PAGE], atUs, effects);
   return [next, effects];
 }
 
@@ -99,9 +99,9 @@ function want(
 /** With the catalogue, the undo pages are known; with them, the volume can be opened. */
 function goOn(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { neededPages, pages } = recoveryOf(writer);
-  const catalogue = pageOf(pages, CATALOGUE);
-  if (catalogue === undefined || pages.length < neededPages.length) return;
-  const undo = undoPagesIn(writer.db.layout, catalogue);
+  const catalog = pageOf(pages, CATALOG_PAGE);
+  if (catalog === undefined || pages.length < neededPages.length) return;
+  const undo = undoPagesIn(writer.db.layout, catalog);
   const missing = undo.filter((no) => !neededPages.includes(no));
   if (missing.length > 0) want(writer, missing, atUs, effects);
   else effects.push(arm('phase', 0, signal('OPENED')));
@@ -135,10 +135,10 @@ export function undoPageArrived(
 export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): Outcome<Writer> {
   const { id, epoch, volume, nextLsn } = writer;
   const { pages, others, sinceUs } = recoveryOf(writer);
-  const catalogue = pageOf(pages, CATALOGUE);
-  if (catalogue === undefined) return [writer, []];
-  const undo = pages.filter(({ no }) => no !== CATALOGUE);
-  const { db, sessions } = recovered(writer.db, catalogue, undo);
+  const catalog = pageOf(pages, CATALOG_PAGE);
+  if (catalog === undefined) return [writer, []];
+  const undo = pages.filter(({ no }) => no !== CATALOG_PAGE);
+  const { db, sessions } = recovered(writer.db, catalog, undo);
   const effects: Effect[] = [
     note({
       type: 'volume-opened',

@@ -1,6 +1,6 @@
 import type { Lsn } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
-import { CATALOGUE, groupOf } from '../../database/pages/layout.ts';
+import { CATALOG_PAGE, groupOf } from '../../database/pages/layout.ts';
 import { cached, emptyCache, held, type PageCache } from '../../database/pages/page-cache.ts';
 import { forget, observe } from '../../database/reads/commit-history.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
@@ -170,7 +170,7 @@ function applyRecord(replica: Mutable<Replica>, record: LogRecord, effects: Effe
   const { lsn, page, group: id } = record;
   replica.groups = withTail(replica.groups, id, lsn);
   replica.history = observe(replica.history, record);
-  if (page === CATALOGUE) lazyReplicaDdl.module.applyDdl(replica, record.delta, effects);
+  if (page === CATALOG_PAGE) lazyReplicaDdl.module.applyDdl(replica, record.delta, effects);
   if (record.kind === 'commit')
     effects.push(note({ type: 'commit-noticed', replica: replica.id, txn: record.txn, lsn }));
   if (replica.reads.some((read) => read.page === page))

@@ -1,10 +1,10 @@
 import type { PageNo } from '../ids.ts';
 import type { Schema } from '../statements/schema.ts';
 import { type Column, type Dropped, sameName, type Table } from '../statements/table.ts';
-import { type CatalogueBody, NUMBER_BYTES } from './page.ts';
+import { type CatalogBody, NUMBER_BYTES } from './page.ts';
 
 /** Changes of the catalogue page. */
-export type CatalogueDelta =
+export type CatalogDelta =
   | { readonly kind: 'open-group'; readonly group: number }
   | { readonly kind: 'add-database'; readonly name: string }
   | { readonly kind: 'add-table'; readonly database: string; readonly table: Table }
@@ -25,7 +25,7 @@ export type CatalogueDelta =
   | { readonly kind: 'forget-tree'; readonly root: PageNo };
 
 /** What the catalogue says after one change. */
-export function catalogueAfter(body: CatalogueBody, delta: CatalogueDelta): CatalogueBody {
+export function applyCatalogDelta(body: CatalogBody, delta: CatalogDelta): CatalogBody {
   switch (delta.kind) {
     case 'open-group':
       return { ...body, openGroups: Math.max(body.openGroups, delta.group + 1) };
@@ -68,10 +68,10 @@ export function catalogueAfter(body: CatalogueBody, delta: CatalogueDelta): Cata
 
 /** The catalogue with what `change` makes of one table's entry. */
 const withTable = (
-  body: CatalogueBody,
+  body: CatalogBody,
   root: PageNo,
   change: (table: Table) => readonly Table[],
-): CatalogueBody => ({
+): CatalogBody => ({
   ...body,
   databases: body.databases.map((entry) => ({
     ...entry,
@@ -79,7 +79,7 @@ const withTable = (
   })),
 });
 
-const withDropped = (body: CatalogueBody, { root, txn }: Dropped): CatalogueBody => ({
+const withDropped = (body: CatalogBody, { root, txn }: Dropped): CatalogBody => ({
   ...body,
   dropped: [...(body.dropped ?? []), { root, txn }],
 });
@@ -93,7 +93,7 @@ const emptied = (table: Table, root: PageNo, txn: number): Table => ({
 });
 
 /** The change in plain words. */
-export function describeCatalogDelta(delta: CatalogueDelta): string {
+export function describeCatalogDelta(delta: CatalogDelta): string {
   switch (delta.kind) {
     case 'open-group':
       return `protection group ${delta.group} added`;
@@ -117,7 +117,7 @@ export function describeCatalogDelta(delta: CatalogueDelta): string {
 }
 
 /** Its nominal size, without the record's header. */
-export function payloadBytes(delta: CatalogueDelta): number {
+export function payloadBytes(delta: CatalogDelta): number {
   switch (delta.kind) {
     case 'add-database':
     case 'drop-database':

@@ -1,9 +1,9 @@
 import { Lazy } from '../../engine/lazy.ts';
 import { isBefore, type Key, type Lsn, type PageNo, type Row, type TxnId } from '../ids.ts';
 import { type Schema, widened } from '../statements/schema.ts';
-import type { CatalogueDelta } from './catalogue-delta.ts';
+import type { CatalogDelta } from './catalogue-delta.ts';
 import {
-  type CatalogueBody,
+  type CatalogBody,
   type Child,
   type EndMark,
   emptyUndo,
@@ -44,7 +44,7 @@ export type Delta =
   | { readonly kind: 'reset-undo' }
   /** Leaves the page as it is but for its LSN, so that it can be made for ever, of any page. */
   | { readonly kind: 'touch' }
-  | CatalogueDelta;
+  | CatalogDelta;
 
 /**
  * 'undo' saves a version, 'data' changes a page, 'commit' makes a transaction's changes lasting, 'clr'
@@ -133,7 +133,7 @@ function bodyAfter(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
     case 'touch':
       return body;
     default:
-      return lazyCatalogDeltas.module.catalogueAfter(catalogueIn(body), delta);
+      return lazyCatalogDeltas.module.applyCatalogDelta(asCatalogBody(body), delta);
   }
 }
 
@@ -147,7 +147,7 @@ const schemaOf = (body: PageBody): Schema | undefined =>
   body.kind === 'leaf' ? body.schema : undefined;
 const rowsOf = (body: PageBody): readonly Row[] => (body.kind === 'leaf' ? body.rows : []);
 const undoIn = (body: PageBody): UndoBody => (body.kind === 'undo' ? body : emptyUndo);
-const catalogueIn = (body: PageBody): CatalogueBody =>
+const asCatalogBody = (body: PageBody): CatalogBody =>
   body.kind === 'catalogue' ? body : { kind: 'catalogue', databases: [], openGroups: 0 };
 
 function withRow(rows: readonly Row[], row: Row): readonly Row[] {

@@ -10,7 +10,7 @@ export const UNDO_PAGES = 3;
 const FIRST_DATA = 1 + UNDO_PAGES;
 
 /** Databases, tables, columns and root pages: the first data page of the volume. */
-export const CATALOGUE: PageNo = FIRST_DATA;
+export const CATALOG_PAGE: PageNo = FIRST_DATA;
 
 /** The protection group that a page belongs to: groups are equal stretches of the volume. */
 export const groupOf = ({ pagesPerGroup }: Pick<Layout, 'pagesPerGroup'>, page: PageNo): number =>

@@ -76,7 +76,7 @@ interface SpaceBody {
   readonly used: number;
 }
 
-export interface CatalogueBody extends Comparing {
+export interface CatalogBody extends Comparing {
   readonly kind: 'catalogue';
   readonly databases: readonly DatabaseEntry[];
   /** Groups that have ever held data pages are those below this number. */
@@ -89,7 +89,7 @@ interface FreeBody {
   readonly kind: 'free';
 }
 
-export type PageBody = LeafBody | BranchBody | UndoBody | SpaceBody | CatalogueBody | FreeBody;
+export type PageBody = LeafBody | BranchBody | UndoBody | SpaceBody | CatalogBody | FreeBody;
 
 /** An immutable image of one page; `lsn` is that of the last record applied to it. */
 export interface Page {
@@ -107,5 +107,5 @@ export const emptyUndo: UndoBody = { kind: 'undo', entries: [], ends: [] };
 export const undoOf = (page: Page): UndoBody => (page.body.kind === 'undo' ? page.body : emptyUndo);
 
 /** What a page says as the catalogue; a page never written says nothing. */
-export const catalogueOf = ({ body }: Page): CatalogueBody =>
+export const catalogBodyOf = ({ body }: Page): CatalogBody =>
   body.kind === 'catalogue' ? body : { kind: 'catalogue', databases: [], openGroups: 0 };

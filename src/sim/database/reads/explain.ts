@@ -1,6 +1,6 @@
 import { ok, type Result } from '../../engine/result.ts';
 import type { PageNo, Row, TxnId, Value } from '../ids.ts';
-import type { CatalogueBody } from '../pages/page.ts';
+import type { CatalogBody } from '../pages/page.ts';
 import type { Explain, QueryResult } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
 import { findTable } from './plan.ts';
@@ -35,10 +35,10 @@ export interface Survey {
 /** The part of a WHERE that concerns the key says which pages are looked at. */
 export function startSurvey(
   { of }: Explain,
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   database: string | null,
 ): Result<Survey> {
-  const table = findTable(catalogue, of.table, database);
+  const table = findTable(catalog, of.table, database);
   if (!table.ok) return table;
   const where = planWhere(table.value, of.where);
   if (!where.ok) return where;

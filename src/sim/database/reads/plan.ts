@@ -1,39 +1,39 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import type { CatalogueBody } from '../pages/page.ts';
+import type { CatalogBody } from '../pages/page.ts';
 import type { TableName } from '../statements/table.ts';
 import { type Comparing, type DatabaseEntry, sameName, type Table } from '../statements/table.ts';
 
 const list = (names: readonly string[]): string => names.join(', ') || 'none';
 
 /** The catalogue's entry of a database, or a sentence that names those there are. */
-export function findDatabase(catalogue: CatalogueBody, name: string): Result<DatabaseEntry> {
-  const found = catalogue.databases.find((each) => sameName(each.name, name));
+export function findDatabase(catalog: CatalogBody, name: string): Result<DatabaseEntry> {
+  const found = catalog.databases.find((each) => sameName(each.name, name));
   if (found !== undefined) return ok(found);
-  const names = catalogue.databases.map((each) => each.name);
+  const names = catalog.databases.map((each) => each.name);
   return err(`Database ${name} does not exist. Available databases: ${list(names)}.`);
 }
 
 /** The database a statement means: the one it names, or the session's. */
 export function databaseOf(
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   named: string | null,
   current: string | null,
 ): Result<DatabaseEntry> {
   const name = named ?? current;
   if (name === null) return err('No database selected: run USE with a database name first.');
-  return findDatabase(catalogue, name);
+  return findDatabase(catalog, name);
 }
 
 /** The catalogue's entry of a table, or a sentence that says what is missing. */
 export function findTable(
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   name: TableName,
   current: string | null,
 ): Result<Table> {
-  const database = databaseOf(catalogue, name.database, current);
+  const database = databaseOf(catalog, name.database, current);
   if (!database.ok) return database;
   const found = database.value.tables.find((each) => sameName(each.name, name.table));
-  if (found !== undefined) return ok(catalogue.collated ? asCollated(found, catalogue) : found);
+  if (found !== undefined) return ok(catalog.collated ? asCollated(found, catalog) : found);
   const names = list(database.value.tables.map((each) => each.name));
   return err(
     `Table ${name.table} does not exist in database ${database.value.name}. Available tables: ${names}.`,

@@ -2,8 +2,8 @@ import { Lazy } from '../../engine/lazy.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import { guardLoop } from '../../engine/stall.ts';
 import type { Row, Value } from '../ids.ts';
-import { CATALOGUE } from '../pages/layout.ts';
-import { type CatalogueBody, catalogueOf } from '../pages/page.ts';
+import { CATALOG_PAGE } from '../pages/layout.ts';
+import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
 import { shownOf } from '../statements/column-value.ts';
 import type { Show } from '../statements/definition.ts';
 import { widened } from '../statements/schema.ts';
@@ -137,26 +137,26 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
   const { statement, database } = work;
   if (statement.kind === 'values')
     return toReadProgress(ok(lazyQueries.module.valuesOf(statement)));
-  const page = getPage(CATALOGUE);
-  if (page === undefined) return { kind: 'miss', page: CATALOGUE, work };
-  const catalogue = catalogueOf(page);
+  const page = getPage(CATALOG_PAGE);
+  if (page === undefined) return { kind: 'miss', page: CATALOG_PAGE, work };
+  const catalog = catalogBodyOf(page);
   switch (statement.kind) {
     case 'use':
-      return toReadProgress(selectDatabase(catalogue, statement.database));
+      return toReadProgress(selectDatabase(catalog, statement.database));
     case 'explain': {
-      const survey = lazyQueries.module.startSurvey(statement, catalogue, database);
+      const survey = lazyQueries.module.startSurvey(statement, catalog, database);
       return survey.ok
         ? { kind: 'on', work: { ...work, survey: survey.value } }
         : { kind: 'failed', problem: survey.problem };
     }
     case 'select': {
-      const scan = startScan(statement, catalogue, database, view);
+      const scan = startScan(statement, catalog, database, view);
       return scan.ok
         ? { kind: 'on', work: { statement, database, scan: scan.value } }
         : { kind: 'failed', problem: scan.problem };
     }
     default:
-      return toReadProgress(lazyQueries.module.shown(statement, catalogue, database));
+      return toReadProgress(lazyQueries.module.shown(statement, catalog, database));
   }
 }
 
@@ -166,8 +166,8 @@ function toReadProgress(result: Result<QueryResult>): ReadProgress {
     : { kind: 'failed', problem: result.problem };
 }
 
-function selectDatabase(catalogue: CatalogueBody, name: string): Result<QueryResult> {
-  const found = findDatabase(catalogue, name);
+function selectDatabase(catalog: CatalogBody, name: string): Result<QueryResult> {
+  const found = findDatabase(catalog, name);
   if (!found.ok) return found;
   return ok({ kind: 'done', changed: 0, says: `Now using database ${found.value.name}.` });
 }
@@ -222,11 +222,11 @@ function withRow(scan: Scan, row: Row, version: Row | null): Scan {
 
 function startScan(
   statement: Select,
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   database: string | null,
   view: ReadView,
 ): Result<Scan> {
-  const found = findTable(catalogue, statement.table, database);
+  const found = findTable(catalog, statement.table, database);
   const hasChanged = found.ok && (found.value.since || found.value.schema);
   const table = hasChanged ? lazyQueries.module.seenTable(found.value, view) : found;
   if (!table.ok) return table;

@@ -1,6 +1,6 @@
 import { ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
-import type { CatalogueBody } from '../pages/page.ts';
+import type { CatalogBody } from '../pages/page.ts';
 import type { Show } from '../statements/definition.ts';
 import { definitionOf, printDefinition } from '../statements/print-definition.ts';
 import type { QueryResult } from '../statements/statement.ts';
@@ -13,22 +13,22 @@ import { databaseOf, findTable } from './plan.ts';
 /** What SHOW and DESCRIBE answer, from the catalogue alone. */
 export function shown(
   statement: Show,
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   current: string | null,
 ): Result<QueryResult> {
   switch (statement.kind) {
     case 'show-databases':
-      return ok(names('Database', catalogue.databases, statement.like));
+      return ok(names('Database', catalog.databases, statement.like));
     case 'show-tables': {
-      const database = databaseOf(catalogue, statement.database ?? null, current);
+      const database = databaseOf(catalog, statement.database ?? null, current);
       return database.ok ? ok(names('Table', database.value.tables, statement.like)) : database;
     }
     case 'describe': {
-      const table = findTable(catalogue, statement.table, current);
+      const table = findTable(catalog, statement.table, current);
       return table.ok ? ok(described(table.value)) : table;
     }
     case 'show-create-table': {
-      const table = findTable(catalogue, statement.table, current);
+      const table = findTable(catalog, statement.table, current);
       if (!table.ok) return table;
       const { name } = table.value;
       const text = printDefinition(definitionOf(table.value));

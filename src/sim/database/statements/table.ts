@@ -80,4 +80,4 @@ export const sameName = (a: string, b: string): boolean =>
 export const MAX_TABLE_COLUMNS = 32;
 
 /** What a catalogue page has room for: so many of each in the whole volume. */
-export const CATALOGUE_LIMITS = { databases: 16, tables: 32, columns: 200 } as const;
+export const CATALOG_LIMITS = { databases: 16, tables: 32, columns: 200 } as const;

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Database } from '../database.ts';
 import type { Value } from '../ids.ts';
-import type { CatalogueBody } from '../pages/page.ts';
+import type { CatalogBody } from '../pages/page.ts';
 import { findTable } from '../reads/plan.ts';
 import type { Session } from '../session.ts';
 import { isNumberType, isTextType } from '../statements/column-type.ts';
@@ -21,13 +21,13 @@ import { planColumn } from './plan-table.ts';
 export function alterTable(
   db: Database,
   session: Session,
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   { name: tableName, add }: AlterTable,
   atUs: number,
 ): Step {
-  const found = findTable(catalogue, tableName, session.database);
+  const found = findTable(catalog, tableName, session.database);
   if (!found.ok) return failed(db, session, found.problem);
-  const problem = problemOfMoreColumns(catalogue, add.length);
+  const problem = problemOfMoreColumns(catalog, add.length);
   if (problem !== null) return failed(db, session, problem);
   const table = found.value;
   const columns: Column[] = [];

@@ -3,14 +3,14 @@ import { type Database, databaseWith, inPhase, withSession } from '../database.t
 import { SYSTEM_TXN } from '../ids.ts';
 import { goesByManual } from '../manual.ts';
 import type { Draft } from '../pages/delta.ts';
-import { CATALOGUE } from '../pages/layout.ts';
-import type { CatalogueBody } from '../pages/page.ts';
+import { CATALOG_PAGE } from '../pages/layout.ts';
+import type { CatalogBody } from '../pages/page.ts';
 import { databaseOf } from '../reads/plan.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import type { Session } from '../session.ts';
 import { isTextType } from '../statements/column-type.ts';
 import type { CreateDatabase, CreateTable } from '../statements/definition.ts';
-import { CATALOGUE_LIMITS, sameName, type Table } from '../statements/table.ts';
+import { CATALOG_LIMITS, sameName, type Table } from '../statements/table.ts';
 import { miniTransaction, missed, on, type Step } from '../transactions/mini-transaction.ts';
 import { failed, finished, messageResult } from '../transactions/outcome.ts';
 import { planTable, problemOfName } from './plan-table.ts';
@@ -24,7 +24,7 @@ export function defined(
   db: Database,
   session: Session,
   drafts: readonly Draft[],
-  catalogueChange: Draft['delta'],
+  catalogChange: Draft['delta'],
   message: string,
 ): Step {
   const txn = db.nextTxn;
@@ -32,7 +32,7 @@ export function defined(
   const next = databaseWith(withSession(db, done), { nextTxn: txn + 1 });
   return miniTransaction(db, next, session, [
     ...drafts,
-    { page: CATALOGUE, kind: 'commit', txn, delta: catalogueChange },
+    { page: CATALOG_PAGE, kind: 'commit', txn, delta: catalogChange },
   ]);
 }
 
@@ -40,17 +40,17 @@ export function defined(
 export function createDatabase(
   db: Database,
   session: Session,
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   { name, ifMissing }: CreateDatabase,
 ): Step {
-  const exists = catalogue.databases.some((each) => sameName(each.name, name));
+  const exists = catalog.databases.some((each) => sameName(each.name, name));
   if (exists && ifMissing)
     return finished(db, session, messageResult(`Database ${name} already exists.`));
   if (exists) return failed(db, session, `Database ${name} already exists: choose another name.`);
   const problem = problemOfName(name);
   if (problem !== null) return failed(db, session, problem);
-  if (catalogue.databases.length >= CATALOGUE_LIMITS.databases) {
-    return failed(db, session, `Too many databases: the limit is ${CATALOGUE_LIMITS.databases}.`);
+  if (catalog.databases.length >= CATALOG_LIMITS.databases) {
+    return failed(db, session, `Too many databases: the limit is ${CATALOG_LIMITS.databases}.`);
   }
   return defined(db, session, [], { kind: 'add-database', name }, `Database ${name} created.`);
 }
@@ -59,12 +59,12 @@ export function createDatabase(
 export function createTable(
   db: Database,
   session: Session,
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   statement: CreateTable,
   getPage: GetPage,
 ): Step {
   const { name } = statement;
-  const database = databaseOf(catalogue, name.database, session.database);
+  const database = databaseOf(catalog, name.database, session.database);
   if (!database.ok) return failed(db, session, database.problem);
   const exists = database.value.tables.some((each) => sameName(each.name, name.table));
   if (exists && statement.ifMissing) {
@@ -72,15 +72,15 @@ export function createTable(
   }
   const problem = exists
     ? `Table ${name.table} already exists: choose another name.`
-    : (problemOfName(name.table) ?? validateCatalogCapacity(catalogue, statement));
+    : (problemOfName(name.table) ?? validateCatalogCapacity(catalog, statement));
   if (problem !== null) return failed(db, session, problem);
-  const plan = planTable(statement, catalogue.collated === true);
+  const plan = planTable(statement, catalog.collated === true);
   if (!plan.ok) return failed(db, session, plan.problem);
   const key = plan.value.columns[plan.value.key];
   const hasTextKey = goesByManual(db, session.id) && key !== undefined && isTextType(key.type);
   const message = `Table ${name.table} created.${withoutText(statement)}${hasTextKey ? TEXT_KEY : ''}`;
   // Somebody may still read as of when another table had this name.
-  const since = catalogue.dropped?.length ? { since: db.nextTxn } : {};
+  const since = catalog.dropped?.length ? { since: db.nextTxn } : {};
   return withRoot(db, session, getPage, database.value.name, { ...plan.value, ...since }, message);
 }
 
@@ -122,20 +122,17 @@ function withRoot(
   );
 }
 
-function validateCatalogCapacity(
-  catalogue: CatalogueBody,
-  { columns }: CreateTable,
-): string | null {
-  const tables = catalogue.databases.flatMap((database) => database.tables);
-  if (tables.length >= CATALOGUE_LIMITS.tables) {
-    return `Too many tables: the limit is ${CATALOGUE_LIMITS.tables}.`;
+function validateCatalogCapacity(catalog: CatalogBody, { columns }: CreateTable): string | null {
+  const tables = catalog.databases.flatMap((database) => database.tables);
+  if (tables.length >= CATALOG_LIMITS.tables) {
+    return `Too many tables: the limit is ${CATALOG_LIMITS.tables}.`;
   }
-  return problemOfMoreColumns(catalogue, columns.length);
+  return problemOfMoreColumns(catalog, columns.length);
 }
 
-export function problemOfMoreColumns(catalogue: CatalogueBody, count: number): string | null {
-  const tables = catalogue.databases.flatMap((database) => database.tables);
+export function problemOfMoreColumns(catalog: CatalogBody, count: number): string | null {
+  const tables = catalog.databases.flatMap((database) => database.tables);
   const taken = tables.reduce((sum, table) => sum + table.columns.length, 0);
-  if (taken + count <= CATALOGUE_LIMITS.columns) return null;
-  return `Too many columns across all tables: there is room for ${CATALOGUE_LIMITS.columns - taken} more.`;
+  if (taken + count <= CATALOG_LIMITS.columns) return null;
+  return `Too many columns across all tables: there is room for ${CATALOG_LIMITS.columns - taken} more.`;
 }

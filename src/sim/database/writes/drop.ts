@@ -2,8 +2,8 @@ import { err, ok, type Result } from '../../engine/result.ts';
 import { type Database, databaseWith, inPhase, withSession, withTransaction } from '../database.ts';
 import { SYSTEM_TXN } from '../ids.ts';
 import type { Delta, Draft } from '../pages/delta.ts';
-import { CATALOGUE } from '../pages/layout.ts';
-import type { CatalogueBody } from '../pages/page.ts';
+import { CATALOG_PAGE } from '../pages/layout.ts';
+import type { CatalogBody } from '../pages/page.ts';
 import { findDatabase, findTable } from '../reads/plan.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import type { Session } from '../session.ts';
@@ -30,11 +30,11 @@ interface Plan {
 export function removeTables(
   before: Database,
   session: Session,
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   statement: Removal,
   getPage: GetPage,
 ): Step {
-  const plan = planRemoval(catalogue, statement, session.database);
+  const plan = planRemoval(catalog, statement, session.database);
   if (!plan.ok) return failed(before, session, plan.problem);
   const { tables, database, message } = plan.value;
   if (tables.length === 0 && database === null)
@@ -56,13 +56,13 @@ export function removeTables(
 }
 
 function planRemoval(
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   statement: Removal,
   current: string | null,
 ): Result<Plan> {
   switch (statement.kind) {
     case 'truncate-table': {
-      const table = findTable(catalogue, statement.name, current);
+      const table = findTable(catalog, statement.name, current);
       if (!table.ok) return table;
       return ok({
         tables: [table.value],
@@ -72,7 +72,7 @@ function planRemoval(
     }
     case 'drop-database': {
       const { name, ifThere } = statement;
-      const found = findDatabase(catalogue, name);
+      const found = findDatabase(catalog, name);
       if (!found.ok) {
         return ifThere
           ? ok({
@@ -86,19 +86,19 @@ function planRemoval(
       return ok({ tables, database: found.value.name, message: `Database ${name} dropped.` });
     }
     case 'drop-table':
-      return planDrop(catalogue, statement, current);
+      return planDrop(catalog, statement, current);
   }
 }
 
 function planDrop(
-  catalogue: CatalogueBody,
+  catalog: CatalogBody,
   { names, ifThere }: Extract<Removal, { readonly kind: 'drop-table' }>,
   current: string | null,
 ): Result<Plan> {
   const tables: Table[] = [];
   const missing: string[] = [];
   for (const name of names) {
-    const table = findTable(catalogue, name, current);
+    const table = findTable(catalog, name, current);
     if (!table.ok && !ifThere) return table;
     if (!table.ok) missing.push(name.table);
     else if (tables.some(({ root }) => root === table.value.root))
@@ -154,7 +154,7 @@ function removed(
   const records = changes.map((delta, i): Draft => {
     const isLast = i === changes.length - 1;
     return {
-      page: CATALOGUE,
+      page: CATALOG_PAGE,
       kind: isLast ? 'commit' : 'data',
       txn: isLast ? txn : SYSTEM_TXN,
       delta,

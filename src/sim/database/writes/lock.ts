@@ -1,8 +1,8 @@
 import { type Database, inPhase, sessionOf, withSession, withTransaction } from '../database.ts';
 import type { Value } from '../ids.ts';
 import { goesByManual } from '../manual.ts';
-import { CATALOGUE } from '../pages/layout.ts';
-import { catalogueOf } from '../pages/page.ts';
+import { CATALOG_PAGE } from '../pages/layout.ts';
+import { catalogBodyOf } from '../pages/page.ts';
 import { buildResult, enoughRows, planResult } from '../reads/answer.ts';
 import { satisfies } from '../reads/check.ts';
 import { findTable } from '../reads/plan.ts';
@@ -22,9 +22,9 @@ type Lock = Extract<Phase, { readonly kind: 'lock' }>;
 export function startLock(db: Database, session: Session, select: Select, getPage: GetPage): Step {
   if (select.lock === 'update' && session.txn?.readOnly && goesByManual(db, session.id))
     return failed(db, session, READ_ONLY);
-  const page = getPage(CATALOGUE);
-  if (page === undefined) return missed(db, miss(CATALOGUE));
-  const table = findTable(catalogueOf(page), select.table, session.database);
+  const page = getPage(CATALOG_PAGE);
+  if (page === undefined) return missed(db, miss(CATALOG_PAGE));
+  const table = findTable(catalogBodyOf(page), select.table, session.database);
   if (!table.ok) return failed(db, session, table.problem);
   const where = planWhere(table.value, select.where);
   if (!where.ok) return failed(db, session, where.problem);

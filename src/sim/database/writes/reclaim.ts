@@ -1,6 +1,6 @@
 import { type PageNo, SYSTEM_TXN } from '../ids.ts';
 import type { Draft } from '../pages/delta.ts';
-import { CATALOGUE, groupOf, type Layout, spaceMapOf } from '../pages/layout.ts';
+import { CATALOG_PAGE, groupOf, type Layout, spaceMapOf } from '../pages/layout.ts';
 import type { Page } from '../pages/page.ts';
 import { type GetPage, type Miss, miss } from '../reads/read-view.ts';
 import { givingBack } from './space.ts';
@@ -22,11 +22,11 @@ export function reclaim(layout: Layout, getPage: GetPage, root: PageNo): Reclaim
   const groups = [...new Set(pages.map((page) => groupOf(layout, page)))];
   const missing = groups.map((group) => spaceMapOf(layout, group)).find((map) => !getPage(map));
   if (missing !== undefined) return miss(missing);
-  if (branch === null && getPage(CATALOGUE) === undefined) return miss(CATALOGUE);
+  if (branch === null && getPage(CATALOG_PAGE) === undefined) return miss(CATALOG_PAGE);
   const record = { kind: 'data', txn: SYSTEM_TXN } as const;
   const last: Draft =
     branch === null
-      ? { ...record, page: CATALOGUE, delta: { kind: 'forget-tree', root } }
+      ? { ...record, page: CATALOG_PAGE, delta: { kind: 'forget-tree', root } }
       : { ...record, page: branch.page.no, delta: { kind: 'format-leaf', rows: [] } };
   const freeing = groups.map((group) =>
     givingBack(

@@ -3,7 +3,7 @@ import { type Database, databaseWith } from '../database.ts';
 import { type PageNo, SYSTEM_TXN } from '../ids.ts';
 import type { Draft } from '../pages/delta.ts';
 import {
-  CATALOGUE,
+  CATALOG_PAGE,
   freeIn,
   groupOf,
   initiallyUsed,
@@ -83,9 +83,9 @@ export function takePages(
   count: number,
 ): Taken | Learned | Miss | VolumeFull {
   const { layout } = db;
-  const catalogue = getPage(CATALOGUE);
-  if (catalogue === undefined) return miss(CATALOGUE);
-  let open = catalogue.body.kind === 'catalogue' ? catalogue.body.openGroups : 0;
+  const catalog = getPage(CATALOG_PAGE);
+  if (catalog === undefined) return miss(CATALOG_PAGE);
+  let open = catalog.body.kind === 'catalogue' ? catalog.body.openGroups : 0;
   const unknown = nextUnknown(db, open);
   if (unknown !== null) return learn(db, getPage, unknown);
 
@@ -105,7 +105,7 @@ export function takePages(
     open = Math.max(open, group + 1);
     pages.push(group * layout.pagesPerGroup + index);
   }
-  const unread = pages.find((no) => mayHaveLog(db, catalogue, no) && getPage(no) === undefined);
+  const unread = pages.find((no) => mayHaveLog(db, catalog, no) && getPage(no) === undefined);
   return unread === undefined ? { kind: 'taken', pages, drafts, free } : miss(unread);
 }
 
@@ -172,7 +172,7 @@ function taking(
   const map = { page: spaceMapOf(layout, group), kind: 'data', txn: SYSTEM_TXN } as const;
   if (!opens) return [{ ...map, delta: { kind: 'use-page', index } }];
   return [
-    { ...map, page: CATALOGUE, delta: { kind: 'open-group', group } },
+    { ...map, page: CATALOG_PAGE, delta: { kind: 'open-group', group } },
     { ...map, delta: { kind: 'format-space', used: bits | (1 << index) } },
   ];
 }

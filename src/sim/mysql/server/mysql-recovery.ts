@@ -1,7 +1,7 @@
 import { hasWork, openDatabase } from '../../database/database.ts';
 import type { PageNo } from '../../database/ids.ts';
 import { applyDelta, type Stamped } from '../../database/pages/delta.ts';
-import { CATALOGUE } from '../../database/pages/layout.ts';
+import { CATALOG_PAGE } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { recovered, undoPagesIn } from '../../database/recovery.ts';
 import { each, get, put } from '../../database/sorted-map.ts';
@@ -130,8 +130,8 @@ const runOf = ({ records, next }: Recovery): readonly Stamped[] =>
 
 /** Behind the last record: what it takes to know which transactions were cut off. */
 function undoPages({ setup }: Mysql, { pages }: Recovery): readonly PageNo[] {
-  const catalogue = get(pages, CATALOGUE);
-  return catalogue === undefined ? [CATALOGUE] : undoPagesIn(setup, catalogue);
+  const catalog = get(pages, CATALOG_PAGE);
+  return catalog === undefined ? [CATALOG_PAGE] : undoPagesIn(setup, catalog);
 }
 
 /** One page of a run is here. */
@@ -222,11 +222,11 @@ export function open(mysql: Mysql, { atUs }: Delivery<Signal<'OPEN'>>): Outcome<
   each(recovery.pages, (_, page) => {
     pages.push(page);
   });
-  const catalogue = pages.find(({ no }) => no === CATALOGUE);
+  const catalog = pages.find(({ no }) => no === CATALOG_PAGE);
   const start = emptyDatabase(mysql, lsn, pages);
   const undo = pages.filter(({ body }) => body.kind === 'undo');
   const back =
-    catalogue === undefined ? { db: start, sessions: [] } : recovered(start, catalogue, undo);
+    catalog === undefined ? { db: start, sessions: [] } : recovered(start, catalog, undo);
   const next = withMemory(mysql, newMemory(back.db, lsn));
   for (const session of back.sessions)
     if (hasWork(back.db, session)) effects.push(runSoon(session));

@@ -1,5 +1,5 @@
 import { button, element, iconSvg, svg } from '../../../graphics/host/dom.ts';
-import { isMove, neighbour } from '../../../graphics/scene/drawing/neighbour.ts';
+import { findNearestInDirection, isMove } from '../../../graphics/scene/drawing/neighbour.ts';
 import type { QuestionName, StopName } from '../../../lessons/questions/names.ts';
 import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
 import landingStyles from '../simple.module.css';
@@ -104,6 +104,6 @@ export class QuestionList {
       return { x, y, w, h };
     };
     const all = [...this.root.querySelectorAll<HTMLElement>('button, a')];
-    neighbour(all, rectOf(target), key, rectOf)?.focus();
+    findNearestInDirection(all, rectOf(target), key, rectOf)?.focus();
   }
 }

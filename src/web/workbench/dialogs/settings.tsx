@@ -20,7 +20,7 @@ const PALETTE_DESCRIPTIONS: Readonly<Record<PaletteName, string>> = {
   tol: 'Paul Tol’s bright scheme',
   monochrome: 'grayscale, using only shapes and patterns',
 };
-const COLOURS = PALETTES.map(
+const PALETTE_OPTIONS = PALETTES.map(
   (palette) => [palette, `${paletteTitles[palette]}: ${PALETTE_DESCRIPTIONS[palette]}`] as const,
 );
 const LABELS = [
@@ -63,7 +63,7 @@ export function SettingsDialog() {
       />
       <Choice
         name="Colors"
-        options={COLOURS}
+        options={PALETTE_OPTIONS}
         value={settings.palette}
         onChange={(palette) => change({ palette })}
       />

@@ -1,7 +1,7 @@
 import type { Ability } from '../../../analysis/history/track/standing.ts';
 import type { Track } from '../../../analysis/history/track/track-history.ts';
 import type { Loop } from '../../../app/run/course.ts';
-import type { Colours } from '../../../graphics/scene/theme/tokens.ts';
+import type { ThemeColors } from '../../../graphics/scene/theme/tokens.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Size } from '../hooks/use-element-size.ts';
@@ -53,26 +53,26 @@ export function paintTrack(
   context: CanvasRenderingContext2D,
   size: Size,
   picture: TrackPicture,
-  colours: Colours,
+  colors: ThemeColors,
 ): void {
   context.clearRect(0, 0, size.width, size.height);
   const pen = new Pen(context, size.width, picture.scale);
-  paintLine(pen, picture, colours);
+  paintLine(pen, picture, colors);
   if (picture.track) {
-    paintBands(pen, picture.track, picture.edgeUs, colours);
-    paintStretches(pen, picture.track, picture.edgeUs, colours);
-    paintCommits(pen, picture.track, colours);
-    paintUnread(pen, picture.track, colours);
+    paintBands(pen, picture.track, picture.edgeUs, colors);
+    paintStretches(pen, picture.track, picture.edgeUs, colors);
+    paintCommits(pen, picture.track, colors);
+    paintUnread(pen, picture.track, colors);
   }
   for (const { at, act } of picture.acts)
-    pen.fill(LANES.acts, at.timeUs, at.timeUs, isFault(act) ? colours.failText : colours.muted, 2);
+    pen.fill(LANES.acts, at.timeUs, at.timeUs, isFault(act) ? colors.failText : colors.muted, 2);
   for (const { fromUs, toUs } of picture.ghosts) {
-    pen.hatch(LANES.ghosts, fromUs, toUs, colours.muted);
+    pen.hatch(LANES.ghosts, fromUs, toUs, colors.muted);
     pen.fill(
       { top: LANES.track.top, height: LANES.ghosts.top - LANES.track.top },
       fromUs,
       fromUs,
-      colours.muted,
+      colors.muted,
     );
   }
 }
@@ -94,14 +94,14 @@ class Pen {
   }
 
   /** However short, it can be seen. */
-  fill({ top, height }: Lane, fromUs: number, toUs: number, colour: string, minPx = 1): void {
+  fill({ top, height }: Lane, fromUs: number, toUs: number, color: string, minPx = 1): void {
     const from = this.x(fromUs);
-    this.context.fillStyle = colour;
+    this.context.fillStyle = color;
     this.context.fillRect(from, top, Math.max(minPx, this.x(toUs) - from), height);
   }
 
   /** Lines at 45°. */
-  hatch({ top, height }: Lane, fromUs: number, toUs: number, colour: string): void {
+  hatch({ top, height }: Lane, fromUs: number, toUs: number, color: string): void {
     const { context } = this;
     const from = this.x(fromUs);
     const width = Math.max(3, this.x(toUs) - from);
@@ -114,7 +114,7 @@ class Pen {
       context.moveTo(x, top + height);
       context.lineTo(x + height, top);
     }
-    context.strokeStyle = colour;
+    context.strokeStyle = color;
     context.lineWidth = 1.5;
     context.stroke();
     context.restore();
@@ -124,30 +124,30 @@ class Pen {
 /** Time ahead in which nothing will happen is a row of dots, so far apart. */
 const DOTS_PX = 10;
 
-function paintLine(pen: Pen, picture: TrackPicture, colours: Colours): void {
+function paintLine(pen: Pen, picture: TrackPicture, colors: ThemeColors): void {
   const { edgeUs, nowUs, loop, isStuck } = picture;
   const { context, width } = pen;
   const { top, height } = LANES.track;
-  context.fillStyle = isStuck ? colours.lineStrong : colours.raised;
+  context.fillStyle = isStuck ? colors.lineStrong : colors.raised;
   if (isStuck)
     for (let x = pen.x(edgeUs) + DOTS_PX; x < width; x += DOTS_PX)
       context.fillRect(x, top, height, height);
   else context.fillRect(0, top, width, height);
-  pen.fill(LANES.track, 0, edgeUs, colours.lineStrong, 0);
-  pen.fill(LANES.track, 0, nowUs, colours.selected, 0);
+  pen.fill(LANES.track, 0, edgeUs, colors.lineStrong, 0);
+  pen.fill(LANES.track, 0, nowUs, colors.selected, 0);
   if (!loop) return;
   context.globalAlpha = 0.16;
   const fullLane = { top: 0, height: LANES.ghosts.top + LANES.ghosts.height };
-  pen.fill(fullLane, loop.fromUs, loop.toUs, colours.selected, 2);
+  pen.fill(fullLane, loop.fromUs, loop.toUs, colors.selected, 2);
   context.globalAlpha = 1;
 }
 
 /** Nothing where all is well; hatched where one waits; filled where it is lost. */
-function paintBands(pen: Pen, { availability }: Track, edgeUs: number, colours: Colours): void {
+function paintBands(pen: Pen, { availability }: Track, edgeUs: number, colors: ThemeColors): void {
   availability.forEach(({ fromUs, writes, reads }, i) => {
     const toUs = availability[i + 1]?.fromUs ?? edgeUs;
-    paintLevel(pen, LANES.writes, [fromUs, toUs], writes, colours);
-    paintLevel(pen, LANES.reads, [fromUs, toUs], reads, colours);
+    paintLevel(pen, LANES.writes, [fromUs, toUs], writes, colors);
+    paintLevel(pen, LANES.reads, [fromUs, toUs], reads, colors);
   });
 }
 
@@ -156,31 +156,31 @@ function paintLevel(
   lane: Lane,
   [fromUs, toUs]: readonly [number, number],
   level: Ability,
-  colours: Colours,
+  colors: ThemeColors,
 ): void {
   if (level === 'yes') return;
-  if (level === 'waits') pen.hatch(lane, fromUs, toUs, colours.redoText);
-  else pen.fill(lane, fromUs, toUs, colours.failText, 2);
+  if (level === 'waits') pen.hatch(lane, fromUs, toUs, colors.redoText);
+  else pen.fill(lane, fromUs, toUs, colors.failText, 2);
 }
 
-function paintStretches(pen: Pen, track: Track, edgeUs: number, colours: Colours): void {
+function paintStretches(pen: Pen, track: Track, edgeUs: number, colors: ThemeColors): void {
   const { top, height } = LANES.outages;
   for (const { kind, fromUs, toUs } of track.stretches) {
     const end = toUs ?? edgeUs;
     if (kind === 'machine')
-      pen.fill({ top: top + 1, height: height - 2 }, fromUs, end, colours.failText, 2);
-    else if (kind === 'zone') pen.hatch(LANES.outages, fromUs, end, colours.failText);
-    else pen.fill({ top: LANES.writes.top - 1, height: 1 }, fromUs, end, colours.selected, 2);
+      pen.fill({ top: top + 1, height: height - 2 }, fromUs, end, colors.failText, 2);
+    else if (kind === 'zone') pen.hatch(LANES.outages, fromUs, end, colors.failText);
+    else pen.fill({ top: LANES.writes.top - 1, height: 1 }, fromUs, end, colors.selected, 2);
   }
   const fullLane = {
     top: LANES.writes.top,
     height: LANES.reads.top + LANES.reads.height - LANES.writes.top,
   };
-  for (const { atUs } of track.epochs) pen.fill(fullLane, atUs, atUs, colours.text, 2);
+  for (const { atUs } of track.epochs) pen.fill(fullLane, atUs, atUs, colors.text, 2);
 }
 
 /** One tick for each commit; where there is no room for that, the higher the more there are. */
-function paintCommits(pen: Pen, { commits }: Track, colours: Colours): void {
+function paintCommits(pen: Pen, { commits }: Track, colors: ThemeColors): void {
   const { context } = pen;
   const { top, height } = LANES.commits;
   const columns = new Map<number, number>();
@@ -191,7 +191,7 @@ function paintCommits(pen: Pen, { commits }: Track, colours: Colours): void {
     columns.set(px, many);
     maxCount = Math.max(maxCount, many);
   }
-  context.fillStyle = colours.ackText;
+  context.fillStyle = colors.ackText;
   for (const [px, many] of columns) {
     // By the root: where few return, one still sees that some do.
     const tall = maxCount <= 2 ? height : Math.max(2, height * Math.sqrt(many / maxCount));
@@ -200,11 +200,11 @@ function paintCommits(pen: Pen, { commits }: Track, colours: Colours): void {
 }
 
 /** Dots along the track: what happened here is not known any more. */
-function paintUnread(pen: Pen, { unread }: Track, colours: Colours): void {
+function paintUnread(pen: Pen, { unread }: Track, colors: ThemeColors): void {
   const { context } = pen;
   for (const { fromUs, toUs } of unread) {
     const [from, to] = [pen.x(fromUs), pen.x(toUs)];
-    context.fillStyle = colours.muted;
+    context.fillStyle = colors.muted;
     for (let x = from; x < to; x += 2 * HATCH_PX)
       for (const lane of [LANES.writes, LANES.reads]) context.fillRect(x, lane.top + 2, 2, 1);
   }

@@ -1,4 +1,7 @@
-import { isMove, neighbour as nearest } from '../../../graphics/scene/drawing/neighbour.ts';
+import {
+  isMove,
+  findNearestInDirection as nearest,
+} from '../../../graphics/scene/drawing/neighbour.ts';
 import type { GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** What each caption claims about the picture above it, checked against the display list. */
 
 import type { DisplayItem } from '../../../../graphics/scene/drawing/display.ts';
-import { centre } from '../../../../graphics/scene/drawing/geometry.ts';
+import { center } from '../../../../graphics/scene/drawing/geometry.ts';
 import { illegibleIn, itemsIn, sceneTexts } from '../../../../graphics/scene/texts.testkit.ts';
 import type {
   Moment,
@@ -118,7 +118,7 @@ function wronglyHatched(
 /** AZ A is the third to the left of the hexagon's center, AZ B the one below, and AZ C the one to the right. */
 function misplacedZones({ items }: Drawn, { group }: WorldPicture['places']): readonly string[] {
   if (!group) return [];
-  const { x, y } = centre(group);
+  const { x, y } = center(group);
   return items.flatMap((item) => {
     if (item.kind !== 'text' || !/^zone:.\.name$/.test(item.id)) return [];
     const degrees = (Math.atan2(item.x - x, y - item.y) * 180) / Math.PI;
